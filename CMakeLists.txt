@@ -36,19 +36,12 @@ jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_as
                            prometheus-cpp::core)
 jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog)
 
-jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster
-                                        jindou_actors jindou_configs)
-if(TARGET jindou-node) # tells the service manager how it is
-  target_link_libraries(jindou_app_node PUBLIC ${JINDOU_SYSTEMD})
-endif()
+jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
+                                        jindou_configs ${JINDOU_SYSTEMD})
 jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio)
 jindou_program(jindou-shell shell MAY_USE jindou_actors ${JINDOU_EDIT})
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
-jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_messages
-                                          jindou_asio)
-if(TARGET jindou-bench) # its in-process benchmarks
-  target_link_libraries(jindou-bench PRIVATE jindou_app_node)
-endif()
+jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)
 
 include(package) # make deb
 enable_testing()

@@ -1,41 +1,35 @@
-# One static library per room, one unit-test program per room. A room lists its
-# sources in its own sources.cmake (`set(sources a.cpp sub/b.cpp)`); what it may
+# One static library per room, one unit-test program per room. What a room may
 # link stands in the root CMakeLists.txt, so that the table is read in one place.
+
+# Sets `sources` to every .cpp in and below a folder, unless a sources.cmake there
+# chooses (`set(sources a.cpp ../b.cpp)`).
+macro(jindou_sources_of folder)
+  set(here "${PROJECT_SOURCE_DIR}/${folder}")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE "${here}" "${here}/*.cpp")
+  include("${here}/sources.cmake" OPTIONAL)
+  list(TRANSFORM sources PREPEND "${here}/")
+endmacro()
 
 function(jindou_room name)
   cmake_parse_arguments(ROOM "" "" "MAY_USE" ${ARGN})
-  if(NOT EXISTS "${PROJECT_SOURCE_DIR}/${name}/sources.cmake")
-    return()
-  endif()
-  include("${PROJECT_SOURCE_DIR}/${name}/sources.cmake")
-  list(TRANSFORM sources PREPEND "${PROJECT_SOURCE_DIR}/${name}/")
+  jindou_sources_of(${name})
   add_library(jindou_${name} STATIC ${sources})
   target_include_directories(jindou_${name} PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(jindou_${name} PUBLIC jindou_flags ${ROOM_MAY_USE})
   jindou_reads_ahead(jindou_${name} headers)
 endfunction()
 
-# A program of the roof: apps/<folder>/sources.cmake, lands in bin/. What its
-# tests and other programs use too (`set(shared_sources ...)`) becomes the
-# library jindou_app_<folder>.
+# A program of apps/<folder>, lands in bin/. All but its main.cpp is the library
+# jindou_app_<folder>, which tests and other programs use too.
 function(jindou_program name folder)
   cmake_parse_arguments(APP "" "" "MAY_USE" ${ARGN})
-  if(NOT EXISTS "${PROJECT_SOURCE_DIR}/apps/${folder}/sources.cmake")
-    return()
-  endif()
-  include("${PROJECT_SOURCE_DIR}/apps/${folder}/sources.cmake")
-  list(TRANSFORM sources PREPEND "${PROJECT_SOURCE_DIR}/apps/${folder}/")
-  if(shared_sources)
-    list(TRANSFORM shared_sources PREPEND
-                   "${PROJECT_SOURCE_DIR}/apps/${folder}/")
-    add_library(jindou_app_${folder} STATIC ${shared_sources})
-    target_link_libraries(jindou_app_${folder} PUBLIC jindou_flags
-                                                      ${APP_MAY_USE})
-    jindou_reads_ahead(jindou_app_${folder} headers)
-    list(PREPEND APP_MAY_USE jindou_app_${folder})
-  endif()
-  add_executable(${name} ${sources})
-  target_link_libraries(${name} PRIVATE jindou_flags ${APP_MAY_USE})
+  jindou_sources_of(apps/${folder})
+  list(REMOVE_ITEM sources "${here}/main.cpp")
+  add_library(jindou_app_${folder} STATIC ${sources})
+  target_link_libraries(jindou_app_${folder} PUBLIC jindou_flags ${APP_MAY_USE})
+  jindou_reads_ahead(jindou_app_${folder} headers)
+  add_executable(${name} "${here}/main.cpp")
+  target_link_libraries(${name} PRIVATE jindou_app_${folder})
   jindou_reads_ahead(${name} headers)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY
                                            "${CMAKE_BINARY_DIR}/bin")
@@ -49,8 +43,7 @@ endfunction()
 # A room again, for tests only: with JINDOU_MUTANTS (messages/mutant.hpp). Its
 # objects come before the libraries, so that nothing of the room is taken there.
 function(jindou_mutant_room name)
-  include("${PROJECT_SOURCE_DIR}/${name}/sources.cmake")
-  list(TRANSFORM sources PREPEND "${PROJECT_SOURCE_DIR}/${name}/")
+  jindou_sources_of(${name})
   add_library(jindou_${name}_mutant OBJECT EXCLUDE_FROM_ALL ${sources})
   target_compile_definitions(jindou_${name}_mutant PRIVATE JINDOU_MUTANTS)
   target_link_libraries(jindou_${name}_mutant PRIVATE jindou_${name})
@@ -73,8 +66,7 @@ endfunction()
 # Sources of tests/<folder> that several test programs link: compiled once.
 function(jindou_test_support name folder)
   cmake_parse_arguments(SUPPORT "" "" "MAY_USE" ${ARGN})
-  include("${PROJECT_SOURCE_DIR}/tests/${folder}/sources.cmake")
-  list(TRANSFORM sources PREPEND "${PROJECT_SOURCE_DIR}/tests/${folder}/")
+  jindou_sources_of(tests/${folder})
   add_library(jindou_test_${name} STATIC EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(jindou_test_${name} PUBLIC jindou_flags ${SUPPORT_MAY_USE}
                                                    GTest::gtest)
@@ -93,18 +85,14 @@ function(jindou_test_batches)
   endforeach()
 endfunction()
 
-# tests/<folder>/sources.cmake becomes the program test_<name> and one ctest.
-# `set(unity OFF)` there is for files that all define the same names. SANITIZED:
+# tests/<folder> becomes the program test_<name> and one ctest.
+# `set(unity OFF)` is for files that all define the same names. SANITIZED:
 # the gate runs it with the sanitizers, so that other presets compile it only
 # when its name is asked for.
 function(jindou_test name folder)
   cmake_parse_arguments(TEST "SANITIZED" "" "MAY_USE;LABELS" ${ARGN})
-  if(NOT EXISTS "${PROJECT_SOURCE_DIR}/tests/${folder}/sources.cmake")
-    return()
-  endif()
   set(unity ${CMAKE_UNITY_BUILD})
-  include("${PROJECT_SOURCE_DIR}/tests/${folder}/sources.cmake")
-  list(TRANSFORM sources PREPEND "${PROJECT_SOURCE_DIR}/tests/${folder}/")
+  jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
                                              GTest::gtest GTest::gtest_main)

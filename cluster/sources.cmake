@@ -1,2 +1,0 @@
-set(sources flush_queue.cpp host.cpp raft_host.cpp slot_table.cpp)
-list(APPEND sources raft/core.cpp raft/log.cpp)
