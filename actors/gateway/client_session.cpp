@@ -1,7 +1,7 @@
 #include "actors/gateway/client_session.hpp"
 
-#include "actors/gateway/frame_encoder.hpp"
-#include "actors/gateway/login_rules.hpp"
+#include "actors/session/frame_encoder.hpp"
+#include "actors/session/login_rules.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
 #include "messages/wire/reason.hpp"

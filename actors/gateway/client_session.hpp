@@ -3,11 +3,11 @@
 #include "actors/gateway/inbox.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/json_inbox.hpp"
-#include "actors/gateway/outbox.hpp"
 #include "actors/gateway/send_pace.hpp"
-#include "actors/gateway/tls_stream.hpp"
-#include "actors/gateway/unacked.hpp"
-#include "actors/gateway/websocket_framing.hpp"
+#include "actors/net/tls_stream.hpp"
+#include "actors/net/websocket_framing.hpp"
+#include "actors/session/outbox.hpp"
+#include "actors/session/unacked.hpp"
 #include "messages/session.hpp"
 
 #include <atomic>

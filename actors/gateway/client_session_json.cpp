@@ -1,7 +1,7 @@
 // What a connection does that speaks JSON-RPC.
 
 #include "actors/gateway/client_session.hpp"
-#include "actors/gateway/frame_encoder.hpp"
+#include "actors/session/frame_encoder.hpp"
 #include "messages/counter.hpp"
 
 #include <utility>

@@ -1,8 +1,8 @@
 #include "actors/gateway/client_session.hpp"
-#include "actors/gateway/login_rules.hpp"
-#include "actors/gateway/proxy_header.hpp"
-#include "actors/gateway/websocket_handshake.hpp"
 #include "actors/http/query.hpp"
+#include "actors/net/proxy_header.hpp"
+#include "actors/net/websocket_handshake.hpp"
+#include "actors/session/login_rules.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
 

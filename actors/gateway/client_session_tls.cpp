@@ -1,8 +1,8 @@
 // What lies below the frames of a connection: who it is, and TLS.
 
 #include "actors/gateway/client_session.hpp"
-#include "actors/gateway/forwarded_client.hpp"
-#include "actors/gateway/proxy_header.hpp"
+#include "actors/net/forwarded_client.hpp"
+#include "actors/net/proxy_header.hpp"
 #include "messages/counter.hpp"
 
 #include <algorithm>

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/gateway/address_list.hpp"
 #include "actors/gateway/answer_times.hpp"
 #include "actors/gateway/bulk_line.hpp"
 #include "actors/gateway/bulk_room.hpp"
@@ -8,9 +7,10 @@
 #include "actors/gateway/fair_window.hpp"
 #include "actors/gateway/gateway_options.hpp"
 #include "actors/gateway/late_line.hpp"
-#include "actors/gateway/recv_memory.hpp"
-#include "actors/gateway/tls_context.hpp"
 #include "actors/log_limit.hpp"
+#include "actors/net/address_list.hpp"
+#include "actors/net/tls_context.hpp"
+#include "actors/session/recv_memory.hpp"
 #include "messages/session.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>

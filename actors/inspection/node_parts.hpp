@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/channel/channel_directory.hpp"
-#include "actors/gateway/session_table.hpp"
 #include "actors/inspection/traces.hpp"
 #include "actors/inspection/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"

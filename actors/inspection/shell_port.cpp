@@ -1,9 +1,9 @@
 #include "actors/inspection/shell_port.hpp"
 
-#include "actors/gateway/tls_context.hpp"
 #include "actors/inspection/bounded_middleman.hpp"
 #include "actors/inspection/inspector.hpp"
 #include "actors/inspection/kept_file.hpp"
+#include "actors/net/tls_context.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

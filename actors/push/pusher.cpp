@@ -1,7 +1,7 @@
 #include "actors/push/pusher.hpp"
 
-#include "actors/gateway/session_table.hpp"
 #include "actors/log.hpp"
+#include "actors/session/session_table.hpp"
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/push/recv_writer.hpp"
 
-#include "actors/gateway/frame_encoder.hpp"
-#include "actors/gateway/recv_memory.hpp"
+#include "actors/session/frame_encoder.hpp"
+#include "actors/session/recv_memory.hpp"
 
 #include <algorithm>
 #include <array>

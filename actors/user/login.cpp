@@ -1,7 +1,7 @@
 #include "actors/user/login.hpp"
 
-#include "actors/gateway/frame_encoder.hpp"
-#include "actors/gateway/login_rules.hpp"
+#include "actors/session/frame_encoder.hpp"
+#include "actors/session/login_rules.hpp"
 #include "actors/user/device_policy.hpp"
 #include "messages/counter.hpp"
 

@@ -1,8 +1,8 @@
 #include "actors/user/user.hpp"
 
-#include "actors/gateway/frame_encoder.hpp"
-#include "actors/gateway/session_table.hpp"
 #include "actors/log.hpp"
+#include "actors/session/frame_encoder.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
 #include "messages/hash.hpp"

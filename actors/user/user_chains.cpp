@@ -1,6 +1,6 @@
 // The handlers of the Connect and OnSend chains.
 
-#include "actors/gateway/session_table.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
 #include "messages/channel_id.hpp"

@@ -1,6 +1,6 @@
 // SUB and UNSUB: the user counts, the channel decides.
 
-#include "actors/gateway/frame_encoder.hpp"
+#include "actors/session/frame_encoder.hpp"
 #include "actors/user/user.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/counter.hpp"

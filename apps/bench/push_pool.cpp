@@ -1,8 +1,8 @@
 #include "apps/bench/push_pool.hpp"
 
 #include "actors/channel/subscriber_set.hpp"
-#include "actors/gateway/session_table.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/session/session_table.hpp"
 #include "apps/bench/bare_node.hpp"
 #include "apps/bench/pool_driver.hpp"
 #include "apps/bench/quiet_session.hpp"

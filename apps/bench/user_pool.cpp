@@ -1,6 +1,6 @@
 #include "apps/bench/user_pool.hpp"
 
-#include "actors/gateway/session_table.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/bench/bare_node.hpp"
 #include "apps/bench/pool_driver.hpp"

@@ -1,7 +1,7 @@
 #include "apps/node/config_check.hpp"
 
-#include "actors/gateway/address_list.hpp"
-#include "actors/gateway/tls_context.hpp"
+#include "actors/net/address_list.hpp"
+#include "actors/net/tls_context.hpp"
 #include "apps/node/start_advice.hpp"
 #include "messages/visible_text.hpp"
 

@@ -1,6 +1,6 @@
 // The doors of a node: sockets for clients, HTTP for back ends, metrics.
 
-#include "actors/gateway/recv_memory.hpp"
+#include "actors/session/recv_memory.hpp"
 #include "apps/node/house.hpp"
 #include "apps/node/told_address.hpp"
 #include "storage/damage_book.hpp"

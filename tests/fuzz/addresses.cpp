@@ -1,4 +1,4 @@
-#include "actors/gateway/address_list.hpp"
+#include "actors/net/address_list.hpp"
 #include "configs/address.hpp"
 #include "tests/fuzz/target.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/gateway/forwarded_client.hpp"
+#include "actors/net/forwarded_client.hpp"
 #include "tests/fuzz/target.hpp"
 
 // X-Forwarded-For: whoever is taken for the client stands in the list, and no

@@ -10,11 +10,11 @@ endforeach()
 
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
-    actors/gateway/address_list.cpp actors/gateway/forwarded_client.cpp
+    actors/net/address_list.cpp actors/net/forwarded_client.cpp
     actors/gateway/inbox.cpp
-    actors/gateway/json_inbox.cpp actors/gateway/proxy_header.cpp
-    actors/gateway/websocket_framing.cpp
-    actors/gateway/websocket_handshake.cpp
+    actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
+    actors/net/websocket_framing.cpp
+    actors/net/websocket_handshake.cpp
     actors/http/conversation_list.cpp actors/http/history_page.cpp
     actors/http/json_body.cpp
     actors/http/message_json.cpp actors/http/newest_conversations.cpp

@@ -43,18 +43,18 @@ const names pure_files{
   "actors/channel/listener_set",
   "actors/channel/permission",
   "actors/channel/subscriber_set",
-  "actors/gateway/address_list",
+  "actors/net/address_list",
   "actors/gateway/bulk_line",
   "actors/gateway/fair_window",
   "actors/gateway/inbox",
   "actors/gateway/json_inbox",
   "actors/gateway/late_line",
-  "actors/gateway/login_rules",
-  "actors/gateway/outbox",
-  "actors/gateway/proxy_header",
-  "actors/gateway/unacked",
-  "actors/gateway/websocket_framing",
-  "actors/gateway/websocket_handshake",
+  "actors/session/login_rules",
+  "actors/session/outbox",
+  "actors/net/proxy_header",
+  "actors/session/unacked",
+  "actors/net/websocket_framing",
+  "actors/net/websocket_handshake",
   "actors/http/orders",
   "actors/http/query",
   "actors/http/requests",
@@ -80,8 +80,8 @@ const names pure_files{
 
 /// What a pure file may use all the same: functions without state.
 const std::map<std::string, names> pure_may_use{
-  {"actors/gateway/address_list", {"boost"}}, // reads addresses
-  {"actors/gateway/websocket_handshake", {"boost", "openssl"}}, // HTTP, SHA-1
+  {"actors/net/address_list", {"boost"}},                   // reads addresses
+  {"actors/net/websocket_handshake", {"boost", "openssl"}}, // HTTP, SHA-1
   {"actors/http/requests", {"nlohmann"}},
   {"actors/user/device_policy", {"openssl"}}, // compares in constant time
 };
@@ -239,7 +239,7 @@ TEST(rooms_test, finds_a_library_in_the_wrong_room) {
 }
 
 TEST(rooms_test, finds_an_actor_in_a_pure_file) {
-  EXPECT_NE(only_fault("actors/gateway/outbox.cpp", "#include <caf/send.hpp>"),
+  EXPECT_NE(only_fault("actors/session/outbox.cpp", "#include <caf/send.hpp>"),
             "");
   EXPECT_EQ(only_fault("actors/push/pusher.cpp", "#include <caf/send.hpp>"),
             "");

@@ -33,7 +33,7 @@ const std::vector<word_rule> rules{
    "CAF's network belongs to cluster, to the port of shells and to the roof"},
   {"boost::",
    place::code,
-   {"actors/gateway/", "actors/http/", "apps/", "tests/"},
+   {"actors/gateway/", "actors/net/", "actors/http/", "apps/", "tests/"},
    "sockets belong to the gateway and to HTTP"},
   {".spawn(",
    place::code,
@@ -90,7 +90,7 @@ struct exception {
 };
 
 const std::vector<exception> exceptions{
-  {"actors/gateway/session_table.hpp", "std::mutex",
+  {"actors/session/session_table.hpp", "std::mutex",
    "one table per node, written by users and read by pushers, in shards"},
   {"actors/gateway/client_session.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},

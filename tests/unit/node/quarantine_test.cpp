@@ -1,6 +1,6 @@
 #include "actors/channel/channel_directory.hpp"
 #include "actors/channel/distribution.hpp"
-#include "actors/gateway/session_table.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/replica_rooms.hpp"
 #include "configs/node_config.hpp"

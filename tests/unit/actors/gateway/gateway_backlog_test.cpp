@@ -1,4 +1,4 @@
-#include "actors/gateway/recv_memory.hpp"
+#include "actors/session/recv_memory.hpp"
 #include "messages/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"

@@ -1,6 +1,6 @@
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
-#include "actors/gateway/websocket_framing.hpp"
+#include "actors/net/websocket_framing.hpp"
 
 #include <arpa/inet.h>
 #include <array>

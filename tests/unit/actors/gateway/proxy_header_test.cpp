@@ -1,4 +1,4 @@
-#include "actors/gateway/proxy_header.hpp"
+#include "actors/net/proxy_header.hpp"
 #include "messages/counter.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 

@@ -1,6 +1,6 @@
 // One TLS stream on a pair of sockets, both ends in one thread.
 
-#include "actors/gateway/tls_stream.hpp"
+#include "actors/net/tls_stream.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/actors/gateway/tls_client.hpp"
 

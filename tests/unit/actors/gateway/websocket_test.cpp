@@ -1,4 +1,4 @@
-#include "actors/gateway/websocket_handshake.hpp"
+#include "actors/net/websocket_handshake.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 

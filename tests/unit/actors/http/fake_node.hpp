@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/gateway/session_table.hpp"
 #include "actors/http/http_options.hpp"
+#include "actors/session/session_table.hpp"
 #include "messages/actors.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "actors/gateway/session_table.hpp"
 #include "actors/push/pusher.hpp"
+#include "actors/session/session_table.hpp"
 #include "messages/command.hpp"
 #include "messages/counter.hpp"
 #include "tests/support/actor_fixture.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/gateway/session_table.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/wire/codec.hpp"

@@ -1,4 +1,4 @@
-#include "actors/gateway/unacked.hpp"
+#include "actors/session/unacked.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/gateway/forwarded_client.hpp"
+#include "actors/net/forwarded_client.hpp"
 
 #include <gtest/gtest.h>
 

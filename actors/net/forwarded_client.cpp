@@ -1,6 +1,6 @@
-#include "actors/gateway/forwarded_client.hpp"
+#include "actors/net/forwarded_client.hpp"
 
-#include "actors/gateway/trimmed.hpp"
+#include "actors/net/trimmed.hpp"
 
 #include <charconv>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/gateway/tls_context.hpp"
+#include "actors/net/tls_context.hpp"
 #include "messages/bytes.hpp"
 
 #include <openssl/ssl.h>

@@ -1,6 +1,6 @@
-#include "actors/gateway/address_list.hpp"
+#include "actors/net/address_list.hpp"
 
-#include "actors/gateway/trimmed.hpp"
+#include "actors/net/trimmed.hpp"
 
 #include <charconv>
 #include <cstdint>

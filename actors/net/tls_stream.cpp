@@ -1,4 +1,4 @@
-#include "actors/gateway/tls_stream.hpp"
+#include "actors/net/tls_stream.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>

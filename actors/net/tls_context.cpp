@@ -1,4 +1,4 @@
-#include "actors/gateway/tls_context.hpp"
+#include "actors/net/tls_context.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>

@@ -1,4 +1,4 @@
-#include "actors/gateway/session_table.hpp"
+#include "actors/session/session_table.hpp"
 
 #include "actors/salted_hash.hpp"
 

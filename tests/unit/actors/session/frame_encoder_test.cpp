@@ -1,5 +1,5 @@
-#include "actors/gateway/frame_encoder.hpp"
-#include "actors/gateway/websocket_framing.hpp"
+#include "actors/net/websocket_framing.hpp"
+#include "actors/session/frame_encoder.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/codec.hpp"
 

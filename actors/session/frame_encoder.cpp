@@ -1,6 +1,6 @@
-#include "actors/gateway/frame_encoder.hpp"
+#include "actors/session/frame_encoder.hpp"
 
-#include "actors/gateway/websocket_framing.hpp"
+#include "actors/net/websocket_framing.hpp"
 #include "messages/wire/codec.hpp"
 #include "messages/wire/reason.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/gateway/address_list.hpp"
+#include "actors/net/address_list.hpp"
 
 #include <boost/asio/ip/address.hpp>
 

@@ -1,4 +1,4 @@
-#include "actors/gateway/login_rules.hpp"
+#include "actors/session/login_rules.hpp"
 
 #include "messages/channel_id.hpp"
 #include "messages/ids.hpp"

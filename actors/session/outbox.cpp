@@ -1,4 +1,4 @@
-#include "actors/gateway/outbox.hpp"
+#include "actors/session/outbox.hpp"
 
 #include <iterator>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "actors/gateway/proxy_header.hpp"
+#include "actors/net/proxy_header.hpp"
 
 #include <arpa/inet.h>
 #include <array>

@@ -1,4 +1,4 @@
-#include "actors/gateway/websocket_handshake.hpp"
+#include "actors/net/websocket_handshake.hpp"
 
 #include "actors/request_start.hpp"
 #include "messages/wire/base64.hpp"

@@ -1,4 +1,4 @@
-#include "actors/gateway/websocket_framing.hpp"
+#include "actors/net/websocket_framing.hpp"
 
 #include "messages/wire/json_text.hpp"
 
