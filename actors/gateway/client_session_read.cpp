@@ -1,5 +1,5 @@
 #include "actors/gateway/client_session.hpp"
-#include "actors/http/query.hpp"
+#include "actors/http/server/query.hpp"
 #include "actors/net/proxy_header.hpp"
 #include "actors/net/websocket_handshake.hpp"
 #include "actors/session/login_rules.hpp"

@@ -1,5 +1,5 @@
-#include "actors/http/query.hpp"
-#include "actors/http/request_head.hpp"
+#include "actors/http/server/query.hpp"
+#include "actors/http/server/request_head.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"
 

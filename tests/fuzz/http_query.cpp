@@ -1,6 +1,6 @@
-#include "actors/http/history_page.hpp"
-#include "actors/http/query.hpp"
-#include "actors/http/requests.hpp"
+#include "actors/http/api/history_page.hpp"
+#include "actors/http/api/requests.hpp"
+#include "actors/http/server/query.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"
 

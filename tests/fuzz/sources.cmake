@@ -15,12 +15,12 @@ set(decoders
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
-    actors/http/conversation_list.cpp actors/http/history_page.cpp
-    actors/http/json_body.cpp
-    actors/http/message_json.cpp actors/http/newest_conversations.cpp
-    actors/http/orders.cpp
-    actors/http/outgoing.cpp actors/http/query.cpp
-    actors/http/request_head.cpp actors/http/requests.cpp)
+    actors/http/api/conversation_list.cpp actors/http/api/history_page.cpp
+    actors/http/api/json_body.cpp
+    actors/http/api/message_json.cpp actors/http/api/newest_conversations.cpp
+    actors/http/api/orders.cpp
+    actors/http/api/outgoing.cpp actors/http/server/query.cpp
+    actors/http/server/request_head.cpp actors/http/api/requests.cpp)
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/nearest.cpp configs/option_table.cpp configs/options.cpp

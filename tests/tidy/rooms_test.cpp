@@ -55,9 +55,9 @@ const names pure_files{
   "actors/session/unacked",
   "actors/net/websocket_framing",
   "actors/net/websocket_handshake",
-  "actors/http/orders",
-  "actors/http/query",
-  "actors/http/requests",
+  "actors/http/api/orders",
+  "actors/http/server/query",
+  "actors/http/api/requests",
   "actors/push/recv_writer",
   "actors/rate_limit",
   "actors/user/device_policy",
@@ -82,7 +82,7 @@ const names pure_files{
 const std::map<std::string, names> pure_may_use{
   {"actors/net/address_list", {"boost"}},                   // reads addresses
   {"actors/net/websocket_handshake", {"boost", "openssl"}}, // HTTP, SHA-1
-  {"actors/http/requests", {"nlohmann"}},
+  {"actors/http/api/requests", {"nlohmann"}},
   {"actors/user/device_policy", {"openssl"}}, // compares in constant time
 };
 

@@ -1,4 +1,4 @@
-#include "actors/http/answers.hpp"
+#include "actors/http/api/answers.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/http_options.hpp"
+#include "actors/http/server/http_options.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/actors.hpp"
 

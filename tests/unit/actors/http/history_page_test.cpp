@@ -1,5 +1,5 @@
-#include "actors/http/history_page.hpp"
-#include "actors/http/message_json.hpp"
+#include "actors/http/api/history_page.hpp"
+#include "actors/http/api/message_json.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/limits.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/http_listener.hpp"
+#include "actors/http/server/http_listener.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -1,4 +1,4 @@
-#include "actors/http/json_body.hpp"
+#include "actors/http/api/json_body.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/metrics_page.hpp"
+#include "actors/http/api/metrics_page.hpp"
 #include "messages/counter.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/newest_conversations.hpp"
+#include "actors/http/api/newest_conversations.hpp"
 #include "messages/channel_id.hpp"
 
 #include <gtest/gtest.h>

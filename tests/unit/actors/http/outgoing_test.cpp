@@ -1,4 +1,4 @@
-#include "actors/http/outgoing.hpp"
+#include "actors/http/api/outgoing.hpp"
 #include "messages/channel_id.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/query.hpp"
+#include "actors/http/server/query.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/http/requests.hpp"
+#include "actors/http/api/requests.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/routes.hpp"
+#include "actors/http/api/routes.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
 #include <filesystem>

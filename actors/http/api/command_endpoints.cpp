@@ -1,0 +1,137 @@
+#include "actors/http/api/answers.hpp"
+#include "actors/http/api/endpoints.hpp"
+#include "actors/http/api/message_json.hpp"
+#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/requests.hpp"
+
+#include <algorithm>
+
+// Commands that a user has missed, and how far it has read them.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Conversations that are looked at together.
+constexpr std::size_t command_page_max = 256;
+
+/// Records of one answer.
+constexpr std::size_t command_bytes_max = 16 << 20;
+
+/// Messages of command channels on their way into one answer.
+struct missed_commands {
+  struct one {
+    channel_key channel;
+    stored_message message;
+  };
+
+  std::vector<one> found;
+  std::size_t bytes = 0;
+
+  /// What is beyond the bound is told next time.
+  void add(const channel_key& channel, history&& from) {
+    for (auto& x : from.messages) {
+      if (bytes >= command_bytes_max)
+        return;
+      bytes += x.record.size();
+      found.push_back({channel, std::move(x)});
+    }
+  }
+
+  bool full(std::size_t limit) const {
+    return found.size() >= limit || bytes >= command_bytes_max;
+  }
+
+  /// Ids rise with time, and within a channel with the seq.
+  void sort_by_age() {
+    std::ranges::sort(found, {},
+                      [](const one& x) { return x.message.body.message_id; });
+  }
+
+  std::string text() const {
+    std::string out = "[";
+    for (const auto& x : found) {
+      if (out.size() > 1)
+        out += ',';
+      out += message_json(x.channel, x.message);
+    }
+    return out += ']';
+  }
+
+  /// The last message of each channel. Shape: sorted by age.
+  std::vector<read_mark> marks() const {
+    std::map<channel_key, message_seq> last;
+    for (const auto& x : found)
+      last[x.channel] = x.message.seq;
+    std::vector<read_mark> out;
+    for (auto& [channel, seq] : last)
+      out.push_back({channel, seq});
+    return out;
+  }
+};
+
+/// Adds what the user has not read of the channels of one page.
+waiting<errc> add_unread(http_call& call,
+                         const std::vector<conversation_view>& page,
+                         std::size_t limit, missed_commands& to) {
+  auto ends = co_await read_ends(call, page);
+  if (!ends)
+    co_return ends.error();
+  for (std::size_t i = 0; i < page.size() && !to.full(limit); ++i) {
+    if ((*ends)[i].last_seq <= page[i].read_to)
+      continue;
+    history_range range;
+    range.channel = page[i].channel;
+    range.first = page[i].read_to + 1;
+    range.limit = static_cast<std::uint32_t>(limit - to.found.size());
+    range.which = history_range::order::oldest;
+    auto messages = co_await read_what_fits(call, range, read_applied);
+    if (messages)
+      to.add(page[i].channel, *std::move(messages));
+    else if (!is_down(messages.error()))
+      co_return messages.error();
+  }
+  co_return errc::none;
+}
+
+} // namespace
+
+http_reply message_sync(http_call& call) {
+  auto request = parse_command_sync(call.body);
+  if (!request)
+    co_return failure(request.error().text);
+  missed_commands missed;
+  channel_key after;
+  for (auto more = true; more && !missed.full(request->limit);) {
+    auto page = co_await read_conversations(call, request->uid,
+                                            command::conversation_kind::command,
+                                            after, command_page_max);
+    if (!page)
+      co_return failure(page.error());
+    more = page->size() == command_page_max;
+    if (more)
+      after = page->back().channel;
+    auto e = co_await add_unread(call, *page, request->limit, missed);
+    if (e != errc::none)
+      co_return failure(e);
+  }
+  missed.sort_by_age();
+  call.synced.remember(request->uid, missed.marks());
+  co_return http_answer{200, missed.text()};
+}
+
+http_reply message_sync_ack(http_call& call) {
+  auto uid = parse_command_ack(call.body);
+  if (!uid)
+    co_return failure(uid.error().text);
+  auto marks = call.synced.take(*uid);
+  if (marks.empty())
+    co_return ok();
+  auto e = co_await note_read(call, *uid, marks);
+  if (e == errc::none)
+    co_return ok();
+  call.synced.remember(*uid, std::move(marks)); // to be acknowledged again
+  co_return failure(e);
+}
+
+} // namespace jindou::actors::http

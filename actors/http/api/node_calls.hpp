@@ -1,0 +1,96 @@
+#pragma once
+
+#include "actors/http/server/http_call.hpp"
+#include "messages/channel.hpp"
+#include "messages/command.hpp"
+#include "messages/errc.hpp"
+#include "messages/history.hpp"
+#include "messages/policy.hpp"
+#include "messages/user.hpp"
+
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+/// The questions of the endpoints to the rest of the node, each answered by
+/// the deadline of the call.
+namespace jindou::actors::http {
+
+template <class T>
+using waiting = boost::asio::awaitable<T>;
+
+/// Whether the group of a channel is down. That costs its channels, not a list
+/// of many.
+bool is_down(errc e);
+
+/// What became of a message.
+struct submit_outcome {
+  errc verdict = errc::none;
+  jindou::message_id message_id = 0;
+  message_seq seq = 0;
+};
+
+/// Reads what is applied of a channel, without its lists.
+waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel);
+
+/// Carries out an order and answers: 200 if every command changed or found what
+/// it names, and all that follows from it stands.
+waiting<http_answer> answer_order(http_call& call, channel_order order);
+
+/// Gives messages to their channels, all at once.
+/// Shape: one outcome per batch of one message; a channel that did not answer
+///        shows as `verdict`.
+waiting<std::vector<submit_outcome>> submit_all(http_call& call,
+                                                std::vector<submit_batch> all);
+
+/// Where the channels of conversations end; see `channel_end`. Asks for few at
+/// a time, so that nobody waits for many.
+waiting<result<std::vector<channel_end>>>
+read_ends(http_call& call, std::span<const conversation_view> of);
+
+/// Reads a list of a channel, as `read_ends` does.
+waiting<result<std::vector<list_member>>>
+read_members(http_call& call, const channel_key& channel, command::list list);
+
+/// Reads history of a channel.
+waiting<result<history>> read_history(http_call& call, history_range range);
+
+/// The same past the queue of the channel; see `node_functions::fetch_history`.
+waiting<result<history>> read_applied(http_call& call, history_range range);
+
+/// The same of many channels at once.
+waiting<std::vector<result<history>>>
+read_applied_all(http_call& call, const std::vector<history_range>& ranges);
+
+/// Lets one of both read; where it is too large for one answer, fewer messages.
+/// Halves the limit of `range` for that.
+waiting<result<history>>
+read_what_fits(http_call& call, history_range& range,
+               waiting<result<history>> (*read)(http_call&, history_range));
+
+/// Reads a page of the conversations of a user; see `fetch_conversations`.
+waiting<result<std::vector<conversation_view>>>
+read_conversations(http_call& call, std::string uid, std::uint8_t kind,
+                   channel_key after, std::size_t limit);
+
+/// Proposes commands to the group that keeps a user.
+waiting<errc> propose_for(http_call& call, const std::string& uid,
+                          std::vector<command::any> commands);
+
+/// Notes that a user has read channels up to these marks.
+waiting<errc> note_read(http_call& call, const std::string& uid,
+                        const std::vector<read_mark>& marks);
+
+/// Reads a user and the device record of one flag.
+waiting<result<user_view>> read_user(http_call& call, std::string uid,
+                                     std::uint8_t device_flag);
+
+/// Writes a device record, after the events that wait for the user.
+waiting<errc> write_token(http_call& call, std::string uid, set_token event);
+
+/// Ends sessions of a user, after the events that wait for it.
+waiting<errc> end_sessions_of(http_call& call, std::string uid,
+                              end_sessions event);
+
+} // namespace jindou::actors::http

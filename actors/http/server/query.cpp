@@ -1,0 +1,82 @@
+#include "actors/http/server/query.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::http {
+
+namespace {
+
+int hex_digit(char c) {
+  if (c >= '0' && c <= '9')
+    return c - '0';
+  if (c >= 'a' && c <= 'f')
+    return c - 'a' + 10;
+  if (c >= 'A' && c <= 'F')
+    return c - 'A' + 10;
+  return -1;
+}
+
+std::optional<std::string> decoded(std::string_view text) {
+  std::string out;
+  out.reserve(text.size());
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '+') {
+      out += ' ';
+    } else if (text[i] != '%') {
+      out += text[i];
+    } else {
+      auto high = i + 2 < text.size() ? hex_digit(text[i + 1]) : -1;
+      auto low = i + 2 < text.size() ? hex_digit(text[i + 2]) : -1;
+      if (high < 0 || low < 0)
+        return std::nullopt;
+      out += static_cast<char>(high * 16 + low);
+      i += 2;
+    }
+  }
+  return out;
+}
+
+/// Returns where the host of a URL begins; 0: it is a path.
+std::size_t host_of(std::string_view target) {
+  auto same = [](char small, char any) { return small == (any | 0x20); };
+  for (std::string_view scheme : {"http://", "https://"})
+    if (target.size() >= scheme.size()
+        && std::equal(scheme.begin(), scheme.end(), target.begin(), same))
+      return scheme.size();
+  return 0;
+}
+
+} // namespace
+
+target_parts split_target(std::string_view target) {
+  target = target.substr(0, target.find('#'));
+  auto host = host_of(target);
+  target.remove_prefix(host);
+  auto mark = target.find('?');
+  auto path = target.substr(0, mark);
+  auto query = mark == std::string_view::npos ? std::string_view{}
+                                              : target.substr(mark + 1);
+  if (host == 0)
+    return {path, query};
+  auto slash = path.find('/');
+  if (path.empty() || slash == 0)
+    return {}; // a URL without host
+  return {slash == std::string_view::npos ? "/" : path.substr(slash), query};
+}
+
+std::optional<std::string> query_value(std::string_view query,
+                                       std::string_view name) {
+  while (!query.empty()) {
+    auto end = query.find('&');
+    auto pair = query.substr(0, end);
+    query.remove_prefix(end == std::string_view::npos ? query.size() : end + 1);
+    auto equals = pair.find('=');
+    if (decoded(pair.substr(0, equals)) != name)
+      continue;
+    return decoded(equals == std::string_view::npos ? std::string_view{}
+                                                    : pair.substr(equals + 1));
+  }
+  return std::nullopt;
+}
+
+} // namespace jindou::actors::http
