@@ -13,9 +13,7 @@ jindou_test(apps unit/apps MAY_USE jindou_app_bench jindou_app_client jindou_app
             jindou_app_shell jindou_messages jindou_asio LABELS unit)
 jindou_test(
   fuzz fuzz
-  MAY_USE jindou_messages jindou_actors SQLite::SQLite3
-          $<$<NOT:$<BOOL:${JINDOU_SANITIZE}>>:jindou_storage>
-          $<$<NOT:$<BOOL:${JINDOU_SANITIZE}>>:jindou_configs>
+  MAY_USE jindou_actors jindou_configs jindou_test_stores
   LABELS unit)
 jindou_test(mutants mutants MAY_USE jindou_test_stores LABELS unit)
 jindou_test(tidy tidy LABELS tidy)

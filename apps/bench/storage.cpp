@@ -1,7 +1,7 @@
 #include "apps/bench/storage.hpp"
 
 #include "messages/command.hpp"
-#include "storage/log_store.hpp"
+#include "storage/log/log_store.hpp"
 
 #include <array>
 #include <filesystem>

@@ -1,9 +1,9 @@
 #include "apps/node/backup_room.hpp"
 
 #include "apps/node/store_fault.hpp"
-#include "storage/copy_manifest.hpp"
+#include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
-#include "storage/secret_copies.hpp"
 
 #include <caf/send.hpp>
 #include <nlohmann/json.hpp>

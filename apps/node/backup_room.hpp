@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "storage/copy_desk.hpp"
+#include "storage/copies/copy_desk.hpp"
 
 #include <functional>
 #include <mutex>

@@ -3,7 +3,7 @@
 #include "actors/session/recv_memory.hpp"
 #include "apps/node/house.hpp"
 #include "apps/node/told_address.hpp"
-#include "storage/damage_book.hpp"
+#include "storage/start/damage_book.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "apps/node/secret_file.hpp"
 #include "apps/node/store_fault.hpp"
 #include "configs/command_line.hpp"
-#include "storage/restore.hpp"
+#include "storage/copies/restore.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -6,12 +6,12 @@
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
 #include "configs/command_line.hpp"
-#include "storage/applier.hpp"
-#include "storage/damage_book.hpp"
-#include "storage/log_store.hpp"
-#include "storage/log_writer.hpp"
-#include "storage/reader.hpp"
-#include "storage/reader_shell.hpp"
+#include "storage/log/log_store.hpp"
+#include "storage/log/log_writer.hpp"
+#include "storage/log/reader.hpp"
+#include "storage/log/reader_shell.hpp"
+#include "storage/start/damage_book.hpp"
+#include "storage/state/applier.hpp"
 #include "storage/store_health.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -7,7 +7,7 @@
 #include "messages/cluster.hpp"
 #include "messages/metrics.hpp"
 #include "messages/result.hpp"
-#include "storage/applier.hpp"
+#include "storage/state/applier.hpp"
 
 #include <caf/actor_system.hpp>
 

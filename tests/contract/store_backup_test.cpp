@@ -1,4 +1,4 @@
-#include "storage/restore.hpp"
+#include "storage/copies/restore.hpp"
 #include "tests/contract/power_campaign.hpp"
 
 #include <fstream>

@@ -1,6 +1,6 @@
-#include "storage/apply.hpp"
-#include "storage/memory_tables.hpp"
+#include "storage/state/apply.hpp"
 #include "tests/fuzz/log_records.hpp"
+#include "tests/support/memory_tables.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "messages/little_endian.hpp"
 #include "messages/record.hpp"
-#include "storage/block.hpp"
-#include "storage/head.hpp"
+#include "storage/state/block.hpp"
+#include "storage/state/head.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "storage/journal.hpp"
+#include "storage/state/journal.hpp"
 
 #include "messages/little_endian.hpp"
 #include "messages/record.hpp"

@@ -1,5 +1,5 @@
 #include "messages/little_endian.hpp"
-#include "storage/tail_scan.hpp"
+#include "storage/start/tail_scan.hpp"
 #include "tests/fuzz/log_records.hpp"
 
 #include <algorithm>

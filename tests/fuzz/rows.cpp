@@ -1,6 +1,6 @@
 #include "messages/little_endian.hpp"
 #include "messages/record.hpp"
-#include "storage/dedupe_ring.hpp"
+#include "storage/state/dedupe_ring.hpp"
 #include "storage/work.hpp"
 #include "tests/fuzz/target.hpp"
 

@@ -34,20 +34,12 @@ list(APPEND decoders
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
      messages/wire/jsonrpc_scanner.cpp)
 list(APPEND decoders
-     storage/apply.cpp storage/apply_records.cpp storage/block.cpp
-     storage/dedupe_ring.cpp storage/head.cpp storage/journal.cpp
-     storage/memory_tables.cpp storage/sqlite.cpp storage/tail_scan.cpp
+     storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
+     storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
+     tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      storage/work.cpp)
 
-# test_fuzz links whole rooms where they are built anyway; under the sanitizers
-# only these two are.
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)
-  if(JINDOU_SANITIZE)
-    set(others ${decoders})
-    list(FILTER others INCLUDE REGEX "^(configs|storage)/")
-    list(TRANSFORM others PREPEND ../../)
-    list(APPEND sources ${others})
-  endif()
 endif()
 set(unity OFF)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/command.hpp"
-#include "storage/log_store.hpp"
+#include "storage/log/log_store.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "storage/apply.hpp"
-#include "storage/log_store.hpp"
-#include "storage/memory_tables.hpp"
-#include "storage/state_store.hpp"
+#include "storage/log/log_store.hpp"
+#include "storage/state/apply.hpp"
+#include "storage/state/state_store.hpp"
 #include "tests/support/entry_maker.hpp"
+#include "tests/support/memory_tables.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

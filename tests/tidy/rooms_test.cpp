@@ -67,14 +67,14 @@ const names pure_files{
   "cluster/host",
   "cluster/raft/core",
   "cluster/raft/log",
-  "storage/block",
-  "storage/dedupe_ring",
-  "storage/disk_room",
-  "storage/head",
-  "storage/journal",
-  "storage/memory_tables",
-  "storage/start_check",
-  "storage/tail_runs",
+  "storage/state/block",
+  "storage/state/dedupe_ring",
+  "storage/log/disk_room",
+  "storage/state/head",
+  "storage/state/journal",
+  "tests/support/memory_tables",
+  "storage/start/start_check",
+  "storage/log/tail_runs",
   "storage/varint",
 };
 
@@ -256,7 +256,7 @@ TEST(rooms_test, knows_only_pure_files_that_are_there) {
 }
 
 TEST(rooms_test, keeps_unit_tests_in_their_room) {
-  auto line = "#include \"storage/log_store.hpp\"";
+  auto line = "#include \"storage/log/log_store.hpp\"";
   EXPECT_EQ(only_fault("tests/unit/storage/x_test.cpp", line), "");
   EXPECT_EQ(only_fault("tests/unit/node/x_test.cpp", line), "");
   EXPECT_EQ(only_fault("tests/contract/x_test.cpp", line), "");

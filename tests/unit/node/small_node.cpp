@@ -1,9 +1,9 @@
 #include "tests/unit/node/small_node.hpp"
 
 #include "cluster/slot_table.hpp"
-#include "storage/applier.hpp"
-#include "storage/log_writer.hpp"
-#include "storage/reader_shell.hpp"
+#include "storage/log/log_writer.hpp"
+#include "storage/log/reader_shell.hpp"
+#include "storage/state/applier.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>

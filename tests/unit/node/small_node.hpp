@@ -4,8 +4,8 @@
 #include "messages/actors.hpp"
 #include "messages/command.hpp"
 #include "messages/history.hpp"
-#include "storage/log_store.hpp"
-#include "storage/store_start.hpp"
+#include "storage/log/log_store.hpp"
+#include "storage/start/store_start.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/applier.hpp"
+#include "storage/state/applier.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/store_driver.hpp"

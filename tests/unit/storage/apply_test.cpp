@@ -1,9 +1,9 @@
 #include "messages/hash.hpp"
 #include "messages/little_endian.hpp"
-#include "storage/apply.hpp"
-#include "storage/memory_tables.hpp"
+#include "storage/state/apply.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/former_record.hpp"
+#include "tests/support/memory_tables.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "storage/copy_manifest.hpp"
-#include "storage/data_folder.hpp"
+#include "storage/copies/copy_manifest.hpp"
+#include "storage/start/data_folder.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "storage/cut_scheduler.hpp"
+#include "storage/state/cut_scheduler.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "storage/damage_book.hpp"
+#include "storage/start/damage_book.hpp"
 #include "tests/support/caught_lines.hpp"
 
 #include <gtest/gtest.h>

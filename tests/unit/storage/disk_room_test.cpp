@@ -1,4 +1,4 @@
-#include "storage/disk_room.hpp"
+#include "storage/log/disk_room.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "storage/data_folder.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/sqlite.hpp"
+#include "storage/start/data_folder.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "storage/history_part.hpp"
+#include "storage/log/history_part.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "messages/limits.hpp"
-#include "storage/log_store.hpp"
+#include "storage/log/log_store.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"

@@ -1,6 +1,6 @@
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
-#include "storage/log_writer.hpp"
+#include "storage/log/log_writer.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"

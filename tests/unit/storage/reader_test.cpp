@@ -1,5 +1,5 @@
 #include "messages/counter.hpp"
-#include "storage/reader_shell.hpp"
+#include "storage/log/reader_shell.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"

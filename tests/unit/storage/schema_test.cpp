@@ -1,4 +1,4 @@
-#include "storage/log_store.hpp"
+#include "storage/log/log_store.hpp"
 #include "storage/schema.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -1,4 +1,4 @@
-#include "storage/restore.hpp"
+#include "storage/copies/restore.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"

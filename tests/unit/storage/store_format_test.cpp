@@ -1,8 +1,8 @@
 #include "messages/record.hpp"
-#include "storage/block.hpp"
-#include "storage/dedupe_ring.hpp"
-#include "storage/head.hpp"
-#include "storage/journal.hpp"
+#include "storage/state/block.hpp"
+#include "storage/state/dedupe_ring.hpp"
+#include "storage/state/head.hpp"
+#include "storage/state/journal.hpp"
 #include "storage/varint.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
-#include "storage/data_folder.hpp"
-#include "storage/log_store.hpp"
+#include "storage/log/log_store.hpp"
 #include "storage/plain_file.hpp"
+#include "storage/start/data_folder.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"

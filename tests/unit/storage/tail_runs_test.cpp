@@ -1,4 +1,4 @@
-#include "storage/tail_runs.hpp"
+#include "storage/log/tail_runs.hpp"
 
 #include <gtest/gtest.h>
 

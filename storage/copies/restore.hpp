@@ -1,0 +1,26 @@
+#pragma once
+
+#include "storage/copies/copy_manifest.hpp"
+
+#include <string>
+
+namespace jindou::storage {
+
+/// What a restore made.
+struct restored_store {
+  std::string data_uuid;
+  std::uint64_t bytes = 0;
+};
+
+/// Makes the store of a data directory from a backup: the same messages, a new
+/// identity. Secrets that lie there stay, those that are missing come from the
+/// backup. The store gets its name last; until then, and when it fails, a file
+/// says that there is to be one: starts refuse, another restore takes over.
+/// Errors: `fault::corrupt` for a backup that is not whole, `foreign` for a
+///         directory with a store, `newer_schema`, `locked`, `full` and those
+///         of the disk.
+result<restored_store> restore(const std::string& backup_dir,
+                               const std::string& data_dir,
+                               const progress_fun& progress);
+
+} // namespace jindou::storage

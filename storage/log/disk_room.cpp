@@ -1,0 +1,50 @@
+#include "storage/log/disk_room.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Enough for a few flushes, where no bound is set.
+constexpr std::uint64_t least_room = 1 << 20;
+
+std::string mib(std::uint64_t bytes) {
+  return std::to_string(bytes >> 20) + " MiB";
+}
+
+} // namespace
+
+void disk_room::measured(std::uint64_t free, std::uint64_t reserved,
+                         bool stuck) {
+  free_ = free;
+  reserved_ = reserved;
+  low_ = free < (low_ ? wanted() : limits_.free_min) || (low_ && stuck);
+}
+
+bool disk_room::has_room_for_reserve() const {
+  return owed() == 0 || free_ >= limits_.free_min + owed();
+}
+
+std::string disk_room::what_lacks() const {
+  auto needed = wanted();
+  if (free_ >= needed)
+    return "the disk, or a quota, has no room for a write";
+  auto option = owed() > 0 ? "storage.reserve-bytes" : "a flush";
+  if (needed == limits_.free_min)
+    option = "storage.free-bytes-min";
+  auto missing = needed - free_ + (1 << 20) - 1; // rounded up
+  return mib(missing) + " of disk space are missing: " + mib(free_)
+         + " are free, " + option + " asks for " + mib(needed);
+}
+
+std::uint64_t disk_room::owed() const {
+  return limits_.reserve - std::min(limits_.reserve, reserved_);
+}
+
+/// Messages may not eat what the reserve gave for more important things.
+std::uint64_t disk_room::wanted() const {
+  return std::max(limits_.free_min, owed() + least_room);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,184 @@
+#include "storage/log.hpp"
+#include "storage/log/log_writer.hpp"
+
+#include <chrono>
+#include <utility>
+
+// What the log writer does beside flushes: copies of the store, damaged
+// replicas, and the room on the disk.
+
+namespace jindou::storage {
+
+namespace {
+
+// Together at most 128 MiB/s.
+constexpr int pages_per_copy_step = 32;
+constexpr std::chrono::milliseconds copy_interval{2};
+
+} // namespace
+
+// -- copies -------------------------------------------------------------------
+
+/// Copies a few pages and gives way to what waits: a flush may be late by one
+/// step, not by a copy.
+void log_writer_state::copy() {
+  auto now = self_->clock().now();
+  if (!copy_order_) {
+    copy_order_ = options_.desk->take();
+    if (!copy_order_)
+      return;
+    auto begun = options_.store->copy_to(copy_order_->path);
+    if (!begun)
+      return end_copy(begun.error());
+    copy_.emplace(std::move(*begun));
+  } else if (now < copy_at_) {
+    return;
+  }
+  if (failed_ || copy_order_->given_up)
+    return end_copy(error{fault::io, 0, 0, "the copy was given up"});
+  auto done = copy_->step(pages_per_copy_step);
+  if (!done)
+    return end_copy(done.error());
+  if (*done)
+    return end_copy({});
+  copy_order_->pages_total = copy_->total();
+  copy_order_->pages_left = copy_->left();
+  copy_at_ = self_->clock().now() + copy_interval;
+  self_->delayed_send(log_writer_actor{self_}, copy_interval,
+                      atom::flush::value);
+}
+
+void log_writer_state::end_copy(result<void> how) {
+  copy_.reset();
+  if (copy_order_)
+    std::exchange(copy_order_, nullptr)->done.set_value(std::move(how));
+}
+
+// -- the quarantine -----------------------------------------------------------
+
+void log_writer_state::on_order(const quarantine_order& order) {
+  if (failed_)
+    return order.answer->answer(errc::disk_failed);
+  auto table = options_.store->quarantine();
+  auto found = table.list(order.no);
+  auto done = found ? result<void>{} : result<void>{found.error()};
+  if (done && order.what == quarantine_order::act::drop)
+    done = table.drop(order.no);
+  if (done)
+    return order.answer->answer(std::move(*found));
+  order.answer->answer(errc::unavailable);
+  if (!passes(done.error().what))
+    fail(done.error());
+}
+
+// -- bad days -----------------------------------------------------------------
+
+/// Marks damaged replicas, and tells the applier that they are.
+void log_writer_state::set_aside() {
+  for (auto& [work, told] : std::exchange(asides_, {})) {
+    auto done = options_.store->set_aside(work->group);
+    if (!done && !passes(done.error().what))
+      return fail(done.error());
+    if (!told)
+      self_->send(work->from, work);
+    if (!told && !done) // applier and host know
+      log().warn("[damage-not-noted] group {} is damaged, which is noted "
+                 "later: {}",
+                 work->group, done.error().context);
+    if (!done)
+      asides_.push_back({work, true}); // the next flush tries again
+  }
+}
+
+/// Measures the free space when it is time for it.
+void log_writer_state::probe() {
+  auto now = self_->clock().now();
+  if (options_.probe.count() == 0 || now < probe_at_)
+    return;
+  probe_at_ = now + options_.probe;
+  self_->delayed_send(log_writer_actor{self_}, options_.probe,
+                      atom::flush::value);
+  look_at_files();
+  look_at_room();
+}
+
+/// Where nothing is written nobody else would notice.
+void log_writer_state::look_at_files() {
+  auto there = options_.store->look_at_files();
+  if (!there)
+    fail(there.error());
+}
+
+void log_writer_state::look_at_room() {
+  auto free = options_.free_bytes ? result<std::uint64_t>{options_.free_bytes()}
+                                  : options_.store->free_bytes();
+  if (!free)
+    return; // a write will tell
+  options_.health->free_bytes = *free;
+  auto stuck = held_up_ == fault::full && works_wait();
+  room_.measured(*free, options_.store->reserved(), stuck);
+  if (!stuck && room_.owed() > 0 && room_.has_room_for_reserve())
+    options_.store->reserve(options_.room.reserve);
+  show_room();
+}
+
+/// Says once why nothing can be written.
+void log_writer_state::held_up(const error& why) {
+  auto before = std::exchange(held_up_, why.what);
+  if (why.what == fault::full) {
+    if (before != fault::full)
+      log().error("[disk-full] the store has no room: {}", why.context);
+    use_reserve();
+  } else if (before != fault::locked) {
+    log().warn("[store-locked] another program writes store.db; until it is "
+               "done the store takes no messages");
+    show_room();
+  }
+}
+
+void log_writer_state::freed() {
+  if (std::exchange(held_up_, fault::none) == fault::full)
+    log().info("[disk-room] the store has room again");
+  else
+    log().info("[store-unlocked] the store can be written again");
+  show_room();
+}
+
+/// A write found no room: the reserve makes some, for votes and for what was
+/// accepted before.
+void log_writer_state::use_reserve() {
+  room_.refused();
+  auto freed = options_.store->use_reserve();
+  show_room();
+  if (freed == 0)
+    return;
+  log().warn("[reserve-used] the store frees {} bytes of its reserve", freed);
+  // Begins the write-ahead log anew, so that it does not take that room.
+  auto done = options_.store->checkpoint();
+  if (!done && done.error().what != fault::full)
+    fail(done.error());
+}
+
+void log_writer_state::show_room() {
+  auto low = room_.low();
+  auto& health = *options_.health;
+  std::shared_ptr<const std::string> words;
+  if (low)
+    words = std::make_shared<const std::string>(room_.what_lacks());
+  else if (held_up_ == fault::locked)
+    words
+      = std::make_shared<const std::string>("another program writes store.db");
+  health.lacks = std::move(words);
+  if (health.no_room.exchange(low) == low)
+    return;
+  if (low)
+    log().error("[store-refuses] the store takes no new messages, reads and "
+                "log-ins go on: {}",
+                room_.what_lacks());
+  else
+    log().info("[store-accepts] the store takes messages again, {} MiB are "
+               "free",
+               health.free_bytes >> 20);
+}
+
+} // namespace jindou::storage

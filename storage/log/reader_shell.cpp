@@ -1,0 +1,112 @@
+#include "storage/log/reader_shell.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/counter.hpp"
+#include "messages/limits.hpp"
+#include "storage/log.hpp"
+#include "storage/log/history_part.hpp"
+
+#include <algorithm>
+#include <exception>
+
+namespace jindou::storage {
+
+reader_actor::behavior_type
+reading(reader_actor::stateful_pointer<reader_state> self,
+        reader_options options) {
+  self->state.start(std::move(options));
+  self->set_exception_handler([self](std::exception_ptr&) -> caf::error {
+    self->state.fail(); // else its part of the reads goes to a dead actor
+    return caf::exit_reason::unhandled_exception;
+  });
+  return {
+    [self](const read_rows_ptr& x) { self->state.on_read(*x); },
+    [self](const search_own_ptr& x) { self->state.on_search(x); },
+    [self](atom::status) { return self->state.on_status(); },
+  };
+}
+
+void reader_state::start(reader_options options) {
+  options_ = std::move(options);
+}
+
+/// A page that lacks damaged messages goes on behind them: the applier knows
+/// where.
+void reader_state::on_read(const read_rows& x) {
+  ++reads_;
+  options_.counters->add(counter::history_reads);
+  auto& request = *x.request;
+  auto part = read(x);
+  if (!part)
+    return request.answer->answer(part.error());
+  auto rest = part->missing.empty() ? std::optional<history_range>{}
+                                    : rest_of(request.range, *part);
+  if (!part->missing.empty())
+    note_missing(x, *part);
+  add_part(request.so_far, *std::move(part), request.range.which);
+  if (!rest || request.so_far.missing.size() >= limits::history_rows_max)
+    return request.answer->answer(std::move(request.so_far));
+  request.range = *std::move(rest);
+  self_->send(caf::actor_cast<applier_actor>(self_->current_sender()),
+              x.request);
+}
+
+std::string reader_state::on_status() const {
+  return "reads " + std::to_string(reads_) + "\n";
+}
+
+jindou::result<history> reader_state::read(const read_rows& x) {
+  JINDOU_ASSERT(x.positions.size() == x.seqs.size());
+  if (x.positions.size() > limits::history_rows_max)
+    return errc::too_large;
+  auto bytes = limits::history_bytes_max;
+  for (auto& m : x.request->so_far.messages)
+    bytes -= std::min(bytes, m.record.size());
+  auto records = options_.store->records(x.positions, bytes);
+  if (!records)
+    return errc_of(records.error());
+  auto res = history_of(x.request->range.channel, x.seqs, *records);
+  res.last_seq = x.last_seq;
+  res.own_seq = x.own_seq;
+  return res;
+}
+
+/// Where the position itself is lost, the applier has said so.
+void reader_state::note_missing(const read_rows& x, const history& part) {
+  auto missing = part.missing.begin();
+  for (std::size_t i = 0; i < x.seqs.size(); ++i) {
+    if (missing == part.missing.end() || x.seqs[i] != *missing)
+      continue;
+    ++missing;
+    if (x.positions[i] != 0)
+      options_.damage->add({table::log,
+                            static_cast<std::int64_t>(x.positions[i]),
+                            words_of(x.request->range.channel, x.seqs[i])});
+  }
+}
+
+void reader_state::on_search(const search_own_ptr& x) {
+  const auto& range = x->request->range;
+  auto found = options_.store->last_of(x->positions, range.own_of);
+  if (!found)
+    return x->request->answer->answer(errc_of(found.error()));
+  x->found = *found == 0 ? 0 : x->first + *found - 1;
+  self_->send(caf::actor_cast<applier_actor>(self_->current_sender()), x);
+}
+
+void reader_state::fail() {
+  options_.fatal({fault::threw, 0, 0, "exception in a reader"});
+}
+
+errc reader_state::errc_of(const error& why) const {
+  if (why.what == fault::locked)
+    return errc::unavailable;
+  if (why.what == fault::full)
+    return errc::too_large;
+  log().error("[history-read-failed] reading failed ({}, sqlite {}): {}",
+              to_string(why.what), why.sqlite_code, why.context);
+  options_.fatal(why);
+  return errc::disk_failed;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "messages/actors.hpp"
+#include "messages/metrics.hpp"
+#include "storage/log/reader.hpp"
+#include "storage/start/damage_book.hpp"
+
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+#include <functional>
+#include <memory>
+
+namespace jindou::storage {
+
+struct reader_options {
+  /// Opened by whoever spawns; this actor's alone from then on.
+  std::shared_ptr<reader> store;
+  metrics_ptr counters;
+  /// Called when the disk failed or a handler threw; the node ends the process
+  /// in it.
+  std::function<void(const error&)> fatal;
+  /// Where damaged messages are named.
+  std::shared_ptr<damage_book> damage = std::make_shared<damage_book>();
+};
+
+/// Memory of a READER.
+class reader_state {
+public:
+  static constexpr const char* name = "jindou.reader";
+
+  explicit reader_state(reader_actor::pointer self) : self_(self) {
+    // nop
+  }
+
+  void start(reader_options options);
+  void on_read(const read_rows& x);
+  void on_search(const search_own_ptr& x);
+  std::string on_status() const;
+
+  /// Ends the process: without this reader a part of the reads finds nobody.
+  void fail();
+
+private:
+  jindou::result<history> read(const read_rows& x);
+  void note_missing(const read_rows& x, const history& part);
+  errc errc_of(const error& why) const;
+
+  reader_actor::pointer self_;
+  reader_options options_;
+  std::uint64_t reads_ = 0;
+};
+
+/// Creates the behavior of a READER.
+reader_actor::behavior_type
+reading(reader_actor::stateful_pointer<reader_state> self,
+        reader_options options);
+
+} // namespace jindou::storage

@@ -1,0 +1,78 @@
+#include "storage/start/damage_book.hpp"
+
+#include "storage/log.hpp"
+
+#include <charconv>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr std::string_view log_prefix = "damaged log ";
+constexpr std::string_view ix_prefix = "damaged ix ";
+
+} // namespace
+
+std::string words_of(const channel_key& channel, message_seq seq) {
+  return "message " + std::to_string(seq) + " of channel "
+         + std::to_string(channel.type) + "/" + channel.id;
+}
+
+std::string name_of(const damaged_row& x) {
+  auto prefix = x.in == table::log ? log_prefix : ix_prefix;
+  return std::string{prefix} + std::to_string(x.key);
+}
+
+row_put put_of(const damaged_row& x) {
+  return {table::store_meta, {name_of(x), x.what}};
+}
+
+std::optional<damaged_row> damaged_row_of(std::string_view name,
+                                          std::string_view what) {
+  damaged_row res;
+  res.in = name.starts_with(log_prefix) ? table::log : table::ix;
+  auto prefix = res.in == table::log ? log_prefix : ix_prefix;
+  if (!name.starts_with(prefix))
+    return std::nullopt;
+  auto digits = name.substr(prefix.size());
+  auto end = digits.data() + digits.size();
+  auto read = std::from_chars(digits.data(), end, res.key);
+  if (read.ec != std::errc{} || read.ptr != end)
+    return std::nullopt;
+  res.what = what;
+  return res;
+}
+
+damage_book::damage_book(const std::vector<damaged_row>& known, listener on_new)
+    : on_new_(std::move(on_new)) {
+  for (auto& x : known)
+    rows_.emplace(std::pair{x.in, x.key}, x.what);
+}
+
+void damage_book::add(damaged_row x) {
+  {
+    std::lock_guard guard{mutex_};
+    std::pair key{x.in, x.key};
+    auto known = rows_.find(key);
+    if (known == rows_.end() ? rows_.size() >= damaged_rows_max
+                             : known->second == x.what)
+      return;
+    rows_.insert_or_assign(key, x.what); // a start knows no better name
+  }
+  log().error("[message-damaged] store has lost {}; everything else goes on",
+              x.what);
+  if (on_new_)
+    on_new_(x);
+}
+
+std::size_t damage_book::size() const {
+  std::lock_guard guard{mutex_};
+  return rows_.size();
+}
+
+std::string damage_book::first() const {
+  std::lock_guard guard{mutex_};
+  return rows_.empty() ? std::string{} : rows_.begin()->second;
+}
+
+} // namespace jindou::storage
