@@ -29,8 +29,8 @@ struct directory_options {
 };
 
 /// Finds or spawns the actor of a key and hands it deliveries. Loses none: a
-/// sender takes its places *before* it sends, an actor closes its door only
-/// when nobody holds one, and whoever meets a closed door makes the next
+/// sender takes its places *before* it sends, an actor closes its lease only
+/// when nobody holds one, and whoever meets a closed lease makes the next
 /// incarnation.
 template <class Handle, class Batch>
 class directory {
@@ -47,22 +47,22 @@ public:
   void deliver(std::string_view key, const delivery_ptr<Batch>& x) {
     for (;;) {
       auto r = find_or_spawn(key);
-      if (!r.place)
+      if (!r.lease)
         return x->answer(errc::stopping);
-      switch (x->enter(r.place, steady_ns(), options_.queue_max)) {
-      case lease::door::open:
+      switch (x->enter(r.lease, steady_ns(), options_.queue_max)) {
+      case lease::admission::open:
         caf::anon_send(r.handle, x);
         return;
-      case lease::door::full:
+      case lease::admission::full:
         options_.stats->add(options_.full);
         return x->answer(errc::busy);
-      case lease::door::closed: // it retired between look-up and door
-        forget(key, r.place.get());
+      case lease::admission::closed: // it retired since the look-up
+        forget(key, r.lease.get());
       }
     }
   }
 
-  /// Returns the living actor of a key; without a place if there is none.
+  /// Returns the living actor of a key; without a lease if there is none.
   ref find(std::string_view key) {
     auto& s = at(key);
     std::lock_guard guard{s.mx};
@@ -76,21 +76,21 @@ public:
     auto& s = at(key);
     std::lock_guard guard{s.mx};
     auto i = s.refs.find(key);
-    if (i == s.refs.end() || i->second.place.get() != who)
+    if (i == s.refs.end() || i->second.lease.get() != who)
       return;
     dropped = std::move(i->second);
     s.refs.erase(i);
     options_.stats->add(options_.retired);
   }
 
-  /// Calls `f(key, place)` for every actor while its shard is locked: for looks
+  /// Calls `f(key, lease)` for every actor while its shard is locked: for looks
   /// that copy next to nothing.
   template <class F>
   void look(F f) const {
     for (auto& s : shards_) {
       std::lock_guard guard{s.mx};
       for (auto& [key, r] : s.refs)
-        f(key, *r.place);
+        f(key, *r.lease);
     }
   }
 
@@ -120,7 +120,7 @@ public:
   /// Sum of the places taken in all queues.
   std::int64_t depth() const {
     std::int64_t n = 0;
-    look([&n](auto&, const lease& place) { n += place.depth(); });
+    look([&n](auto&, const lease& lease) { n += lease.depth(); });
     return n;
   }
 

@@ -21,7 +21,7 @@ namespace jindou::actors {
 using quarantine_fun = std::function<void(std::string_view)>;
 
 /// Base of every user, channel and pusher. Sits between the state and CAF's
-/// base: counts turns and time, closes the door when the actor ends in
+/// base: counts turns and time, closes the lease when the actor ends in
 /// whatever way, and catches what a handler throws.
 template <class Base>
 class resident_actor : public Base {
@@ -31,7 +31,7 @@ public:
   caf::resumable::resume_result resume(caf::execution_unit* eu,
                                        std::size_t max) override {
     auto t0 = std::chrono::steady_clock::now().time_since_epoch();
-    place_->begin_turn(t0.count());
+    lease_->begin_turn(t0.count());
     // Who may go on for a while looks at the clock behind each message: one may
     // take long.
     if (turn_.count() > 0)
@@ -42,26 +42,26 @@ public:
       res = Base::resume(eu, max);
       t1 = std::chrono::steady_clock::now().time_since_epoch();
     }
-    place_->busy_ns.fetch_add(static_cast<std::uint64_t>((t1 - t0).count()),
+    lease_->busy_ns.fetch_add(static_cast<std::uint64_t>((t1 - t0).count()),
                               std::memory_order_relaxed);
     // Once its mailbox is empty the actor may run on another thread already.
     if (active_.exchange(false, std::memory_order_relaxed))
-      place_->last_active_ns.store(t1.count(), std::memory_order_relaxed);
+      lease_->last_active_ns.store(t1.count(), std::memory_order_relaxed);
     auto begun = t0.count();
-    place_->running_since_ns.compare_exchange_strong(begun, 0,
+    lease_->running_since_ns.compare_exchange_strong(begun, 0,
                                                      std::memory_order_relaxed);
     return res;
   }
 
   bool cleanup(caf::error&& why, caf::execution_unit* host) override {
-    place_->shut(); // killed or thrown out: nobody may enter any more
+    lease_->shut(); // killed or thrown out: nobody may enter any more
     return Base::cleanup(std::move(why), host);
   }
 
-  /// The counters and the door, shared with the directory and with deliveries
+  /// The counters and the lease, shared with the directory and with deliveries
   /// that are on their way.
-  const std::shared_ptr<lease>& place() const {
-    return place_;
+  const std::shared_ptr<jindou::lease>& lease() const {
+    return lease_;
   }
 
   /// Lets the actor go on for this long before others have their turn. For the
@@ -82,7 +82,7 @@ public:
   /// never the actor.
   template <class F>
   void guarded(std::uint64_t events, F f) {
-    place_->handled.fetch_add(events, std::memory_order_relaxed);
+    lease_->handled.fetch_add(events, std::memory_order_relaxed);
     active_.store(true, std::memory_order_relaxed);
     reminded(std::move(f));
   }
@@ -94,7 +94,7 @@ public:
     try {
       f();
     } catch (const std::exception& e) {
-      place_->faults.fetch_add(1, std::memory_order_relaxed);
+      lease_->faults.fetch_add(1, std::memory_order_relaxed);
       this->on_fault(e.what());
     }
   }
@@ -113,11 +113,11 @@ private:
     } catch (const std::exception&) {
       // Out of memory, most likely: what is left of the event ends at its
       // deadline, and the actor goes on.
-      place_->faults.fetch_add(1, std::memory_order_relaxed);
+      lease_->faults.fetch_add(1, std::memory_order_relaxed);
     }
   }
 
-  std::shared_ptr<lease> place_ = std::make_shared<lease>();
+  std::shared_ptr<jindou::lease> lease_ = std::make_shared<jindou::lease>();
   std::chrono::nanoseconds turn_{0};
   /// Whether this turn had more than ticks.
   std::atomic<bool> active_{true};
@@ -129,22 +129,22 @@ template <class Handle, class State>
 using resident_pointer
   = caf::stateful_actor<State, resident_actor<typename Handle::base>>*;
 
-/// A resident with its door: what a directory keeps.
+/// A resident with its lease: what a directory keeps.
 template <class Handle>
 struct resident_ref {
   Handle handle;
-  std::shared_ptr<lease> place;
+  std::shared_ptr<jindou::lease> lease;
 };
 
-/// Finds the door of an actor that was just spawned. `State` is the state of
+/// Finds the lease of an actor that was just spawned. `State` is the state of
 /// its factory.
 template <class State, class Handle>
 resident_ref<Handle> ref_of(Handle hdl) {
   using concrete = std::remove_pointer_t<resident_pointer<Handle, State>>;
   auto* ptr
     = static_cast<concrete*>(caf::actor_cast<caf::abstract_actor*>(hdl));
-  auto place = ptr->place();
-  return {std::move(hdl), std::move(place)};
+  auto lease = ptr->lease();
+  return {std::move(hdl), std::move(lease)};
 }
 
 } // namespace jindou::actors

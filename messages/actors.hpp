@@ -7,13 +7,13 @@
 #include "messages/channel.hpp"
 #include "messages/errc_caf.hpp"
 #include "messages/history.hpp"
-#include "messages/policy.hpp"
 #include "messages/push.hpp"
 #include "messages/raft_host.hpp"
 #include "messages/reply.hpp"
 #include "messages/store.hpp"
 #include "messages/type_ids.hpp"
 #include "messages/user.hpp"
+#include "messages/views.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/atom.hpp>

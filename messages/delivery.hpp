@@ -21,9 +21,9 @@ public:
 
   delivery(Batch content_, std::int64_t places, answer_fun fun)
       : content(std::move(content_)), answer_(std::move(fun)) {
-    place_.places = places;
+    queued_.places = places;
     if constexpr (requires { event_of(content); })
-      place_.kind = event_of(content);
+      queued_.kind = event_of(content);
   }
 
   delivery(const delivery&) = delete;
@@ -33,7 +33,7 @@ public:
     if (answer_)
       answer(errc::lost);
     if (lease_)
-      lease_->leave(place_);
+      lease_->leave(queued_);
   }
 
   /// Ends this delivery; the places stay taken until it is destroyed.
@@ -48,34 +48,34 @@ public:
 
   /// Number of queue places that the batch takes: one per event.
   std::int64_t places() const {
-    return place_.places;
+    return queued_.places;
   }
 
   /// For who hands it over: takes its places in the queue behind `where`, and
   /// gives them back when it is destroyed. `now_ns` is the steady clock.
-  lease::door enter(std::shared_ptr<lease> where, std::int64_t now_ns,
-                    std::int64_t limit) {
-    place_.arrived_ns = now_ns;
-    auto res = where->enter(place_, limit);
-    if (res == lease::door::open)
+  lease::admission enter(std::shared_ptr<lease> where, std::int64_t now_ns,
+                         std::int64_t limit) {
+    queued_.arrived_ns = now_ns;
+    auto res = where->enter(queued_, limit);
+    if (res == lease::admission::open)
       lease_ = std::move(where);
     return res;
   }
 
   /// Since when it has its places; 0: it has none. Steady clock, nanoseconds.
   std::int64_t arrived_ns() const {
-    return place_.arrived_ns;
+    return queued_.arrived_ns;
   }
 
   /// For a part of another one, which has the places of both.
   void came_at(std::int64_t arrived_ns) {
-    place_.arrived_ns = arrived_ns;
+    queued_.arrived_ns = arrived_ns;
   }
 
   Batch content;
 
 private:
-  queued place_;
+  queued queued_;
   std::shared_ptr<lease> lease_;
   answer_fun answer_;
 };

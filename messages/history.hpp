@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
 #include "messages/reply.hpp"
+#include "messages/views.hpp"
 
 #include <cstdint>
 #include <string>

@@ -24,22 +24,22 @@ struct queued {
 };
 
 /// What any thread may know of an actor without asking it: how many events
-/// hold a place and since when, whether the door is open, and its activity. One
+/// hold a place and since when, whether it admits more, and its activity. One
 /// word serves as depth, bound and passivation lease, so that an actor can
 /// never retire while somebody stands between look-up and mailbox.
 class lease : public activity {
 public:
-  enum class door { open, full, closed };
+  enum class admission { open, full, closed };
 
   /// Puts `x` at the end of the line. It takes its places, all or none; a batch
   /// alone always fits, and what takes none is never refused.
-  door enter(queued& x, std::int64_t limit) {
+  admission enter(queued& x, std::int64_t limit) {
     std::lock_guard guard{mx_};
     auto v = word_.load(std::memory_order_relaxed);
     if (v < 0)
-      return door::closed;
+      return admission::closed;
     if (x.places > 0 && v > 0 && v + x.places > limit)
-      return door::full;
+      return admission::full;
     word_.store(v + x.places);
     if (v + x.places > most_.load(std::memory_order_relaxed))
       most_.store(v + x.places, std::memory_order_relaxed);
@@ -48,7 +48,7 @@ public:
     last_ = &x;
     if (x.before == nullptr)
       oldest_ns_.store(x.arrived_ns, std::memory_order_relaxed);
-    return door::open;
+    return admission::open;
   }
 
   /// Takes `x` out of the line and gives its places back.
@@ -62,7 +62,7 @@ public:
     word_.store(word_.load(std::memory_order_relaxed) - x.places);
   }
 
-  /// Closes the door if nobody stands in the line. The actor saves its state
+  /// Closes the lease if nobody stands in the line. The actor saves its state
   /// first.
   bool retire() {
     std::lock_guard guard{mx_};
@@ -72,7 +72,7 @@ public:
     return true;
   }
 
-  /// Closes the door in any case: the actor has ended.
+  /// Closes the lease in any case: the actor has ended.
   void shut() {
     std::lock_guard guard{mx_};
     auto v = word_.load(std::memory_order_relaxed);

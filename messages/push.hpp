@@ -3,8 +3,8 @@
 #include "messages/delivery.hpp"
 #include "messages/event.hpp"
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
 #include "messages/session.hpp"
+#include "messages/views.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -51,13 +51,13 @@ void channel_state::start(channel_pointer self, channel_services_ptr services,
 }
 
 void channel_state::on_idle() {
-  if (self_->place()->depth() != 0 || !in_flight_.empty() || gathered_
+  if (self_->lease()->depth() != 0 || !in_flight_.empty() || gathered_
       || (listeners_ && !listeners_->empty())
-      || inspection::is_held(*self_->place()))
+      || inspection::is_held(*self_->lease()))
     return work();
-  if (!self_->place()->retire()) // somebody stands in the door
+  if (!self_->lease()->retire()) // a delivery is on its way
     return;
-  services_->forget(directory_key(key_), self_->place().get());
+  services_->forget(directory_key(key_), self_->lease().get());
   self_->quit();
 }
 
@@ -228,7 +228,7 @@ void channel_state::take_waiting() {
       line.pop_front();
       continue;
     }
-    if (inspection::pace_of(*self_->place()) == inspection::pace::none)
+    if (inspection::pace_of(*self_->lease()) == inspection::pace::none)
       return;
     auto next = line.pop_front();
     switch (next.x->content.index()) {
@@ -277,7 +277,7 @@ void channel_state::advance(std::unique_ptr<distribution> x) {
 /// Anybody may name a channel. One that nobody has made or written to must not
 /// stay for its idle time, but who comes back finds the rate as it was.
 void channel_state::note_if_made_up() {
-  self_->place()->passing
+  self_->lease()->passing
     = chan_no_ == 0 && flags_ == 0
       && bucket_.full(services_->send_rate->get(), services_->steady_ms());
 }

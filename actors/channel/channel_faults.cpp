@@ -23,7 +23,7 @@ void channel_state::on_fault(std::string_view why) {
 /// aside and the others pass.
 void channel_state::try_again_or_set_aside(std::unique_ptr<distribution> x,
                                            std::string_view why) {
-  self_->place()->faults.fetch_add(1, std::memory_order_relaxed);
+  self_->lease()->faults.fetch_add(1, std::memory_order_relaxed);
   if (x->request == 0 && x->block && x->block == proposal_)
     proposal_->resize(x->begin); // the others are proposed without its records
   if (!std::exchange(x->failed, true)) {

@@ -2,7 +2,7 @@
 
 #include "messages/errc.hpp"
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
+#include "messages/views.hpp"
 
 #include <cstdint>
 #include <string>

@@ -96,14 +96,14 @@ public:
 
 private:
   enum class phase : std::uint8_t {
-    heralding,  ///< waits for the PROXY header of a trusted address
-    securing,   ///< TLS: the handshake
-    upgrading,  ///< WebSocket: waits for the HTTP request
-    greeting,   ///< waits for CONNECT
-    connecting, ///< the user judges the CONNECT; nothing is read
-    open,       ///< logged in
-    closing,    ///< writes its last words, reads only to see the end
-    draining,   ///< has shut its side, waits for the client to do so
+    awaiting_proxy, ///< waits for the PROXY header of a trusted address
+    securing,       ///< TLS: the handshake
+    upgrading,      ///< WebSocket: waits for the HTTP request
+    greeting,       ///< waits for CONNECT
+    connecting,     ///< the user judges the CONNECT; nothing is read
+    open,           ///< logged in
+    closing,        ///< writes its last words, reads only to see the end
+    draining,       ///< has shut its side, waits for the client to do so
     closed,
   };
 
@@ -177,7 +177,7 @@ private:
   bool wait_for(std::size_t unanswered_max);
 
   // client_session_tls.cpp
-  void on_herald(byte_span bytes);
+  void on_proxy_header(byte_span bytes);
   bool hear_of_client(std::string_view forwarded, std::uint16_t port);
   void come_from(const boost::asio::ip::address& who, std::uint16_t port);
   bool count();

@@ -50,7 +50,7 @@ void client_session::start() {
   loop_->watch(self());
   if (counted_)
     return begin({}); // through no proxy
-  phase_ = phase::heralding;
+  phase_ = phase::awaiting_proxy;
   arm_read();
 }
 
@@ -116,8 +116,8 @@ void client_session::hear_end() {
 }
 
 void client_session::on_bytes(std::span<std::byte> bytes) {
-  if (phase_ == phase::heralding)
-    on_herald(bytes);
+  if (phase_ == phase::awaiting_proxy)
+    on_proxy_header(bytes);
   else if (phase_ == phase::upgrading)
     on_request(bytes);
   else if (websocket_)

@@ -18,7 +18,7 @@ namespace jindou::actors {
 
 /// Waits for what a load balancer puts in front of everything else. Bytes that
 /// are no such header belong to the client.
-void client_session::on_herald(byte_span bytes) {
+void client_session::on_proxy_header(byte_span bytes) {
   using header = proxy_header::verdict;
   auto& state = loop_->state();
   inbox_.add(bytes);
@@ -27,7 +27,7 @@ void client_session::on_herald(byte_span bytes) {
     return arm_read();
   if (x.what == header::broken)
     return break_off("a broken PROXY header");
-  if (x.what == header::none && state.heralds.contains(address_))
+  if (x.what == header::none && state.header_required.contains(address_))
     return break_off("no PROXY header");
   boost::system::error_code ec;
   if (auto who = asio::ip::make_address(x.address, ec); !ec)

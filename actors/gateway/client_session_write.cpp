@@ -293,7 +293,7 @@ bool client_session::has_moved_on() {
 bool client_session::sweep(std::int64_t now_ms) {
   auto& options = loop_->options();
   switch (phase_) {
-  case phase::heralding:
+  case phase::awaiting_proxy:
   case phase::securing:
   case phase::upgrading:
   case phase::greeting:

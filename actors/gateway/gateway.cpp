@@ -46,12 +46,12 @@ std::string gateway::read_proxies() {
   auto trusted = address_list::parse(options.trusted_proxies);
   if (!trusted)
     return "trusted-proxies: " + trusted.error();
-  auto heralds = address_list::parse(options.proxy_header_required);
-  if (!heralds)
-    return "proxy-header-required: " + heralds.error();
+  auto header_required = address_list::parse(options.proxy_header_required);
+  if (!header_required)
+    return "proxy-header-required: " + header_required.error();
   state_->proxies = *std::move(trusted);
-  state_->proxies.add(*heralds);
-  state_->heralds = *std::move(heralds);
+  state_->proxies.add(*header_required);
+  state_->header_required = *std::move(header_required);
   return {};
 }
 

@@ -92,7 +92,7 @@ struct gateway_state {
   /// Whose PROXY headers and forwarded addresses count, and those of them that
   /// must send a PROXY header. Set before the start.
   address_list proxies;
-  address_list heralds;
+  address_list header_required;
 
 private:
   mutable std::mutex mx_;

@@ -50,37 +50,37 @@ census take_census(const node_parts& of, const std::vector<population>& kinds,
   auto now = steady_ns();
   first_few<std::tuple<double, population, std::string>, actor_look> best{most};
   for (auto kind : kinds) {
-    auto offer = [&](std::string_view key, const lease& place) {
+    auto offer = [&](std::string_view key, const lease& lease) {
       ++res.total;
-      auto value = -value_of(by, place, now);
+      auto value = -value_of(by, lease, now);
       if (best.wants(std::tuple{value, kind, key}))
         best.add({value, kind, std::string{key}},
-                 look_at(kind, key, place, now));
+                 look_at(kind, key, lease, now));
     };
     if (kind == population::user)
       of.users->look(offer);
     else if (kind == population::channel)
       of.channels->look(offer);
     else
-      of.pushers->look([&](std::size_t number, const lease& place) {
-        offer(std::to_string(number), place);
+      of.pushers->look([&](std::size_t number, const lease& lease) {
+        offer(std::to_string(number), lease);
       });
   }
   res.first = best.take();
   return res;
 }
 
-actor_look look_at(population kind, std::string_view key, const lease& place,
+actor_look look_at(population kind, std::string_view key, const lease& lease,
                    std::int64_t now_ns) {
-  auto oldest = place.oldest_ns();
-  auto pace = place.recent(now_ns);
+  auto oldest = lease.oldest_ns();
+  auto pace = lease.recent(now_ns);
   return {kind,
           std::string{key},
-          place.depth(),
+          lease.depth(),
           oldest == 0 ? 0 : std::max<std::int64_t>(0, now_ns - oldest),
           pace.events,
           pace.busy,
-          state_of(place, now_ns)};
+          state_of(lease, now_ns)};
 }
 
 std::string name_of(const actor_look& x) {

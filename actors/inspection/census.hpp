@@ -43,7 +43,7 @@ census take_census(const node_parts& of, const std::vector<population>& kinds,
                    ranking by, std::size_t most);
 
 /// Reads one lease. `now_ns` is the steady clock.
-actor_look look_at(population kind, std::string_view key, const lease& place,
+actor_look look_at(population kind, std::string_view key, const lease& lease,
                    std::int64_t now_ns);
 
 /// `user:alice`, `channel:g1/2`, `pusher:0`: what shells are told and tell.

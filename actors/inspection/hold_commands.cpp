@@ -23,12 +23,12 @@ void on_actor(const node_parts& of, const request& x,
   if (!name)
     return answer->answer(ended(outcome::usage, name.error()));
   auto act = [&](auto&& ref) {
-    if (!ref.place)
+    if (!ref.lease)
       return answer->answer(
         ended(outcome::failed, spell(*name)
                                  + " is not in memory: nobody "
                                    "has sent it anything of late"));
-    auto res = change(*ref.place);
+    auto res = change(*ref.lease);
     caf::anon_send(ref.handle, atom::tick::value);
     answer->answer(std::move(res));
   };
@@ -49,9 +49,9 @@ table queue_of(const lease& x, std::string note) {
 void answer_hold(const node_parts& of, const request& x,
                  const reply_ptr<table>& answer) {
   auto time = x.time("for", 60s);
-  on_actor(of, x, answer, [&](lease& place) {
-    hold(place, time);
-    return queue_of(place,
+  on_actor(of, x, answer, [&](lease& lease) {
+    hold(lease, time);
+    return queue_of(lease,
                     fmt::format("held for {} s; what waits longer than {} s is "
                                 "answered",
                                 time / 1s, limits::request_deadline / 1s));
@@ -60,20 +60,20 @@ void answer_hold(const node_parts& of, const request& x,
 
 void answer_step(const node_parts& of, const request& x,
                  const reply_ptr<table>& answer) {
-  on_actor(of, x, answer, [&](lease& place) {
-    if (!is_held(place))
+  on_actor(of, x, answer, [&](lease& lease) {
+    if (!is_held(lease))
       return ended(outcome::failed, "it is not held");
-    place.steps += 1;
-    return queue_of(place, "one event may pass");
+    lease.steps += 1;
+    return queue_of(lease, "one event may pass");
   });
 }
 
 void answer_release(const node_parts& of, const request& x,
                     const reply_ptr<table>& answer) {
-  on_actor(of, x, answer, [](lease& place) {
-    auto held = is_held(place);
-    release(place);
-    return queue_of(place, held ? "goes on" : "was not held");
+  on_actor(of, x, answer, [](lease& lease) {
+    auto held = is_held(lease);
+    release(lease);
+    return queue_of(lease, held ? "goes on" : "was not held");
   });
 }
 

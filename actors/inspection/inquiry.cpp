@@ -293,14 +293,14 @@ void inquiry::explain(table& to, cause why) const {
 }
 
 std::string inquiry::where_it_waits(cause why) const {
-  auto place_of = [](auto&& ref) { return ref.place.get(); };
+  auto lease_of = [](auto&& ref) { return ref.lease.get(); };
   if (why == cause::in_user_queue) {
     auto& uid = facts_.way->from_uid;
-    return condition_of("user:" + uid, place_of(of_.users->find(uid)));
+    return condition_of("user:" + uid, lease_of(of_.users->find(uid)));
   }
   if (why == cause::in_channel_queue)
     return condition_of("channel:" + spell(channel_),
-                        place_of(of_.channels->find(directory_key(channel_))));
+                        lease_of(of_.channels->find(directory_key(channel_))));
   if (why == cause::in_log)
     return of_.store().full ? "the disk of the store is full"
                             : "the log has not confirmed it yet";

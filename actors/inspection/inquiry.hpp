@@ -6,8 +6,8 @@
 #include "actors/inspection/table.hpp"
 #include "actors/inspection/why.hpp"
 #include "messages/history.hpp"
-#include "messages/policy.hpp"
 #include "messages/reply.hpp"
+#include "messages/views.hpp"
 
 #include <atomic>
 #include <functional>

@@ -12,12 +12,12 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-using place_ptr = std::shared_ptr<lease>;
+using lease_ptr = std::shared_ptr<lease>;
 
 constexpr std::string_view pusher_word = "pusher:";
 
 /// Errors: what is wrong with the name, for people. Null: it does not live.
-result<place_ptr, std::string> place_of(const node_parts& of,
+result<lease_ptr, std::string> lease_of(const node_parts& of,
                                         std::string_view name) {
   if (name.starts_with(pusher_word)) {
     name.remove_prefix(pusher_word.size());
@@ -25,31 +25,31 @@ result<place_ptr, std::string> place_of(const node_parts& of,
     auto end = name.data() + name.size();
     if (name.empty() || std::from_chars(name.data(), end, number).ptr != end)
       return std::string{"a pusher is written pusher:NUMBER"};
-    return of.pushers->find(number).place;
+    return of.pushers->find(number).lease;
   }
   auto which = read_actor_name(name);
   if (!which)
     return which.error();
   if (auto* user = std::get_if<user_name>(&*which))
-    return of.users->find(user->uid).place;
-  return of.channels->find(directory_key(std::get<channel_key>(*which))).place;
+    return of.users->find(user->uid).lease;
+  return of.channels->find(directory_key(std::get<channel_key>(*which))).lease;
 }
 
-table queue_of(const lease& place, std::size_t head) {
+table queue_of(const lease& lease, std::size_t head) {
   auto now = steady_ns();
   table res;
-  res.facts = {{"events", std::to_string(place.depth()), kind::number}};
-  if (auto oldest = place.oldest_ns(); oldest != 0)
+  res.facts = {{"events", std::to_string(lease.depth()), kind::number}};
+  if (auto oldest = lease.oldest_ns(); oldest != 0)
     res.facts.push_back(
       {"oldest", std::to_string(now - oldest), kind::duration});
-  if (auto since = place.running_since_ns.load(); since != 0)
+  if (auto since = lease.running_since_ns.load(); since != 0)
     res.facts.push_back({"turn", std::to_string(now - since), kind::duration});
   res.columns = {{"place", kind::number},
                  {"event"},
                  {"events", kind::number},
                  {"age", kind::duration}};
   std::int64_t before = 0;
-  for (auto& x : place.head(head)) {
+  for (auto& x : lease.head(head)) {
     res.rows.push_back(
       {std::to_string(before + 1), std::string{to_string(x.kind)},
        std::to_string(x.places), std::to_string(now - x.arrived_ns)});
@@ -71,15 +71,15 @@ void add_queue_command(registry& to, const node_parts& of) {
   x.limit = rows_max; // `--head` says how many
   x.options = {{"head", option::type::number, 1, rows_max, "Batches at most"}};
   x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    auto place = place_of(of, r.arguments[0]);
-    if (!place)
-      return answer->answer(ended(outcome::usage, place.error()));
-    if (!*place)
+    auto lease = lease_of(of, r.arguments[0]);
+    if (!lease)
+      return answer->answer(ended(outcome::usage, lease.error()));
+    if (!*lease)
       return answer->answer(ended(outcome::ok, r.arguments[0]
                                                  + " is not in memory: nothing "
                                                    "waits for it"));
     auto head = r.number("head", 20);
-    answer->answer(queue_of(**place, static_cast<std::size_t>(head)));
+    answer->answer(queue_of(**lease, static_cast<std::size_t>(head)));
   };
   to.add(std::move(x));
 }

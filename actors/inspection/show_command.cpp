@@ -38,12 +38,12 @@ void add_status(table& to, const result<std::string>& status) {
 }
 
 /// What its lease tells; nothing if it does not live.
-void add_lease(table& to, population kind_of, const lease* place) {
-  if (place == nullptr) {
+void add_lease(table& to, population kind_of, const lease* lease) {
+  if (lease == nullptr) {
     to.facts.push_back({"state", "not in memory"});
     return;
   }
-  auto x = look_at(kind_of, {}, *place, steady_ns());
+  auto x = look_at(kind_of, {}, *lease, steady_ns());
   to.facts.push_back({"state", std::string{x.state}});
   to.facts.push_back({"queue", std::to_string(x.queue), kind::number});
   if (x.queue > 0)
@@ -82,9 +82,9 @@ void show_user(const node_parts& of, const std::string& uid,
   std::vector<session_ptr> sessions;
   of.sessions->append_sessions(uid, sessions);
   res.facts.push_back({"user", uid});
-  add_lease(res, population::user, actor.place.get());
+  add_lease(res, population::user, actor.lease.get());
   add_sessions(res, sessions);
-  if (!actor.place)
+  if (!actor.lease)
     return answer->answer(std::move(res));
   of.ask_status(actor.handle, make_reply<std::string>(
                                 [res, answer](const result<std::string>& x) {
@@ -118,8 +118,8 @@ void show_channel(const node_parts& of, const channel_key& key,
   if (of.slots)
     res.facts.push_back(
       {"group", std::to_string(of.slots->group_of_hash(hash)), kind::number});
-  add_lease(res, population::channel, actor.place.get());
-  if (!actor.place)
+  add_lease(res, population::channel, actor.lease.get());
+  if (!actor.lease)
     return add_stored(of, key, std::move(res), answer);
   of.ask_status(actor.handle,
                 make_reply<std::string>(

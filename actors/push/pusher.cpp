@@ -65,7 +65,7 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
 }
 
 std::string pusher_state::on_status() const {
-  return fmt::format("pusher\nwaiting {}\n", self_->place()->depth());
+  return fmt::format("pusher\nwaiting {}\n", self_->lease()->depth());
 }
 
 // -- helpers ------------------------------------------------------------------
@@ -99,7 +99,7 @@ void pusher_state::try_push(const push_batch& x, const session_ptr& to,
     try {
       return push_to(writer_.write(who.uid, *to, who), to, sum);
     } catch (const std::exception& e) {
-      self_->place()->faults.fetch_add(1, std::memory_order_relaxed);
+      self_->lease()->faults.fetch_add(1, std::memory_order_relaxed);
       if (failed) {
         pushed_to_.push_back({to->id(), inspection::traces::push::set_aside});
         return set_aside(x, who, e.what(), sum);

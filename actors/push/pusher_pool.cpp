@@ -47,7 +47,8 @@ void pusher_pool::push(const push_delivery_ptr& x) {
   if (stopped_)
     return x->answer(errc::stopping);
   auto& worker = workers_[x->content.lane % workers_.size()];
-  if (x->enter(worker.place, steady_ns(), queue_max_) != lease::door::open) {
+  if (x->enter(worker.lease, steady_ns(), queue_max_)
+      != lease::admission::open) {
     stats_->add(counter::pusher_queue_full);
     return x->answer(errc::busy);
   }
@@ -57,7 +58,7 @@ void pusher_pool::push(const push_delivery_ptr& x) {
 std::int64_t pusher_pool::depth() const {
   std::int64_t sum = 0;
   for (auto& x : workers_)
-    sum += x.place->depth();
+    sum += x.lease->depth();
   return sum;
 }
 

@@ -39,7 +39,7 @@ public:
   template <class F>
   void look(F f) const {
     for (std::size_t i = 0; i < workers_.size(); ++i)
-      f(i, *workers_[i].place);
+      f(i, *workers_[i].lease);
   }
 
   /// Returns one worker; without a place if there is none of that number.

@@ -51,12 +51,12 @@ void user_state::start(user_pointer self, user_services_ptr services,
 }
 
 void user_state::on_idle() {
-  if (self_->place()->depth() != 0 || !sessions_.empty() || !tokens_.empty()
-      || (marks_ && !marks_->empty()) || inspection::is_held(*self_->place()))
+  if (self_->lease()->depth() != 0 || !sessions_.empty() || !tokens_.empty()
+      || (marks_ && !marks_->empty()) || inspection::is_held(*self_->lease()))
     return work();
-  if (!self_->place()->retire()) // somebody stands in the door
+  if (!self_->lease()->retire()) // a delivery is on its way
     return;
-  services_->forget(uid_, self_->place().get());
+  services_->forget(uid_, self_->lease().get());
   self_->quit();
 }
 

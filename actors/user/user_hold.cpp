@@ -16,7 +16,7 @@ void user_state::take_next() {
 
 /// Notes since when events wait for the operator.
 void user_state::note_held() {
-  if (!inspection::is_held(*self_->place()))
+  if (!inspection::is_held(*self_->lease()))
     return;
   auto now = services_->steady_ms();
   auto note = [now](std::int64_t& since_ms) {
@@ -31,7 +31,7 @@ void user_state::note_held() {
 /// then, all else goes its way.
 inspection::pace user_state::pace_of_next() const {
   using namespace std::chrono;
-  auto pace = inspection::pace_of(*self_->place());
+  auto pace = inspection::pace_of(*self_->lease());
   if (pace != inspection::pace::none || current_since_ms_ == 0)
     return pace;
   auto waited = milliseconds{services_->steady_ms() - current_since_ms_};

@@ -115,7 +115,7 @@ private:
     hire(crews[1], "resident", [this] {
       return resident_ref<pusher_actor>{make_resident().handle, {}};
     });
-    hire(crews[2], "door", [this] { return make_resident(); });
+    hire(crews[2], "admission", [this] { return make_resident(); });
     for (auto until = now_ns() + duration.count(); now_ns() < until;)
       for (auto& x : crews)
         load(x);
@@ -169,9 +169,9 @@ private:
   void send_round(crew& to) {
     for (auto& who : to.actors) {
       auto x = std::make_shared<push_delivery>(push_batch{}, 1, nullptr);
-      if (who.place // as `directory::deliver` does
-          && x->enter(who.place, actors::steady_ns(), places_max)
-               != lease::door::open) {
+      if (who.lease // as `directory::deliver` does
+          && x->enter(who.lease, actors::steady_ns(), places_max)
+               != lease::admission::open) {
         ++lost_;
         continue;
       }

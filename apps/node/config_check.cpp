@@ -29,9 +29,10 @@ result<void, configs::fault> check_further(const configs::options& x,
   auto proxies = actors::address_list::parse(door.trusted_proxies);
   if (!proxies)
     return about("gateway.trusted-proxies", proxies.error());
-  auto heralds = actors::address_list::parse(door.proxy_header_required);
-  if (!heralds)
-    return about("gateway.proxy-header-required", heralds.error());
+  auto header_required
+    = actors::address_list::parse(door.proxy_header_required);
+  if (!header_required)
+    return about("gateway.proxy-header-required", header_required.error());
   if (!only_checked)
     return {};
   for (auto& doubt : doubts(x))

@@ -24,7 +24,7 @@ void end_all(const std::shared_ptr<Directory>& of) {
     caf::anon_send_exit(x.handle, caf::exit_reason::user_shutdown);
   auto until = std::chrono::steady_clock::now() + limits::handler_time_max;
   for (auto& x : all)
-    while (!x.place->closed() && std::chrono::steady_clock::now() < until)
+    while (!x.lease->closed() && std::chrono::steady_clock::now() < until)
       std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 

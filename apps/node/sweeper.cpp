@@ -51,14 +51,14 @@ template <class Directory>
 void sweeper_state::sweep(const Directory& dir, std::string_view pool,
                           std::chrono::nanoseconds idle_time, bool remind_all) {
   dir.for_each([&](const std::string& key, const auto& ref) {
-    auto quiet = now_ns_ - ref.place->last_active_ns.load();
-    auto waits = ref.place->depth() > 0;
+    auto quiet = now_ns_ - ref.lease->last_active_ns.load();
+    auto waits = ref.lease->depth() > 0;
     if (remind_all || waits)
       caf::anon_send(ref.handle, atom::tick::value);
-    auto stays = ref.place->passing ? passing_time : idle_time;
+    auto stays = ref.lease->passing ? passing_time : idle_time;
     if (!waits && quiet > stays.count())
       caf::anon_send(ref.handle, atom::idle::value);
-    watch(*ref.place, pool, key);
+    watch(*ref.lease, pool, key);
   });
 }
 
@@ -85,8 +85,8 @@ void sweeper_state::on_tick() {
   overdue_.clear();
   sweep(*options_.users, "user", options_.user_idle_time, scan);
   sweep(*options_.channels, "channel", options_.channel_idle_time, false);
-  options_.pushers->look([&](std::size_t number, const lease& place) {
-    watch(place, "pusher", std::to_string(number));
+  options_.pushers->look([&](std::size_t number, const lease& lease) {
+    watch(lease, "pusher", std::to_string(number));
   });
   reported_.swap(overdue_);
   if (auto* x = options_.watching.get(); x != nullptr && x->is_due(now_ns_))

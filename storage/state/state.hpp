@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/command.hpp"
-#include "messages/policy.hpp"
+#include "messages/views.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/state/head.hpp"
 #include "storage/state/rows.hpp"

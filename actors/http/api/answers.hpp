@@ -3,7 +3,7 @@
 #include "actors/http/server/http_call.hpp"
 #include "messages/errc.hpp"
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
+#include "messages/views.hpp"
 
 #include <cstdint>
 #include <string>

@@ -3,8 +3,8 @@
 #include "actors/http/api/json_body.hpp"
 #include "messages/history.hpp"
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
 #include "messages/result.hpp"
+#include "messages/views.hpp"
 
 #include <cstddef>
 #include <cstdint>

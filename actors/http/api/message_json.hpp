@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/ids.hpp"
-#include "messages/policy.hpp"
+#include "messages/views.hpp"
 
 #include <string>
 #include <string_view>

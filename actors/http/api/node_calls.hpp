@@ -5,8 +5,8 @@
 #include "messages/command.hpp"
 #include "messages/errc.hpp"
 #include "messages/history.hpp"
-#include "messages/policy.hpp"
 #include "messages/user.hpp"
+#include "messages/views.hpp"
 
 #include <functional>
 #include <span>

@@ -75,9 +75,9 @@ keeper_actor::behavior_type keeper(keeper_pointer self, std::string key,
       });
     },
     [self, key, all](probe_atom) {
-      if (self->place()->depth() != 0 || !self->place()->retire())
+      if (self->lease()->depth() != 0 || !self->lease()->retire())
         return;
-      all->dir->forget(key, self->place().get());
+      all->dir->forget(key, self->lease().get());
       self->quit();
     },
   };
@@ -133,7 +133,7 @@ TEST(directory_test, loses_no_event_while_actors_come_and_go) {
     while (!over) {
       auto seen = given.load();
       all.dir->for_each([](auto&, auto& r) {
-        if (r.place->depth() == 0)
+        if (r.lease->depth() == 0)
           caf::anon_send(r.handle, probe_atom::value);
       });
       // Who waits for answers is not held up by more and more probes.

@@ -15,7 +15,7 @@ protected:
   sweeper_test() {
     know("ann", "t");
     log_in("ann", "t");
-    place = place_of("ann");
+    lease = lease_of("ann");
     pass(1h);
     aut = sys.spawn(sweeper, sweeper_options{users, channels, pushers, 30s, 24h,
                                              2s, 1s, stats});
@@ -27,11 +27,11 @@ protected:
     pass(1s); // a timer that nobody receives
   }
 
-  std::shared_ptr<lease> place_of(const std::string& uid) {
-    std::shared_ptr<lease> res;
+  std::shared_ptr<jindou::lease> lease_of(const std::string& uid) {
+    std::shared_ptr<jindou::lease> res;
     users->for_each([&](auto& who, auto& ref) {
       if (who == uid)
-        res = ref.place;
+        res = ref.lease;
     });
     return res;
   }
@@ -46,7 +46,7 @@ protected:
 
   /// Lets the user be in a turn since `age` ago.
   void begin_turn(std::chrono::nanoseconds age) {
-    place->running_since_ns = now_ns() - age.count();
+    lease->running_since_ns = now_ns() - age.count();
   }
 
   /// A user that is not on line has something to do just now.
@@ -55,12 +55,12 @@ protected:
       "bob", nullptr,
       {set_token{0, device_level::slave, "t", make_reply<void>([](auto) {})}});
     settle();
-    ASSERT_TRUE(place_of("bob"));
-    place_of("bob")->last_active_ns = now_ns();
+    ASSERT_TRUE(lease_of("bob"));
+    lease_of("bob")->last_active_ns = now_ns();
   }
 
   test::caught_lines lines;
-  std::shared_ptr<lease> place;
+  std::shared_ptr<jindou::lease> lease;
   std::shared_ptr<actors::channel_directory> channels
     = actors::make_channel_directory(sys, 100, stats, nullptr);
   std::shared_ptr<actors::pusher_pool> pushers
@@ -90,7 +90,7 @@ TEST_F(sweeper_test, counts_the_next_turn_again) {
   begin_turn(1500ms); // no sweep has seen the time between them
   pass(1s);
   EXPECT_EQ(overdue(), 2U);
-  place->running_since_ns = 0;
+  lease->running_since_ns = 0;
   pass(1s);
   begin_turn(2s);
   pass(1s);
@@ -115,7 +115,7 @@ TEST_F(sweeper_test, lets_a_turn_have_its_time) {
   begin_turn(0s);
   pass(1s); // a second is what it may take
   EXPECT_EQ(overdue(), 0U);
-  place->running_since_ns = 0;
+  lease->running_since_ns = 0;
   pass(1s);
   EXPECT_EQ(overdue(), 0U);
   EXPECT_TRUE(lines.with("[turn-overdue]").empty());
@@ -123,23 +123,23 @@ TEST_F(sweeper_test, lets_a_turn_have_its_time) {
 
 TEST_F(sweeper_test, lets_who_is_only_passing_go_soon) {
   ASSERT_NO_FATAL_FAILURE(call_bob());
-  place_of("bob")->passing = true;
+  lease_of("bob")->passing = true;
   pass(1s);
-  EXPECT_TRUE(place_of("bob")) << "may be asked for again";
+  EXPECT_TRUE(lease_of("bob")) << "may be asked for again";
   pass(1s);
   pass(1s);
-  EXPECT_FALSE(place_of("bob"));
+  EXPECT_FALSE(lease_of("bob"));
 }
 
 TEST_F(sweeper_test, lets_an_idle_user_go_though_it_reminds_it_of_deadlines) {
   ASSERT_NO_FATAL_FAILURE(call_bob());
   for (int i = 0; i < 29; ++i)
     pass(1s);
-  EXPECT_TRUE(place_of("bob"));
+  EXPECT_TRUE(lease_of("bob"));
   for (int i = 0; i < 3; ++i)
     pass(1s);
-  EXPECT_FALSE(place_of("bob"));
-  EXPECT_TRUE(place_of("ann")) << "who is on line stays";
+  EXPECT_FALSE(lease_of("bob"));
+  EXPECT_TRUE(lease_of("ann")) << "who is on line stays";
   EXPECT_EQ(stats->value(counter::users_retired), 1U);
 }
 

@@ -61,7 +61,7 @@ TEST(delivery_test, keeps_its_places_until_it_is_destroyed) {
   answers got;
   auto where = std::make_shared<lease>();
   auto d = make(got, 3);
-  ASSERT_EQ(d->enter(where, 5, 10), lease::door::open);
+  ASSERT_EQ(d->enter(where, 5, 10), lease::admission::open);
   d->answer(errc::none);
   EXPECT_EQ(where->depth(), 3);
   EXPECT_FALSE(where->retire());
@@ -76,7 +76,7 @@ TEST(delivery_test, answers_before_it_gives_its_places_back) {
   {
     delivery<int> d{0, 2,
                     [&](int&, errc) { depth_at_answer = where->depth(); }};
-    ASSERT_EQ(d.enter(where, 5, 10), lease::door::open);
+    ASSERT_EQ(d.enter(where, 5, 10), lease::admission::open);
   }
   EXPECT_EQ(depth_at_answer, 2);
   EXPECT_EQ(where->depth(), 0);
@@ -86,9 +86,9 @@ TEST(delivery_test, takes_no_place_where_it_is_not_let_in) {
   answers got;
   auto where = std::make_shared<lease>();
   auto first = make(got, 3);
-  ASSERT_EQ(first->enter(where, 5, 3), lease::door::open);
+  ASSERT_EQ(first->enter(where, 5, 3), lease::admission::open);
   auto second = make(got, 1);
-  EXPECT_EQ(second->enter(where, 6, 3), lease::door::full);
+  EXPECT_EQ(second->enter(where, 6, 3), lease::admission::full);
   second.reset();
   EXPECT_EQ(where->depth(), 3);
   EXPECT_EQ(where->oldest_ns(), 5);

@@ -90,7 +90,7 @@ TEST_F(channel_test, need_not_stay_if_a_stranger_made_up_its_name) {
   settle();
   std::map<std::string, bool> passing;
   channels->for_each([&](const std::string& key, auto& ref) {
-    passing[key] = ref.place->passing;
+    passing[key] = ref.lease->passing;
   });
   ASSERT_EQ(passing.size(), 3u);
   EXPECT_TRUE(passing[directory_key(made_up)]);

@@ -10,11 +10,11 @@ struct held_channel_test : channel_fixture {
   held_channel_test() {
     group(g, {"a", "b"});
     settled(send("a", g, {message("first")}));
-    inspection::hold(*place(), 60s);
+    inspection::hold(*lease(), 60s);
   }
 
-  std::shared_ptr<lease> place() const {
-    return channels->find(directory_key(g)).place;
+  std::shared_ptr<jindou::lease> lease() const {
+    return channels->find(directory_key(g)).lease;
   }
 };
 
@@ -22,11 +22,11 @@ TEST_F(held_channel_test, handles_one_batch_for_each_step) {
   auto one = settled(send("a", g, {message("one")}));
   auto two = settled(send("a", g, {message("two")}));
   EXPECT_EQ(one->answers + two->answers, 0);
-  place()->steps = 1;
+  lease()->steps = 1;
   pass(10);
   EXPECT_EQ(one->answers, 1);
   EXPECT_EQ(two->answers, 0);
-  inspection::release(*place());
+  inspection::release(*lease());
   pass(10);
   EXPECT_EQ(two->answers, 1);
 }
@@ -42,10 +42,10 @@ TEST_F(held_channel_test, answers_what_has_waited_too_long) {
 
 TEST_F(held_channel_test, stays_in_memory) {
   remind_idle_ones();
-  EXPECT_TRUE(place());
-  inspection::release(*place());
+  EXPECT_TRUE(lease());
+  inspection::release(*lease());
   remind_idle_ones();
-  EXPECT_FALSE(place());
+  EXPECT_FALSE(lease());
 }
 
 } // namespace

@@ -11,11 +11,11 @@ struct held_user_test : user_fixture {
     services->disable_encryption = true;
     know("u", "t");
     s = log_in("u", "t");
-    inspection::hold(*place(), 60s);
+    inspection::hold(*lease(), 60s);
   }
 
-  std::shared_ptr<lease> place() const {
-    return users->find("u").place;
+  std::shared_ptr<jindou::lease> lease() const {
+    return users->find("u").lease;
   }
 
   void send(std::uint32_t seq) {
@@ -35,10 +35,10 @@ TEST_F(held_user_test, handles_one_event_for_each_step) {
   send(1);
   send(2);
   EXPECT_TRUE(submitted_to.empty());
-  place()->steps = 1;
+  lease()->steps = 1;
   remind();
   EXPECT_EQ(submitted_to.size(), 1u);
-  inspection::release(*place());
+  inspection::release(*lease());
   remind();
   EXPECT_EQ(submitted_to.size(), 2u);
 }
@@ -66,7 +66,7 @@ TEST_F(held_user_test, stays_in_memory_without_a_session) {
   remind();
   self->send(users->find("u").handle, atom::idle::value);
   settle();
-  EXPECT_TRUE(place());
+  EXPECT_TRUE(lease());
 }
 
 } // namespace

@@ -188,7 +188,7 @@ TEST_F(user_sessions_test, a_tick_that_fails_is_not_tried_again_at_once) {
   users->for_each(
     [this](auto&, auto& ref) { self->send(ref.handle, atom::tick::value); });
   settle(); // for ever, if it were
-  users->for_each([](auto&, auto& ref) { EXPECT_EQ(ref.place->faults, 1u); });
+  users->for_each([](auto&, auto& ref) { EXPECT_EQ(ref.lease->faults, 1u); });
   EXPECT_EQ(users->size(), 1u);
 }
 
