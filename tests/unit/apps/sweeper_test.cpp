@@ -100,7 +100,7 @@ TEST_F(sweeper_test, counts_the_next_turn_again) {
 }
 
 TEST_F(sweeper_test, watches_pushers_too) {
-  pushers->look([this](std::size_t number, lease& one) {
+  pushers->look([this](std::size_t number, jindou::lease& one) {
     if (number == 1)
       one.running_since_ns = now_ns() - std::chrono::nanoseconds{2s}.count();
   });
