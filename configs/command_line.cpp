@@ -32,7 +32,7 @@ struct request {
   std::optional<std::string> file;
   bool check = false;
   bool dump = false;
-  errand_options errand;
+  maintenance_options maintenance;
   /// Option and text, in the order given.
   std::vector<std::pair<const option*, std::string>> values;
 };
@@ -58,7 +58,8 @@ public:
   std::optional<ending> finish() {
     if (!pending_.empty())
       return needs_value(pending_);
-    if (asked.errand.backup_to.empty() || asked.errand.restore_from.empty())
+    if (asked.maintenance.backup_to.empty()
+        || asked.maintenance.restore_from.empty())
       return std::nullopt;
     return wrong_usage("--backup-to and --restore-from exclude each other");
   }
@@ -71,11 +72,11 @@ private:
                        + std::string{name} + "=VALUE");
   }
 
-  /// Where the directory of an errand goes, if it is one.
-  std::string* errand(std::string_view name) {
+  /// Where the directory of a backup or restore goes, if it is one.
+  std::string* directory_of(std::string_view name) {
     if (name == "backup-to")
-      return &asked.errand.backup_to;
-    return name == "restore-from" ? &asked.errand.restore_from : nullptr;
+      return &asked.maintenance.backup_to;
+    return name == "restore-from" ? &asked.maintenance.restore_from : nullptr;
   }
 
   static std::optional<ending> take_short(std::string_view argument) {
@@ -96,7 +97,7 @@ private:
       asked.check = true;
     else if (name == "dump-config")
       asked.dump = true;
-    else if (errand(name) != nullptr)
+    else if (directory_of(name) != nullptr)
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -122,7 +123,7 @@ private:
       asked.file = std::move(text);
       return std::nullopt;
     }
-    if (auto place = errand(name)) {
+    if (auto place = directory_of(name)) {
       if (text.empty() || text.starts_with("--"))
         return needs_value(name);
       *place = std::move(text);
@@ -139,15 +140,16 @@ private:
   std::string pending_;
 };
 
-std::string lines_of(const std::vector<fault>& faults) {
+std::string lines_of(const std::vector<config_error>& errors) {
   std::string out;
-  for (auto& x : faults)
+  for (auto& x : errors)
     out += to_string(x) + "\n";
   return out;
 }
 
 /// Says where the values came from that do not fit each other.
-ending misfit(fault found, const request& asked, const load_report& report) {
+ending misfit(config_error found, const request& asked,
+              const load_report& report) {
   for (auto& [known, text] : asked.values)
     if (full_name(*known) == found.key)
       return wrong_usage(found.text);
@@ -164,8 +166,8 @@ std::variant<options, ending> carry_out(const request& asked,
   load_report report;
   if (asked.file)
     report = strict_load_file(*asked.file, values);
-  if (!report.faults.empty())
-    return ending{exit_config, lines_of(report.faults)};
+  if (!report.errors.empty())
+    return ending{exit_config, lines_of(report.errors)};
   for (auto& [known, text] : asked.values)
     if (auto good = assign_text(*known, text, values); !good)
       return wrong_usage(good.error().text);
@@ -173,14 +175,14 @@ std::variant<options, ending> carry_out(const request& asked,
     return misfit(good.error(), asked, report);
   if (asked.dump)
     return ending{exit_ok, dump(values)};
-  auto runs
-    = asked.errand.backup_to.empty() && asked.errand.restore_from.empty();
+  auto runs = asked.maintenance.backup_to.empty()
+              && asked.maintenance.restore_from.empty();
   if (further && runs)
     if (auto good = further(values, asked.check); !good)
       return misfit(good.error(), asked, report);
   if (asked.check)
     return ending{exit_ok, asked.file.value_or("arguments") + ": good\n"};
-  values.errand = asked.errand;
+  values.maintenance = asked.maintenance;
   return values;
 }
 

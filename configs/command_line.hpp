@@ -25,13 +25,14 @@ struct ending {
   std::string text;
 };
 
-/// Checks what this room cannot; a fault names its option in `key`. The flag
+/// Checks what this room cannot; an error names its option in `key`. The flag
 /// says that nothing is to be run (`--check-config`).
-using further_check = std::function<result<void, fault>(const options&, bool)>;
+using further_check
+  = std::function<result<void, config_error>(const options&, bool)>;
 
 /// Reads the arguments (without the program's name) and the file they name.
 /// Without `--config-file` no file is read. `further` sees what is to be run or
-/// checked, not what serves an errand.
+/// checked, not what serves a backup or restore.
 std::variant<options, ending> parse(std::span<const std::string> arguments,
                                     const further_check& further = {});
 

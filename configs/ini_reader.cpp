@@ -11,7 +11,7 @@ namespace jindou::configs {
 
 namespace {
 
-using verdict = result<void, fault>;
+using verdict = result<void, config_error>;
 
 /// Blanks of keyboards and of texts copied from web pages: plain ones, those
 /// that do not break, and those as wide as a Chinese letter.
@@ -201,7 +201,7 @@ private:
     return true;
   }
 
-  fault stopped(std::string text) const {
+  config_error stopped(std::string text) const {
     return {.line = line_, .text = std::move(text)};
   }
 
@@ -213,7 +213,8 @@ private:
 
 } // namespace
 
-result<std::vector<ini_entry>, fault> read_ini_text(std::string_view text) {
+result<std::vector<ini_entry>, config_error>
+read_ini_text(std::string_view text) {
   auto plain = plain_lines(text);
   if (!plain)
     return plain.error();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/fault.hpp"
+#include "configs/config_error.hpp"
 
 #include <string>
 #include <string_view>
@@ -30,8 +30,9 @@ struct ini_entry {
 /// Reads a whole file as people and their editors save it: UTF-8 or UTF-16,
 /// any ends of lines, comments with `;` or `#`, values with or without quotes.
 /// `key { key = value }` nests.
-/// Errors: a fault with line and reason; never throws on any input.
-result<std::vector<ini_entry>, fault> read_ini_text(std::string_view text);
+/// Errors: an error with line and reason; never throws on any input.
+result<std::vector<ini_entry>, config_error>
+read_ini_text(std::string_view text);
 
 /// Longest file, longest line, deepest nesting.
 constexpr std::size_t ini_bytes_max = 256 << 10;

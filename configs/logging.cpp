@@ -36,7 +36,7 @@ public:
   using file = spdlog::sinks::rotating_file_sink_mt;
 
   /// spdlog throws if the file cannot be opened.
-  result<void, fault> open(const log_options& x) {
+  result<void, config_error> open(const log_options& x) {
     try {
       auto fresh
         = std::make_shared<file>(x.file, x.file_bytes_max, x.files_max);
@@ -44,9 +44,9 @@ public:
       file_ = std::move(fresh);
       return {};
     } catch (const spdlog::spdlog_ex& e) {
-      return fault{.key = "log.file",
-                   .text
-                   = "log.file cannot be written: " + std::string{e.what()}};
+      return config_error{.key = "log.file",
+                          .text = "log.file cannot be written: "
+                                  + std::string{e.what()}};
     }
   }
 
@@ -94,8 +94,8 @@ const std::vector<std::string>& log_rooms() {
   return rooms;
 }
 
-result<void, fault> start_logging(const log_options& x,
-                                  const log_level_options& levels) {
+result<void, config_error> start_logging(const log_options& x,
+                                         const log_level_options& levels) {
   std::vector<spdlog::sink_ptr> sinks{
     std::make_shared<spdlog::sinks::stderr_sink_mt>()};
   sinks.front()->set_formatter(
@@ -120,8 +120,8 @@ void change_levels(const log_options& x, const log_level_options& levels) {
       logger->set_level(spdlog::level::from_str(level_of(room, x, levels)));
 }
 
-result<void, fault> reopen_log(const log_options& x) {
-  return log_file() ? log_file()->open(x) : result<void, fault>{};
+result<void, config_error> reopen_log(const log_options& x) {
+  return log_file() ? log_file()->open(x) : result<void, config_error>{};
 }
 
 void stop_logging() {

@@ -14,8 +14,8 @@ const std::vector<std::string>& log_rooms();
 /// standard error, with levels that the journal of systemd understands if it is
 /// there, and to a rotating file if one is named.
 /// Errors: the file cannot be written.
-result<void, fault> start_logging(const log_options& x,
-                                  const log_level_options& levels);
+result<void, config_error> start_logging(const log_options& x,
+                                         const log_level_options& levels);
 
 /// Gives the loggers other levels; everything else stays.
 void change_levels(const log_options& x, const log_level_options& levels);
@@ -23,7 +23,7 @@ void change_levels(const log_options& x, const log_level_options& levels);
 /// Goes on in the file that now has the name of the log, which is made if
 /// somebody has moved it away.
 /// Errors: the file cannot be written; the log goes on in the one that is open.
-result<void, fault> reopen_log(const log_options& x);
+result<void, config_error> reopen_log(const log_options& x);
 
 /// Writes what is buffered and forgets the loggers.
 void stop_logging();

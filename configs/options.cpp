@@ -11,9 +11,9 @@ namespace jindou::configs {
 
 namespace {
 
-using verdict = result<void, fault>;
+using verdict = result<void, config_error>;
 
-fault about(std::string key, const std::string& text) {
+config_error about(std::string key, const std::string& text) {
   auto whole = key + " " + text;
   return {.key = std::move(key), .text = std::move(whole)};
 }
@@ -40,7 +40,7 @@ verdict has_files_for_tls(const gateway_options& x) {
   return {};
 }
 
-/// Walks lazily: the first fault wins.
+/// Walks lazily: the first error wins.
 template <class... Checks>
 verdict first_fault(Checks... checks) {
   verdict found;
@@ -74,20 +74,20 @@ listen_addresses addresses_to_listen_at(const options& x) {
            {"monitor.addr", x.monitor.addr}}};
 }
 
-std::string to_string(const fault& x) {
+std::string to_string(const config_error& x) {
   std::string out = x.file;
   if (!out.empty() && x.line > 0)
     out += ":" + std::to_string(x.line);
   return visible(out.empty() ? x.text : out + ": " + x.text);
 }
 
-result<void, fault> validate(const node_options& x) {
+result<void, config_error> validate(const node_options& x) {
   if (x.data_dir.empty())
     return about("node.data-dir", "must not be empty");
   return {};
 }
 
-result<void, fault> validate(const gateway_options& x) {
+result<void, config_error> validate(const gateway_options& x) {
   if (auto tcp = listens_at("gateway.tcp-addr", x.tcp_addr); !tcp)
     return tcp;
   if (auto ws = listens_at("gateway.ws-addr", x.ws_addr); !ws)
@@ -104,17 +104,17 @@ result<void, fault> validate(const gateway_options& x) {
   return {};
 }
 
-result<void, fault> validate(const http_options& x) {
+result<void, config_error> validate(const http_options& x) {
   if (x.manager_uid.empty())
     return about("http.manager-uid", "must not be empty");
   return listens_at("http.addr", x.addr);
 }
 
-result<void, fault> validate(const monitor_options& x) {
+result<void, config_error> validate(const monitor_options& x) {
   return listens_at("monitor.addr", x.addr);
 }
 
-result<void, fault> validate(const inspection_options& x) {
+result<void, config_error> validate(const inspection_options& x) {
   if (auto good = may_listen_at("inspection.addr", x.addr);
       !good || x.addr.empty())
     return good;
@@ -134,14 +134,14 @@ result<void, fault> validate(const inspection_options& x) {
   return {};
 }
 
-result<void, fault> validate(const message_retry_options& x) {
+result<void, config_error> validate(const message_retry_options& x) {
   if (x.scan_interval > x.interval)
     return about("message-retry.scan-interval",
                  "must not be longer than message-retry.interval");
   return {};
 }
 
-result<void, fault> validate(const storage_options& x) {
+result<void, config_error> validate(const storage_options& x) {
   if ((x.dedupe_records & (x.dedupe_records - 1)) != 0)
     return about("storage.dedupe-records", "must be a power of two");
   if (x.cut_age > x.fold_age)
@@ -149,7 +149,7 @@ result<void, fault> validate(const storage_options& x) {
   return {};
 }
 
-result<void, fault> validate(const options& x) {
+result<void, config_error> validate(const options& x) {
   return first_fault(
     [&] { return validate(x.node); }, [&] { return validate(x.gateway); },
     [&] { return validate(x.http); }, [&] { return validate(x.monitor); },

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "configs/fault.hpp"
+#include "configs/config_error.hpp"
 #include "messages/limits.hpp"
 
 #include <array>
@@ -172,7 +172,7 @@ struct scheduler_options {
 };
 
 /// What to do instead of serving; arguments only, no section of the file.
-struct errand_options {
+struct maintenance_options {
   std::string backup_to;
   std::string restore_from;
 };
@@ -197,7 +197,7 @@ struct options {
   log_level_options log_levels;
   demo_options demo;
   scheduler_options scheduler;
-  errand_options errand;
+  maintenance_options maintenance;
 };
 
 /// Key and address of each listener without which a node does not start; empty:
@@ -208,17 +208,17 @@ listen_addresses addresses_to_listen_at(const options& x);
 
 // -- rules beyond the bounds of a single value --------------------------------
 
-/// Checks what the table cannot say. The fault names the key.
-result<void, fault> validate(const node_options& x);
-result<void, fault> validate(const gateway_options& x);
-result<void, fault> validate(const http_options& x);
-result<void, fault> validate(const monitor_options& x);
-result<void, fault> validate(const inspection_options& x);
-result<void, fault> validate(const message_retry_options& x);
-result<void, fault> validate(const storage_options& x);
+/// Checks what the table cannot say. The error names the key.
+result<void, config_error> validate(const node_options& x);
+result<void, config_error> validate(const gateway_options& x);
+result<void, config_error> validate(const http_options& x);
+result<void, config_error> validate(const monitor_options& x);
+result<void, config_error> validate(const inspection_options& x);
+result<void, config_error> validate(const message_retry_options& x);
+result<void, config_error> validate(const storage_options& x);
 
 /// Checks every section and what lies between them: two listeners never share
 /// an address.
-result<void, fault> validate(const options& x);
+result<void, config_error> validate(const options& x);
 
 } // namespace jindou::configs

@@ -83,10 +83,10 @@ std::string fault_of(std::string_view line) {
 
 } // namespace
 
-result<std::string, fault> plain_lines(std::string_view text) {
+result<std::string, config_error> plain_lines(std::string_view text) {
   if (text.size() > ini_bytes_max)
-    return fault{.text = "the file is longer than "
-                         + std::to_string(ini_bytes_max) + " bytes"};
+    return config_error{.text = "the file is longer than "
+                                + std::to_string(ini_bytes_max) + " bytes"};
   auto out = as_utf8(text);
   unify_ends(out);
   if (out.ends_with('\x1a')) // Ctrl-Z, the end of a file in DOS
@@ -95,7 +95,7 @@ result<std::string, fault> plain_lines(std::string_view text) {
   for (int number = 1; !left.empty(); ++number) {
     auto line = left.substr(0, left.find('\n'));
     if (auto why = fault_of(line); !why.empty())
-      return fault{.line = number, .text = std::move(why)};
+      return config_error{.line = number, .text = std::move(why)};
     left.remove_prefix(std::min(line.size() + 1, left.size()));
   }
   return out;

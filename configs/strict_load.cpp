@@ -14,7 +14,7 @@ namespace jindou::configs {
 
 namespace {
 
-using verdict = result<void, fault>;
+using verdict = result<void, config_error>;
 
 bool is_known_section(std::string_view name) {
   auto all = section_table();
@@ -30,14 +30,14 @@ std::string shown(const std::string& key) {
   return "'" + key.substr(0, shown_bytes_max) + "'";
 }
 
-fault unknown_key(const std::string& key) {
+config_error unknown_key(const std::string& key) {
   auto text = "unknown key " + shown(key);
   if (auto near = nearest_name(key); !near.empty())
     text += ", did you mean '" + near + "'?";
   return {.key = key, .text = std::move(text)};
 }
 
-fault unknown_section(const std::string& name) {
+config_error unknown_section(const std::string& name) {
   auto text = "unknown section " + shown(name) + "; known are:";
   for (auto& x : section_table())
     text += " " + std::string{x.name};
@@ -53,11 +53,11 @@ public:
 
   void take(const ini_entry& x) {
     auto good = x.is_section ? take_section(x.key) : take_value(x);
-    if (good || report.faults.size() == faults_max)
+    if (good || report.errors.size() == errors_max)
       return;
     auto found = good.error();
     found.line = x.line;
-    report.faults.push_back(std::move(found));
+    report.errors.push_back(std::move(found));
   }
 
   load_report report;
@@ -75,24 +75,24 @@ private:
       return unknown_key(x.key);
     auto [first, added] = report.lines.emplace(x.key, x.line);
     if (!added)
-      return fault{.key = x.key,
-                   .text = x.key + " was already set in line "
-                           + std::to_string(first->second)};
+      return config_error{.key = x.key,
+                          .text = x.key + " was already set in line "
+                                  + std::to_string(first->second)};
     return assign(*known, x.value, target_);
   }
 
   options& target_;
 };
 
-result<std::string, fault> read_file(const std::string& name) {
+result<std::string, config_error> read_file(const std::string& name) {
   std::error_code code;
   if (!std::filesystem::is_regular_file(name, code))
-    return fault{.text = code ? code.message() : "not a regular file"};
+    return config_error{.text = code ? code.message() : "not a regular file"};
   std::ifstream in{name, std::ios::binary};
   std::string text(ini_bytes_max + 1, '\0'); // one more shows what is too long
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   if (in.bad() || !in.is_open())
-    return fault{.text = "cannot be read"};
+    return config_error{.text = "cannot be read"};
   text.resize(static_cast<std::size_t>(in.gcount()));
   return text;
 }
@@ -106,8 +106,8 @@ load_report strict_load(std::string_view text, const std::string& file,
     for (auto& x : *entries)
       all.take(x);
   else
-    all.report.faults.push_back(entries.error());
-  for (auto& x : all.report.faults)
+    all.report.errors.push_back(entries.error());
+  for (auto& x : all.report.errors)
     x.file = file;
   return std::move(all.report);
 }
@@ -117,8 +117,8 @@ load_report strict_load_file(const std::string& name, options& target) {
   if (text)
     return strict_load(*text, name, target);
   load_report report;
-  report.faults.push_back(text.error());
-  report.faults.back().file = name;
+  report.errors.push_back(text.error());
+  report.errors.back().file = name;
   return report;
 }
 

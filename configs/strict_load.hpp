@@ -13,11 +13,11 @@ namespace jindou::configs {
 struct load_report {
   /// Line of each key that was set.
   std::map<std::string, int> lines;
-  /// At most `faults_max`; empty if the file is good.
-  std::vector<fault> faults;
+  /// At most `errors_max`; empty if the file is good.
+  std::vector<config_error> errors;
 };
 
-constexpr std::size_t faults_max = 20;
+constexpr std::size_t errors_max = 20;
 
 /// Reads the text of a file into `target`. Unlike CAF it refuses unknown keys
 /// and sections, values of a wrong type or outside their bounds, and keys that

@@ -11,7 +11,7 @@ namespace jindou::configs {
 
 namespace {
 
-using verdict = result<void, fault>;
+using verdict = result<void, config_error>;
 
 struct time_unit {
   std::int64_t nanoseconds;
@@ -69,7 +69,7 @@ bool is_whole(const ini_value& x) {
   return x.quoted || (!x.cut && x.text.find_first_of("\"'") == x.text.npos);
 }
 
-fault refuse(const option& x, const ini_value& value) {
+config_error refuse(const option& x, const ini_value& value) {
   auto key = full_name(x);
   auto text = key + " must be " + render_bounds(x) + ", not "
               + quote(value.text.substr(0, repeated_bytes_max));
@@ -158,15 +158,15 @@ std::string with_unit(const option& x, std::string text) {
 
 } // namespace
 
-result<void, fault> assign(const option& x, const ini_value& value,
-                           options& target) {
+result<void, config_error> assign(const option& x, const ini_value& value,
+                                  options& target) {
   if (std::visit(taker{x, value}, x.place(target)))
     return {};
   return refuse(x, value);
 }
 
-result<void, fault> assign_text(const option& x, std::string_view text,
-                                options& target) {
+result<void, config_error> assign_text(const option& x, std::string_view text,
+                                       options& target) {
   return assign(x, {.text = std::string{text}, .quoted = true}, target);
 }
 

@@ -10,12 +10,12 @@ namespace jindou::configs {
 
 /// Puts the value of a file into its member; refuses what is none of its type
 /// and what lies outside the bounds.
-result<void, fault> assign(const option& x, const ini_value& value,
-                           options& target);
+result<void, config_error> assign(const option& x, const ini_value& value,
+                                  options& target);
 
 /// Puts the text of `--section.name=text` into its member.
-result<void, fault> assign_text(const option& x, std::string_view text,
-                                options& target);
+result<void, config_error> assign_text(const option& x, std::string_view text,
+                                       options& target);
 
 /// Renders the value that `source` has for `x`, as a file writes it.
 std::string render(const option& x, const options& source);

@@ -12,7 +12,7 @@ namespace jindou::app {
 
 namespace {
 
-configs::fault about(std::string key, const std::string& text) {
+configs::config_error about(std::string key, const std::string& text) {
   auto whole = key + ": " + text;
   return {.key = std::move(key), .text = std::move(whole)};
 }
@@ -23,27 +23,26 @@ void warn(const std::string& text) {
 
 } // namespace
 
-result<void, configs::fault> check_further(const configs::options& x,
-                                           bool only_checked) {
-  auto& door = x.gateway;
-  auto proxies = actors::address_list::parse(door.trusted_proxies);
+result<void, configs::config_error> check_further(const configs::options& x,
+                                                  bool only_checked) {
+  auto& gateway = x.gateway;
+  auto proxies = actors::address_list::parse(gateway.trusted_proxies);
   if (!proxies)
     return about("gateway.trusted-proxies", proxies.error());
-  auto header_required
-    = actors::address_list::parse(door.proxy_header_required);
-  if (!header_required)
-    return about("gateway.proxy-header-required", header_required.error());
+  auto required = actors::address_list::parse(gateway.proxy_header_required);
+  if (!required)
+    return about("gateway.proxy-header-required", required.error());
   if (!only_checked)
     return {};
   for (auto& doubt : doubts(x))
     warn(doubt);
-  if (door.tls_addr.empty() && door.wss_addr.empty())
+  if (gateway.tls_addr.empty() && gateway.wss_addr.empty())
     return {};
-  auto tls = actors::load_tls(door.tls_cert_file, door.tls_key_file);
+  auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);
   if (!tls)
     return explained(tls.error(), x);
   if (auto validity = actors::validity_of(**tls); validity.over)
-    warn("gateway.tls-cert-file: the certificate '" + door.tls_cert_file
+    warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
          + "' ended on " + validity.until + "; clients refuse it");
   return {};
 }

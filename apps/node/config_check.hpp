@@ -9,7 +9,7 @@ namespace jindou::app {
 /// these itself, and what is wrong with them may be over at the next one. Then
 /// it also writes to standard error what is doubtful.
 /// Errors: names option and fault; the loader adds file and line.
-result<void, configs::fault> check_further(const configs::options& x,
-                                           bool only_checked);
+result<void, configs::config_error> check_further(const configs::options& x,
+                                                  bool only_checked);
 
 } // namespace jindou::app

@@ -11,7 +11,7 @@ struct plain_answer {
   std::string body;
 };
 
-/// One request to a node on this machine, for the errands of the command line.
+/// One request to a node on this machine, for `--backup-to`.
 /// Errors: what went wrong, in words.
 result<plain_answer, std::string> http_request(const std::string& address,
                                                const std::string& method_path,

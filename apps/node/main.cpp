@@ -1,5 +1,5 @@
 #include "apps/node/config_check.hpp"
-#include "apps/node/errands.hpp"
+#include "apps/node/maintenance.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/service_notice.hpp"
 #include "apps/node/start_advice.hpp"
@@ -123,9 +123,9 @@ int main(int argc, char** argv) {
   if (auto* end = std::get_if<configs::ending>(&parsed))
     return configs::finish(*end);
   auto& chosen = std::get<configs::options>(parsed);
-  if (!chosen.errand.backup_to.empty())
+  if (!chosen.maintenance.backup_to.empty())
     return app::backup_to(chosen);
-  if (!chosen.errand.restore_from.empty())
+  if (!chosen.maintenance.restore_from.empty())
     return app::restore_from(chosen);
   auto signals = block_signals();
   if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {

@@ -1,5 +1,5 @@
 #include "actors/steady_ms.hpp"
-#include "apps/node/house.hpp"
+#include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
 #include "storage/start/damage_book.hpp"
 
@@ -29,7 +29,7 @@ void end_all(const std::shared_ptr<Directory>& of) {
 }
 
 /// How to call another program that came with this one.
-std::string sister(const std::string& name) {
+std::string sibling_program(const std::string& name) {
   std::error_code ignored;
   auto self = std::filesystem::read_symlink("/proc/self/exe", ignored);
   auto here = std::filesystem::current_path(ignored);
@@ -48,22 +48,22 @@ std::int64_t wall_clock_ms() {
   return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
-// -- birth --------------------------------------------------------------------
+// -- start --------------------------------------------------------------------
 
-result<void, start_fault> node::house::build() {
+result<void, start_error> node::impl::build() {
   look_at_open_files();
   if (auto ok = open_store(); !ok)
     return ok;
   build_pools();
   read_system_accounts();
-  if (auto ok = open_doors(); !ok)
+  if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
   open_shell_port();
   return {};
 }
 
-void node::house::look_at_open_files() {
+void node::impl::look_at_open_files() {
   open_files_ = raise_open_files();
   if (chosen_.gateway.connections_max > client_files(open_files_))
     spdlog::warn("[few-open-files] the system lets this process have {} files "
@@ -73,14 +73,14 @@ void node::house::look_at_open_files() {
                  chosen_.gateway.connections_max);
 }
 
-result<void, start_fault> node::house::open_store() {
+result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(config_);
-  auto rooms = replica_rooms::open(*system_, chosen_, stats_);
-  if (!rooms)
-    return rooms.error();
-  rooms_ = *std::move(rooms);
+  auto replicas = local_replicas::open(*system_, chosen_, stats_);
+  if (!replicas)
+    return replicas.error();
+  replicas_ = *std::move(replicas);
   watch_ = std::make_shared<actors::inspection::watch>(
-    stats_, [book = rooms_->damaged_messages()] {
+    stats_, [book = replicas_->damaged_messages()] {
       return actors::inspection::lost_messages{book->size(), book->first()};
     });
   token_file_ = chosen_.http.manager_token_file.empty()
@@ -95,9 +95,9 @@ result<void, start_fault> node::house::open_store() {
   return {};
 }
 
-actors::channel_services node::house::channel_services_of() {
+actors::channel_services node::impl::channel_services_of() {
   actors::channel_services x;
-  x.slots = rooms_->slots();
+  x.slots = replicas_->slots();
   x.stats = stats_;
   x.ids = ids_;
   x.now_ms = wall_clock_ms;
@@ -112,20 +112,20 @@ actors::channel_services node::house::channel_services_of() {
   x.forget = [this](std::string_view key, const lease* who) {
     channels_->forget(key, who);
   };
-  x.quarantine = rooms_->quarantine();
+  x.quarantine = replicas_->quarantine();
   x.build_chains();
   return x;
 }
 
-actors::user_services node::house::user_services_of() {
+actors::user_services node::impl::user_services_of() {
   actors::user_services x;
-  x.slots = rooms_->slots();
+  x.slots = replicas_->slots();
   x.stats = stats_;
   x.ids = ids_;
   x.sessions = sessions_;
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
-  x.node = rooms_->node();
+  x.node = replicas_->node();
   x.token_auth_on = chosen_.auth.token_auth_on;
   x.disable_encryption = chosen_.auth.disable_encryption;
   x.manager_uid = chosen_.http.manager_uid;
@@ -143,17 +143,17 @@ actors::user_services node::house::user_services_of() {
   x.forget = [this](std::string_view uid, const lease* who) {
     users_->forget(uid, who);
   };
-  x.quarantine = rooms_->quarantine();
+  x.quarantine = replicas_->quarantine();
   x.build_chains();
   return x;
 }
 
-void node::house::build_pools() {
+void node::impl::build_pools() {
   take_over_rates();
-  ids_ = std::make_shared<actors::id_generator>(rooms_->node(),
-                                                rooms_->last_log_time());
+  ids_ = std::make_shared<actors::id_generator>(replicas_->node(),
+                                                replicas_->last_log_time());
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,
-                              rooms_->quarantine(), traces_};
+                              replicas_->quarantine(), traces_};
   pushers_ = std::make_shared<actors::pusher_pool>(
     *system_, chosen_.pusher.workers, chosen_.pusher.queue_max, push);
   channel_services_
@@ -169,12 +169,12 @@ void node::house::build_pools() {
                              chosen_.user.idle_time, chosen_.channel.idle_time,
                              chosen_.message_retry.scan_interval,
                              chosen_.scheduler.handler_time, stats_, watch_});
-  proposer_ = std::make_shared<http_proposer>(*system_, rooms_->slots());
-  pulse_ = std::make_unique<pulse>(*system_);
+  proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
+  probe_ = std::make_unique<scheduler_probe>(*system_);
 }
 
 /// Before anybody sends. Shape: a group that cannot be read has none.
-void node::house::read_system_accounts() {
+void node::impl::read_system_accounts() {
   using page = result<std::vector<list_member>>;
   auto read = node_functions_of().fetch_members;
   std::string last;
@@ -199,15 +199,15 @@ void node::house::read_system_accounts() {
   }
 }
 
-bool node::house::lives() {
-  return pulse_ && pulse_->beats();
+bool node::impl::lives() {
+  return probe_ && probe_->answered();
 }
 
-std::string node::house::not_ready() const {
-  return stopping_ ? std::string{"stopping"} : rooms_->not_ready();
+std::string node::impl::not_ready() const {
+  return stopping_ ? std::string{"stopping"} : replicas_->not_ready();
 }
 
-void node::house::announce() const {
+void node::impl::announce() const {
   banner_facts x;
   x.version = configs::version;
   x.data_dir = chosen_.node.data_dir;
@@ -217,8 +217,8 @@ void node::house::announce() const {
   x.wss = gateway_->wss_address();
   x.http = with_port(chosen_.http.addr, http_->api_port());
   x.monitor = with_port(chosen_.monitor.addr, http_->monitor_port());
-  x.client = sister("jindou-client");
-  x.shell = sister("jindou-shell");
+  x.client = sibling_program("jindou-client");
+  x.shell = sibling_program("jindou-shell");
   if (shells_)
     x.inspection = with_port(chosen_.inspection.addr, shells_->port());
   x.shell_over_tls = !chosen_.inspection.cert_file.empty();
@@ -226,17 +226,17 @@ void node::house::announce() const {
   x.token_auth = chosen_.auth.token_auth_on;
   x.demo = demo_there_;
   x.start_ms = std::chrono::duration<double, std::milli>(
-                 std::chrono::steady_clock::now() - born_)
+                 std::chrono::steady_clock::now() - started_)
                  .count();
   std::fputs(banner(x).c_str(), stdout);
   std::fflush(stdout);
-  spdlog::info("[node-ready] node {} took {:.0f} ms to start", rooms_->node(),
-               x.start_ms);
+  spdlog::info("[node-ready] node {} took {:.0f} ms to start",
+               replicas_->node(), x.start_ms);
 }
 
-// -- death --------------------------------------------------------------------
+// -- stop ---------------------------------------------------------------------
 
-void node::house::wait_until_quiet(
+void node::impl::wait_until_quiet(
   std::chrono::steady_clock::time_point deadline) const {
   while (
     std::chrono::steady_clock::now() < deadline
@@ -244,7 +244,7 @@ void node::house::wait_until_quiet(
     std::this_thread::sleep_for(5ms);
 }
 
-void node::house::stop() {
+void node::impl::stop() {
   if (std::exchange(stopped_, true) || !system_)
     return;
   auto deadline = std::chrono::steady_clock::now()
@@ -270,61 +270,61 @@ void node::house::stop() {
   end_all(users_);
   end_all(channels_);
   proposer_ = nullptr;
-  pulse_ = nullptr;
+  probe_ = nullptr;
   if (pushers_)
     pushers_->stop();
-  if (rooms_)
-    rooms_->stop(*system_);
+  if (replicas_)
+    replicas_->stop(*system_);
   user_services_ = nullptr;
   channel_services_ = nullptr;
-  rooms_ = nullptr;
+  replicas_ = nullptr;
   pushers_ = nullptr;
   system_ = nullptr; // waits for its actors
   spdlog::info("[node-stopped] node has written everything");
 }
 
-void node::house::deliver(const user_delivery_ptr& d) {
+void node::impl::deliver(const user_delivery_ptr& d) {
   users_->deliver(d->content.uid, d);
 }
 
-void node::house::deliver(const channel_delivery_ptr& d) {
+void node::impl::deliver(const channel_delivery_ptr& d) {
   channels_->deliver(actors::directory_key(channel_of(d->content)), d);
 }
 
 // -- the node -----------------------------------------------------------------
 
-node::node(std::unique_ptr<house> x) : house_(std::move(x)) {
+node::node(std::unique_ptr<impl> x) : impl_(std::move(x)) {
   // nop
 }
 
 node::~node() = default;
 
-result<std::unique_ptr<node>, start_fault>
+result<std::unique_ptr<node>, start_error>
 node::start(const configs::options& chosen) {
-  auto x = std::make_unique<house>(chosen);
+  auto x = std::make_unique<impl>(chosen);
   if (auto ok = x->build(); !ok)
     return ok.error();
   return std::unique_ptr<node>{new node{std::move(x)}};
 }
 
 void node::stop() {
-  house_->stop();
+  impl_->stop();
 }
 
 void node::announce() const {
-  house_->announce();
+  impl_->announce();
 }
 
 bool node::lives() {
-  return house_->lives();
+  return impl_->lives();
 }
 
 void node::reload(const configs::options& fresh) {
-  house_->reload(fresh);
+  impl_->reload(fresh);
 }
 
 void node::deliver(const user_delivery_ptr& batch) {
-  house_->deliver(batch);
+  impl_->deliver(batch);
 }
 
 } // namespace jindou::app

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start_fault.hpp"
+#include "apps/node/start_error.hpp"
 #include "configs/options.hpp"
 #include "messages/result.hpp"
 #include "messages/user.hpp"
@@ -9,13 +9,13 @@
 
 namespace jindou::app {
 
-/// The whole house of one node, and the only place that knows all rooms.
-/// Built from the cellar up: store, log writer, applier, raft host, pushers,
-/// directories, HTTP, and the doors for clients last; torn down in reverse.
+/// One node, and the only class that knows all rooms.
+/// Built from the disk up: store, log writer, applier, raft host, pushers,
+/// directories, HTTP, and the listeners for clients last; torn down in reverse.
 class node {
 public:
   /// Opens the data directory and starts everything.
-  static result<std::unique_ptr<node>, start_fault>
+  static result<std::unique_ptr<node>, start_error>
   start(const configs::options& chosen);
 
   ~node();
@@ -41,11 +41,11 @@ public:
   void deliver(const user_delivery_ptr& batch);
 
 private:
-  class house;
+  class impl;
 
-  explicit node(std::unique_ptr<house> x);
+  explicit node(std::unique_ptr<impl> x);
 
-  std::unique_ptr<house> house_;
+  std::unique_ptr<impl> impl_;
 };
 
 } // namespace jindou::app

@@ -2,7 +2,7 @@
 
 #include "actors/inspection/queue_loads.hpp"
 #include "actors/steady_ms.hpp"
-#include "apps/node/house.hpp"
+#include "apps/node/node_impl.hpp"
 #include "apps/node/status_asker.hpp"
 
 #include <string>
@@ -40,7 +40,7 @@ private:
 } // namespace
 
 /// Scraped by the HTTP thread alone.
-void node::house::add_pool_gauges() {
+void node::impl::add_pool_gauges() {
   auto loads = std::make_shared<recent_loads>(
     [this] { return inspection::loads_of(*users_, *channels_, *pushers_); });
   auto add = [&](const char* name, const char* help, auto member) {
@@ -61,15 +61,15 @@ void node::house::add_pool_gauges() {
 }
 
 /// What the commands of the pools need.
-void node::house::tell_of_pools(inspection::node_parts& to) {
+void node::impl::tell_of_pools(inspection::node_parts& to) {
   to.watching = watch_;
-  to.slots = rooms_->slots();
+  to.slots = replicas_->slots();
   to.ask_status = [asker = system_->spawn<caf::hidden>(status_asker)](
                     status_actor whom, reply_ptr<std::string> answer) {
     caf::anon_send(asker, std::make_shared<status_question>(status_question{
                             std::move(whom), std::move(answer)}));
   };
-  to.others = rooms_->actors();
+  to.others = replicas_->actors();
 }
 
 } // namespace jindou::app

@@ -2,7 +2,7 @@
 
 #include "configs/reload.hpp"
 
-#include "apps/node/house.hpp"
+#include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
 #include "configs/logging.hpp"
 
@@ -10,7 +10,7 @@
 
 namespace jindou::app {
 
-void node::house::reload(const configs::options& fresh) {
+void node::impl::reload(const configs::options& fresh) {
   for (auto& x : configs::changes(chosen_, fresh)) {
     if (x.live)
       spdlog::info("[option-changed] node takes over {} = {}, was {}", x.name,
@@ -29,14 +29,14 @@ void node::house::reload(const configs::options& fresh) {
 }
 
 /// At the start as well.
-void node::house::take_over_rates() {
+void node::impl::take_over_rates() {
   auto& rates = chosen_.rates;
   user_rate_->set({rates.user_per_second, rates.user_burst});
   channel_rate_->set({rates.channel_per_second, rates.channel_burst});
   address_rates_->change({rates.ip_per_second, rates.ip_burst});
 }
 
-actors::gateway_limits node::house::gateway_limits_of() const {
+actors::gateway_limits node::impl::gateway_limits_of() const {
   auto& from = chosen_.gateway;
   auto per_ip = from.connections_per_ip_max;
   auto all
@@ -49,7 +49,7 @@ actors::gateway_limits node::house::gateway_limits_of() const {
           from.recv_bytes_max};
 }
 
-void node::house::reload_certificates() {
+void node::impl::reload_certificates() {
   auto wrong = gateway_->reload_certificates();
   if (wrong.empty())
     spdlog::info("[node-reloaded] node has read its files again");

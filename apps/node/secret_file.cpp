@@ -24,11 +24,11 @@ std::string about(const secret_file& x, const std::string& why) {
 }
 
 /// What the system says of its last call.
-start_fault system_fault(const secret_file& x) {
+start_error system_fault(const secret_file& x) {
   return {1, about(x, std::generic_category().message(errno))};
 }
 
-start_fault content_fault(const secret_file& x, const std::string& why) {
+start_error content_fault(const secret_file& x, const std::string& why) {
   return {78, about(x, why)};
 }
 
@@ -56,7 +56,7 @@ bool write_file(const std::string& path, const std::string& text) {
 
 } // namespace
 
-result<std::string, start_fault> read_secret(const secret_file& x) {
+result<std::string, start_error> read_secret(const secret_file& x) {
   errno = 0;
   std::ifstream in{x.path};
   if (!in)
@@ -72,7 +72,7 @@ result<std::string, start_fault> read_secret(const secret_file& x) {
   return secret;
 }
 
-result<std::string, start_fault> secret_of(const secret_file& x) {
+result<std::string, start_error> secret_of(const secret_file& x) {
   struct stat info {};
   if (stat(x.path.c_str(), &info) == 0)
     return (info.st_mode & 077) == 0
@@ -80,7 +80,7 @@ result<std::string, start_fault> secret_of(const secret_file& x) {
              : content_fault(x, "readable by others; run chmod 600 on it");
   auto secret = random_secret();
   if (secret.empty())
-    return start_fault{1, about(x, "there is no randomness")};
+    return start_error{1, about(x, "there is no randomness")};
   // A power cut leaves the whole file or none: under its name it is complete.
   auto draft = x.path + ".new";
   auto made = write_file(draft, secret + "\n")

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start_fault.hpp"
+#include "apps/node/start_error.hpp"
 #include "messages/result.hpp"
 
 #include <string>
@@ -18,9 +18,9 @@ struct secret_file {
 /// owner can read.
 /// Errors: in words; code 78 for what is in the file, 1 for what the system
 /// refuses.
-result<std::string, start_fault> secret_of(const secret_file& x);
+result<std::string, start_error> secret_of(const secret_file& x);
 
 /// Reads it where it must be there already.
-result<std::string, start_fault> read_secret(const secret_file& x);
+result<std::string, start_error> read_secret(const secret_file& x);
 
 } // namespace jindou::app

@@ -63,7 +63,8 @@ bool reaches_others(const std::string& address) {
 
 } // namespace
 
-configs::fault explained(const std::string& why, const configs::options& x) {
+configs::config_error explained(const std::string& why,
+                                const configs::options& x) {
   auto [key, cure] = advice_for(why, x);
   auto text
     = (key.empty() ? "" : key + ": ") + why + (cure.empty() ? "" : "; " + cure);

@@ -68,7 +68,7 @@ std::string words_of(const storage::error& e) {
   return text;
 }
 
-start_fault store_fault(const std::string& dir, const storage::error& e) {
+start_error store_fault(const std::string& dir, const storage::error& e) {
   auto text = (concerns_store(e) ? "store " + dir + "/store.db: "
                                  : "data directory " + dir + ": ")
               + words_of(e);

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "apps/node/start_fault.hpp"
+#include "apps/node/start_error.hpp"
 #include "storage/work.hpp"
 
 namespace jindou::app {
 
 /// Why the store of a directory does not open: what is wrong with which file,
 /// and what to do.
-start_fault store_fault(const std::string& dir, const storage::error& e);
+start_error store_fault(const std::string& dir, const storage::error& e);
 
 /// How the process of a running node ends for this fault: with 74 if somebody
 /// has to look at the disk first, with 1 if another start may do.

@@ -12,14 +12,14 @@ namespace {
 void run(byte_span input) {
   configs::options chosen;
   auto report = configs::strict_load(as_text(input), "fuzz", chosen);
-  require(report.faults.size() <= configs::faults_max);
-  for (auto& x : report.faults)
+  require(report.errors.size() <= configs::errors_max);
+  for (auto& x : report.errors)
     require(configs::to_string(x).size() < 1'000);
-  if (!report.faults.empty())
+  if (!report.errors.empty())
     return;
   auto text = configs::dump(chosen);
   configs::options again;
-  require(configs::strict_load(text, "dump", again).faults.empty());
+  require(configs::strict_load(text, "dump", again).errors.empty());
   require(configs::dump(again) == text);
 }
 

@@ -106,10 +106,11 @@ TEST(command_line_test, says_that_a_value_needs_an_equals_sign) {
   EXPECT_TRUE(contains(done.text, "--config-file=VALUE"));
 }
 
-TEST(command_line_test, takes_the_directory_of_an_errand_either_way) {
-  EXPECT_EQ(values_of({"--backup-to", "a b"}).errand.backup_to, "a b");
-  EXPECT_EQ(values_of({"--restore-from=/x", "--node.id=2"}).errand.restore_from,
-            "/x");
+TEST(command_line_test, takes_the_directory_of_a_backup_either_way) {
+  EXPECT_EQ(values_of({"--backup-to", "a b"}).maintenance.backup_to, "a b");
+  EXPECT_EQ(
+    values_of({"--restore-from=/x", "--node.id=2"}).maintenance.restore_from,
+    "/x");
   for (auto& x : std::vector<arguments>{{"--backup-to"},
                                         {"--backup-to="},
                                         {"--backup-to", "--node.id=2"},
@@ -144,10 +145,11 @@ TEST(command_line_test, blames_the_argument_for_values_that_do_not_fit) {
 }
 
 TEST(command_line_test, names_the_line_of_what_only_others_can_check) {
-  auto further = [](const options& x, bool) -> jindou::result<void, fault> {
+  auto further
+    = [](const options& x, bool) -> jindou::result<void, config_error> {
     if (x.gateway.trusted_proxies.empty())
       return {};
-    return fault{.key = "gateway.trusted-proxies", .text = "no address"};
+    return config_error{.key = "gateway.trusted-proxies", .text = "no address"};
   };
   auto run = [&](const arguments& xs) {
     auto parsed = parse(xs, further);
@@ -160,7 +162,7 @@ TEST(command_line_test, names_the_line_of_what_only_others_can_check) {
   EXPECT_TRUE(contains(got.text, path + ":3: no address")) << got.text;
   EXPECT_EQ(run({"--config-file=" + path}).code, exit_config);
   EXPECT_EQ(run({"--gateway.trusted-proxies=x"}).code, exit_usage);
-  // An errand needs none of it.
+  // A backup needs none of it.
   EXPECT_EQ(run({"--config-file=" + path, "--backup-to=/x"}).code, exit_ok);
   EXPECT_EQ(run({}).code, exit_ok);
 }
@@ -180,7 +182,7 @@ TEST(command_line_test, dumps_what_is_in_force) {
   auto done = ending_of({"--dump-config", "--node.id=5"});
   EXPECT_EQ(done.code, exit_ok);
   options x;
-  EXPECT_TRUE(strict_load(done.text, "dump", x).faults.empty());
+  EXPECT_TRUE(strict_load(done.text, "dump", x).errors.empty());
   EXPECT_EQ(x.node.id, 5u);
 }
 

@@ -24,10 +24,10 @@ std::uint32_t seed() {
 bool is_refused(const std::string& text) {
   options target;
   auto report = strict_load(text, "hostile", target);
-  EXPECT_LE(report.faults.size(), faults_max);
-  for (auto& x : report.faults)
+  EXPECT_LE(report.errors.size(), errors_max);
+  for (auto& x : report.errors)
     EXPECT_LT(to_string(x).size(), 1'000u);
-  return !report.faults.empty();
+  return !report.errors.empty();
 }
 
 } // namespace

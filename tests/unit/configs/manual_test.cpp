@@ -29,7 +29,7 @@ TEST(manual_test, stands_in_the_configs_folder) {
 TEST(manual_test, sets_every_option_to_its_default) {
   options x;
   auto report = strict_load(manual(), "node.conf", x);
-  for (auto& found : report.faults)
+  for (auto& found : report.errors)
     ADD_FAILURE() << to_string(found);
   EXPECT_EQ(report.lines.size(), option_table().size());
   EXPECT_EQ(dump(x), dump(options{}));
@@ -42,7 +42,7 @@ TEST(manual_test, dumps_a_file_that_loads_to_the_same_values) {
   changed.gateway.conn_idle_time = std::chrono::milliseconds{1'500};
   changed.demo.on = true;
   options loaded;
-  EXPECT_TRUE(strict_load(dump(changed), "x", loaded).faults.empty());
+  EXPECT_TRUE(strict_load(dump(changed), "x", loaded).errors.empty());
   EXPECT_EQ(dump(loaded), dump(changed));
   EXPECT_EQ(loaded.node.data_dir, changed.node.data_dir);
   EXPECT_NE(dump(loaded), dump(options{}));

@@ -26,11 +26,11 @@ const std::string clean = "; 配置 of a node\n"
                           "[demo]\n"
                           "on = true\n";
 
-/// What --dump-config prints, or the first fault.
+/// What --dump-config prints, or the first error.
 std::string dumped(const std::string& text) {
   options x;
   auto report = strict_load(text, "x.conf", x);
-  return report.faults.empty() ? dump(x) : to_string(report.faults.front());
+  return report.errors.empty() ? dump(x) : to_string(report.errors.front());
 }
 
 std::string replaced(std::string text, std::string_view from,

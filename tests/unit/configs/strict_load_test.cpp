@@ -10,11 +10,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// The first fault as the operator sees it, or "" for a good text.
+/// The first error as the operator sees it, or "" for a good text.
 std::string first_fault(const std::string& text) {
   options target;
   auto report = strict_load(text, "x.conf", target);
-  return report.faults.empty() ? "" : to_string(report.faults.front());
+  return report.errors.empty() ? "" : to_string(report.errors.front());
 }
 
 /// Checks that `text` is refused with a message that begins so.
@@ -37,7 +37,7 @@ TEST(strict_load_test, takes_values_of_every_type) {
                             "[demo]\n"
                             "on = true",
                             "x.conf", x);
-  EXPECT_TRUE(report.faults.empty());
+  EXPECT_TRUE(report.errors.empty());
   EXPECT_EQ(x.node.id, 7u);
   EXPECT_EQ(x.node.data_dir, "/tmp/a \"b\"");
   EXPECT_EQ(x.gateway.conn_idle_time, 90s);
@@ -141,27 +141,27 @@ TEST(strict_load_test, refuses_times_that_would_overflow) {
 TEST(strict_load_test, reports_all_faults_up_to_a_bound) {
   options target;
   auto report = strict_load("[node]\na=1\nid=0\nb=2\n", "x", target);
-  EXPECT_EQ(report.faults.size(), 3u);
+  EXPECT_EQ(report.errors.size(), 3u);
   std::string many = "[node]\n";
   for (int i = 0; i < 100; ++i)
     many += "k" + std::to_string(i) + " = 1\n";
-  EXPECT_EQ(strict_load(many, "x", target).faults.size(), faults_max);
+  EXPECT_EQ(strict_load(many, "x", target).errors.size(), errors_max);
 }
 
 TEST(strict_load_test, reads_a_file) {
   auto path = testing::TempDir() + "jindou_strict_load.conf";
   std::ofstream{path} << "[node]\nid = 9\n";
   options x;
-  EXPECT_TRUE(strict_load_file(path, x).faults.empty());
+  EXPECT_TRUE(strict_load_file(path, x).errors.empty());
   EXPECT_EQ(x.node.id, 9u);
 }
 
 TEST(strict_load_test, refuses_a_missing_file_and_a_folder) {
   options x;
   auto missing = strict_load_file("/nonexistent/x.conf", x);
-  ASSERT_EQ(missing.faults.size(), 1u);
-  EXPECT_EQ(missing.faults[0].file, "/nonexistent/x.conf");
-  EXPECT_EQ(strict_load_file(testing::TempDir(), x).faults.size(), 1u);
+  ASSERT_EQ(missing.errors.size(), 1u);
+  EXPECT_EQ(missing.errors[0].file, "/nonexistent/x.conf");
+  EXPECT_EQ(strict_load_file(testing::TempDir(), x).errors.size(), 1u);
 }
 
 TEST(strict_load_test, refuses_a_file_that_is_too_long) {
@@ -169,14 +169,14 @@ TEST(strict_load_test, refuses_a_file_that_is_too_long) {
   std::ofstream{path} << std::string(1 << 20, '\n');
   options x;
   auto report = strict_load_file(path, x);
-  ASSERT_EQ(report.faults.size(), 1u);
-  EXPECT_NE(report.faults[0].text.find("longer than"), std::string::npos);
+  ASSERT_EQ(report.errors.size(), 1u);
+  EXPECT_NE(report.errors[0].text.find("longer than"), std::string::npos);
 }
 
 TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   options x;
   auto report = strict_load_file(JINDOU_SOURCE_DIR "/configs/single.conf", x);
-  for (auto& found : report.faults)
+  for (auto& found : report.errors)
     ADD_FAILURE() << to_string(found);
   EXPECT_TRUE(validate(x));
   EXPECT_EQ(dump(x), dump(options{})) << "single.conf differs from defaults";

@@ -2,7 +2,7 @@
 #include "actors/channel/distribution.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
-#include "apps/node/replica_rooms.hpp"
+#include "apps/node/local_replicas.hpp"
 #include "configs/node_config.hpp"
 #include "messages/type_ids.hpp"
 #include "storage/sqlite.hpp"
@@ -41,10 +41,10 @@ protected:
     config_.add_message_types<caf::id_block::jindou_messages>();
     config_.add_error_category(caf::atom("jindou"), render_errc);
     system_.emplace(config_);
-    auto opened = replica_rooms::open(*system_, options_, stats_);
+    auto opened = local_replicas::open(*system_, options_, stats_);
     EXPECT_TRUE(opened);
-    rooms_ = *std::move(opened);
-    services_->slots = rooms_->slots();
+    replicas_ = *std::move(opened);
+    services_->slots = replicas_->slots();
     services_->stats = stats_;
     services_->ids = std::make_shared<id_generator>(1, 0);
     services_->sessions = std::make_shared<session_table>();
@@ -53,7 +53,7 @@ protected:
     services_->token_auth_on = false;
     services_->disable_encryption = true;
     services_->forget = [](std::string_view, const lease*) {};
-    services_->quarantine = rooms_->quarantine();
+    services_->quarantine = replicas_->quarantine();
     services_->build_chains();
     services_->on_send = failing<sending>(event_type::on_send, *stats_);
     users_ = make_user_directory(*system_, 100, stats_,
@@ -64,7 +64,7 @@ protected:
     of_channels->ids = services_->ids;
     of_channels->now_ms = of_channels->steady_ms = services_->now_ms;
     of_channels->forget = services_->forget;
-    of_channels->quarantine = rooms_->quarantine();
+    of_channels->quarantine = replicas_->quarantine();
     of_channels->build_chains();
     of_channels->distribute
       = failing<distribution>(event_type::distribute, *stats_);
@@ -105,10 +105,10 @@ protected:
       caf::anon_send_exit(x.handle, caf::exit_reason::user_shutdown);
     for (auto& x : channels_->close())
       caf::anon_send_exit(x.handle, caf::exit_reason::user_shutdown);
-    rooms_->stop(*system_);
+    replicas_->stop(*system_);
     channels_ = nullptr;
     services_ = nullptr;
-    rooms_ = nullptr;
+    replicas_ = nullptr;
     system_.reset();
   }
 
@@ -129,7 +129,7 @@ protected:
   configs::node_config config_;
   metrics_ptr stats_ = std::make_shared<metrics>();
   std::optional<caf::actor_system> system_;
-  std::unique_ptr<replica_rooms> rooms_;
+  std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<user_services> services_ = std::make_shared<user_services>();
   std::shared_ptr<user_directory> users_;
   std::shared_ptr<channel_directory> channels_;

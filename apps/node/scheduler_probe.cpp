@@ -1,4 +1,4 @@
-#include "apps/node/pulse.hpp"
+#include "apps/node/scheduler_probe.hpp"
 
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -7,8 +7,8 @@ namespace jindou::app {
 
 namespace {
 
-pulse_actor::behavior_type
-counting(pulse_actor::pointer,
+probe_actor::behavior_type
+counting(probe_actor::pointer,
          const std::shared_ptr<std::atomic<std::uint64_t>>& handled) {
   return {
     [handled](atom::tick) { ++*handled; },
@@ -17,17 +17,17 @@ counting(pulse_actor::pointer,
 
 } // namespace
 
-pulse::pulse(caf::actor_system& system)
+scheduler_probe::scheduler_probe(caf::actor_system& system)
     : handled_(std::make_shared<std::atomic<std::uint64_t>>(0)),
       actor_(system.spawn<caf::hidden>(counting, handled_)) {
   // nop
 }
 
-pulse::~pulse() {
+scheduler_probe::~scheduler_probe() {
   caf::anon_send_exit(actor_, caf::exit_reason::user_shutdown);
 }
 
-bool pulse::beats() {
+bool scheduler_probe::answered() {
   if (handled_->load() != sent_)
     return false;
   ++sent_;

@@ -1,7 +1,7 @@
-// The doors of a node: sockets for clients, HTTP for back ends, metrics.
+// The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
 #include "actors/session/recv_memory.hpp"
-#include "apps/node/house.hpp"
+#include "apps/node/node_impl.hpp"
 #include "apps/node/told_address.hpp"
 #include "storage/start/damage_book.hpp"
 #include "storage/store_health.hpp"
@@ -17,7 +17,7 @@ std::pair<std::string, std::uint16_t> host_and_port(const std::string& addr) {
           static_cast<std::uint16_t>(std::stoi(addr.substr(colon + 1)))};
 }
 
-actors::gateway_options node::house::gateway_options_of() {
+actors::gateway_options node::impl::gateway_options_of() {
   auto& from = chosen_.gateway;
   actors::gateway_options x;
   x.tcp_addr = from.tcp_addr;
@@ -38,7 +38,7 @@ actors::gateway_options node::house::gateway_options_of() {
   x.io_threads = from.io_threads;
   x.outbox_bytes_max = from.outbox_bytes_max;
   x.bounds = gateway_limits_of();
-  x.node = rooms_->node();
+  x.node = replicas_->node();
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };
   x.stats = stats_;
@@ -46,7 +46,7 @@ actors::gateway_options node::house::gateway_options_of() {
   return x;
 }
 
-actors::http::route_addresses node::house::addresses() const {
+actors::http::route_addresses node::impl::addresses() const {
   auto& from = chosen_.gateway;
   auto with_ip = [&from, machine = machine_ip()](const std::string& addr) {
     auto told = told_address(addr, from.external_ip, machine);
@@ -75,7 +75,7 @@ actors::http::route_addresses node::house::addresses() const {
 }
 
 /// Returns the folder of the demo page; empty: it was not built.
-std::string node::house::find_demo() {
+std::string node::impl::find_demo() {
   auto folder = demo_folder();
   std::error_code unreadable;
   demo_there_ = std::filesystem::exists(folder + "/index.html", unreadable);
@@ -95,29 +95,29 @@ std::uint64_t hash_of(const channel_key& key) {
 
 /// Sends questions to whoever applies the group of what they are about.
 template <class Question, class Hash>
-auto to_applier(const replica_rooms& rooms, Hash hash) {
-  return [&rooms, hash](std::shared_ptr<Question> x) {
-    auto applier = rooms.slots()->ports_of_hash(hash(*x)).applier;
+auto to_applier(const local_replicas& replicas, Hash hash) {
+  return [&replicas, hash](std::shared_ptr<Question> x) {
+    auto applier = replicas.slots()->ports_of_hash(hash(*x)).applier;
     caf::anon_send(applier, std::move(x));
   };
 }
 
 } // namespace
 
-actors::http::node_functions node::house::node_functions_of() {
+actors::http::node_functions node::impl::node_functions_of() {
   actors::http::node_functions x;
   x.deliver_user = [this](const user_delivery_ptr& d) { deliver(d); };
   x.deliver_channel = [this](const channel_delivery_ptr& d) { deliver(d); };
   auto channel = [](const auto& f) { return hash_of(f.channel); };
   auto user = [](const auto& f) { return hash_of_user(f.uid); };
   auto range = [](const auto& f) { return hash_of(f.range.channel); };
-  x.fetch_channel = to_applier<fetch_channel>(*rooms_, channel);
-  x.fetch_history = to_applier<history_request>(*rooms_, range);
-  x.fetch_user = to_applier<fetch_user>(*rooms_, user);
-  x.fetch_conversations = to_applier<fetch_conversations>(*rooms_, user);
-  x.fetch_members = to_applier<fetch_members>(*rooms_, channel);
+  x.fetch_channel = to_applier<fetch_channel>(*replicas_, channel);
+  x.fetch_history = to_applier<history_request>(*replicas_, range);
+  x.fetch_user = to_applier<fetch_user>(*replicas_, user);
+  x.fetch_conversations = to_applier<fetch_conversations>(*replicas_, user);
+  x.fetch_members = to_applier<fetch_members>(*replicas_, channel);
   // One applier keeps all groups of a node.
-  x.fetch_ends = to_applier<fetch_ends>(*rooms_, [](auto&) { return 0; });
+  x.fetch_ends = to_applier<fetch_ends>(*replicas_, [](auto&) { return 0; });
   x.propose_for_user
     = [this](const std::string& uid, auto commands, auto answer) {
         proposer_->propose(hash_of_user(uid), commands, std::move(answer));
@@ -126,19 +126,21 @@ actors::http::node_functions node::house::node_functions_of() {
     sessions_->append_sessions(uid, to);
   };
   x.ready = [this] { return not_ready(); };
-  x.healthy
-    = [this] { return stopping_ ? std::string{"stopping"} : rooms_->broken(); };
+  x.healthy = [this] {
+    return stopping_ ? std::string{"stopping"} : replicas_->broken();
+  };
   x.lacks = [this] {
-    auto words = rooms_->health().lacks.load();
+    auto words = replicas_->health().lacks.load();
     return words ? *words : std::string{};
   };
-  x.begin_backup
-    = [this](const std::string& dir) { return rooms_->backups().start(dir); };
-  x.backup_state = [this] { return backup_json(rooms_->backups().state()); };
+  x.begin_backup = [this](const std::string& dir) {
+    return replicas_->backups().start(dir);
+  };
+  x.backup_state = [this] { return backup_json(replicas_->backups().state()); };
   return x;
 }
 
-actors::http::http_options node::house::http_options_of() {
+actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
   auto api = configs::parse_address(chosen_.http.addr); // checked by configs
   auto monitor = configs::parse_address(chosen_.monitor.addr);
@@ -148,7 +150,7 @@ actors::http::http_options node::house::http_options_of() {
   x.body_bytes_max = chosen_.http.body_bytes_max;
   x.conversations_max = chosen_.conversation.max;
   x.restored_at_ns
-    = static_cast<std::int64_t>(rooms_->restored_at()) * 1'000'000;
+    = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
   x.times.stop = std::min(x.times.stop, ms(chosen_.node.shutdown_time) / 2);
   x.manager_token = token_;
@@ -162,19 +164,19 @@ actors::http::http_options node::house::http_options_of() {
   return x;
 }
 
-result<void, start_fault> node::house::open_doors() {
+result<void, start_error> node::impl::open_listeners() {
   gateway_ = std::make_unique<actors::gateway>(gateway_options_of());
   if (auto why = gateway_->start(); !why.empty())
-    return start_fault{1, why};
+    return start_error{1, why};
   auto http = actors::http::http_listener::start(http_options_of());
   if (!http)
-    return start_fault{1, http.error()};
+    return start_error{1, http.error()};
   http_ = *std::move(http);
   return {};
 }
 
 /// What dashboards of WuKongIM v2 ask for, under its names.
-void node::house::add_known_gauges() {
+void node::impl::add_known_gauges() {
   auto add = [this](const char* name, std::function<std::size_t()> read) {
     stats_->gauge(name, "As WuKongIM v2 names it.", "",
                   [read] { return static_cast<double>(read()); });
@@ -184,7 +186,7 @@ void node::house::add_known_gauges() {
   add("app_online_device_count", [this] { return sessions_->session_count(); });
 }
 
-void node::house::add_gauges() {
+void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   auto add = [this](const char* name, const char* help, const char* labels,
@@ -193,14 +195,15 @@ void node::house::add_gauges() {
   };
   auto as_double = [](auto x) { return static_cast<double>(x); };
   add("jindou_store_free_bytes", "Free space of the disk of the store.", "",
-      [=, this] { return as_double(rooms_->health().free_bytes.load()); });
+      [=, this] { return as_double(replicas_->health().free_bytes.load()); });
   add("jindou_store_full", "1: the store takes no new messages.", "",
-      [=, this] { return rooms_->health().no_room ? 1.0 : 0.0; });
+      [=, this] { return replicas_->health().no_room ? 1.0 : 0.0; });
   add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
-      [=, this] { return as_double(rooms_->damaged_groups().size()); });
-  add(
-    "jindou_messages_damaged", "Messages that cannot be read any more.", "",
-    [=, book = rooms_->damaged_messages()] { return as_double(book->size()); });
+      [=, this] { return as_double(replicas_->damaged_groups().size()); });
+  add("jindou_messages_damaged", "Messages that cannot be read any more.", "",
+      [=, book = replicas_->damaged_messages()] {
+        return as_double(book->size());
+      });
   add("jindou_connections", "Open client connections.", "",
       [=, this] { return as_double(gateway_->connection_count()); });
   add("jindou_recv_bytes", "Messages that wait for clients or their RECVACK.",

@@ -1,4 +1,4 @@
-#include "apps/node/backup_room.hpp"
+#include "apps/node/backup_runner.hpp"
 
 #include "apps/node/store_fault.hpp"
 #include "storage/copies/copy_manifest.hpp"
@@ -69,7 +69,7 @@ std::string backup_json(const backup_state& x) {
   return res.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-std::string backup_room::start(const std::string& dir) {
+std::string backup_runner::start(const std::string& dir) {
   if (dir.empty() || dir[0] != '/')
     return "dir must be an absolute path of the node";
   std::lock_guard guard{mutex_};
@@ -84,12 +84,12 @@ std::string backup_room::start(const std::string& dir) {
   return {};
 }
 
-backup_state backup_room::state() const {
+backup_state backup_runner::state() const {
   std::lock_guard guard{mutex_};
   return state_;
 }
 
-void backup_room::stop() {
+void backup_runner::stop() {
   {
     std::lock_guard guard{mutex_};
     stopping_ = true;
@@ -98,15 +98,15 @@ void backup_room::stop() {
     thread_.join();
 }
 
-void backup_room::show(backup_state::step at, std::uint64_t done,
-                       std::uint64_t total) {
+void backup_runner::show(backup_state::step at, std::uint64_t done,
+                         std::uint64_t total) {
   std::lock_guard guard{mutex_};
   state_.at = at;
   state_.done = done;
   state_.total = total;
 }
 
-void backup_room::fail(const storage::error& why) {
+void backup_runner::fail(const storage::error& why) {
   auto text = words_of(why);
   spdlog::error("[backup-failed] backup failed: {}", text);
   std::lock_guard guard{mutex_};
@@ -114,7 +114,7 @@ void backup_room::fail(const storage::error& why) {
   state_.why = std::move(text);
 }
 
-void backup_room::run(const std::string& dir) {
+void backup_runner::run(const std::string& dir) {
   spdlog::info("[backup-started] backup into {}", dir);
   if (auto done = storage::make_copy_folder(dir); !done)
     return fail(done.error());
@@ -124,8 +124,8 @@ void backup_room::run(const std::string& dir) {
   }
 }
 
-storage::result<void> backup_room::make(const std::string& dir) {
-  if (auto done = check_room(dir); !done)
+storage::result<void> backup_runner::make(const std::string& dir) {
+  if (auto done = check_space(dir); !done)
     return done;
   if (auto done = copy(dir); !done)
     return done;
@@ -146,7 +146,7 @@ storage::result<void> backup_room::make(const std::string& dir) {
 }
 
 /// The copy is as good as the store, which an older one may be better than.
-void backup_room::tell_damage(const std::string& dir) {
+void backup_runner::tell_damage(const std::string& dir) {
   auto damage = damage_ ? damage_() : std::string{};
   if (damage.empty())
     return;
@@ -157,7 +157,7 @@ void backup_room::tell_damage(const std::string& dir) {
 }
 
 /// Better said before than found out after many minutes.
-storage::result<void> backup_room::check_room(const std::string& dir) const {
+storage::result<void> backup_runner::check_space(const std::string& dir) const {
   namespace fs = std::filesystem;
   std::error_code code;
   auto size = fs::file_size(data_dir_ + "/store.db", code);
@@ -175,7 +175,7 @@ storage::result<void> backup_room::check_room(const std::string& dir) const {
   return storage::error{storage::fault::full, 0, 0, text};
 }
 
-storage::result<void> backup_room::copy(const std::string& dir) {
+storage::result<void> backup_runner::copy(const std::string& dir) {
   auto order = std::make_shared<storage::copy_order>();
   order->path = storage::copy_store_path(dir);
   if (!desk_->put(order))
@@ -187,7 +187,7 @@ storage::result<void> backup_room::copy(const std::string& dir) {
 
 /// Waits for the log writer, and brings to the disk what it has copied so far:
 /// all of it at the end would stand in the way of its commits.
-storage::result<void> backup_room::await(storage::copy_order& order) {
+storage::result<void> backup_runner::await(storage::copy_order& order) {
   auto done = order.done.get_future();
   storage::result<void> synced;
   while (done.wait_for(100ms) != std::future_status::ready) {

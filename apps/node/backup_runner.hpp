@@ -29,13 +29,14 @@ std::string backup_json(const backup_state& x);
 
 /// Backups of the running store: one at a time, each in a thread of its own
 /// that lets the log writer copy and does itself what takes long.
-class backup_room {
+class backup_runner {
 public:
   /// `free_min`: bytes that stay free on the disk of `data_dir`. `damage` says
   /// what is known to be damaged in the store; empty: nothing. Any thread.
-  backup_room(std::string data_dir, std::uint64_t free_min,
-              log_writer_actor writer, std::shared_ptr<storage::copy_desk> desk,
-              std::function<std::string()> damage = {})
+  backup_runner(std::string data_dir, std::uint64_t free_min,
+                log_writer_actor writer,
+                std::shared_ptr<storage::copy_desk> desk,
+                std::function<std::string()> damage = {})
       : data_dir_(std::move(data_dir)),
         free_min_(free_min),
         writer_(std::move(writer)),
@@ -44,7 +45,7 @@ public:
     // nop
   }
 
-  ~backup_room() {
+  ~backup_runner() {
     stop();
   }
 
@@ -60,7 +61,7 @@ public:
 private:
   void run(const std::string& dir);
   void fail(const storage::error& why);
-  storage::result<void> check_room(const std::string& dir) const;
+  storage::result<void> check_space(const std::string& dir) const;
   storage::result<void> copy(const std::string& dir);
   storage::result<void> make(const std::string& dir);
   storage::result<void> await(storage::copy_order& order);

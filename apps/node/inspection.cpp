@@ -1,6 +1,6 @@
-// The door for shells: what they may ask of, and who may.
+// The port for shells: what they may ask of, and who may.
 
-#include "apps/node/house.hpp"
+#include "apps/node/node_impl.hpp"
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
 #include "storage/store_health.hpp"
@@ -25,7 +25,7 @@ values_of(const configs::options& running) {
 
 } // namespace
 
-result<inspection::secrets, start_fault> node::house::shell_secrets() const {
+result<inspection::secrets, start_error> node::impl::shell_secrets() const {
   inspection::secrets res;
   for (auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
@@ -38,11 +38,11 @@ result<inspection::secrets, start_fault> node::house::shell_secrets() const {
   return res;
 }
 
-inspection::node_parts node::house::node_parts_of() {
+inspection::node_parts node::impl::node_parts_of() {
   inspection::node_parts x;
   x.version = configs::version;
-  x.node = rooms_->node();
-  x.started = born_;
+  x.node = replicas_->node();
+  x.started = started_;
   x.users = users_;
   x.channels = channels_;
   x.sessions = sessions_;
@@ -57,18 +57,18 @@ inspection::node_parts node::house::node_parts_of() {
   shown_ = std::make_shared<const configs::options>(chosen_);
   x.options = [this] { return values_of(*shown_.load()); };
   x.store = [this] {
-    auto& health = rooms_->health();
+    auto& health = replicas_->health();
     return inspection::store_state{health.free_bytes, health.no_room,
-                                   rooms_->damaged_groups()};
+                                   replicas_->damaged_groups()};
   };
-  x.quarantine = rooms_->quarantine_orders();
+  x.quarantine = replicas_->quarantine_orders();
   tell_of_pools(x);
   x.not_ready = [this] { return not_ready(); };
   return x;
 }
 
 /// What keeps it closed keeps no message from anybody: the node goes on.
-void node::house::open_shell_port() {
+void node::impl::open_shell_port() {
   if (chosen_.inspection.addr.empty())
     return;
   auto closed = [this](const std::string& why) {

@@ -13,10 +13,10 @@
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/banner.hpp"
+#include "apps/node/local_replicas.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/proposer.hpp"
-#include "apps/node/pulse.hpp"
-#include "apps/node/replica_rooms.hpp"
+#include "apps/node/scheduler_probe.hpp"
 #include "apps/node/secret_file.hpp"
 #include "apps/node/sweeper.hpp"
 #include "configs/address.hpp"
@@ -33,20 +33,20 @@
 
 namespace jindou::app {
 
-/// Everything alive, in the order of its birth.
-class node::house {
+/// Everything alive, in the order of its start.
+class node::impl {
 public:
-  explicit house(const configs::options& chosen)
+  explicit impl(const configs::options& chosen)
       : chosen_(chosen), config_(chosen) {
     config_.add_message_types<caf::id_block::jindou_messages>();
     config_.add_error_category(caf::atom("jindou"), render_errc);
   }
 
-  ~house() {
+  ~impl() {
     stop();
   }
 
-  result<void, start_fault> build();
+  result<void, start_error> build();
   void stop();
   void announce() const;
   void reload(const configs::options& fresh);
@@ -55,18 +55,18 @@ public:
   bool lives();
 
 private:
-  result<void, start_fault> open_store();
+  result<void, start_error> open_store();
   void build_pools();
   void read_system_accounts();
   void reload_certificates();
   void take_over_rates();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
-  result<void, start_fault> open_doors();
+  result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   actors::gateway_limits gateway_limits_of() const;
   void open_shell_port();
-  result<actors::inspection::secrets, start_fault> shell_secrets() const;
+  result<actors::inspection::secrets, start_error> shell_secrets() const;
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
   actors::http::node_functions node_functions_of();
@@ -82,7 +82,7 @@ private:
 
   configs::options chosen_;
   configs::node_config config_;
-  std::chrono::steady_clock::time_point born_
+  std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   std::uint64_t open_files_ = 0;
   bool demo_there_ = false;
@@ -94,7 +94,7 @@ private:
       chosen_.inspection.trace_bytes_max);
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
   std::unique_ptr<caf::actor_system> system_;
-  std::unique_ptr<replica_rooms> rooms_;
+  std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<actors::id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();
@@ -115,7 +115,7 @@ private:
   std::shared_ptr<actors::user_directory> users_;
   sweeper_actor sweeper_;
   std::shared_ptr<http_proposer> proposer_;
-  std::unique_ptr<pulse> pulse_;
+  std::unique_ptr<scheduler_probe> probe_;
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
   std::unique_ptr<actors::inspection::shell_port> shells_;

@@ -7,7 +7,7 @@
 namespace jindou::configs {
 
 /// Why a file or an argument was refused, in words for the operator.
-struct fault {
+struct config_error {
   /// Path of the file; empty for the command line.
   std::string file{};
   /// Counted from 1; 0 if no line is to blame.
@@ -18,6 +18,6 @@ struct fault {
 };
 
 /// Renders `file:line: text`, on one line whatever the file holds.
-std::string to_string(const fault& x);
+std::string to_string(const config_error& x);
 
 } // namespace jindou::configs

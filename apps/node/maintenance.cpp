@@ -1,4 +1,4 @@
-#include "apps/node/errands.hpp"
+#include "apps/node/maintenance.hpp"
 
 #include "apps/node/http_request.hpp"
 #include "apps/node/secret_file.hpp"
@@ -54,7 +54,7 @@ private:
   std::uint64_t last_ = 0;
 };
 
-/// Why an errand cannot be run, in words.
+/// Why a backup cannot be made, in words.
 struct refusal {
   std::string text;
 };
@@ -153,11 +153,11 @@ int follow(const configs::options& chosen, const std::string& token,
 
 int backup_to(const configs::options& chosen) {
   std::error_code code;
-  auto dir = std::filesystem::absolute(chosen.errand.backup_to, code)
+  auto dir = std::filesystem::absolute(chosen.maintenance.backup_to, code)
                .lexically_normal()
                .string();
   if (code)
-    return complain(chosen.errand.backup_to + ": " + code.message());
+    return complain(chosen.maintenance.backup_to + ": " + code.message());
   nlohmann::json request{{"dir", dir}};
   auto body
     = request.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
@@ -175,7 +175,7 @@ int backup_to(const configs::options& chosen) {
 int restore_from(const configs::options& chosen) {
   progress_line line;
   auto& dir = chosen.node.data_dir;
-  auto done = storage::restore(chosen.errand.restore_from, dir,
+  auto done = storage::restore(chosen.maintenance.restore_from, dir,
                                [&](std::uint64_t x, std::uint64_t all) {
                                  line.show("copies", x, all);
                                  return true;

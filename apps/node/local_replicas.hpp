@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/backup_room.hpp"
-#include "apps/node/start_fault.hpp"
+#include "apps/node/backup_runner.hpp"
+#include "apps/node/start_error.hpp"
 #include "configs/options.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
@@ -30,13 +30,13 @@ struct start_report;
 
 namespace jindou::app {
 
-/// The cellar and the council of a node: store, log writer, readers, applier
+/// The replicas of this node: store, log writer, readers, applier
 /// and raft host, introduced to each other.
-class replica_rooms {
+class local_replicas {
 public:
   /// Opens the data directory, spawns all and waits until every group is
   /// ready.
-  static result<std::unique_ptr<replica_rooms>, start_fault>
+  static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const configs::options& chosen,
        metrics_ptr stats);
 
@@ -80,7 +80,7 @@ public:
   }
 
   /// Backups of the store. Not after `stop`.
-  backup_room& backups() {
+  backup_runner& backups() {
     return *backups_;
   }
 
@@ -98,9 +98,9 @@ public:
   void stop(caf::actor_system& system);
 
 private:
-  replica_rooms() = default;
+  local_replicas() = default;
 
-  result<void, start_fault> start(caf::actor_system& system,
+  result<void, start_error> start(caf::actor_system& system,
                                   const configs::options& chosen,
                                   metrics_ptr stats);
   void introduce(caf::actor_system& system, const configs::options& chosen,
@@ -121,7 +121,7 @@ private:
   raft_host_actor host_;
   applier_actor applier_;
   log_writer_actor writer_;
-  std::unique_ptr<backup_room> backups_;
+  std::unique_ptr<backup_runner> backups_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
   std::int64_t last_log_time_ = 0;

@@ -1,4 +1,4 @@
-#include "apps/node/replica_rooms.hpp"
+#include "apps/node/local_replicas.hpp"
 
 #include "apps/node/proposer.hpp"
 #include "apps/node/ready_deadline.hpp"
@@ -182,15 +182,15 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
 
 } // namespace
 
-result<std::unique_ptr<replica_rooms>, start_fault>
-replica_rooms::open(caf::actor_system& system, const configs::options& chosen,
-                    metrics_ptr stats) {
+result<std::unique_ptr<local_replicas>, start_error>
+local_replicas::open(caf::actor_system& system, const configs::options& chosen,
+                     metrics_ptr stats) {
   auto report = std::make_shared<storage::start_report>();
   auto store_options = store_options_of(chosen);
   auto store = storage::log_store::open(store_options, *report);
   if (!store)
     return store_fault(store_options.dir, store.error());
-  std::unique_ptr<replica_rooms> x{new replica_rooms};
+  std::unique_ptr<local_replicas> x{new local_replicas};
   x->node_ = report->node_id;
   x->last_log_time_ = newest_log_time(*report);
   x->restored_at_ = report->restored_at;
@@ -212,7 +212,7 @@ replica_rooms::open(caf::actor_system& system, const configs::options& chosen,
   x->writer_ = system.spawn<caf::detached + caf::hidden>(storage::log_writer,
                                                          std::move(writer));
   x->damage_ = damage_book_of(*report, x->writer_);
-  x->backups_ = std::make_unique<backup_room>(
+  x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, store_options.free_min, x->writer_, std::move(desk),
     [of = x.get()] { return of->damage(); });
   auto ok = x->start(system, chosen, std::move(stats));
@@ -222,9 +222,9 @@ replica_rooms::open(caf::actor_system& system, const configs::options& chosen,
   return ok.error();
 }
 
-result<void, start_fault> replica_rooms::start(caf::actor_system& system,
-                                               const configs::options& chosen,
-                                               metrics_ptr stats) {
+result<void, start_error> local_replicas::start(caf::actor_system& system,
+                                                const configs::options& chosen,
+                                                metrics_ptr stats) {
   auto store_options = store_options_of(chosen);
   for (std::size_t i = 0; i < chosen.storage.readers; ++i) {
     auto reader = storage::reader::open(store_options);
@@ -237,7 +237,7 @@ result<void, start_fault> replica_rooms::start(caf::actor_system& system,
   }
   introduce(system, chosen, std::move(stats));
   if (!wait_until_ready())
-    return start_fault{configs::exit_failed,
+    return start_error{configs::exit_failed,
                        "data directory " + store_options.dir
                          + ": a group does not get ready; "
                            "the lines above may say why"};
@@ -249,13 +249,13 @@ result<void, start_fault> replica_rooms::start(caf::actor_system& system,
   auto e = keep_slot_table(system, slots_, data_groups_);
   if (e == errc::none)
     return {};
-  return start_fault{configs::exit_failed,
+  return start_error{configs::exit_failed,
                      "control group: " + std::string{to_string(e)}};
 }
 
-void replica_rooms::introduce(caf::actor_system& system,
-                              const configs::options& chosen,
-                              metrics_ptr stats) {
+void local_replicas::introduce(caf::actor_system& system,
+                               const configs::options& chosen,
+                               metrics_ptr stats) {
   auto versions = std::make_shared<slot_versions>();
   auto options = applier_options_of(chosen, report_, versions, stats);
   options.groups = group_of_slot_;
@@ -285,7 +285,7 @@ void replica_rooms::introduce(caf::actor_system& system,
   slots_ = std::move(map);
 }
 
-bool replica_rooms::wait_until_ready() const {
+bool local_replicas::wait_until_ready() const {
   ready_deadline deadline{ready_deadline::clock::now(), ready_limit};
   for (;;) {
     auto ready = status_->ready_groups + status_->aside_groups;
@@ -297,14 +297,14 @@ bool replica_rooms::wait_until_ready() const {
   }
 }
 
-std::string replica_rooms::not_ready() const {
+std::string local_replicas::not_ready() const {
   auto res = broken();
   if (status_->store_full)
     res += res.empty() ? "disk-full" : "; disk-full";
   return res;
 }
 
-std::string replica_rooms::broken() const {
+std::string local_replicas::broken() const {
   if (status_->ready_groups + status_->aside_groups < groups_)
     return "raft: a group has no leader";
   std::string res;
@@ -313,7 +313,7 @@ std::string replica_rooms::broken() const {
   return res;
 }
 
-std::vector<group_id> replica_rooms::damaged_groups() const {
+std::vector<group_id> local_replicas::damaged_groups() const {
   std::vector<group_id> res;
   for (auto& x : known_groups_)
     if (!x.healthy || health_->damaged(x.group))
@@ -321,7 +321,7 @@ std::vector<group_id> replica_rooms::damaged_groups() const {
   return res;
 }
 
-std::string replica_rooms::damage() const {
+std::string local_replicas::damage() const {
   std::string res;
   for (auto group : damaged_groups())
     res += (res.empty() ? "groups " : ",") + std::to_string(group);
@@ -332,7 +332,7 @@ std::string replica_rooms::damage() const {
 }
 
 std::vector<std::pair<std::string, status_actor>>
-replica_rooms::actors() const {
+local_replicas::actors() const {
   std::vector<std::pair<std::string, status_actor>> res{
     {"raft-host", host_}, {"log-writer", writer_}, {"applier", applier_}};
   for (std::size_t i = 0; i < readers_.size(); ++i)
@@ -340,7 +340,7 @@ replica_rooms::actors() const {
   return res;
 }
 
-std::function<void(quarantine_row)> replica_rooms::quarantine() const {
+std::function<void(quarantine_row)> local_replicas::quarantine() const {
   return [writer = writer_](quarantine_row row) {
     caf::anon_send(writer,
                    std::make_shared<const quarantine_row>(std::move(row)));
@@ -348,13 +348,13 @@ std::function<void(quarantine_row)> replica_rooms::quarantine() const {
 }
 
 std::function<void(quarantine_order_ptr)>
-replica_rooms::quarantine_orders() const {
+local_replicas::quarantine_orders() const {
   return [writer = writer_](quarantine_order_ptr x) {
     caf::anon_send(writer, std::move(x));
   };
 }
 
-void replica_rooms::stop(caf::actor_system& system) {
+void local_replicas::stop(caf::actor_system& system) {
   caf::scoped_actor self{system};
   slots_ = nullptr;
   backups_ = nullptr; // gives up what is under way

@@ -1,4 +1,4 @@
-#include "apps/node/backup_room.hpp"
+#include "apps/node/backup_runner.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -13,7 +13,7 @@ namespace jindou::app {
 namespace {
 
 /// The test is the log writer: it finds the orders on the desk.
-class backup_room_test : public testing::Test {
+class backup_runner_test : public testing::Test {
 protected:
   storage::copy_order_ptr next_order() const {
     for (;;)
@@ -25,7 +25,7 @@ protected:
 
   backup_state end_of_it() const {
     for (;;) {
-      auto x = room->state();
+      auto x = runner->state();
       if (x.at == backup_state::step::done
           || x.at == backup_state::step::failed)
         return x;
@@ -37,14 +37,14 @@ protected:
   test::temp_folder folder;
   std::shared_ptr<storage::copy_desk> desk
     = std::make_shared<storage::copy_desk>();
-  std::unique_ptr<backup_room> room
-    = std::make_unique<backup_room>(folder.path(), 0, log_writer_actor{}, desk);
+  std::unique_ptr<backup_runner> runner = std::make_unique<backup_runner>(
+    folder.path(), 0, log_writer_actor{}, desk);
 };
 
 } // namespace
 
-TEST_F(backup_room_test, took_a_copy_whose_sync_failed_for_a_good_one) {
-  ASSERT_EQ(room->start(folder / "copy"), "");
+TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
+  ASSERT_EQ(runner->start(folder / "copy"), "");
   auto order = next_order();
   // What no sync is possible for stands in for a disk that fails one.
   std::filesystem::create_symlink("/dev/null", order->path);

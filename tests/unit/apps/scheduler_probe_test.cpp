@@ -1,0 +1,56 @@
+#include "apps/node/scheduler_probe.hpp"
+#include "apps/node/service_notice.hpp"
+#include "tests/support/actor_fixture.hpp"
+#include "tests/support/notify_socket.hpp"
+
+namespace jindou::app {
+
+namespace {
+
+/// A scheduler_probe in a scheduler that stands still unless the test lets it
+/// go on.
+class scheduler_probe_test : public test::actor_fixture {
+protected:
+  ~scheduler_probe_test() override {
+    aut = nullptr;
+    settle();
+  }
+
+  std::unique_ptr<scheduler_probe> aut = std::make_unique<scheduler_probe>(sys);
+};
+
+} // namespace
+
+TEST_F(scheduler_probe_test, beats_while_the_scheduler_goes_on) {
+  for (int i = 0; i < 3; ++i) {
+    EXPECT_TRUE(aut->answered());
+    settle();
+  }
+}
+
+TEST_F(scheduler_probe_test,
+       stops_while_the_scheduler_is_stuck_and_beats_again) {
+  EXPECT_TRUE(aut->answered());
+  for (int i = 0; i < 3; ++i)
+    EXPECT_FALSE(aut->answered());
+  settle();
+  EXPECT_TRUE(aut->answered());
+  settle();
+  EXPECT_TRUE(aut->answered());
+}
+
+TEST_F(scheduler_probe_test,
+       a_service_manager_hears_nothing_of_a_stuck_scheduler) {
+  test::notify_socket manager;
+  service::alive_if(aut->answered());
+  EXPECT_EQ(manager.next_here(), "WATCHDOG=1");
+  for (int i = 0; i < 3; ++i) {
+    service::alive_if(aut->answered());
+    EXPECT_EQ(manager.next_here(), "");
+  }
+  settle();
+  service::alive_if(aut->answered());
+  EXPECT_EQ(manager.next_here(), "WATCHDOG=1");
+}
+
+} // namespace jindou::app
