@@ -48,7 +48,7 @@ fault fault_of(int sqlite_code, int os_errno);
 /// Translates the last error of a connection; null = of none.
 error failure(sqlite3* db, int sqlite_code, std::string context);
 
-/// One connection with the settings of the house.
+/// One connection with our settings.
 class connection {
 public:
   connection() = default;

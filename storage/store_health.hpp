@@ -15,7 +15,7 @@ namespace jindou::storage {
 class store_health {
 public:
   /// Nothing new may be taken: too little of the disk is free.
-  std::atomic<bool> no_room{false};
+  std::atomic<bool> no_space{false};
   std::atomic<std::uint64_t> free_bytes{0};
   /// What keeps new messages out, in words; null: nothing does.
   std::atomic<std::shared_ptr<const std::string>> lacks{};

@@ -105,7 +105,7 @@ json_inbox::batch json_inbox::cut(byte_span input, std::size_t sends_max,
 /// Cuts one text. False: more bytes are needed.
 bool json_inbox::cut_one(byte_span input, bounds& left, batch& to) {
   auto x = scanner_.cut(input);
-  if (auto* bad = std::get_if<jsonrpc::fault>(&x)) {
+  if (auto* bad = std::get_if<jsonrpc::bad_input>(&x)) {
     to.taken += std::min(bad->bytes, input.size());
     if (bad->error == errc::too_large)
       to.cut.verdict = bad->error;

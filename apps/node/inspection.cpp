@@ -58,7 +58,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.options = [this] { return values_of(*shown_.load()); };
   x.store = [this] {
     auto& health = replicas_->health();
-    return inspection::store_state{health.free_bytes, health.no_room,
+    return inspection::store_state{health.free_bytes, health.no_space,
                                    replicas_->damaged_groups()};
   };
   x.quarantine = replicas_->quarantine_orders();

@@ -3,7 +3,7 @@
 #include "actors/session/recv_memory.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/told_address.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -197,7 +197,7 @@ void node::impl::add_gauges() {
   add("jindou_store_free_bytes", "Free space of the disk of the store.", "",
       [=, this] { return as_double(replicas_->health().free_bytes.load()); });
   add("jindou_store_full", "1: the store takes no new messages.", "",
-      [=, this] { return replicas_->health().no_room ? 1.0 : 0.0; });
+      [=, this] { return replicas_->health().no_space ? 1.0 : 0.0; });
   add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
       [=, this] { return as_double(replicas_->damaged_groups().size()); });
   add("jindou_messages_damaged", "Messages that cannot be read any more.", "",

@@ -9,8 +9,8 @@
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader.hpp"
-#include "storage/log/reader_shell.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/log/reader_actor.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/state/applier.hpp"
 #include "storage/store_health.hpp"
 
@@ -94,8 +94,8 @@ restored_groups(const storage::start_report& report) {
 
 /// What is found damaged from now on is noted in the store: a backup made after
 /// the next start must know of it, too.
-std::shared_ptr<storage::damage_book>
-damage_book_of(const storage::start_report& report,
+std::shared_ptr<storage::damage_list>
+damage_list_of(const storage::start_report& report,
                const log_writer_actor& writer) {
   if (!report.damaged.empty())
     spdlog::error(
@@ -110,7 +110,7 @@ damage_book_of(const storage::start_report& report,
     caf::anon_send(caf::actor_cast<log_writer_actor>(to),
                    cut_work_ptr{std::move(work)});
   };
-  return std::make_shared<storage::damage_book>(report.damaged,
+  return std::make_shared<storage::damage_list>(report.damaged,
                                                 std::move(note));
 }
 
@@ -205,13 +205,13 @@ local_replicas::open(caf::actor_system& system, const configs::options& chosen,
   writer.counters = stats;
   writer.fatal = store_failed;
   writer.linger = chosen.storage.linger;
-  writer.room = {store_options.free_min, store_options.reserve_bytes};
+  writer.space = {store_options.free_min, store_options.reserve_bytes};
   writer.probe = probe_interval;
   x->health_ = writer.health;
-  auto desk = writer.desk;
+  auto desk = writer.copies;
   x->writer_ = system.spawn<caf::detached + caf::hidden>(storage::log_writer,
                                                          std::move(writer));
-  x->damage_ = damage_book_of(*report, x->writer_);
+  x->damage_ = damage_list_of(*report, x->writer_);
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, store_options.free_min, x->writer_, std::move(desk),
     [of = x.get()] { return of->damage(); });
@@ -273,7 +273,7 @@ void local_replicas::introduce(caf::actor_system& system,
   host.metrics = std::move(stats);
   host.fatal = host_failed;
   host.status = status_;
-  host.has_room = [health = health_] { return !health->no_room; };
+  host.has_room = [health = health_] { return !health->no_space; };
   host.damaged
     = [health = health_](group_id group) { return health->damaged(group); };
   host_ = system.spawn<caf::detached + caf::hidden>(cluster::raft_host,

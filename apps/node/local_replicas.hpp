@@ -23,7 +23,7 @@ struct host_status;
 } // namespace jindou::cluster
 
 namespace jindou::storage {
-class damage_book;
+class damage_list;
 class store_health;
 struct start_report;
 } // namespace jindou::storage
@@ -63,7 +63,7 @@ public:
   std::vector<group_id> damaged_groups() const;
 
   /// Messages that are damaged and cost only themselves.
-  const std::shared_ptr<storage::damage_book>& damaged_messages() const {
+  const std::shared_ptr<storage::damage_list>& damaged_messages() const {
     return damage_;
   }
 
@@ -116,7 +116,7 @@ private:
   std::vector<known_group> known_groups_;
   std::shared_ptr<cluster::host_status> status_;
   std::shared_ptr<storage::store_health> health_;
-  std::shared_ptr<storage::damage_book> damage_;
+  std::shared_ptr<storage::damage_list> damage_;
   slot_map_ptr slots_;
   raft_host_actor host_;
   applier_actor applier_;

@@ -1,7 +1,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 
 #include <cstdio>
 #include <cstdlib>

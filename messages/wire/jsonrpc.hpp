@@ -39,7 +39,7 @@ struct object {
 /// Bytes that are no object.
 /// Errors: `errc::malformed`: drop `bytes` bytes and go on; `errc::too_large`:
 ///         no end in sight, close the connection.
-struct fault {
+struct bad_input {
   errc error = errc::none;
   std::size_t bytes = 0;
 };
@@ -52,7 +52,7 @@ class scanner {
 public:
   /// Cuts the first object of `input`, which begins with the same byte as the
   /// last time while that was `need_more`, and else after what was taken.
-  std::variant<object, need_more, fault> cut(byte_span input);
+  std::variant<object, need_more, bad_input> cut(byte_span input);
 
 private:
   /// What may come next, blanks aside.
@@ -60,7 +60,7 @@ private:
 
   bool step(char c);
   bool may_come(char c) const;
-  fault drop_to_next(std::string_view text, std::size_t from);
+  bad_input drop_to_next(std::string_view text, std::size_t from);
   void reset();
 
   std::size_t seen_ = 0;  // bytes looked at

@@ -64,12 +64,12 @@ bool scanner::may_come(char c) const {
 }
 
 /// Drops everything up to what may be the next object.
-fault scanner::drop_to_next(std::string_view text, std::size_t from) {
+bad_input scanner::drop_to_next(std::string_view text, std::size_t from) {
   reset();
   return {errc::malformed, std::min(text.find('{', from), text.size())};
 }
 
-std::variant<object, need_more, fault> scanner::cut(byte_span input) {
+std::variant<object, need_more, bad_input> scanner::cut(byte_span input) {
   auto text = as_text(input);
   if (braces_ == 0) {
     begin_ = text.find_first_not_of(white_space, seen_);
@@ -95,7 +95,7 @@ std::variant<object, need_more, fault> scanner::cut(byte_span input) {
     }
   }
   if (seen_ >= text_bytes_max)
-    return fault{errc::too_large, seen_};
+    return bad_input{errc::too_large, seen_};
   return need_more{};
 }
 

@@ -226,7 +226,7 @@ result<restored_store> restore(const std::string& backup_dir,
   if (auto done = begin(path, data_dir); !done)
     return done.error();
   auto res = fill(*folder, backup_dir, data_dir, progress);
-  if (!res) { // the sign stays, but takes no room
+  if (!res) { // the sign stays, but takes no space
     drop_log(path);
     std::error_code ignored;
     fs::resize_file(path, 0, ignored);

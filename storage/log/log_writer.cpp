@@ -35,7 +35,7 @@ void log_writer_state::start(log_writer_options options) {
       options_.fatal({fault::threw, 0, 0, "exception in the log writer"});
     return caf::exit_reason::unhandled_exception;
   });
-  room_ = disk_room{options_.room};
+  space_ = disk_space{options_.space};
   probe();
 }
 
@@ -186,7 +186,7 @@ void log_writer_state::take_orders(share& to) {
 }
 
 /// While writes are refused, cuts and entries take turns: neither may keep the
-/// other from the little room that there is.
+/// other from the little space that there is.
 log_writer_state::share log_writer_state::take_share() {
   share res;
   auto works_turn

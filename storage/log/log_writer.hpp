@@ -2,9 +2,9 @@
 
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
-#include "storage/copies/copy_desk.hpp"
+#include "storage/copies/copy_queue.hpp"
 #include "storage/cut_work.hpp"
-#include "storage/log/disk_room.hpp"
+#include "storage/log/disk_space.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/store_health.hpp"
 
@@ -30,14 +30,14 @@ struct log_writer_options {
   std::function<void(const error&)> fatal;
   /// Wait before a flush to gather more.
   std::chrono::nanoseconds linger{0};
-  room_limits room{};
+  space_limits space{};
   /// How often the free space is measured; 0 = never.
   std::chrono::milliseconds probe{0};
   /// Replaces the measurement, for tests.
   std::function<std::uint64_t()> free_bytes{};
   std::shared_ptr<store_health> health = std::make_shared<store_health>();
   /// Looked at in each flush, so whoever orders a copy sends one.
-  std::shared_ptr<copy_desk> desk = std::make_shared<copy_desk>();
+  std::shared_ptr<copy_queue> copies = std::make_shared<copy_queue>();
 };
 
 /// Memory of the LOG WRITER: what waits for the next flush.
@@ -106,9 +106,9 @@ private:
   void set_aside();
   void probe();
   void look_at_files();
-  void look_at_room();
+  void look_at_space();
   void use_reserve();
-  void show_room();
+  void show_space();
   void answer(const log_order& order, flush_result x);
   void fail(const error& why);
 
@@ -127,7 +127,7 @@ private:
   copy_order_ptr copy_order_;
   std::optional<page_copy> copy_;
   caf::actor_clock::time_point copy_at_{};
-  disk_room room_{{}};
+  disk_space space_{{}};
   bool awake_ = false;
   /// Why the last write was refused, while work waits for the next one.
   fault held_up_ = fault::none;

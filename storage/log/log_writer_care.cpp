@@ -5,7 +5,7 @@
 #include <utility>
 
 // What the log writer does beside flushes: copies of the store, damaged
-// replicas, and the room on the disk.
+// replicas, and the space on the disk.
 
 namespace jindou::storage {
 
@@ -24,7 +24,7 @@ constexpr std::chrono::milliseconds copy_interval{2};
 void log_writer_state::copy() {
   auto now = self_->clock().now();
   if (!copy_order_) {
-    copy_order_ = options_.desk->take();
+    copy_order_ = options_.copies->take();
     if (!copy_order_)
       return;
     auto begun = options_.store->copy_to(copy_order_->path);
@@ -99,7 +99,7 @@ void log_writer_state::probe() {
   self_->delayed_send(log_writer_actor{self_}, options_.probe,
                       atom::flush::value);
   look_at_files();
-  look_at_room();
+  look_at_space();
 }
 
 /// Where nothing is written nobody else would notice.
@@ -109,17 +109,17 @@ void log_writer_state::look_at_files() {
     fail(there.error());
 }
 
-void log_writer_state::look_at_room() {
+void log_writer_state::look_at_space() {
   auto free = options_.free_bytes ? result<std::uint64_t>{options_.free_bytes()}
                                   : options_.store->free_bytes();
   if (!free)
     return; // a write will tell
   options_.health->free_bytes = *free;
   auto stuck = held_up_ == fault::full && works_wait();
-  room_.measured(*free, options_.store->reserved(), stuck);
-  if (!stuck && room_.owed() > 0 && room_.has_room_for_reserve())
-    options_.store->reserve(options_.room.reserve);
-  show_room();
+  space_.measured(*free, options_.store->reserved(), stuck);
+  if (!stuck && space_.owed() > 0 && space_.has_space_for_reserve())
+    options_.store->reserve(options_.space.reserve);
+  show_space();
 }
 
 /// Says once why nothing can be written.
@@ -132,7 +132,7 @@ void log_writer_state::held_up(const error& why) {
   } else if (before != fault::locked) {
     log().warn("[store-locked] another program writes store.db; until it is "
                "done the store takes no messages");
-    show_room();
+    show_space();
   }
 }
 
@@ -141,40 +141,40 @@ void log_writer_state::freed() {
     log().info("[disk-room] the store has room again");
   else
     log().info("[store-unlocked] the store can be written again");
-  show_room();
+  show_space();
 }
 
-/// A write found no room: the reserve makes some, for votes and for what was
+/// A write found no space: the reserve makes some, for votes and for what was
 /// accepted before.
 void log_writer_state::use_reserve() {
-  room_.refused();
+  space_.refused();
   auto freed = options_.store->use_reserve();
-  show_room();
+  show_space();
   if (freed == 0)
     return;
   log().warn("[reserve-used] the store frees {} bytes of its reserve", freed);
-  // Begins the write-ahead log anew, so that it does not take that room.
+  // Begins the write-ahead log anew, so that it does not take that space.
   auto done = options_.store->checkpoint();
   if (!done && done.error().what != fault::full)
     fail(done.error());
 }
 
-void log_writer_state::show_room() {
-  auto low = room_.low();
+void log_writer_state::show_space() {
+  auto low = space_.low();
   auto& health = *options_.health;
   std::shared_ptr<const std::string> words;
   if (low)
-    words = std::make_shared<const std::string>(room_.what_lacks());
+    words = std::make_shared<const std::string>(space_.what_lacks());
   else if (held_up_ == fault::locked)
     words
       = std::make_shared<const std::string>("another program writes store.db");
   health.lacks = std::move(words);
-  if (health.no_room.exchange(low) == low)
+  if (health.no_space.exchange(low) == low)
     return;
   if (low)
     log().error("[store-refuses] the store takes no new messages, reads and "
                 "log-ins go on: {}",
-                room_.what_lacks());
+                space_.what_lacks());
   else
     log().info("[store-accepts] the store takes messages again, {} MiB are "
                "free",

@@ -21,7 +21,7 @@ public:
   // -- the reserve ------------------------------------------------------------
 
   /// Makes the reserve file unless it has its size already. False: the file
-  /// system has no room or cannot allocate ahead; what was there stays.
+  /// system has no space or cannot allocate ahead; what was there stays.
   bool reserve(std::uint64_t bytes);
 
   /// Bytes that the reserve file holds.

@@ -2,7 +2,7 @@
 
 #include "messages/record.hpp"
 #include "storage/log/row_writer.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/state/block.hpp"
 
 #include <algorithm>

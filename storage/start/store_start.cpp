@@ -3,9 +3,9 @@
 #include "messages/hex.hpp"
 #include "messages/limits.hpp"
 #include "messages/mutant.hpp"
-#include "storage/log/disk_room.hpp"
+#include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_damage.hpp"
 #include "storage/start/start_rows.hpp"
@@ -190,11 +190,12 @@ result<void> check_identity(const store_options& x, const start_report& found) {
   return {};
 }
 
-// -- room ---------------------------------------------------------------------
+// -- space
+// ---------------------------------------------------------------------
 
 /// A new store is not begun where it could not go on, nor in place of one that
 /// was to be restored.
-result<void> check_room(const data_folder& folder, const store_options& x) {
+result<void> check_space(const data_folder& folder, const store_options& x) {
   std::error_code ignored;
   if (std::filesystem::exists(folder.restoring_path(), ignored))
     return error{fault::foreign, 0, 0,
@@ -299,7 +300,7 @@ result<connection> start_store(data_folder& folder, const store_options& x,
     if (!db)
       return db;
     // Behind the commit that made the tables, before anybody hears of them. A
-    // store that is there already can wait for room.
+    // store that is there already can wait for space.
     auto left = folder.leave_sign();
     if (!left && (report.created || left.error().what != fault::full))
       return left.error();
@@ -307,7 +308,7 @@ result<connection> start_store(data_folder& folder, const store_options& x,
       return done.error();
     return db;
   };
-  if (auto done = check_room(folder, how); !done)
+  if (auto done = check_space(folder, how); !done)
     return done.error();
   auto db = attempt();
   while (!db && db.error().what == fault::full && folder.use_reserve() > 0) {
@@ -322,9 +323,9 @@ result<connection> start_store(data_folder& folder, const store_options& x,
 
 bool make_reserve(data_folder& folder, const store_options& x) {
   auto free = folder.free_bytes();
-  disk_room room{{x.free_min, x.reserve_bytes}};
-  room.measured(free ? *free : 0, folder.reserved());
-  return room.has_room_for_reserve() && folder.reserve(x.reserve_bytes);
+  disk_space space{{x.free_min, x.reserve_bytes}};
+  space.measured(free ? *free : 0, folder.reserved());
+  return space.has_space_for_reserve() && folder.reserve(x.reserve_bytes);
 }
 
 } // namespace jindou::storage

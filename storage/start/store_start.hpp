@@ -62,7 +62,7 @@ result<void> read_store(connection& db, const store_options& x,
 class data_folder;
 
 /// Does both with the store of a directory, and leaves the sign that there is
-/// one. Without room the reserve makes some: this is what it is for.
+/// one. Without space the reserve makes some: this is what it is for.
 /// Errors: as above; `fault::full` for a new store where too little is free.
 result<connection> start_store(data_folder& folder, const store_options& x,
                                start_report& report);

@@ -2,7 +2,7 @@
 
 #include "messages/little_endian.hpp"
 #include "storage/start/covered_rows.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 
 #include <algorithm>
 #include <array>

@@ -140,7 +140,7 @@ bool applier_state::apply_items(std::size_t i, order_at& x) {
   x.results.reserve(items.size());
   std::uint64_t stored = 0;
   auto before = x.next;
-  for (; x.next < items.size() && make_room(i); ++x.next) {
+  for (; x.next < items.size() && make_space(i); ++x.next) {
     auto& item = items[x.next];
     changed_slots_.clear();
     auto done = apply(*m.store, item.record.span(), item.pos, changed_slots_);
@@ -161,7 +161,7 @@ bool applier_state::apply_items(std::size_t i, order_at& x) {
 }
 
 /// Cuts early when much waits. False = the replica must wait for its cut.
-bool applier_state::make_room(std::size_t i) {
+bool applier_state::make_space(std::size_t i) {
   auto& x = *members_[i].store;
   auto rows = x.open_rows();
   auto messages = x.open_messages();

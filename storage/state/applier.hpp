@@ -94,7 +94,7 @@ private:
   // applier.cpp: orders
   void carry_out(std::size_t i);
   bool apply_items(std::size_t i, order_at& x);
-  bool make_room(std::size_t i);
+  bool make_space(std::size_t i);
   void answer(order_at& x);
   void refuse(const order_at& x, errc why);
   void refuse_all(std::size_t i);

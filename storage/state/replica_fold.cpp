@@ -59,13 +59,13 @@ bool replica_store::fold_channel(chan_t chan_no, state_change& to) {
   auto cut_block = c->cut_seq / position_block::capacity;
   auto blocks = static_cast<std::size_t>(cut_block - c->first_full);
   auto senders = c->senders ? c->senders->open() : 0;
-  auto room = fold_rows_max - to.puts.size();
+  auto space = fold_rows_max - to.puts.size();
   // A channel's rows stay together unless they fill steps alone.
-  if (blocks + senders + 1 > room && !to.puts.empty())
+  if (blocks + senders + 1 > space && !to.puts.empty())
     return false;
   folded_part part;
   part.chan_no = chan_no;
-  part.blocks = std::min(blocks, room);
+  part.blocks = std::min(blocks, space);
   for (std::size_t i = 0; i < part.blocks; ++i) {
     auto no = static_cast<std::uint32_t>(c->first_full + i);
     to.puts.push_back(
@@ -81,7 +81,7 @@ bool replica_store::fold_channel(chan_t chan_no, state_change& to) {
   return part.head_seq.has_value();
 }
 
-/// Adds who has sent to a channel, as far as there is room. Returns whether
+/// Adds who has sent to a channel, as far as there is space. Returns whether
 /// that was all.
 bool replica_store::fold_senders(cached_channel& of, state_change& to) {
   if (!of.senders)

@@ -7,7 +7,7 @@ namespace jindou::storage {
 replica_store::replica_store(state_tables& tables, clean_channels& clean,
                              const replica_start& from, dedupe_limits limits,
                              std::uint64_t salt, position unnoted_to,
-                             damage_book* damage)
+                             damage_list* damage)
     : state(from.cut, limits, salt),
       tables_(tables),
       clean_(clean),
@@ -327,7 +327,7 @@ void replica_store::put(const conversation_row& x) {
 }
 
 /// What the table says, less what has changed since, and what is new: a row
-/// that was dropped makes room for one more of the table.
+/// that was dropped makes space for one more of the table.
 result<std::vector<conversation_row>>
 replica_store::conversations(std::string_view uid, std::uint8_t kind,
                              const channel_key& after, std::size_t limit) {

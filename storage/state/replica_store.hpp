@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/state/channel_cache.hpp"
 #include "storage/state/journal.hpp"
 #include "storage/state/member_overlay.hpp"
@@ -28,7 +28,7 @@ public:
   replica_store(state_tables& tables, clean_channels& clean,
                 const replica_start& from, dedupe_limits limits,
                 std::uint64_t salt, position unnoted_to = 0,
-                damage_book* damage = nullptr);
+                damage_list* damage = nullptr);
 
   /// Reads journal and duplicate records; before that nothing may be asked.
   result<void> load();
@@ -220,7 +220,7 @@ private:
   state_tables& tables_;
   clean_channels& clean_;
   position unnoted_to_;
-  damage_book* damage_;
+  damage_list* damage_;
   group_id group_;
   bool loaded_ = false;
 

@@ -20,7 +20,7 @@ struct state_options {
   /// Salt of the tables in memory; no replicated state.
   std::uint64_t salt = 0;
   /// Where damaged messages are named; may be null.
-  std::shared_ptr<damage_book> damage = nullptr;
+  std::shared_ptr<damage_list> damage = nullptr;
 };
 
 /// The applied state of all replicas of one applier, over one connection for
@@ -51,7 +51,7 @@ private:
               const start_report& report);
 
   connection db_;
-  std::shared_ptr<damage_book> damage_;
+  std::shared_ptr<damage_list> damage_;
   state_tables tables_;
   clean_channels clean_;
   std::map<group_id, std::unique_ptr<replica_store>> replicas_;

@@ -64,7 +64,7 @@ protected:
     return {std::istreambuf_iterator<char>{in}, {}};
   }
 
-  /// A restore that failed leaves a sign for starts, which takes no room.
+  /// A restore that failed leaves a sign for starts, which takes no space.
   void expect_sign_alone() const {
     std::map<std::string, std::uintmax_t> left;
     for (auto& x : std::filesystem::directory_iterator{target})

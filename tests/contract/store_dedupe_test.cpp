@@ -61,7 +61,7 @@ protected:
     }
   }
 
-  /// Opens the store anew with room for so many pages.
+  /// Opens the store anew with space for so many pages.
   void leave_pages(std::uint32_t n) {
     auto db
       = storage::connection::open({.path = twin.folder.path() + "/store.db"});

@@ -34,7 +34,7 @@ protected:
   }
 
   /// A flush of entries alone, as the log writer makes it in a full store;
-  /// a checkpoint without room is no error either.
+  /// a checkpoint without space is no error either.
   storage::result<void> flush_one() {
     after = life;
     log_batch batch;
@@ -96,7 +96,7 @@ protected:
     disk.cut_power();
     disk.power_on();
     store.emplace(options);
-    if (!store->open()) { // a start needs room to empty the log
+    if (!store->open()) { // a start needs space to empty the log
       ASSERT_EQ(store->fault.what, fault::full) << store->fault.context;
       store.reset();
       disk.quota(std::nullopt);
@@ -129,7 +129,7 @@ TEST_F(store_full_test, refuses_flushes_and_goes_on_reading) {
   ASSERT_NO_FATAL_FAILURE(expect_whole_after_restart());
 }
 
-TEST_F(store_full_test, goes_on_by_itself_when_there_is_room_again) {
+TEST_F(store_full_test, goes_on_by_itself_when_there_is_space_again) {
   ASSERT_NO_FATAL_FAILURE(fill(5));
   disk.quota(std::nullopt);
   for (int i = 0; i < 20; ++i)
@@ -148,9 +148,9 @@ TEST_F(store_full_test, a_full_disk_may_lose_power_too) {
   ASSERT_NO_FATAL_FAILURE(expect_whole_after_restart());
 }
 
-// What the reserve of the data directory is for: a little room is enough for
+// What the reserve of the data directory is for: a little space is enough for
 // votes.
-TEST_F(store_full_test, writes_votes_with_the_room_of_the_reserve) {
+TEST_F(store_full_test, writes_votes_with_the_space_of_the_reserve) {
   ASSERT_NO_FATAL_FAILURE(fill(3));
   disk.quota(disk.used() + 1'000'000);
   for (std::uint64_t i = 1; i <= 3; ++i)

@@ -69,7 +69,7 @@ const names pure_files{
   "cluster/raft/log",
   "storage/state/block",
   "storage/state/dedupe_ring",
-  "storage/log/disk_room",
+  "storage/log/disk_space",
   "storage/state/head",
   "storage/state/journal",
   "tests/support/memory_tables",

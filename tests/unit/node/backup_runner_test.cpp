@@ -35,8 +35,8 @@ protected:
 
   test::caught_lines quiet;
   test::temp_folder folder;
-  std::shared_ptr<storage::copy_desk> desk
-    = std::make_shared<storage::copy_desk>();
+  std::shared_ptr<storage::copy_queue> desk
+    = std::make_shared<storage::copy_queue>();
   std::unique_ptr<backup_runner> runner = std::make_unique<backup_runner>(
     folder.path(), 0, log_writer_actor{}, desk);
 };

@@ -2,7 +2,7 @@
 
 #include "cluster/slot_table.hpp"
 #include "storage/log/log_writer.hpp"
-#include "storage/log/reader_shell.hpp"
+#include "storage/log/reader_actor.hpp"
 #include "storage/state/applier.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -297,7 +297,7 @@ TEST_F(log_store_test, empties_the_write_ahead_log_at_the_end) {
 
 // -- a full disk --------------------------------------------------------------
 
-TEST_F(log_store_test, undoes_a_flush_for_which_there_is_no_room) {
+TEST_F(log_store_test, undoes_a_flush_for_which_there_is_no_space) {
   ASSERT_TRUE(drv.flush({drv.append(1, {"a", "b"})}));
   ASSERT_TRUE(drv.store->close());
   drv.options.pages_max = 60;
@@ -317,7 +317,7 @@ TEST_F(log_store_test, undoes_a_flush_for_which_there_is_no_room) {
   EXPECT_EQ(drv.tail(1), (texts{"a", "b", "d"}));
 }
 
-TEST_F(log_store_test, dropped_rows_of_a_group_whose_mark_found_no_room) {
+TEST_F(log_store_test, dropped_rows_of_a_group_whose_mark_found_no_space) {
   test::sim_disk disk{1};
   auto vfs = test::register_vfs(disk);
   drv.options.dir = folder / "small";

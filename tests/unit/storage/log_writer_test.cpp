@@ -74,7 +74,7 @@ protected:
     options.store = store;
     options.counters = counters;
     options.fatal = [this](const error& x) { failures.push_back(x.what); };
-    options.room
+    options.space
       = {.free_min = 100 << 20, .reserve = drv.options.reserve_bytes};
     options.probe = probe;
     options.free_bytes
@@ -225,7 +225,7 @@ TEST_F(log_writer_test, answers_a_full_disk_and_takes_the_jobs_again) {
   EXPECT_EQ(said.results[3]->error, errc::none);
 }
 
-TEST_F(log_writer_test, keeps_a_cut_for_which_there_is_no_room) {
+TEST_F(log_writer_test, keeps_a_cut_for_which_there_is_no_space) {
   stop();
   drv.options.pages_max = 60;
   start();
@@ -333,7 +333,7 @@ TEST_F(log_writer_test,
   ASSERT_EQ(said.results.size(), 2U);
   EXPECT_EQ(said.results[1]->error, errc::unavailable);
   EXPECT_TRUE(failures.empty());
-  EXPECT_FALSE(health->no_room) << "nothing is wrong with the disk";
+  EXPECT_FALSE(health->no_space) << "nothing is wrong with the disk";
   ASSERT_TRUE(health->lacks.load());
   ASSERT_TRUE(other->run("ROLLBACK"));
   pass(std::chrono::seconds{1}); // the cut is tried again
@@ -363,10 +363,10 @@ TEST_F(log_writer_test, stayed_closed_when_nothing_was_left_to_be_written) {
   start();
   self->send(aut, order({drv.append(1, {std::string(900'000, 'x')})}));
   settle();
-  EXPECT_TRUE(health->no_room);
+  EXPECT_TRUE(health->no_space);
   ASSERT_TRUE(health->lacks.load());
   pass(probe);
-  EXPECT_FALSE(health->no_room);
+  EXPECT_FALSE(health->no_space);
   EXPECT_FALSE(health->lacks.load());
 }
 
@@ -375,10 +375,10 @@ TEST_F(log_writer_test, refuses_new_work_while_little_of_the_disk_is_free) {
   stop();
   probe = 500ms;
   start();
-  EXPECT_FALSE(health->no_room);
+  EXPECT_FALSE(health->no_space);
   free = 99 << 20;
   pass(probe);
-  EXPECT_TRUE(health->no_room);
+  EXPECT_TRUE(health->no_space);
   EXPECT_EQ(health->free_bytes, free);
   self->send(aut, order({drv.append(1, {"accepted before"})}));
   settle();
@@ -390,10 +390,10 @@ TEST_F(log_writer_test, refuses_new_work_while_little_of_the_disk_is_free) {
             std::string::npos);
   free = 100 << 20;
   pass(probe);
-  EXPECT_FALSE(health->no_room);
+  EXPECT_FALSE(health->no_space);
 }
 
-TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_room) {
+TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_space) {
   using namespace std::chrono_literals;
   stop();
   probe = 500ms;
@@ -405,7 +405,7 @@ TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_room) {
   auto large = order({drv.append(1, {std::string(900'000, 'x')})});
   self->send(aut, large);
   settle();
-  EXPECT_TRUE(health->no_room);
+  EXPECT_TRUE(health->no_space);
   EXPECT_EQ(std::filesystem::file_size(reserve), 1U << 19);
   drv.maker(1).head().index = 1; // the host makes a smaller one of it
   auto small = drv.append(1, {"a"});
@@ -413,7 +413,7 @@ TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_room) {
   self->send(aut, order({small}));
   settle();
   pass(probe);
-  EXPECT_FALSE(health->no_room);
+  EXPECT_FALSE(health->no_space);
   EXPECT_EQ(std::filesystem::file_size(reserve), 1U << 20);
 }
 

@@ -1,5 +1,5 @@
 #include "messages/counter.hpp"
-#include "storage/log/reader_shell.hpp"
+#include "storage/log/reader_actor.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -62,7 +62,7 @@ protected:
   std::shared_ptr<reader> store;
   metrics_ptr counters = std::make_shared<metrics>();
   std::vector<fault> failures;
-  std::shared_ptr<damage_book> damage = std::make_shared<damage_book>();
+  std::shared_ptr<damage_list> damage = std::make_shared<damage_list>();
 };
 
 std::string payload(const shared_bytes& rec) {

@@ -118,7 +118,7 @@ std::string test_client::read_text() {
   wire::jsonrpc::scanner scanner;
   for (;;) {
     auto x = scanner.cut(input_.bytes);
-    EXPECT_FALSE(std::holds_alternative<wire::jsonrpc::fault>(x));
+    EXPECT_FALSE(std::holds_alternative<wire::jsonrpc::bad_input>(x));
     if (auto* o = std::get_if<wire::jsonrpc::object>(&x)) {
       std::string text{o->text};
       input_.bytes.erase(input_.bytes.begin(),

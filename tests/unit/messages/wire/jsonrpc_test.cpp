@@ -49,7 +49,7 @@ std::vector<std::string> cut_all(std::string_view stream, std::size_t piece) {
       if (auto* o = std::get_if<object>(&cut)) {
         found.emplace_back(o->text);
         taken += o->bytes;
-      } else if (auto* f = std::get_if<fault>(&cut)) {
+      } else if (auto* f = std::get_if<bad_input>(&cut)) {
         found.push_back("!" + std::to_string(f->bytes));
         taken += f->bytes;
       } else {
@@ -99,8 +99,8 @@ TEST(jsonrpc_test, was_silenced_by_a_text_that_broke_off) {
 TEST(jsonrpc_test, gives_up_on_an_object_without_an_end) {
   std::string endless = "{\"a\":\"" + std::string(text_bytes_max, 'x');
   auto cut = scanner{}.cut(as_bytes(endless));
-  ASSERT_TRUE(std::holds_alternative<fault>(cut));
-  EXPECT_EQ(std::get<fault>(cut).error, errc::too_large);
+  ASSERT_TRUE(std::holds_alternative<bad_input>(cut));
+  EXPECT_EQ(std::get<bad_input>(cut).error, errc::too_large);
   EXPECT_EQ(refused(endless + "\"}"), "jsonrpc: text too long");
 }
 
@@ -109,7 +109,7 @@ TEST(jsonrpc_test, gives_up_on_endless_white_space) {
   std::string spaces(text_bytes_max - 1, ' ');
   EXPECT_TRUE(std::holds_alternative<need_more>(s.cut(as_bytes(spaces))));
   spaces += ' ';
-  EXPECT_TRUE(std::holds_alternative<fault>(s.cut(as_bytes(spaces))));
+  EXPECT_TRUE(std::holds_alternative<bad_input>(s.cut(as_bytes(spaces))));
 }
 
 TEST(jsonrpc_test, refuses_deep_nesting) {

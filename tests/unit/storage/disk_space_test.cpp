@@ -1,4 +1,4 @@
-#include "storage/log/disk_room.hpp"
+#include "storage/log/disk_space.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,21 +8,21 @@ namespace {
 
 constexpr std::uint64_t mib = 1 << 20;
 
-class disk_room_test : public testing::Test {
+class disk_space_test : public testing::Test {
 protected:
-  disk_room aut{{.free_min = 100 * mib, .reserve = 20 * mib}};
+  disk_space aut{{.free_min = 100 * mib, .reserve = 20 * mib}};
 };
 
 } // namespace
 
-TEST_F(disk_room_test, acts_before_a_write_must_fail) {
+TEST_F(disk_space_test, acts_before_a_write_must_fail) {
   aut.measured(100 * mib, 20 * mib);
   EXPECT_FALSE(aut.low());
   aut.measured(100 * mib - 1, 20 * mib);
   EXPECT_TRUE(aut.low());
 }
 
-TEST_F(disk_room_test, asked_for_the_reserve_that_it_had) {
+TEST_F(disk_space_test, asked_for_the_reserve_that_it_had) {
   aut.measured(0, 20 * mib);
   EXPECT_EQ(aut.what_lacks(),
             "100 MiB of disk space are missing: 0 MiB are free, "
@@ -33,16 +33,16 @@ TEST_F(disk_room_test, asked_for_the_reserve_that_it_had) {
   EXPECT_FALSE(aut.low());
 }
 
-TEST_F(disk_room_test, fills_the_reserve_where_that_leaves_room) {
+TEST_F(disk_space_test, fills_the_reserve_where_that_leaves_space) {
   aut.measured(0, 15 * mib);
   aut.measured(100 * mib, 15 * mib);
   EXPECT_FALSE(aut.low()) << "messages need not wait for the reserve";
-  EXPECT_FALSE(aut.has_room_for_reserve());
+  EXPECT_FALSE(aut.has_space_for_reserve());
   aut.measured(105 * mib, 15 * mib);
-  EXPECT_TRUE(aut.has_room_for_reserve());
+  EXPECT_TRUE(aut.has_space_for_reserve());
 }
 
-TEST_F(disk_room_test, believes_a_refused_write_more_than_the_free_space) {
+TEST_F(disk_space_test, believes_a_refused_write_more_than_the_free_space) {
   aut.measured(500 * mib, 20 * mib);
   aut.refused();
   EXPECT_TRUE(aut.low());
@@ -52,8 +52,8 @@ TEST_F(disk_room_test, believes_a_refused_write_more_than_the_free_space) {
   EXPECT_FALSE(aut.low());
 }
 
-TEST(disk_room_of_no_bound_test, keeps_messages_off_what_the_reserve_gave) {
-  disk_room aut{{.free_min = 0, .reserve = 20 * mib}};
+TEST(disk_space_of_no_bound_test, keeps_messages_off_what_the_reserve_gave) {
+  disk_space aut{{.free_min = 0, .reserve = 20 * mib}};
   aut.measured(0, 20 * mib);
   EXPECT_FALSE(aut.low());
   aut.refused();
@@ -65,8 +65,8 @@ TEST(disk_room_of_no_bound_test, keeps_messages_off_what_the_reserve_gave) {
   EXPECT_FALSE(aut.low());
 }
 
-TEST(disk_room_of_no_bound_test, waits_for_a_little_room_all_the_same) {
-  disk_room aut{{}};
+TEST(disk_space_of_no_bound_test, waits_for_a_little_space_all_the_same) {
+  disk_space aut{{}};
   aut.refused();
   aut.measured(mib - 1, 0);
   EXPECT_TRUE(aut.low());

@@ -27,7 +27,7 @@ struct copy_order {
 using copy_order_ptr = std::shared_ptr<copy_order>;
 
 /// Where copies of the store are ordered: one at a time, from any thread.
-class copy_desk {
+class copy_queue {
 public:
   /// False: another one waits already.
   bool put(copy_order_ptr x) {

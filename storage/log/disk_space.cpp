@@ -1,4 +1,4 @@
-#include "storage/log/disk_room.hpp"
+#include "storage/log/disk_space.hpp"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@ namespace jindou::storage {
 namespace {
 
 /// Enough for a few flushes, where no bound is set.
-constexpr std::uint64_t least_room = 1 << 20;
+constexpr std::uint64_t least_space = 1 << 20;
 
 std::string mib(std::uint64_t bytes) {
   return std::to_string(bytes >> 20) + " MiB";
@@ -15,18 +15,18 @@ std::string mib(std::uint64_t bytes) {
 
 } // namespace
 
-void disk_room::measured(std::uint64_t free, std::uint64_t reserved,
-                         bool stuck) {
+void disk_space::measured(std::uint64_t free, std::uint64_t reserved,
+                          bool stuck) {
   free_ = free;
   reserved_ = reserved;
   low_ = free < (low_ ? wanted() : limits_.free_min) || (low_ && stuck);
 }
 
-bool disk_room::has_room_for_reserve() const {
+bool disk_space::has_space_for_reserve() const {
   return owed() == 0 || free_ >= limits_.free_min + owed();
 }
 
-std::string disk_room::what_lacks() const {
+std::string disk_space::what_lacks() const {
   auto needed = wanted();
   if (free_ >= needed)
     return "the disk, or a quota, has no room for a write";
@@ -38,13 +38,13 @@ std::string disk_room::what_lacks() const {
          + " are free, " + option + " asks for " + mib(needed);
 }
 
-std::uint64_t disk_room::owed() const {
+std::uint64_t disk_space::owed() const {
   return limits_.reserve - std::min(limits_.reserve, reserved_);
 }
 
 /// Messages may not eat what the reserve gave for more important things.
-std::uint64_t disk_room::wanted() const {
-  return std::max(limits_.free_min, owed() + least_room);
+std::uint64_t disk_space::wanted() const {
+  return std::max(limits_.free_min, owed() + least_space);
 }
 
 } // namespace jindou::storage

@@ -1,4 +1,4 @@
-#include "storage/log/reader_shell.hpp"
+#include "storage/log/reader_actor.hpp"
 
 #include "messages/assert.hpp"
 #include "messages/counter.hpp"

@@ -1,4 +1,4 @@
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 
 #include "storage/log.hpp"
 
@@ -43,13 +43,13 @@ std::optional<damaged_row> damaged_row_of(std::string_view name,
   return res;
 }
 
-damage_book::damage_book(const std::vector<damaged_row>& known, listener on_new)
+damage_list::damage_list(const std::vector<damaged_row>& known, listener on_new)
     : on_new_(std::move(on_new)) {
   for (auto& x : known)
     rows_.emplace(std::pair{x.in, x.key}, x.what);
 }
 
-void damage_book::add(damaged_row x) {
+void damage_list::add(damaged_row x) {
   {
     std::lock_guard guard{mutex_};
     std::pair key{x.in, x.key};
@@ -65,12 +65,12 @@ void damage_book::add(damaged_row x) {
     on_new_(x);
 }
 
-std::size_t damage_book::size() const {
+std::size_t damage_list::size() const {
   std::lock_guard guard{mutex_};
   return rows_.size();
 }
 
-std::string damage_book::first() const {
+std::string damage_list::first() const {
   std::lock_guard guard{mutex_};
   return rows_.empty() ? std::string{} : rows_.begin()->second;
 }

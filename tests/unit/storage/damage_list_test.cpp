@@ -1,14 +1,14 @@
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 #include "tests/support/caught_lines.hpp"
 
 #include <gtest/gtest.h>
 
 namespace jindou::storage {
 
-TEST(damage_book_test, tells_of_each_row_once_and_of_a_better_name) {
+TEST(damage_list_test, tells_of_each_row_once_and_of_a_better_name) {
   test::caught_lines quiet;
   std::vector<damaged_row> told;
-  damage_book aut{{{table::log, 7, "an entry of group 3"}},
+  damage_list aut{{{table::log, 7, "an entry of group 3"}},
                   [&](const damaged_row& x) { told.push_back(x); }};
   damaged_row known{table::log, 7, words_of({2, "g"}, 5)};
   damaged_row other{table::ix, 7, "b"};
@@ -19,16 +19,16 @@ TEST(damage_book_test, tells_of_each_row_once_and_of_a_better_name) {
   EXPECT_EQ(aut.first(), "message 5 of channel 2/g");
 }
 
-TEST(damage_book_test, remembers_a_bounded_number) {
+TEST(damage_list_test, remembers_a_bounded_number) {
   std::vector<damaged_row> many;
   for (std::size_t i = 0; i < damaged_rows_max; ++i)
     many.push_back({table::log, static_cast<std::int64_t>(i), "x"});
-  damage_book aut{many};
+  damage_list aut{many};
   aut.add({table::ix, 1, "x"});
   EXPECT_EQ(aut.size(), damaged_rows_max);
 }
 
-TEST(damage_book_test, reads_the_rows_that_it_writes) {
+TEST(damage_list_test, reads_the_rows_that_it_writes) {
   for (const auto& x : {damaged_row{table::log, 12, "a b"},
                         damaged_row{table::ix, 1LL << 60, ""}})
     EXPECT_EQ(damaged_row_of(name_of(x), x.what), x);

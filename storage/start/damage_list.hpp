@@ -32,13 +32,13 @@ std::optional<damaged_row> damaged_row_of(std::string_view name,
 
 /// The damaged rows of the store that cost only themselves. Whoever meets one
 /// says so here. Any thread.
-class damage_book {
+class damage_list {
 public:
   using listener = std::function<void(const damaged_row&)>;
 
   /// `known`: found by earlier starts. `on_new` has each other one noted in the
   /// store; it must not block.
-  explicit damage_book(const std::vector<damaged_row>& known = {},
+  explicit damage_list(const std::vector<damaged_row>& known = {},
                        listener on_new = {});
 
   /// Notes a row, and logs it if nobody knew.

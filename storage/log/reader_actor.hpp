@@ -3,7 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
 #include "storage/log/reader.hpp"
-#include "storage/start/damage_book.hpp"
+#include "storage/start/damage_list.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -21,7 +21,7 @@ struct reader_options {
   /// in it.
   std::function<void(const error&)> fatal;
   /// Where damaged messages are named.
-  std::shared_ptr<damage_book> damage = std::make_shared<damage_book>();
+  std::shared_ptr<damage_list> damage = std::make_shared<damage_list>();
 };
 
 /// Memory of a READER.
