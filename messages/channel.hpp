@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/bytes.hpp"
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/delivery.hpp"
 #include "messages/event.hpp"
 #include "messages/history.hpp"
@@ -71,7 +71,7 @@ struct channel_order {
   channel_key channel;
   /// One of channel_create ... subscriber_remove.
   event_type event = event_type::channel_update;
-  std::vector<command::any> commands;
+  command::sequence commands;
   reply_ptr<std::vector<command::applied>> answer;
 };
 

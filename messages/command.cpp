@@ -4,7 +4,6 @@
 #include "messages/little_endian.hpp"
 
 #include <limits>
-#include <tuple>
 
 // Bodies of all commands but append_message: version u8, then the fields of
 // the struct in their order. A flag, enum or type is u8, flags of a channel are
@@ -18,8 +17,6 @@ namespace {
 constexpr std::uint8_t body_version = 1;
 constexpr std::size_t append_text_at = 36;        // in the body
 constexpr std::size_t former_append_text_at = 32; // without the last lengths
-
-// -- writing ------------------------------------------------------------------
 
 /// Appends the fields of one command; remembers what was too large.
 class writer {
@@ -210,8 +207,6 @@ bool write_body(const any& x, byte_vector& out) {
   return fields.fits();
 }
 
-// -- reading ------------------------------------------------------------------
-
 /// Reads the fields of one command; whatever is out of range makes it bad.
 class body_reader {
 public:
@@ -348,6 +343,17 @@ bool is_command(byte_span rec) {
 
 } // namespace
 
+sequence::sequence() = default;
+sequence::sequence(const sequence&) = default;
+sequence::sequence(sequence&&) noexcept = default;
+sequence& sequence::operator=(const sequence&) = default;
+sequence& sequence::operator=(sequence&&) noexcept = default;
+sequence::~sequence() = default;
+
+sequence::sequence(std::vector<any> xs) : vector(std::move(xs)) {
+  // nop
+}
+
 op op_of(const any& x) {
   return static_cast<op>(x.index() + 1); // the variant stands in their order
 }
@@ -370,7 +376,7 @@ result<any> decode(byte_span rec) {
   if (!is_command(rec))
     return errc::corrupt;
   auto code = record::peek(rec).op;
-  if (code == 0 || code > std::variant_size_v<any>)
+  if (code == 0 || code > op_count)
     return errc::corrupt;
   if (static_cast<op>(code) == op::append_message) {
     auto msg = read_append(rec);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/raft.hpp"
 #include "messages/store.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/hash.hpp"
 #include "messages/ids.hpp"
 #include "messages/limits.hpp"

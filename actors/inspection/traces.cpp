@@ -1,6 +1,7 @@
 #include "actors/inspection/traces.hpp"
 
 #include "actors/steady_ms.hpp"
+#include "messages/command.hpp"
 #include "messages/hash.hpp"
 
 #include <algorithm>

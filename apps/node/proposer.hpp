@@ -2,6 +2,7 @@
 
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
+#include "messages/command.hpp"
 
 #include <caf/actor_system.hpp>
 

@@ -1,6 +1,6 @@
 #include "storage/log/history_part.hpp"
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/record.hpp"
 
 #include <algorithm>

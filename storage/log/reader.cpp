@@ -1,6 +1,6 @@
 #include "storage/log/reader.hpp"
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/views.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/state/head.hpp"

@@ -13,7 +13,7 @@ namespace jindou::fuzz {
 namespace {
 
 constexpr std::size_t entries_max = 64;
-constexpr unsigned ops = std::variant_size_v<command::any>;
+constexpr unsigned ops = command::op_count;
 
 /// Takes `op, length, body` off the input.
 byte_vector next_record(byte_span& input, record::head h) {

@@ -9,7 +9,7 @@ namespace jindou::fuzz {
 
 namespace {
 
-constexpr unsigned ops = std::variant_size_v<command::any>;
+constexpr unsigned ops = command::op_count;
 
 void check_command(byte_span rec) {
   auto read = command::decode(rec);

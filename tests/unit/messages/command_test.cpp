@@ -125,7 +125,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
             command::op::conversations_open);
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
-  EXPECT_EQ(std::variant_size_v<command::any>, 14U);
+  EXPECT_EQ(command::op_count, 14U);
 }
 
 TEST(command_test, refuses_every_shortened_and_every_lengthened_record) {

@@ -3,6 +3,7 @@
 #include "actors/http/server/http_options.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/actors.hpp"
+#include "messages/command.hpp"
 
 #include <gtest/gtest.h>
 
