@@ -47,14 +47,11 @@ function(jindou_mutant_room name)
   add_library(jindou_${name}_mutant OBJECT EXCLUDE_FROM_ALL ${sources})
   target_compile_definitions(jindou_${name}_mutant PRIVATE JINDOU_MUTANTS)
   target_link_libraries(jindou_${name}_mutant PRIVATE jindou_${name})
-  jindou_reads_ahead(jindou_${name}_mutant headers)
+  target_compile_options(jindou_${name}_mutant PRIVATE -O0)
 endfunction()
 
 # A program again, with the mutant of a room.
 function(jindou_mutant name program room)
-  if(NOT TARGET ${program})
-    return()
-  endif()
   add_executable(${name} $<TARGET_OBJECTS:${program}>
                          $<TARGET_OBJECTS:jindou_${room}_mutant>)
   get_target_property(libraries ${program} LINK_LIBRARIES)
@@ -70,6 +67,7 @@ function(jindou_test_support name folder)
   add_library(jindou_test_${name} STATIC EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(jindou_test_${name} PUBLIC jindou_flags ${SUPPORT_MAY_USE}
                                                    GTest::gtest)
+  jindou_reads_ahead(jindou_test_${name} headers)
 endfunction()
 
 # Tests define many names of their own: at most ten of one folder are compiled as
@@ -97,8 +95,7 @@ function(jindou_test name folder)
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
                                              GTest::gtest GTest::gtest_main)
   target_include_directories(test_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  if(TEST_MAY_USE) # such tests spend their time in the rooms, optimised ones
-    target_compile_options(test_${name} PRIVATE -O0)
+  if(TEST_MAY_USE)
     jindou_reads_ahead(test_${name} test_headers)
   endif()
   target_compile_definitions(

@@ -2,22 +2,27 @@
 
 add_library(jindou_flags INTERFACE)
 target_compile_options(
-  jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror
+  jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
                          -fno-omit-frame-pointer)
-# g++ 12 sees in every moved std::variant a value that may not be there.
-target_compile_options(jindou_flags INTERFACE
-                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
+  target_compile_options(jindou_flags INTERFACE -Wshadow)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  # g++ 12 sees in every moved std::variant a value that may not be there, and
+  # takes the sources of a batch for headers.
+  target_compile_options(jindou_flags INTERFACE -Wno-maybe-uninitialized
+                                                -Wno-subobject-linkage)
+else()
+  # The first is no part of -Wconversion for g++; the second is for what
+  # std::stable_sort of libstdc++ 12 calls. Valgrind 3.19 cannot read DWARF 5 of
+  # clang, nor ccache keep a precompiled header with a time in it.
+  target_compile_options(
+    jindou_flags INTERFACE -Wno-sign-conversion -Wno-deprecated-declarations
+                           -fdebug-default-version=4 "SHELL:-Xclang -fno-pch-timestamp")
+endif()
 target_compile_definitions(jindou_flags INTERFACE BOOST_ASIO_NO_DEPRECATED
                                                   BOOST_ASIO_SEPARATE_COMPILATION
                                                   BOOST_BEAST_SEPARATE_COMPILATION)
-
-if(CMAKE_UNITY_BUILD) # types of anonymous namespaces in types of their file
-  target_compile_options(jindou_flags INTERFACE -Wno-subobject-linkage)
-  # Large sources: g++ collects garbage later, for a fourteenth of its time.
-  target_compile_options(
-    jindou_flags
-    INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
-endif()
 
 option(JINDOU_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 if(JINDOU_SANITIZE)
@@ -30,13 +35,12 @@ endif()
 
 find_program(JINDOU_CCACHE ccache)
 if(JINDOU_CCACHE)
-  # The base folder makes one cache serve several checkouts; the sloppiness is
-  # what precompiled headers need.
+  # Without a run of the preprocessor; the sloppiness is what precompiled headers
+  # need. These hold their paths, so checkouts must not share them.
   set(CMAKE_CXX_COMPILER_LAUNCHER
-      env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      env CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
       ${JINDOU_CCACHE})
-  add_compile_options(-fpch-preprocess)
 endif()
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")

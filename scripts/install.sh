@@ -3,17 +3,17 @@
 # usage: scripts/install.sh build|test|peers|profile|fuzz|lint|package|root
 set -euo pipefail
 
-build_packages="g++ make cmake ninja-build ccache libcaf-dev libssl-dev
+build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost1.81-dev
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev curl"
-test_packages="clang-format-14 chromium sqlite3"
+test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3"
 declare -A more_packages=(
   [build]=
   [test]= # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench-peers.sh
   [profile]=valgrind              # instructions.sh
-  [fuzz]="clang-14 libclang-rt-14-dev" # libFuzzer and its sanitizers
+  [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
   [lint]="clang-tidy-14 shellcheck" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
