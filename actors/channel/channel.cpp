@@ -1,5 +1,6 @@
 #include "actors/channel/channel.hpp"
 
+#include "actors/channel/list_effects.hpp"
 #include "actors/inspection/hold.hpp"
 #include "actors/log.hpp"
 #include "messages/channel_id.hpp"
@@ -37,22 +38,24 @@ channel(channel_pointer self, channel_services_ptr services, channel_key key) {
   };
 }
 
-// -- life
-// -----------------------------------------------------------------------
+// -- life ---------------------------------------------------------------------
 
 void channel_state::start(channel_pointer self, channel_services_ptr services,
                           channel_key key) {
   self_ = self;
   services_ = std::move(services);
   key_ = std::move(key);
-  lists_key_ = {key_.type, std::string{without_command_suffix(key_.id)}};
+  lists_.key = {key_.type, std::string{without_command_suffix(key_.id)}};
   hash_ = hash_of_channel(key_.type, key_.id);
+  owns_lists_ = key_ == lists_.key;
+  reader_.start(self, *services_->slots);
+  pushes_.start(services_, hash_);
   self->set_quarantine([this](std::string_view why) { on_fault(why); });
 }
 
 void channel_state::on_idle() {
-  if (self_->lease()->depth() != 0 || !in_flight_.empty() || gathered_
-      || (listeners_ && !listeners_->empty())
+  if (self_->lease()->depth() != 0 || !in_flight_.empty()
+      || pushes_.has_gathered() || lists_.has_listeners()
       || inspection::is_held(*self_->lease()))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
@@ -67,12 +70,12 @@ void channel_state::on_tick() {
     = now - std::chrono::milliseconds{limits::request_deadline}.count();
   for (auto& x : in_flight_)
     if (x->since_ms < limit)
-      x->refuse(errc::unknown, [this] { return next_id(); });
+      x->refuse(errc::unknown, *services_);
   refuse_late(now, limit);
-  for (auto* x : {order_.get(),
-                  followed_.empty() ? nullptr : followed_.front().order.get()})
-    if (x && x->stands_still(limit))
-      std::get<channel_order>(x->from->content).answer->answer(errc::unknown);
+  if (order_)
+    order_->answer_if_late(limit);
+  if (!followed_.empty())
+    followed_.front()->answer_if_late(limit);
   propose_effects(); // whatever an event that failed has left behind
   work();
 }
@@ -98,9 +101,7 @@ void channel_state::refuse_late(std::int64_t now_ms, std::int64_t limit_ms) {
     return since_ms < limit_ms;
   };
   if (blocked_ && late(blocked_->since_ms))
-    std::exchange(blocked_, nullptr)->refuse(errc::unavailable, [this] {
-      return next_id();
-    });
+    std::exchange(blocked_, nullptr)->refuse(errc::unavailable, *services_);
   if (auto& x = blocked_subscription_.x;
       x && late(blocked_subscription_.since_ms) && may_be_refused(*x))
     std::exchange(blocked_subscription_, {}).x->answer(errc::unavailable);
@@ -116,14 +117,12 @@ void channel_state::refuse_late(std::int64_t now_ms, std::int64_t limit_ms) {
 }
 
 std::string channel_state::on_status() const {
-  auto waits_for = fetching_                       ? "its record and lists"
+  auto waits_for = reader_.busy()                  ? "its record and lists"
                    : order_ || !in_flight_.empty() ? "the log"
                                                    : "nothing";
-  return fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n"
-                     "waits_for {}\nbatches_in_log {}\nbatches_behind {}\n",
-                     subscribers_.size(), denied_.size(), allowed_.size(),
-                     listeners_ ? listeners_->size() : 0, waits_for,
-                     in_flight_.size(), waiting_.size());
+  return fmt::format("{}waits_for {}\nbatches_in_log {}\nbatches_behind {}\n",
+                     lists_.describe(), waits_for, in_flight_.size(),
+                     waiting_.size());
 }
 
 // -- messages -----------------------------------------------------------------
@@ -134,89 +133,56 @@ void channel_state::on_delivery(const channel_delivery_ptr& x) {
 }
 
 void channel_state::on_applied(const applied_ptr& x) {
-  if (order_ && order_->request == x->request)
-    return on_order_part(*x);
-  if (readers_ && readers_->under_way.contains(x->request))
-    return on_conversations(*x);
-  if (!followed_.empty() && followed_.front().under_way.contains(x->request))
-    return on_effect(*x);
-  auto same = [&](auto& f) { return f->request == x->request; };
-  auto i = std::find_if(in_flight_.begin(), in_flight_.end(), same);
-  if (x->request == 0 || i == in_flight_.end())
-    return work();
-  if (!x->results.empty() && chan_no_ == 0) {
-    chan_no_ = x->results.front().chan_no;
-    note_if_made_up();
+  if (order_ && order_->settle(*x, services_->steady_ms())) {
+    if (x->error == errc::none && order_->has_more_parts())
+      advance_order();
+    else
+      finish_order(x->error);
+  } else if (!followed_.empty()
+             && followed_.front()->settle(*x, services_->steady_ms())) {
+    propose_effects();
+  } else if (opener_ && opener_->settle(*x)) {
+    if (blocked_ && !opener_->busy())
+      resume();
+  } else {
+    settle_submits(x);
   }
-  for (auto& one : x->results)
-    last_seq_ = std::max(last_seq_, one.seq);
-  forget_readers();
-  for (; i != in_flight_.end(); ++i) // those without records stand between
-    if ((*i)->request == x->request)
-      (*i)->settle(*x);
-  finish_in_order();
+  // The first message of a chat has made all conversations that there will be.
+  if (opener_ && !opener_->busy() && !makes_conversations())
+    opener_.reset();
+  work();
 }
 
 void channel_state::on_channel(const channel_fetched& x) {
-  fetching_ = false;
-  fetch_error_ = x.error;
-  if (x.error == errc::none && x.last_seq_only) {
+  reader_.settle(x);
+  if (x.view && (x.last_seq_only || owns_lists_)) {
     last_seq_ = std::max(last_seq_, x.view->last_seq);
     knows_last_seq_ = true;
-  } else if (x.error == errc::none) {
-    push_gathered(); // to those who were receivers then
-    loaded_ = true;
-    version_ = x.version;
-    flags_ = x.view->flags;
-    if (key_ == lists_key_) {
-      chan_no_ = x.view->chan_no;
-      last_seq_ = std::max(last_seq_, x.view->last_seq);
-      knows_last_seq_ = true;
-    }
-    replace(subscribers_, x.view->subscribers);
-    denied_.assign(x.view->denied);
-    allowed_.assign(x.view->allowed);
-    review_listeners();
   }
-  if (order_ && order_->request == 0)
-    resume_order(x.error);
-  else if (blocked_)
-    advance(std::exchange(blocked_, nullptr));
-  else if (blocked_subscription_.x)
-    begin_subscription(std::exchange(blocked_subscription_, {}));
+  if (x.view && !x.last_seq_only) {
+    pushes_.flush(lists_); // to those who were receivers then
+    lists_.assign(*x.view, pushes_.quiet());
+    if (owns_lists_)
+      chan_no_ = x.view->chan_no;
+  }
+  resume();
   work();
 }
-
-/// Senders of one customer service channel whose standing is remembered.
-static constexpr std::size_t persons_max = 1'000;
 
 void channel_state::on_person(const person_fetched& x) {
-  fetching_ = false;
-  fetch_error_ = x.error;
-  if (x.error == errc::none) {
-    if (persons_.size() >= persons_max)
-      persons_.clear(); // they are asked again
-    persons_[x.sender] = {x.version, x.view};
-  }
-  if (blocked_)
-    advance(std::exchange(blocked_, nullptr));
+  reader_.settle(x);
+  resume();
   work();
 }
 
-// -- the queue
-// ------------------------------------------------------------------
-
-/// Whether the rest of this turn may add to the batches that wait.
-bool channel_state::more_comes() const {
-  return waiting_.size() < limits::turn_batches_max && self_->more_waits();
-}
+// -- the queue ----------------------------------------------------------------
 
 void channel_state::work() {
-  if (more_comes())
+  if (waiting_.size() < limits::turn_batches_max && self_->more_waits())
     return;
   take_waiting();
   send_proposal();
-  push_gathered();
+  pushes_.flush(lists_);
 }
 
 void channel_state::take_waiting() {
@@ -231,70 +197,60 @@ void channel_state::take_waiting() {
     if (inspection::pace_of(*self_->lease()) == inspection::pace::none)
       return;
     auto next = line.pop_front();
-    switch (next.x->content.index()) {
-    case 0:
-      begin_submit(std::move(next));
-      break;
-    case 1:
+    if (std::holds_alternative<submit_batch>(next.x->content)) {
+      auto x = std::make_unique<distribution>(*this, std::move(next.x));
+      x->since_ms = next.since_ms;
+      x->failed = next.failed;
+      x->event = x->pushed ? &services_->distributed : &services_->stored;
+      advance(std::move(x));
+    } else if (std::holds_alternative<channel_order>(next.x->content)) {
       begin_order(std::move(next.x));
-      break;
-    case 2:
+    } else if (std::holds_alternative<history_request>(next.x->content)) {
       begin_history(next.x);
-      break;
-    default:
+    } else {
       begin_subscription(std::move(next));
     }
   }
 }
 
-void channel_state::begin_submit(waiting_batch next) {
-  auto x = std::make_unique<distribution>(*this, std::move(next.x));
-  x->since_ms = next.since_ms;
-  x->failed = next.failed;
-  x->event = x->fan_out ? &services_->distributed : &services_->stored;
-  advance(std::move(x));
+/// Goes on with what has stopped the queue for a read.
+void channel_state::resume() {
+  if (order_ && !order_->part_in_flight())
+    advance_order();
+  else if (blocked_)
+    advance(std::exchange(blocked_, nullptr));
+  else if (blocked_subscription_.x)
+    begin_subscription(std::exchange(blocked_subscription_, {}));
 }
 
-void channel_state::advance(std::unique_ptr<distribution> x) {
-  auto* batch = x.get();
-  auto& chain = batch->fan_out ? services_->distribute : services_->store;
-  step res;
-  try {
-    res = chain->run(*batch);
-  } catch (const std::exception& e) {
-    return try_again_or_set_aside(std::move(x), e.what());
-  }
-  if (res.what == step::kind::stop) {
-    batch->refuse(res.error, [this] { return next_id(); });
-    note_if_made_up();
-  } else if (res.what == step::kind::pending && res.again) {
-    blocked_ = std::move(x);
-  } else if (res.what == step::kind::pending) {
-    in_flight_.push_back(std::move(x));
-  }
+void channel_state::on_fault(std::string_view why) {
+  log().error("[event-failed] channel failed on an event: {}", why);
+  send_proposal(); // what stood before the event that failed
+  pushes_.flush(lists_);
+  if (order_ && !order_->part_in_flight())
+    finish_order(errc::quarantined);
+  // The queue goes on behind the event that failed.
+  self_->send(channel_actor{self_}, atom::idle::value);
+}
+
+/// Numbers a proposal, unless that was done while it was built.
+propose_fun channel_state::proposer() {
+  return [this](propose_ptr x) {
+    auto request = x->request == 0 ? ++last_request_ : x->request;
+    x->request = request;
+    x->from = channel_actor{self_};
+    auto& ports = services_->slots->groups[x->group];
+    self_->send(ports.host, std::move(x));
+    return request;
+  };
 }
 
 /// Anybody may name a channel. One that nobody has made or written to must not
 /// stay for its idle time, but who comes back finds the rate as it was.
 void channel_state::note_if_made_up() {
   self_->lease()->passing
-    = chan_no_ == 0 && flags_ == 0
+    = chan_no_ == 0 && lists_.flags() == 0
       && bucket_.full(services_->send_rate->get(), services_->steady_ms());
-}
-
-void channel_state::finish_in_order() {
-  while (!in_flight_.empty() && in_flight_.front()->done)
-    advance(in_flight_.pop_front());
-  work();
-}
-
-/// Proposes what was prepared for it, as one.
-void channel_state::send_proposal() {
-  if (proposal_ends_.empty())
-    return;
-  propose_block(services_->slots->group_of_hash(hash_), proposal_request_,
-                std::exchange(proposal_, nullptr), std::move(proposal_ends_));
-  proposal_ends_.clear();
 }
 
 void channel_state::begin_history(const channel_delivery_ptr& x) {
@@ -310,6 +266,80 @@ void channel_state::begin_history(const channel_delivery_ptr& x) {
   self_->send(services_->slots->ports_of_hash(hash_).applier,
               std::move(request));
   x->answer(errc::none);
+}
+
+/// Stops the queue until the view is there, as a batch of submits does.
+void channel_state::begin_subscription(waiting_batch next) {
+  auto& what = std::get<subscription>(next.x->content);
+  auto asks_lists = what.wanted || key_.type != channel_type::data;
+  if (asks_lists && !reader_.has_view(lists_.key, owns_lists_)) {
+    if (auto e = reader_.ask_channel(lists_.key, false).error; e != errc::none)
+      return next.x->answer(e);
+    blocked_subscription_ = std::move(next);
+    return;
+  }
+  what.verdict
+    = what.wanted ? lists_.subscribe(what) : lists_.unsubscribe(what);
+  next.x->answer(errc::none);
+  note_if_made_up();
+}
+
+// -- orders -------------------------------------------------------------------
+
+void channel_state::begin_order(channel_delivery_ptr x) {
+  send_proposal(); // the order of the queue is the order of the log
+  order_ = std::make_unique<list_change>(std::move(x), services_->steady_ms());
+  order_began_ns_ = steady_ns();
+  reader_.forget_failure();
+  advance_order();
+}
+
+/// Proposes once it is known how far the channel is, if that matters: nothing
+/// can be stored in between.
+void channel_state::advance_order() {
+  auto group = services_->slots->group_of_hash(hash_);
+  auto e = knows_last_seq_ || !has_new_members(key_, order_->order().commands)
+             ? order_->propose_part(group, proposer())
+             : reader_.ask_channel(key_, true).error;
+  if (e != errc::none)
+    finish_order(e);
+}
+
+void channel_state::finish_order(errc outcome) {
+  pushes_.flush(lists_); // to those who were receivers before
+  auto done = std::move(order_);
+  auto& commands = done->order().commands;
+  services_->orders.at(done->order().event)
+    .ended(done->from().arrived_ns(), order_began_ns_, 1,
+           is_fault(outcome) ? 1 : 0);
+  if (outcome != errc::none) {
+    reader_.forget_view(); // what became of it is not known
+    return done->answer(outcome);
+  }
+  auto loaded = reader_.has_view(lists_.key, true);
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    // A list that is added to often names those who are on it already.
+    auto adds = std::holds_alternative<command::members_add>(commands[i]);
+    if (done->results()[i].changed > 0)
+      services_->traces->listed(hash_, commands[i], [&](auto& uid) {
+        return !loaded || lists_.subscribers().contains(uid) != adds;
+      });
+  }
+  if (loaded && owns_lists_)
+    lists_.edit(commands, done->results(), pushes_.quiet());
+  done->plan_effects(last_seq_, services_->groups());
+  followed_.push_back(std::move(done));
+  propose_effects();
+}
+
+/// One order follows the other, so that the last one counts.
+void channel_state::propose_effects() {
+  while (!followed_.empty()
+         && !followed_.front()->propose_effects(proposer())) {
+    followed_.pop_front()->answer();
+    if (!followed_.empty())
+      followed_.front()->touch(services_->steady_ms());
+  }
 }
 
 } // namespace jindou::actors

@@ -1,74 +1,16 @@
-// The handlers of the Distribute chain, and what they need.
+// A batch of submits: the handlers of the Distribute chain, and what becomes
+// of it when one throws.
 
 #include "actors/channel/channel.hpp"
 #include "actors/channel/permission.hpp"
-#include "messages/channel_id.hpp"
+#include "actors/log.hpp"
 #include "messages/counter.hpp"
-#include "messages/hash.hpp"
 #include "messages/limits.hpp"
 
-#include <caf/send.hpp>
-
 #include <algorithm>
-#include <iterator>
+#include <utility>
 
 namespace jindou::actors {
-
-// -- reads of the applied state
-// -------------------------------------------------
-
-bool channel_state::view_is_fresh() const {
-  if (!loaded_)
-    return false;
-  // Its own record changes only through this actor; that of the channel
-  // behind a command channel changes elsewhere.
-  if (key_ == lists_key_)
-    return true;
-  auto slot = slot_of(hash_of_channel(lists_key_.type, lists_key_.id));
-  return services_->slots->versions->of(slot) == version_;
-}
-
-/// Asks for record and lists, or of a command channel for its own last seq.
-void channel_state::fetch_view(bool last_seq_only) {
-  auto& key = last_seq_only ? key_ : lists_key_;
-  auto hash = hash_of_channel(key.type, key.id);
-  auto version = services_->slots->versions->of(slot_of(hash));
-  fetching_ = true;
-  channel_actor me{self_};
-  auto answer = make_reply<channel_view>([=](result<channel_view> x) {
-    channel_fetched res{version, errc::none, nullptr, last_seq_only};
-    if (x)
-      res.view = std::make_shared<const channel_view>(*std::move(x));
-    else
-      res.error = x.error();
-    caf::anon_send(me, std::move(res));
-  });
-  self_->send(services_->slots->ports_of_hash(hash).applier,
-              std::make_shared<fetch_channel>(
-                fetch_channel{key, std::move(answer), !last_seq_only}));
-}
-
-void channel_state::ask_about(std::string_view owner, std::string_view sender) {
-  auto hash = hash_of_channel(channel_type::person, owner);
-  auto version = services_->slots->versions->of(slot_of(hash));
-  fetching_ = true;
-  channel_actor me{self_};
-  auto answer = make_reply<person_view>(
-    [me, version, who = std::string{sender}](result<person_view> x) {
-      person_fetched res{who, version, errc::none, {}};
-      if (x)
-        res.view = *x;
-      else
-        res.error = x.error();
-      caf::anon_send(me, std::move(res));
-    });
-  self_->send(services_->slots->ports_of_hash(hash).applier,
-              std::make_shared<fetch_person>(fetch_person{
-                std::string{owner}, std::string{sender}, std::move(answer)}));
-}
-
-// -- handlers of the Distribute chain
-// -------------------------------------------
 
 void channel_services::build_chains() {
   auto make = [this](event_type event) {
@@ -94,6 +36,25 @@ void channel_services::build_chains() {
   stored = {*stats, event_type::store};
 }
 
+void channel_state::advance(std::unique_ptr<distribution> x) {
+  auto* batch = x.get();
+  auto& chain = batch->pushed ? services_->distribute : services_->store;
+  step res;
+  try {
+    res = chain->run(*batch);
+  } catch (const std::exception& e) {
+    return try_again_or_set_aside(std::move(x), e.what());
+  }
+  if (res.what == step::kind::stop) {
+    batch->refuse(res.error, *services_);
+    note_if_made_up();
+  } else if (res.what == step::kind::pending && res.again) {
+    blocked_ = std::move(x);
+  } else if (res.what == step::kind::pending) {
+    in_flight_.push_back(std::move(x));
+  }
+}
+
 step channel_state::check_rate(distribution& x) {
   auto& self = *x.self;
   auto& services = *self.services_;
@@ -109,13 +70,9 @@ step channel_state::check_rate(distribution& x) {
 
 step channel_state::check_view(distribution& x) {
   auto& self = *x.self;
-  if (self.view_is_fresh())
+  if (self.reader_.has_view(self.lists_.key, self.owns_lists_))
     return step::next();
-  if (auto e = std::exchange(self.fetch_error_, errc::none); e != errc::none)
-    return step::stop(errc::unavailable);
-  if (!self.fetching_)
-    self.fetch_view();
-  return step::retry();
+  return self.reader_.ask_channel(self.lists_.key, false);
 }
 
 step channel_state::check_permission(distribution& x) {
@@ -124,68 +81,86 @@ step channel_state::check_permission(distribution& x) {
   // For HTTP v2 looks at the record of the command channel itself, which nobody
   // sets: commands of back ends go on where messages do not.
   auto by_http = x.batch().system_device;
-  auto flags = by_http && key != self.lists_key_ ? 0 : self.flags_;
+  auto flags = by_http && !self.owns_lists_ ? 0 : self.lists_.flags();
   if (auto e = permission::of_channel(key.type, flags); e != errc::none)
     return step::stop(e);
   permission::sender who{x.from_uid, by_http,
                          self.services_->is_system(x.from_uid)};
   auto person = permission::person_to_ask(who, key.type, key.id);
-  if (!person.empty() && !self.services_->is_system(person))
-    if (auto res = self.ask_person(x, person); res.what != step::kind::next)
-      return res;
+  if (!person.empty() && !self.services_->is_system(person)) {
+    auto* lists = self.reader_.person(person, x.from_uid);
+    if (lists == nullptr)
+      return self.reader_.ask_person(person, x.from_uid);
+    permission::person_facts facts{
+      key.type, self.services_->allow_list_off,
+      self.lists_.subscribers().contains(x.from_uid)};
+    if (auto e = permission::of_person(*lists, facts); e != errc::none)
+      return step::stop(e);
+  }
   if (!permission::asks_channel(who, key.type, key.id))
     return step::next();
-  auto verdict = self.ask_lists(x.from_uid);
+  auto verdict = self.lists_.ask_as_sender(x.from_uid);
   return verdict == errc::none ? step::next() : step::stop(verdict);
 }
 
-step channel_state::ask_person(const distribution& x, std::string_view person) {
-  auto slot = slot_of(hash_of_channel(channel_type::person, person));
-  auto i = persons_.find(x.from_uid);
-  if (i == persons_.end()
-      || i->second.version != services_->slots->versions->of(slot)) {
-    if (auto e = std::exchange(fetch_error_, errc::none); e != errc::none)
-      return step::stop(errc::unavailable);
-    if (!fetching_)
-      ask_about(person, x.from_uid);
+/// The first message of two people and of a customer does, and every command,
+/// since who is off line finds there what it missed. Elsewhere lists make them:
+/// those of subscribers, or with allow lists between persons those.
+bool channel_state::makes_conversations() const {
+  using namespace channel_type;
+  if (!owns_lists_)
+    return key_.type != data && key_.type != live;
+  return (last_seq_ == 0 || (opener_ && opener_->refused()))
+         && (key_.type == customer_service
+             || (key_.type == person && services_->allow_list_off));
+}
+
+/// Has them stored first: what is acknowledged can be found by who missed it.
+/// Two people need both. Elsewhere a group that does not take them holds up
+/// nobody; the next message tries again.
+step channel_state::open_conversations(distribution& x) {
+  auto& self = *x.self;
+  auto& opener = self.opener_;
+  if (x.asked_for_conversations && self.owns_lists_
+      && self.key_.type == channel_type::person && opener && opener->refused())
+    return step::stop(errc::unavailable);
+  if (x.asked_for_conversations || !x.has_stored_items()
+      || !self.makes_conversations())
+    return step::next();
+  // Whoever has no conversation yet is told of no command from before.
+  if (!self.knows_last_seq_)
+    return self.reader_.ask_channel(self.key_, true);
+  if (!opener)
+    opener = std::make_unique<conversation_opener>(
+      self.key_, self.services_->groups(), self.proposer());
+  if (opener->busy()) // asked for by one that waited for too long
     return step::retry();
-  }
-  auto verdict = permission::of_person(
-    i->second.view,
-    {key_.type, services_->allow_list_off, subscribers_.contains(x.from_uid)});
-  return verdict == errc::none ? step::next() : step::stop(verdict);
+  auto receivers = x.receivers ? std::vector{x.receivers}
+                               : self.lists_.receivers(self.pushes_.quiet());
+  x.asked_for_conversations
+    = opener->open(receivers, self.lists_.subscribers(), self.last_seq_);
+  return opener->busy() ? step::retry() : step::next();
 }
 
-errc channel_state::ask_lists(std::string_view uid) const {
-  permission::group_facts facts;
-  facts.denied = denied_.contains(uid);
-  facts.subscribed = subscribers_.contains(uid);
-  facts.allow_list_empty = allowed_.empty();
-  facts.allowed = allowed_.contains(uid);
-  return permission::of_group(facts);
-}
-
-/// Makes room for the records of `x`: beside those of others if all together
-/// stay within one round of the log.
-void channel_state::begin_proposal(distribution& x) {
-  if (proposal_) {
-    auto bytes = proposal_->size();
+/// Beside the records of other batches, if all together stay within one round
+/// of the log.
+step channel_state::build_records(distribution& x) {
+  auto& self = *x.self;
+  auto& to = self.proposal_;
+  if (to.block) {
+    auto bytes = to.block->size();
     for (auto& item : x.batch().items)
       bytes += item.payload.size();
     if (bytes > limits::proposal_batch_bytes_max / 2
-        || proposal_ends_.size() + x.size > limits::proposal_batch_entries_max)
-      send_proposal();
+        || to.ends.size() + x.size > limits::proposal_batch_entries_max)
+      self.send_proposal();
   }
-  if (!proposal_) {
-    proposal_ = std::make_shared<byte_vector>();
-    proposal_request_ = ++last_request_;
+  if (!to.block) {
+    to.group = self.services_->slots->group_of_hash(self.hash_);
+    to.request = ++self.last_request_;
+    to.block = std::make_shared<byte_vector>();
   }
-}
-
-step channel_state::build_records(distribution& x) {
-  auto& self = *x.self;
-  self.begin_proposal(x);
-  x.build([&self] { return self.next_id(); }, self.chan_no_, self.proposal_);
+  x.build(*self.services_, self.chan_no_, to.block);
   return step::next();
 }
 
@@ -197,143 +172,104 @@ step channel_state::replicate(distribution& x) {
     x.done = true;
     return self.in_flight_.empty() ? step::next() : step::wait();
   }
-  x.request = self.proposal_request_;
-  x.first = self.proposal_ends_.size();
-  self.proposal_ends_.insert(self.proposal_ends_.end(), x.ends.begin(),
+  x.request = self.proposal_.request;
+  x.first = self.proposal_.ends.size();
+  self.proposal_.ends.insert(self.proposal_.ends.end(), x.ends.begin(),
                              x.ends.end());
   return step::wait();
 }
 
+void channel_state::send_proposal() {
+  if (!proposal_.ends.empty())
+    proposer()(std::make_shared<propose>(std::exchange(proposal_, {})));
+}
+
+/// Batches go on in the order in which they were proposed.
+void channel_state::settle_submits(const applied_ptr& x) {
+  auto same = [&](auto& f) { return f->request == x->request; };
+  auto i = std::find_if(in_flight_.begin(), in_flight_.end(), same);
+  if (x->request == 0 || i == in_flight_.end())
+    return;
+  if (!x->results.empty() && chan_no_ == 0) {
+    chan_no_ = x->results.front().chan_no;
+    note_if_made_up();
+  }
+  for (auto& one : x->results)
+    last_seq_ = std::max(last_seq_, one.seq);
+  for (; i != in_flight_.end(); ++i) // those without records stand between
+    if (same(*i))
+      (*i)->settle(*x);
+  while (!in_flight_.empty() && in_flight_.front()->done)
+    advance(in_flight_.pop_front());
+}
+
 step channel_state::post_process(distribution& x) {
   auto& self = *x.self;
-  self.count(x);
-  x.answer();
-  if (x.fan_out)
-    self.fan_out(x);
-  return step::next();
-}
-
-// -- helpers
-// --------------------------------------------------------------------
-
-message_id channel_state::next_id() {
-  return services_->ids->next(services_->now_ms());
-}
-
-void channel_state::propose_block(group_id group, std::uint64_t request,
-                                  mutable_block block,
-                                  std::vector<std::uint32_t> ends) {
-  auto msg = std::make_shared<propose>();
-  msg->group = group;
-  msg->request = request;
-  msg->from = channel_actor{self_};
-  msg->block = std::move(block);
-  msg->ends = std::move(ends);
-  self_->send(services_->slots->groups[group].host, std::move(msg));
-}
-
-void channel_state::count(const distribution& x) {
-  auto& stats = *services_->stats;
   for (auto& res : x.results) {
     if (res.duplicate)
-      stats.add(counter::sends_duplicate);
+      self.services_->stats->add(counter::sends_duplicate);
     if (res.payload_differs)
-      stats.add(counter::sends_duplicate_other_payload);
+      self.services_->stats->add(counter::sends_duplicate_other_payload);
   }
-}
-
-void channel_state::fan_out(distribution& x) {
-  auto content = x.content(services_->now_ms());
-  if (!content)
-    return;
-  if (x.receivers) {
-    push_gathered();
+  x.answer();
+  auto content = x.pushed ? x.content(self.services_->now_ms()) : nullptr;
+  if (content && x.receivers) {
+    self.pushes_.flush(self.lists_);
     // As many parts for every list: a uid that is in two has one lane.
     subscriber_set given{limits::lanes_of_given_receivers};
     given.assign_in_place(*x.receivers);
-    return push_to(content, given.parts());
+    self.pushes_.push_to(content, given.parts());
+  } else if (content) {
+    self.pushes_.gather(std::move(content), self.lists_);
   }
-  std::size_t bytes = 0;
-  for (auto& item : content->items)
-    bytes += item.stored.record.size();
-  if (gathered_ && gathered_->channel_id == content->channel_id
-      && gathered_bytes_ + bytes <= limits::push_bytes_max) {
-    auto& to = gathered_->items;
-    to.insert(to.end(), std::make_move_iterator(content->items.begin()),
-              std::make_move_iterator(content->items.end()));
-  } else {
-    push_gathered();
-    gathered_ = std::move(content);
+  return step::next();
+}
+
+/// A handler threw. It gets a second chance at once; the messages of a batch
+/// that fails again get theirs one by one, so that the bad one is found and set
+/// aside and the others pass.
+void channel_state::try_again_or_set_aside(std::unique_ptr<distribution> x,
+                                           std::string_view why) {
+  self_->lease()->faults.fetch_add(1, std::memory_order_relaxed);
+  if (x->request == 0 && x->block && x->block == proposal_.block)
+    x->block->resize(x->begin); // the others are proposed without its records
+  if (!std::exchange(x->failed, true)) {
+    services_->stats->add(counter::events_retried, x->size);
+    return advance(std::move(x));
   }
-  gathered_bytes_ += bytes;
-  if (gathered_->items.size() >= limits::frames_per_batch_max)
-    push_gathered();
+  if (x->size > 1 && x->request == 0 && !x->from->answered())
+    return try_one_by_one(*x);
+  log().error("[event-quarantined] channel failed twice on a SEND: {}", why);
+  services_->stats->add(counter::events_quarantined, x->size);
+  auto bytes = x->from->answered() ? byte_vector{} : x->frames_of_items();
+  services_->quarantine({fmt::format("channel {}:{}", key_.type, key_.id),
+                         event_type::distribute, std::string{why},
+                         std::move(bytes)});
+  x->refuse(errc::quarantined, *services_);
 }
 
-void channel_state::push_gathered() {
-  if (!gathered_)
-    return;
-  std::shared_ptr<const push_content> content
-    = std::exchange(gathered_, nullptr);
-  gathered_bytes_ = 0;
-  auto parts = receivers();
-  push_to_listeners(content);
-  push_to(content, parts);
-}
-
-void channel_state::push_to(const std::shared_ptr<const push_content>& content,
-                            const std::vector<subscriber_set::part>& parts) {
-  for (std::size_t i = 0; i < parts.size(); ++i)
-    if (!parts[i]->empty())
-      push_in_pieces({content, parts[i], nullptr, hash_ + i});
-}
-
-namespace {
-
-/// Receivers of one push: fewer of long messages, which may have to be
-/// encrypted for each of them.
-std::size_t receivers_at_once(const push_content& x) {
-  std::size_t bytes = 1;
-  for (auto& item : x.items)
-    bytes += item.stored.record.size();
-  return std::clamp<std::size_t>(limits::push_work_bytes_max / bytes, 1,
-                                 4 * limits::receivers_per_push_max);
-}
-
-} // namespace
-
-/// A part that has grown and cannot be split yet, or that is to receive long
-/// messages, keeps its lane, but does not keep a pusher from all others.
-void channel_state::push_in_pieces(push_batch all) {
-  auto& uids = *all.receivers;
-  auto most = receivers_at_once(*all.content);
-  if (uids.size() <= most)
-    return push_part(std::move(all));
-  auto piece = std::min(most, limits::receivers_per_push_max);
-  for (std::size_t i = 0; i < uids.size(); i += piece) {
-    auto first = uids.begin() + static_cast<std::ptrdiff_t>(i);
-    auto n = static_cast<std::ptrdiff_t>(std::min(piece, uids.size() - i));
-    push_part(
-      {all.content,
-       std::make_shared<const std::vector<std::string>>(first, first + n),
-       all.only, all.lane},
-      i == 0 ? 1 : 0); // who has room for some has it for all
+/// Puts each message in front of the queue. The batch is answered with the last
+/// of them, whatever becomes of it.
+void channel_state::try_one_by_one(const distribution& failed) {
+  auto whole = failed.from;
+  auto& batch = std::get<submit_batch>(whole->content);
+  auto left = std::make_shared<std::size_t>(batch.items.size());
+  for (std::size_t i = 0; i < batch.items.size(); ++i) {
+    submit_batch one = batch;
+    one.items = {batch.items[i]};
+    auto answer = [whole, left, i](channel_batch& x, errc outcome) {
+      auto& item = std::get<submit_batch>(whole->content).items[i];
+      item = std::get<submit_batch>(x).items.front();
+      if (outcome != errc::none)
+        item.verdict = outcome;
+      if (--*left == 0)
+        whole->answer(errc::none);
+    };
+    auto part = std::make_shared<channel_delivery>(
+      channel_batch{std::move(one)}, 0, std::move(answer));
+    part->came_at(whole->arrived_ns());
+    retries_.push_back({std::move(part), failed.since_ms, true});
   }
-}
-
-void channel_state::push_part(push_batch part, std::int64_t places) {
-  pushes_->fetch_add(1);
-  auto ended = [count = pushes_, services = services_](push_batch& x, errc e) {
-    count->fetch_sub(1);
-    if (e == errc::none)
-      return;
-    services->traces->push_full(*x.content);
-    if (!x.only) // the off-line path
-      services->stats->add(counter::pushes_parked,
-                           x.receivers->size() * x.content->items.size());
-  };
-  services_->push(
-    std::make_shared<push_delivery>(std::move(part), places, std::move(ended)));
 }
 
 } // namespace jindou::actors

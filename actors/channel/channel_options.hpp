@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/by_group.hpp"
 #include "actors/handler_chain.hpp"
 #include "actors/id_generator.hpp"
 #include "actors/inspection/traces.hpp"
@@ -54,6 +55,15 @@ struct channel_services {
   timed_event stored;
   std::map<event_type, timed_event> orders;
   timed_event sync;
+
+  /// An id of this node, for a message that is refused or not stored.
+  message_id next_id() const {
+    return ids->next(now_ms());
+  }
+
+  group_of_user groups() const {
+    return [this](auto uid) { return slots->group_of_hash(hash_of_user(uid)); };
+  }
 
   /// Builds the chains and single handlers of the pool in `stats`.
   void build_chains();

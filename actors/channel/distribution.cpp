@@ -1,6 +1,6 @@
 #include "actors/channel/distribution.hpp"
 
-#include "messages/actors.hpp"
+#include "actors/channel/channel_options.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>
@@ -63,7 +63,7 @@ distribution::distribution(channel_state& owner, channel_delivery_ptr x)
   channel_id = b.channel_id;
   from_uid = b.from_uid;
   origin = b.from ? b.from->id() : 0;
-  fan_out = b.event != event_type::store;
+  pushed = b.event != event_type::store;
   receivers = b.receivers;
 }
 
@@ -72,7 +72,7 @@ bool distribution::has_stored_items() {
                              [](auto& item) { return !item.flags.no_persist; });
 }
 
-void distribution::build(const std::function<message_id()>& next_id,
+void distribution::build(const channel_services& services,
                          std::uint32_t chan_no, const mutable_block& shared) {
   auto& b = batch();
   block = shared;
@@ -84,7 +84,7 @@ void distribution::build(const std::function<message_id()>& next_id,
   is_stored.clear();
   is_stored.reserve(size);
   for (auto& item : b.items) {
-    item.message_id = next_id();
+    item.message_id = services.next_id();
     auto stored = !item.flags.no_persist;
     auto& to = stored ? block : live;
     item.verdict = command::encode(record_of(b, item, chan_no), *to);
@@ -128,13 +128,12 @@ void distribution::answer() {
   from->answer(errc::none);
 }
 
-void distribution::refuse(errc why,
-                          const std::function<message_id()>& next_id) {
+void distribution::refuse(errc why, const channel_services& services) {
   if (from->answered())
     return;
   for (auto& item : batch().items) {
     if (item.message_id == 0)
-      item.message_id = next_id();
+      item.message_id = services.next_id();
     item.verdict = why;
   }
   answer();

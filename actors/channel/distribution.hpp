@@ -16,6 +16,7 @@
 namespace jindou::actors {
 
 class channel_state;
+struct channel_services;
 
 /// One batch of submits on its way through the Distribute chain, from the
 /// permission to the fan-out.
@@ -36,12 +37,12 @@ struct distribution {
 
   /// Gives every message its id and builds the records: those to be stored at
   /// the end of `shared`, the others in `live`.
-  void build(const std::function<message_id()>& next_id, std::uint32_t chan_no,
+  void build(const channel_services& services, std::uint32_t chan_no,
              const mutable_block& shared);
 
   /// Answers the sender once, with the verdicts as they stand.
   void answer();
-  void refuse(errc why, const std::function<message_id()>& next_id);
+  void refuse(errc why, const channel_services& services);
 
   /// Takes what apply said of the proposal into the verdicts.
   void settle(const applied_batch& x);
@@ -64,7 +65,7 @@ struct distribution {
   std::string channel_id;
   std::string from_uid;
   connection_id origin = 0;
-  bool fan_out = true;
+  bool pushed = true;
   std::shared_ptr<const std::vector<std::string>> receivers;
 
   /// Shared with the batches that are proposed together; `ends` are places in

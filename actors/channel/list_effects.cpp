@@ -54,7 +54,7 @@ people people_of(const channel_key& channel,
 }
 
 template <class Command>
-void add_for(std::vector<list_effect>& to, const Command& what,
+void add_for(std::vector<group_commands>& to, const Command& what,
              const uid_list& uids, const group_of_user& group_of) {
   for (auto& [group, one] : by_group(what, uids, group_of)) {
     to.push_back({group, {}});
@@ -63,7 +63,7 @@ void add_for(std::vector<list_effect>& to, const Command& what,
 }
 
 /// Each of them has a conversation of its own with the owner of the list.
-void befriend(std::vector<list_effect>& to, const std::string& owner,
+void befriend(std::vector<group_commands>& to, const std::string& owner,
               const uid_list& uids, const group_of_user& group_of) {
   std::map<group_id, std::size_t> open; // what still has room
   for (const auto& uid : uids) {
@@ -96,11 +96,11 @@ bool has_new_members(const channel_key& channel,
             });
 }
 
-std::vector<list_effect> effects_of(const channel_key& channel,
-                                    std::span<const command::any> order,
-                                    message_seq last_seq,
-                                    const group_of_user& group_of) {
-  std::vector<list_effect> res;
+std::vector<group_commands> effects_of(const channel_key& channel,
+                                       std::span<const command::any> order,
+                                       message_seq last_seq,
+                                       const group_of_user& group_of) {
+  std::vector<group_commands> res;
   auto who = people_of(channel, order);
   command::conversations_open open;
   open.channel = channel;

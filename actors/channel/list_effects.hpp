@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/by_group.hpp"
+#include "actors/proposals.hpp"
 #include "messages/command.hpp"
 #include "messages/ids.hpp"
 
@@ -11,12 +12,6 @@
 /// on them, as in v2: a list that is emptied or reset leaves them. Pure.
 namespace jindou::actors {
 
-/// Commands that go to one group as one proposal.
-struct list_effect {
-  group_id group = 0;
-  std::vector<command::any> commands;
-};
-
 /// Says whether an order has new members, who have read what was there before
 /// them.
 bool has_new_members(const channel_key& channel,
@@ -24,9 +19,9 @@ bool has_new_members(const channel_key& channel,
 
 /// What follows from an order that was carried out when `last_seq` was the last
 /// of the channel.
-std::vector<list_effect> effects_of(const channel_key& channel,
-                                    std::span<const command::any> order,
-                                    message_seq last_seq,
-                                    const group_of_user& group_of);
+std::vector<group_commands> effects_of(const channel_key& channel,
+                                       std::span<const command::any> order,
+                                       message_seq last_seq,
+                                       const group_of_user& group_of);
 
 } // namespace jindou::actors

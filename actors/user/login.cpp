@@ -80,11 +80,14 @@ shared_bytes connack_for(const user_services& services,
                           : encoded_frame(version, ws, ack);
 }
 
-shared_bytes refusal_of(const user_services& services,
-                        const connect_request& request, session& to, errc why) {
-  if (refused_in_silence(why, request.json_rpc))
-    return {};
-  return connack_for(services, request, to, why, {});
+void refuse_login(const user_services& services, const login& x, errc why) {
+  services.stats->add(counter::logins_refused);
+  auto& to = *x.from->content.from;
+  to.refuse(why, refused_in_silence(why, x.request->json_rpc)
+                   ? shared_bytes{}
+                   : connack_for(services, *x.request, to, why, {}));
+  services.logins.ended(x.from->arrived_ns(), steady_ns(), 1,
+                        is_fault(why) ? 1 : 0);
 }
 
 /// Whether a SEND was refused for what no honest client sends.

@@ -79,9 +79,8 @@ shared_bytes connack_for(const user_services& services,
                          const connect_request& request, session& to,
                          errc verdict, const wire::key_agreement& keys);
 
-/// The last words to a refused login; none if it is `refused_in_silence`.
-shared_bytes refusal_of(const user_services& services,
-                        const connect_request& request, session& to, errc why);
+/// Ends a login with a CONNACK, or without if it is `refused_in_silence`.
+void refuse_login(const user_services& services, const login& x, errc why);
 
 /// Version used with a client that offers `offered`.
 constexpr std::uint8_t negotiated(std::uint8_t offered) {

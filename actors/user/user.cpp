@@ -1,7 +1,7 @@
 #include "actors/user/user.hpp"
 
 #include "actors/log.hpp"
-#include "actors/session/frame_encoder.hpp"
+#include "actors/proposals.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
@@ -66,22 +66,12 @@ void user_state::on_tick() {
   for (auto& [request, x] : tokens_)
     if (x.since_ms < limit)
       x.order->answer->answer(errc::unknown);
-  push_again();
-  note_held();
+  sessions_.push_again(*services_);
+  if (inspection::is_held(*self_->lease()))
+    queue_.note_held(services_->steady_ms());
   if (fetching_ && asked_ms_ < limit) // what waits for it is answered so
     return on_fetched({awaited_, 0, errc::unavailable, nullptr});
   work();
-}
-
-void user_state::push_again() {
-  auto now = services_->steady_ms();
-  for (auto& to : sessions_)
-    for (auto& x : to->take_due(now - services_->retry_interval.count(), now,
-                                services_->retry_max)) {
-      services_->stats->add(counter::recvs_resent);
-      services_->traces->resent(to->id(), x.id, x.attempts);
-      to->send(std::move(x.frame), to);
-    }
 }
 
 std::string user_state::on_status() const {
@@ -89,29 +79,15 @@ std::string user_state::on_status() const {
                    : sending_ ? "its record"
                               : "nothing";
   return fmt::format("waits_for {}\nbatches_behind {}\nsubscribed {}\n",
-                     waits_for, waiting_.size(), subscriptions_.size());
+                     waits_for, queue_.size(), subscriptions_.size());
 }
 
 // -- messages -----------------------------------------------------------------
 
-namespace {
-
-/// A CONNECT is a batch of its own.
-bool asks_in(const user_delivery& x) {
-  auto& events = x.content.events;
-  return !events.empty()
-         && std::holds_alternative<connect_request>(events.front());
-}
-
-} // namespace
-
 void user_state::on_delivery(const user_delivery_ptr& x) {
-  if (asks_in(*x) && logins_waiting_ >= limits::logins_waiting_max) {
-    refuse(login_of(x), errc::busy);
+  if (!queue_.push(x)) {
+    refuse_login(*services_, login_of(x), errc::busy);
     x->answer(errc::none);
-  } else {
-    logins_waiting_ += asks_in(*x) ? 1 : 0;
-    waiting_.push_back({x});
   }
   work();
 }
@@ -149,7 +125,7 @@ void user_state::on_applied(const applied_ptr& x) {
     verdict = x->results.front().error;
   if (verdict == errc::none && token.order->level == device_level::master
       && !token.order->token.empty())
-    kick_all(*token.order);
+    sessions_.kick_all(*token.order);
   if (verdict == errc::none)
     token.order->answer->answer({});
   else
@@ -162,20 +138,16 @@ void user_state::on_applied(const applied_ptr& x) {
 
 // -- the queue ----------------------------------------------------------------
 
-/// Whether the rest of this turn may add to the batches that wait.
-bool user_state::more_comes() const {
-  return waiting_.size() < limits::turn_batches_max && self_->more_waits();
-}
-
 void user_state::work() {
-  if (more_comes())
+  if (queue_.size() < limits::turn_batches_max && self_->more_waits())
     return;
   while (!login_ && !sending_ && handle_next())
     continue;
   if (!login_ && !sending_) // who comes later asks anew
     fetch_error_ = errc::none;
   if (marks_ && marks_->ready())
-    propose_marks();
+    if (auto request = propose_all(marks_->take(uid_)))
+      marks_->began(*request);
 }
 
 /// Handles the next event or run of SENDs. False: there is none, or an operator
@@ -187,42 +159,45 @@ bool user_state::handle_next() {
     run_sending();
     return true;
   }
-  if (!current_) {
-    if (waiting_.empty())
-      return false;
-    take_next();
-  }
-  auto from = current_;
-  auto& events = from->content.events;
-  if (next_event_ == events.size()) {
-    current_ = nullptr;
-    from->answer(errc::none);
-    return true;
-  }
+  auto* next = queue_.peek();
+  if (next == nullptr)
+    return false;
   auto pace = pace_of_next();
   if (pace == inspection::pace::none)
     return false;
-  if (std::holds_alternative<wire::send_frame>(events[next_event_])) {
+  if (std::holds_alternative<wire::send_frame>(*next)) {
     collect_sends(pace);
     run_sending();
   } else {
-    handle(from, events[next_event_++]);
+    handle(queue_.current(), queue_.take());
   }
   return true;
+}
+
+/// Everybody has an answer in time, though an operator holds this user: what
+/// is too late passes. SENDs are refused then, all else goes its way.
+inspection::pace user_state::pace_of_next() const {
+  using namespace std::chrono;
+  auto pace = inspection::pace_of(*self_->lease());
+  if (pace != inspection::pace::none || queue_.held_since_ms() == 0)
+    return pace;
+  auto waited = milliseconds{services_->steady_ms() - queue_.held_since_ms()};
+  return waited > limits::request_deadline ? inspection::pace::late : pace;
 }
 
 void user_state::handle(const user_delivery_ptr& from,
                         const user_event& event) {
   auto& session = from->content.from;
   if (std::holds_alternative<connect_request>(event)) {
-    --logins_waiting_;
     login_ = std::make_unique<login>(login_of(from));
     run_login();
-  } else if (std::holds_alternative<wire::recvack_frame>(event)) {
-    recv_acks(*from);
+  } else if (auto* ack = std::get_if<wire::recvack_frame>(&event)) {
+    recv_acks(*from, ack);
   } else if (std::holds_alternative<wire::ping_frame>(event)) {
     auto began = steady_ns();
-    auto n = 1 + take_pings();
+    std::size_t n = 1;
+    while (queue_.take_if<wire::ping_frame>() != nullptr)
+      ++n;
     answer_pings(session, n, *services_->stats);
     services_->ping.ended(from->arrived_ns(), began, n);
   } else if (std::holds_alternative<session_closed>(event)) {
@@ -230,45 +205,31 @@ void user_state::handle(const user_delivery_ptr& from,
   } else if (auto* token = std::get_if<set_token>(&event)) {
     write_token(from, *token);
   } else if (auto* which = std::get_if<end_sessions>(&event)) {
-    end(*which);
+    sessions_.end(*which, services_->is_visitor(uid_));
+    which->answer->answer({});
   } else if (auto* sub = std::get_if<sub_request>(&event)) {
     subscribe(from, *sub);
   }
 }
 
-/// Whether SENDs of the same session are next in the queue.
-bool user_state::next_continues(const session_ptr& session) const {
-  if (waiting_.empty())
-    return false;
-  auto& next = waiting_.front().x->content;
-  return next.from == session && !next.events.empty()
-         && std::holds_alternative<wire::send_frame>(next.events.front());
-}
-
 /// Takes the SENDs that follow each other, across the batches of one session.
 void user_state::collect_sends(inspection::pace pace) {
-  auto& session = current_->content.from;
+  auto& session = queue_.current()->content.from;
   sending_ = std::make_unique<sending>();
   sending_->self = this;
-  sending_->from = current_;
+  sending_->from = queue_.current();
   sending_->who = session->identity();
   sending_->taken_us = steady_us();
   sending_->late = pace == inspection::pace::late;
   auto& frames = sending_->frames;
   for (;;) {
-    auto& events = current_->content.events;
-    for (; next_event_ < events.size(); ++next_event_) {
-      auto* f = std::get_if<wire::send_frame>(&events[next_event_]);
-      if (f == nullptr)
-        return;
+    while (auto* f = queue_.take_if<wire::send_frame>())
       frames.push_back(f);
-    }
     if (pace != inspection::pace::free
         || frames.size() >= limits::frames_per_batch_max
-        || !next_continues(session))
+        || !queue_.turn_to_more_sends())
       return;
-    take_next();
-    sending_->more.push_back(current_);
+    sending_->more.push_back(queue_.current());
   }
 }
 
@@ -286,43 +247,25 @@ void user_state::run_login() {
     return;
   auto done = std::exchange(login_, nullptr);
   if (res.what == step::kind::stop)
-    refuse(*done, res.error);
-}
-
-void user_state::refuse(const login& x, errc why) {
-  services_->stats->add(counter::logins_refused);
-  auto& session = x.from->content.from;
-  session->refuse(why, refusal_of(*services_, *x.request, *session, why));
-  services_->logins.ended(x.from->arrived_ns(), steady_ns(), 1,
-                          is_fault(why) ? 1 : 0);
+    refuse_login(*services_, *done, res.error);
 }
 
 void user_state::run_sending() {
   if (services_->on_send->run(*sending_).what == step::kind::pending)
     return;
   if (sending_->last)
-    sending_->answer_all_but(current_);
+    sending_->answer_all_but(queue_.current());
   sending_ = nullptr;
 }
 
 // -- single events ------------------------------------------------------------
-
-/// Takes the PINGs that come next in the same batch; returns how many.
-std::size_t user_state::take_pings() {
-  auto& events = current_->content.events;
-  auto first = next_event_;
-  while (next_event_ < events.size()
-         && std::holds_alternative<wire::ping_frame>(events[next_event_]))
-    ++next_event_;
-  return next_event_ - first;
-}
 
 void user_state::close_session(const user_delivery& from) {
   auto began = steady_ns();
   auto& who = from.content.from;
   unsubscribe_all(who);
   services_->sessions->remove(who);
-  std::erase(sessions_, who);
+  sessions_.remove(who);
   services_->conn_close.ended(from.arrived_ns(), began);
   // Nobody is left to serve. A uid that a stranger made up must not stay, but
   // who comes back finds the rate as it was.
@@ -331,25 +274,50 @@ void user_state::close_session(const user_delivery& from) {
     self_->send(user_actor{self_}, atom::idle::value);
 }
 
-/// Another device takes over: the words and the time are v2's.
-void user_state::kick_all(const set_token& by) {
-  for (auto& old : sessions_) {
-    auto who = old->identity();
-    if (who && who->device_flag == by.device_flag)
-      old->close(wire::reason::connect_kick, "账号在其他设备上登录",
-                 std::chrono::seconds{10});
-  }
+/// Proposes commands to the group that keeps this user; returns the request
+/// that `applied_batch` will name.
+result<std::uint64_t>
+user_state::propose_all(const std::vector<command::any>& commands) {
+  auto group = services_->slots->group_of_hash(hash_of_user(uid_));
+  auto x = proposal_of(group, commands);
+  if (!x)
+    return x.error();
+  (*x)->request = ++last_request_;
+  (*x)->from = user_actor{self_};
+  self_->send(services_->slots->groups[group].host, *std::move(x));
+  return last_request_;
 }
 
-/// The flag of a visitor is what he says: it keeps none of his sessions.
-void user_state::end(const end_sessions& which) {
-  auto all = !which.device_flag || services_->is_visitor(uid_);
-  for (auto& one : sessions_) {
-    auto who = one->identity();
-    if (all || (who && who->device_flag == *which.device_flag))
-      one->close(which.why, {}, which.linger);
+void user_state::write_token(const user_delivery_ptr& from,
+                             const set_token& x) {
+  auto request
+    = propose_all({command::device_put{uid_, x.device_flag, x.level, x.token}});
+  if (!request)
+    return x.answer->answer(request.error());
+  tokens_[*request] = {from, &x, services_->steady_ms(), steady_ns()};
+}
+
+/// Takes a RECVACK and those behind it in its batch. That of a command from a
+/// master device also says how far the user has read: it need not be told of
+/// the command again.
+void user_state::recv_acks(const user_delivery& from,
+                           const wire::recvack_frame* first) {
+  auto began = steady_ns();
+  auto& session = *from.content.from;
+  auto who = session.identity();
+  std::uint64_t n = 0;
+  for (auto* f = first; f; f = queue_.take_if<wire::recvack_frame>(), ++n) {
+    if (f->flags.no_persist)
+      continue;
+    auto recv = session.acknowledge(static_cast<message_id>(f->message_id));
+    if (!recv || !recv->mark || !who || who->level != device_level::master)
+      continue;
+    if (!marks_)
+      marks_ = std::make_unique<read_marks>();
+    marks_->add(*recv->mark);
   }
-  which.answer->answer({});
+  services_->stats->add(counter::recvacks, n);
+  services_->recv_ack.ended(from.arrived_ns(), began, n);
 }
 
 // -- the view of this user ----------------------------------------------------

@@ -2,13 +2,13 @@
 
 #include "actors/inspection/hold.hpp"
 #include "actors/resident.hpp"
+#include "actors/user/device_sessions.hpp"
+#include "actors/user/event_queue.hpp"
 #include "actors/user/login.hpp"
 #include "actors/user/read_marks.hpp"
 #include "actors/user/subscriptions.hpp"
 #include "actors/user/user_options.hpp"
-#include "actors/waiting_line.hpp"
 #include "messages/actors.hpp"
-#include "messages/wire/crypto.hpp"
 
 #include <cstdint>
 #include <map>
@@ -43,16 +43,14 @@ public:
   /// with it: whichever is the last of a turn finds all that came before.
   void work();
 
-  // -- handlers of the Connect chain
-  // -------------------------------------------
+  // -- handlers of the Connect chain ------------------------------------------
   static step fetch_login_view(login& x);
   static step authenticate_login(login& x);
   static step agree_on_keys(login& x);
   static step settle_conflicts(login& x);
   static step establish(login& x);
 
-  // -- handlers of the OnSend chain
-  // --------------------------------------------
+  // -- handlers of the OnSend chain -------------------------------------------
   static step check_send_ban(sending& x);
   static step check_rates(sending& x);
   static step decrypt(sending& x);
@@ -68,59 +66,33 @@ private:
     std::int64_t began_ns = 0;
   };
 
-  /// What waits in the queue. `since_ms`: for an operator who holds this user,
-  /// as a tick has seen it.
-  struct waiting_delivery {
-    user_delivery_ptr x;
-    std::int64_t since_ms = 0;
-  };
-
-  bool more_comes() const;
-  void take_next();
-  void note_held();
   inspection::pace pace_of_next() const;
   bool handle_next();
   void handle(const user_delivery_ptr& from, const user_event& event);
-  bool next_continues(const session_ptr& session) const;
   void collect_sends(inspection::pace pace);
   login login_of(const user_delivery_ptr& from);
   void run_login();
-  void refuse(const login& x, errc why);
   void run_sending();
   void close_session(const user_delivery& from);
   void write_token(const user_delivery_ptr& from, const set_token& x);
-  void recv_acks(const user_delivery& from);
-  void recv_ack(const session_ptr& from, const wire::recvack_frame& f);
-  void propose_marks();
+  void recv_acks(const user_delivery& from, const wire::recvack_frame* first);
   result<std::uint64_t> propose_all(const std::vector<command::any>& commands);
-  std::size_t take_pings();
   std::size_t admitted(const session_ptr& from, std::size_t n);
   void subscribe(const user_delivery_ptr& from, const sub_request& x);
   void unsubscribe_all(const session_ptr& who);
-  void push_again();
   void on_failure(std::string_view why);
   void try_one_by_one(const sending& failed);
   void set_aside(const sending& failed, std::string_view why);
-  void kick_all(const set_token& by);
-  void end(const end_sessions& which);
   void fetch_view(int device_flag);
   std::uint64_t view_version() const;
-  std::size_t place_of(std::vector<submit_batch>& batches,
-                       std::vector<std::size_t>& bytes,
-                       const wire::send_frame& f) const;
-  void submit_to(const sending& x, submit_batch batch);
 
   user_pointer self_ = nullptr;
   user_services_ptr services_;
   std::string uid_;
-  std::vector<session_ptr> sessions_;
+  device_sessions sessions_;
   subscriptions subscriptions_;
 
-  waiting_line<waiting_delivery> waiting_;
-  /// The batch that is being handled and its next event.
-  user_delivery_ptr current_;
-  std::int64_t current_since_ms_ = 0;
-  std::size_t next_event_ = 0;
+  event_queue queue_;
   /// At most one of them waits for a view.
   std::unique_ptr<login> login_;
   std::unique_ptr<sending> sending_;
@@ -138,7 +110,6 @@ private:
   /// another login.
   std::uint64_t awaited_ = 0;
   std::int64_t asked_ms_ = 0;
-  std::size_t logins_waiting_ = 0;
   std::map<std::uint64_t, pending_token> tokens_;
   /// Null until this user acknowledges a command.
   std::unique_ptr<read_marks> marks_;

@@ -7,43 +7,29 @@
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
 
-#include <caf/send.hpp>
-
 #include <algorithm>
 
 namespace jindou::actors {
-
-std::shared_ptr<const handler_chain<login>>
-make_connect_chain(metrics& stats, std::chrono::nanoseconds time_max) {
-  auto res = std::make_shared<handler_chain<login>>(event_type::connect, stats,
-                                                    time_max);
-  res->add("view", &user_state::fetch_login_view)
-    .add("authenticate", &user_state::authenticate_login)
-    .add("keys", &user_state::agree_on_keys)
-    .add("conflicts", &user_state::settle_conflicts)
-    .add("establish", &user_state::establish);
-  return res;
-}
-
-std::shared_ptr<const handler_chain<sending>>
-make_send_chain(metrics& stats, std::chrono::nanoseconds time_max) {
-  auto res = std::make_shared<handler_chain<sending>>(event_type::on_send,
-                                                      stats, time_max);
-  res->add("permission", &user_state::check_send_ban)
-    .add("rates", &user_state::check_rates)
-    .add("decrypt", &user_state::decrypt)
-    .add("limits", &user_state::check_limits)
-    .add("submit", &user_state::submit);
-  return res;
-}
 
 bool user_services::is_visitor(std::string_view uid) const {
   return visitors_on && device_policy::is_visitor(uid, visitors_suffix);
 }
 
 void user_services::build_chains() {
-  connect = make_connect_chain(*stats, handler_time_max);
-  on_send = make_send_chain(*stats, handler_time_max);
+  connect = std::make_shared<handler_chain<login>>(
+    handler_chain<login>{event_type::connect, *stats, handler_time_max}
+      .add("view", &user_state::fetch_login_view)
+      .add("authenticate", &user_state::authenticate_login)
+      .add("keys", &user_state::agree_on_keys)
+      .add("conflicts", &user_state::settle_conflicts)
+      .add("establish", &user_state::establish));
+  on_send = std::make_shared<handler_chain<sending>>(
+    handler_chain<sending>{event_type::on_send, *stats, handler_time_max}
+      .add("permission", &user_state::check_send_ban)
+      .add("rates", &user_state::check_rates)
+      .add("decrypt", &user_state::decrypt)
+      .add("limits", &user_state::check_limits)
+      .add("submit", &user_state::submit));
   logins = {*stats, event_type::connect};
   sends = {*stats, event_type::on_send};
   on_connect = {*stats, event_type::on_connect, "bookkeeping"};
@@ -92,17 +78,7 @@ step user_state::agree_on_keys(login& x) {
 }
 
 step user_state::settle_conflicts(login& x) {
-  using namespace std::chrono_literals;
-  for (auto& old : x.self->sessions_) {
-    auto who = old->identity();
-    if (!who)
-      continue;
-    auto fate = device_policy::of(x.who, *who);
-    if (fate == device_policy::fate::kick)
-      old->close(wire::reason::connect_kick, "login in other device", 2s);
-    else if (fate == device_policy::fate::replace)
-      old->close(wire::reason::unknown, {}, 2s);
-  }
+  x.self->sessions_.make_way_for(x.who);
   return step::next();
 }
 
@@ -113,7 +89,7 @@ step user_state::establish(login& x) {
   auto connack
     = connack_for(*self.services_, *x.request, *session, errc::none, x.keys);
   session->establish(std::move(x.who));
-  self.sessions_.push_back(session);
+  self.sessions_.add(session);
   self.services_->sessions->add(session);
   session->welcome(std::move(connack)); // whoever has it can be found
   self.services_->stats->add(counter::logins);
@@ -158,6 +134,68 @@ errc verdict_on_size(const wire::send_frame& f, const submit_item& item,
 wire::cipher& cipher_of_this_thread() {
   thread_local wire::cipher one;
   return one;
+}
+
+/// Finds or makes the batch of the channel of `f`: the last one, unless that is
+/// large. Returns 1 + its index.
+std::size_t batch_for(std::vector<submit_batch>& batches,
+                      std::vector<std::size_t>& bytes,
+                      const wire::send_frame& f, const std::string& uid) {
+  for (auto i = batches.size(); i-- > 0;) {
+    if (batches[i].channel.type != f.channel_type
+        || batches[i].channel_id != f.channel_id)
+      continue;
+    if (bytes[i] + f.payload.size() > limits::submit_bytes_max)
+      break;
+    bytes[i] += f.payload.size();
+    return i + 1;
+  }
+  bytes.push_back(f.payload.size());
+  auto& b = batches.emplace_back();
+  b.channel
+    = {f.channel_type, stored_channel_id(uid, f.channel_id, f.channel_type)};
+  b.from_uid = uid;
+  b.channel_id = f.channel_id;
+  return batches.size();
+}
+
+/// What throws gets a second chance: the message is stored.
+void answer_sends(const user_services& services, const user_delivery& from,
+                  const submit_batch& x) {
+  for (auto failed = false;; failed = true)
+    try {
+      return acknowledge(services, from, x.items, x.committed_us);
+    } catch (const std::exception&) {
+      if (failed)
+        throw;
+    }
+}
+
+void submit_to(const user_services_ptr& services, const sending& x,
+               submit_batch batch) {
+  batch.from = x.from->content.from;
+  auto holder = x.holder();
+  batch.frames = shared_bytes{holder, nullptr, 0};
+  if (x.plain)
+    batch.plain = shared_bytes{x.plain, x.plain->data(), x.plain->size()};
+  services->traces->submitted(batch, x.taken_us);
+  auto places = static_cast<std::int64_t>(batch.items.size());
+  // Whoever answers writes the SENDACKs: a turn of this actor for them alone
+  // would cost more than all the rest. The batches of the socket stay alive
+  // until then: so their places stay taken and this actor cannot retire.
+  auto answer = [held = std::move(holder), from = x.from,
+                 services](channel_batch& batch_of, errc why) {
+    auto& done = std::get<submit_batch>(batch_of);
+    for (auto& item : done.items) {
+      if (why != errc::none)
+        item.verdict = why;
+      if (item.message_id == 0)
+        item.message_id = services->ids->next(services->now_ms());
+    }
+    answer_sends(*services, *from, done);
+  };
+  services->submit(std::make_shared<channel_delivery>(
+    channel_batch{std::move(batch)}, places, std::move(answer)));
 }
 
 } // namespace
@@ -227,11 +265,11 @@ step user_state::check_rates(sending& x) {
 step user_state::decrypt(sending& x) {
   if (!x.who || !x.who->encrypted)
     return step::next();
-  std::size_t room = 0;
+  std::size_t bytes = 0;
   for (auto* f : x.frames)
-    room += f->payload.size();
+    bytes += f->payload.size();
   x.plain = std::make_shared<byte_vector>();
-  x.plain->reserve(room); // views into it must stay
+  x.plain->reserve(bytes); // views into it must stay
   auto& cipher = cipher_of_this_thread();
   cipher.use(x.who->keys);
   for (std::size_t i = 0; i < x.items.size(); ++i) {
@@ -268,7 +306,7 @@ step user_state::submit(sending& x) {
   for (std::size_t i = 0; i < x.items.size(); ++i) {
     auto& item = x.items[i];
     if (item.verdict == errc::none) {
-      batch_of[i] = self.place_of(batches, bytes, *x.frames[i]);
+      batch_of[i] = batch_for(batches, bytes, *x.frames[i], self.uid_);
       batches[batch_of[i] - 1].items.push_back(item);
       continue;
     }
@@ -286,74 +324,9 @@ step user_state::submit(sending& x) {
     acknowledge(*self.services_, *x.from, refused);
   for (std::size_t i = 0; i < batches.size(); ++i) {
     mark(i + 1);
-    self.submit_to(x, std::move(batches[i]));
+    submit_to(self.services_, x, std::move(batches[i]));
   }
   return step::next();
-}
-
-/// Finds or makes the batch of the channel of `f`: the last one, unless that is
-/// large. Returns 1 + its index.
-std::size_t user_state::place_of(std::vector<submit_batch>& batches,
-                                 std::vector<std::size_t>& bytes,
-                                 const wire::send_frame& f) const {
-  for (auto i = batches.size(); i-- > 0;) {
-    if (batches[i].channel.type != f.channel_type
-        || batches[i].channel_id != f.channel_id)
-      continue;
-    if (bytes[i] + f.payload.size() > limits::submit_bytes_max)
-      break;
-    bytes[i] += f.payload.size();
-    return i + 1;
-  }
-  bytes.push_back(f.payload.size());
-  auto& b = batches.emplace_back();
-  b.channel
-    = {f.channel_type, stored_channel_id(uid_, f.channel_id, f.channel_type)};
-  b.channel_id = f.channel_id;
-  return batches.size();
-}
-
-namespace {
-
-/// What throws gets a second chance: the message is stored.
-void answer_sends(const user_services& services, const user_delivery& from,
-                  const submit_batch& x) {
-  for (auto failed = false;; failed = true)
-    try {
-      return acknowledge(services, from, x.items, x.committed_us);
-    } catch (const std::exception&) {
-      if (failed)
-        throw;
-    }
-}
-
-} // namespace
-
-void user_state::submit_to(const sending& x, submit_batch batch) {
-  batch.from_uid = uid_;
-  batch.from = x.from->content.from;
-  auto holder = x.holder();
-  batch.frames = shared_bytes{holder, nullptr, 0};
-  if (x.plain)
-    batch.plain = shared_bytes{x.plain, x.plain->data(), x.plain->size()};
-  services_->traces->submitted(batch, x.taken_us);
-  auto places = static_cast<std::int64_t>(batch.items.size());
-  // Whoever answers writes the SENDACKs: a turn of this actor for them alone
-  // would cost more than all the rest. The batches of the socket stay alive
-  // until then: so their places stay taken and this actor cannot retire.
-  auto answer = [held = std::move(holder), from = x.from,
-                 services = services_](channel_batch& batch_of, errc why) {
-    auto& done = std::get<submit_batch>(batch_of);
-    for (auto& item : done.items) {
-      if (why != errc::none)
-        item.verdict = why;
-      if (item.message_id == 0)
-        item.message_id = services->ids->next(services->now_ms());
-    }
-    answer_sends(*services, *from, done);
-  };
-  services_->submit(std::make_shared<channel_delivery>(
-    channel_batch{std::move(batch)}, places, std::move(answer)));
 }
 
 } // namespace jindou::actors

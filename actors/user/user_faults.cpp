@@ -16,14 +16,14 @@ void user_state::on_failure(std::string_view why) {
     if (failed->alone && !failed->is_gone(0))
       set_aside(*failed, why);
     else if (failed->alone && failed->last)
-      failed->answer_all_but(current_);
+      failed->answer_all_but(queue_.current());
     else if (!failed->alone)
       try_one_by_one(*failed);
   } else {
     log().error("[event-failed] user failed on an event: {}", why);
   }
   if (auto failed = std::exchange(login_, nullptr))
-    refuse(*failed, errc::quarantined);
+    refuse_login(*services_, *failed, errc::quarantined);
   // The queue goes on behind the event that failed.
   self_->send(user_actor{self_}, atom::idle::value);
 }
@@ -44,7 +44,7 @@ void user_state::try_one_by_one(const sending& failed) {
   }
   services_->stats->add(counter::events_retried, retries_.size());
   if (retries_.empty())
-    failed.answer_all_but(current_);
+    failed.answer_all_but(queue_.current());
 }
 
 void user_state::set_aside(const sending& failed, std::string_view why) {
@@ -61,7 +61,7 @@ void user_state::set_aside(const sending& failed, std::string_view why) {
   item.message_id = services_->ids->next(services_->now_ms());
   acknowledge(*services_, *failed.from, {item});
   if (failed.last)
-    failed.answer_all_but(current_);
+    failed.answer_all_but(queue_.current());
 }
 
 } // namespace jindou::actors

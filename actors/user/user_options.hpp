@@ -84,13 +84,4 @@ struct user_services {
 
 using user_services_ptr = std::shared_ptr<const user_services>;
 
-/// Builds the chain of Connect: view, authenticate, keys, conflicts,
-/// establish.
-std::shared_ptr<const handler_chain<login>>
-make_connect_chain(metrics& stats, std::chrono::nanoseconds time_max);
-
-/// Builds the chain of OnSend: permission, rates, decrypt, limits, submit.
-std::shared_ptr<const handler_chain<sending>>
-make_send_chain(metrics& stats, std::chrono::nanoseconds time_max);
-
 } // namespace jindou::actors

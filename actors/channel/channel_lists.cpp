@@ -1,0 +1,178 @@
+#include "actors/channel/channel_lists.hpp"
+
+#include "actors/channel/permission.hpp"
+#include "messages/channel_id.hpp"
+
+#include <spdlog/fmt/fmt.h>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+subscriber_set::part one_part(std::vector<std::string> uids) {
+  return std::make_shared<const std::vector<std::string>>(std::move(uids));
+}
+
+bool has_two_ends(const channel_key& x) {
+  return x.type == channel_type::person || x.type == channel_type::agent;
+}
+
+void replace_list(subscriber_set& list, std::vector<std::string> uids,
+                  bool may_move) {
+  if (may_move)
+    list.assign(std::move(uids));
+  else
+    list.assign_in_place(std::move(uids));
+}
+
+} // namespace
+
+void channel_lists::assign(const channel_view& x, bool may_move) {
+  flags_ = x.flags;
+  replace_list(subscribers_, x.subscribers, may_move);
+  denied_.assign(x.denied);
+  allowed_.assign(x.allowed);
+  review_listeners();
+}
+
+subscriber_set& channel_lists::list_of(command::list which) {
+  using command::list;
+  if (which == list::subscriber)
+    return subscribers_;
+  return which == list::deny ? denied_ : allowed_;
+}
+
+/// Members who come one command behind the other come into the list at once:
+/// each change of a list copies a part of it.
+void channel_lists::edit(std::span<const command::any> commands,
+                         std::span<const command::applied> results,
+                         bool may_move) {
+  std::vector<std::string> fresh;
+  auto list = command::list::subscriber;
+  auto add_fresh = [&] {
+    if (!fresh.empty())
+      list_of(list).add(std::exchange(fresh, {}));
+  };
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    if (results[i].error != errc::none)
+      continue;
+    auto* add = std::get_if<command::members_add>(&commands[i]);
+    if (add == nullptr || add->reset || add->list != list)
+      add_fresh();
+    if (add == nullptr) {
+      edit_one(commands[i], may_move);
+      continue;
+    }
+    list = add->list;
+    if (add->reset)
+      replace_list(list_of(list), {}, may_move);
+    fresh.insert(fresh.end(), add->uids.begin(), add->uids.end());
+  }
+  add_fresh();
+  review_listeners();
+}
+
+void channel_lists::edit_one(const command::any& x, bool may_move) {
+  using namespace command;
+  auto exists = (flags_ & channel_flags::exists) != 0;
+  if (auto* put = std::get_if<channel_put>(&x);
+      put && !(put->only_if_missing && exists))
+    flags_ = put->flags | channel_flags::exists;
+  else if (std::holds_alternative<channel_disband>(x) && exists)
+    flags_ |= channel_flags::disband;
+  else if (auto* remove = std::get_if<members_remove>(&x))
+    list_of(remove->list).remove(remove->uids);
+  else if (auto* clear = std::get_if<members_clear>(&x))
+    replace_list(list_of(clear->list), {}, may_move);
+}
+
+errc channel_lists::ask_as_sender(std::string_view uid) const {
+  permission::group_facts facts;
+  facts.denied = denied_.contains(uid);
+  facts.subscribed = subscribers_.contains(uid);
+  facts.allow_list_empty = allowed_.empty();
+  facts.allowed = allowed_.contains(uid);
+  return permission::of_group(facts);
+}
+
+errc channel_lists::ask_as_listener(std::string_view uid,
+                                    std::uint32_t flags) const {
+  permission::listener who{is_receiver(uid), denied_.contains(uid),
+                           allowed_.empty() || allowed_.contains(uid)};
+  return permission::of_listener(key.type, flags, who);
+}
+
+errc channel_lists::subscribe(subscription& x) {
+  auto verdict = ask_as_listener(x.uid, flags_);
+  if (key.type != channel_type::data)
+    return verdict;
+  if (verdict != errc::none) {
+    if (listeners_)
+      listeners_->remove(x.session); // let in before, not any more
+    return verdict;
+  }
+  if (!listeners_)
+    listeners_ = std::make_unique<listener_set>();
+  listeners_->add(x.session, x.uid);
+  x.kept = true;
+  return errc::none;
+}
+
+errc channel_lists::unsubscribe(const subscription& x) {
+  auto known = key.type == channel_type::data
+                 ? listeners_ && listeners_->remove(x.session)
+                 : is_receiver(x.uid);
+  return known ? errc::none : errc::not_subscribed;
+}
+
+/// The subscribers or the lists have changed.
+void channel_lists::review_listeners() {
+  if (!listeners_)
+    return;
+  listeners_->touch();
+  if (!denied_.empty() || !allowed_.empty())
+    listeners_->remove_users([this](std::string_view uid) {
+      return ask_as_listener(uid, 0) != errc::none;
+    });
+}
+
+bool channel_lists::is_receiver(std::string_view uid) const {
+  if (!has_two_ends(key))
+    return uid == permission::guest_of(key.type, key.id)
+           || subscribers_.contains(uid);
+  auto ends = split_channel_id(key.id);
+  return ends && (ends->first == uid || ends->second == uid);
+}
+
+std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
+  if (has_two_ends(key)) {
+    auto ends = split_channel_id(key.id);
+    if (!ends)
+      return {};
+    if (ends->first == ends->second)
+      return {one_part({std::string{ends->first}})};
+    return {one_part({std::string{ends->first}, std::string{ends->second}})};
+  }
+  if (may_move)
+    subscribers_.rebalance();
+  auto parts = subscribers_.parts();
+  if (auto extra = permission::guest_of(key.type, key.id);
+      !extra.empty() && !subscribers_.contains(extra))
+    parts.push_back(one_part({std::string{extra}}));
+  return parts;
+}
+
+std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
+  if (!listeners_)
+    return {};
+  return listeners_->parts(subscribers_, may_move);
+}
+
+std::string channel_lists::describe() const {
+  return fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
+                     subscribers_.size(), denied_.size(), allowed_.size(),
+                     listeners_ ? listeners_->size() : 0);
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,94 @@
+#include "actors/channel/fan_out.hpp"
+
+#include "messages/counter.hpp"
+#include "messages/limits.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::actors {
+
+static std::size_t record_bytes_of(const push_content& x) {
+  std::size_t res = 0;
+  for (auto& item : x.items)
+    res += item.stored.record.size();
+  return res;
+}
+
+void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
+  auto bytes = record_bytes_of(*content);
+  if (gathered_ && gathered_->channel_id == content->channel_id
+      && gathered_bytes_ + bytes <= limits::push_bytes_max) {
+    auto& items = gathered_->items;
+    items.insert(items.end(), std::make_move_iterator(content->items.begin()),
+                 std::make_move_iterator(content->items.end()));
+  } else {
+    flush(to);
+    gathered_ = std::move(content);
+  }
+  gathered_bytes_ += bytes;
+  if (gathered_->items.size() >= limits::frames_per_batch_max)
+    flush(to);
+}
+
+void fan_out::flush(channel_lists& to) {
+  if (!gathered_)
+    return;
+  std::shared_ptr<const push_content> content = std::exchange(gathered_, {});
+  gathered_bytes_ = 0;
+  auto receivers = to.receivers(quiet());
+  auto parts = to.listeners(quiet());
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    if (!parts[i].uids->empty())
+      push_in_pieces(
+        {content, parts[i].uids, parts[i].sessions, first_lane_ + i});
+  push_to(content, receivers);
+}
+
+void fan_out::push_to(const std::shared_ptr<const push_content>& content,
+                      const std::vector<subscriber_set::part>& parts) {
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    if (!parts[i]->empty())
+      push_in_pieces({content, parts[i], nullptr, first_lane_ + i});
+}
+
+/// A part that has grown and cannot be split yet, or that is to receive long
+/// messages, keeps its lane, but does not keep a pusher from all others.
+void fan_out::push_in_pieces(push_batch all) {
+  auto& uids = *all.receivers;
+  // Fewer receivers of long messages, which may be encrypted for each of them.
+  auto most = std::clamp<std::size_t>(limits::push_work_bytes_max
+                                        / (1 + record_bytes_of(*all.content)),
+                                      1, 4 * limits::receivers_per_push_max);
+  if (uids.size() <= most)
+    return push_part(std::move(all));
+  auto piece = std::min(most, limits::receivers_per_push_max);
+  for (std::size_t i = 0; i < uids.size(); i += piece) {
+    auto first = uids.begin() + static_cast<std::ptrdiff_t>(i);
+    auto n = static_cast<std::ptrdiff_t>(std::min(piece, uids.size() - i));
+    push_part(
+      {all.content,
+       std::make_shared<const std::vector<std::string>>(first, first + n),
+       all.only, all.lane},
+      i == 0 ? 1 : 0); // who has room for some has it for all
+  }
+}
+
+void fan_out::push_part(push_batch part, std::int64_t places) {
+  under_way_->fetch_add(1);
+  auto ended
+    = [count = under_way_, services = services_](push_batch& x, errc e) {
+        count->fetch_sub(1);
+        if (e == errc::none)
+          return;
+        services->traces->push_full(*x.content);
+        if (!x.only) // the off-line path
+          services->stats->add(counter::pushes_parked,
+                               x.receivers->size() * x.content->items.size());
+      };
+  services_->push(
+    std::make_shared<push_delivery>(std::move(part), places, std::move(ended)));
+}
+
+} // namespace jindou::actors

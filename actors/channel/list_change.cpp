@@ -1,0 +1,68 @@
+#include "actors/channel/list_change.hpp"
+
+#include "actors/channel/list_effects.hpp"
+#include "messages/limits.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors {
+
+errc list_change::propose_part(group_id group, const propose_fun& send) {
+  auto part = proposal_of(group, std::span{order().commands}.subspan(proposed_),
+                          limits::flush_bytes_max - limits::command_bytes_max);
+  if (!part)
+    return part.error();
+  proposed_ += (*part)->ends.size();
+  request_ = send(*std::move(part));
+  return errc::none;
+}
+
+void list_change::plan_effects(message_seq last_seq,
+                               const group_of_user& group_of) {
+  auto failed = [](auto& x) { return x.error != errc::none; };
+  if (std::ranges::none_of(results_, failed))
+    for (auto& x :
+         effects_of(order().channel, order().commands, last_seq, group_of))
+      effects_.add(std::move(x));
+}
+
+bool list_change::propose_effects(const propose_fun& send) {
+  if (!effects_.fill(send))
+    outcome_ = errc::too_large;
+  return !effects_.empty();
+}
+
+/// A group that refuses conversations costs its users; the others get theirs.
+bool list_change::settle(const applied_batch& x, std::int64_t now_ms) {
+  if (part_in_flight() && x.request == request_) {
+    request_ = 0;
+    results_.insert(results_.end(), x.results.begin(), x.results.end());
+  } else if (effects_.awaits(x.request)) {
+    effects_.take(x.request);
+  } else {
+    return false;
+  }
+  since_ms_ = now_ms;
+  if (x.error != errc::none)
+    outcome_ = x.error;
+  return true;
+}
+
+/// Each command of the part in flight has time of its own: a list may be long
+/// and a disk slow.
+void list_change::answer_if_late(std::int64_t limit_ms) {
+  constexpr std::int64_t ms_per_command = 100;
+  auto commands = static_cast<std::int64_t>(proposed_ - results_.size());
+  if (since_ms_ + commands * ms_per_command < limit_ms)
+    order().answer->answer(errc::unknown);
+}
+
+void list_change::answer(errc failure) {
+  if (auto e = failure == errc::none ? outcome_ : failure; e != errc::none)
+    order().answer->answer(e);
+  else
+    order().answer->answer(std::move(results_));
+  from_->answer(errc::none);
+}
+
+} // namespace jindou::actors
