@@ -1,6 +1,5 @@
 #pragma once
 
-#include "messages/command.hpp"
 #include "messages/ids.hpp"
 #include "messages/limits.hpp"
 

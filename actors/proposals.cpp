@@ -1,5 +1,7 @@
 #include "actors/proposals.hpp"
 
+#include "messages/command.hpp"
+
 namespace jindou::actors {
 
 result<propose_ptr> proposal_of(group_id group,

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/raft_host.hpp"
 
 #include <cstdint>
@@ -25,7 +25,7 @@ result<propose_ptr> proposal_of(group_id group,
 /// Commands that go to one group as one proposal.
 struct group_commands {
   group_id group = 0;
-  std::vector<command::any> commands;
+  command::sequence commands;
 };
 
 /// Proposals for many users, of which few are in flight at once: each looks up

@@ -4,6 +4,7 @@
 #include "actors/inspection/hold.hpp"
 #include "actors/log.hpp"
 #include "messages/channel_id.hpp"
+#include "messages/command.hpp"
 #include "messages/hash.hpp"
 #include "messages/limits.hpp"
 

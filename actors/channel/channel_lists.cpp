@@ -2,8 +2,10 @@
 
 #include "actors/channel/permission.hpp"
 #include "messages/channel_id.hpp"
+#include "messages/command.hpp"
 
 #include <spdlog/fmt/fmt.h>
+
 #include <utility>
 
 namespace jindou::actors {

@@ -1,6 +1,7 @@
 #include "actors/channel/distribution.hpp"
 
 #include "actors/channel/channel_options.hpp"
+#include "messages/command.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>

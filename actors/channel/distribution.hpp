@@ -3,7 +3,7 @@
 #include "actors/handler_chain.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/channel.hpp"
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/push.hpp"
 #include "messages/raft_host.hpp"
 

@@ -1,6 +1,7 @@
 #include "actors/channel/list_change.hpp"
 
 #include "actors/channel/list_effects.hpp"
+#include "messages/command.hpp"
 #include "messages/limits.hpp"
 
 #include <algorithm>
@@ -15,6 +16,10 @@ errc list_change::propose_part(group_id group, const propose_fun& send) {
   proposed_ += (*part)->ends.size();
   request_ = send(*std::move(part));
   return errc::none;
+}
+
+bool list_change::has_more_parts() const {
+  return proposed_ < order().commands.size();
 }
 
 void list_change::plan_effects(message_seq last_seq,

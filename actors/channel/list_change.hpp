@@ -41,9 +41,7 @@ public:
     return request_ != 0;
   }
 
-  bool has_more_parts() const {
-    return proposed_ < order().commands.size();
-  }
+  bool has_more_parts() const;
 
   /// Works out the conversations, once all parts are applied.
   void plan_effects(message_seq last_seq, const group_of_user& group_of);

@@ -2,7 +2,7 @@
 
 #include "actors/by_group.hpp"
 #include "actors/proposals.hpp"
-#include "messages/command.hpp"
+#include "messages/command_parts.hpp"
 #include "messages/ids.hpp"
 
 #include <span>

@@ -4,6 +4,8 @@
 #include "actors/proposals.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/steady_ms.hpp"
+#include "actors/user/read_marks.hpp"
+#include "messages/command.hpp"
 #include "messages/counter.hpp"
 #include "messages/hash.hpp"
 #include "messages/limits.hpp"
@@ -41,6 +43,9 @@ user_actor::behavior_type user(user_pointer self, user_services_ptr services,
 }
 
 // -- life ---------------------------------------------------------------------
+
+user_state::user_state() = default;
+user_state::~user_state() = default;
 
 void user_state::start(user_pointer self, user_services_ptr services,
                        std::string uid) {

@@ -5,7 +5,6 @@
 #include "actors/user/device_sessions.hpp"
 #include "actors/user/event_queue.hpp"
 #include "actors/user/login.hpp"
-#include "actors/user/read_marks.hpp"
 #include "actors/user/subscriptions.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/actors.hpp"
@@ -18,6 +17,7 @@
 
 namespace jindou::actors {
 
+class read_marks;
 class user_state;
 using user_pointer = resident_pointer<user_actor, user_state>;
 
@@ -29,6 +29,9 @@ class user_state {
 public:
   /// Gives this actor its name in logs and in the shell.
   static constexpr const char* name = "jindou.user";
+
+  user_state();
+  ~user_state();
 
   void start(user_pointer self, user_services_ptr services, std::string uid);
   void on_delivery(const user_delivery_ptr& x);

@@ -3,6 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/cluster.hpp"
+#include "messages/command.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,4 +1,5 @@
 #include "actors/by_group.hpp"
+#include "messages/command.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>
