@@ -34,13 +34,6 @@ struct push_content {
   std::vector<push_item> items;
 };
 
-/// What a fan-out did, summed over its parts (event PushAck).
-struct push_counts {
-  std::uint64_t delivered = 0;
-  std::uint64_t parked = 0;
-  std::uint64_t dropped = 0;
-};
-
 /// Messages for one part of the receivers (events PushOnline, PushBatch and
 /// PushOffline).
 struct push_batch {

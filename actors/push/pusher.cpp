@@ -1,7 +1,6 @@
 #include "actors/push/pusher.hpp"
 
 #include "actors/log.hpp"
-#include "actors/session/session_table.hpp"
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
 
@@ -43,23 +42,24 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   now_ms_ = options_.steady_ms();
   writer_.begin(batch.content);
   pushed_to_.clear();
-  for (auto& uid : *batch.receivers)
-    if (uid != well_known::system_uid)
-      push_online(batch, uid, sum);
+  presence_.look(*options_.sessions, batch);
+  for (auto& one : presence_.on_line)
+    try_push(batch, one.to, *one.who, sum);
+  presence_.on_line.clear(); // keeps no session alive
   options_.traces->pushed(*batch.content, pushed_to_, began / 1'000);
   wake_dirty();
   auto events = batch.receivers->size() * batch.content->items.size();
   auto& kind = event_of(batch) == event_type::push_batch ? batch_ : online_;
   kind.ended(x->arrived_ns(), began, events, sum.failed);
-  if (sum.counts.parked > 0)
-    offline_.ended(x->arrived_ns(), began, sum.counts.parked);
+  if (presence_.off_line > 0)
+    offline_.ended(x->arrived_ns(), began, presence_.off_line);
   auto counted = steady_ns();
   auto& stats = *options_.stats;
-  stats.add(counter::recvs, sum.recvs);
-  stats.add(counter::frames_out, sum.recvs);
-  stats.add(counter::pushes_delivered, sum.counts.delivered);
-  stats.add(counter::pushes_parked, sum.counts.parked);
-  stats.add(counter::pushes_dropped, sum.counts.dropped);
+  stats.add(counter::recvs, sum.delivered);
+  stats.add(counter::frames_out, sum.delivered);
+  stats.add(counter::pushes_delivered, sum.delivered);
+  stats.add(counter::pushes_parked, presence_.off_line);
+  stats.add(counter::pushes_dropped, sum.dropped);
   x->answer(errc::none);
   ack_.ended(0, counted);
 }
@@ -69,27 +69,6 @@ std::string pusher_state::on_status() const {
 }
 
 // -- helpers ------------------------------------------------------------------
-
-void pusher_state::push_online(const push_batch& x, std::string_view uid,
-                               totals& sum) {
-  sessions_.clear();
-  options_.sessions->append_sessions(uid, sessions_);
-  auto master = false;
-  for (auto& to : sessions_) {
-    if (x.only && !std::binary_search(x.only->begin(), x.only->end(), to->id()))
-      continue;
-    if (auto who = to->identity()) {
-      master = master || who->level == device_level::master;
-      try_push(x, to, *who, sum);
-    }
-  }
-  if (x.only) // who only listens is not waited for
-    return;
-  // As in v2: whoever has no master device on line is reported as off line,
-  // too, so that the back end can wake the device in the pocket.
-  if (!master && x.content->channel.type != channel_type::agent)
-    park(x, uid, sum);
-}
 
 /// What throws gets a second chance; then this session does without and the
 /// others get theirs.
@@ -112,7 +91,7 @@ void pusher_state::set_aside(const push_batch& x, const session_identity& who,
                              std::string_view why, totals& sum) {
   log().error("[event-quarantined] pusher failed twice on a session: {}", why);
   auto& items = x.content->items;
-  sum.counts.dropped += items.size();
+  sum.dropped += items.size();
   sum.failed += items.size();
   options_.stats->add(counter::events_quarantined, items.size());
   quarantine_row row{"pusher for user " + who.uid,
@@ -143,23 +122,11 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
     mark_dirty(std::move(to));
     [[fallthrough]];
   case session::pushed::queued:
-    sum.counts.delivered += n;
-    sum.recvs += n;
+    sum.delivered += n;
     break;
   default:
-    sum.counts.dropped += n;
+    sum.dropped += n;
   }
-}
-
-/// Counts what `uid` is to be told of in another way: not what it sent itself.
-void pusher_state::park(const push_batch& x, std::string_view uid,
-                        totals& sum) {
-  auto& items = x.content->items;
-  auto own = std::count_if(items.begin(), items.end(), [uid](auto& item) {
-    return item.stored.body.from_uid == uid;
-  });
-  auto n = items.size() - static_cast<std::size_t>(own);
-  sum.counts.parked += n;
 }
 
 void pusher_state::mark_dirty(session_ptr who) {
@@ -175,7 +142,6 @@ void pusher_state::wake_dirty() {
   for (auto& [port, who] : dirty_)
     if (!who.empty())
       port->wake(std::exchange(who, {}));
-  sessions_.clear();
 }
 
 } // namespace jindou::actors

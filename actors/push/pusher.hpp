@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/inspection/traces.hpp"
+#include "actors/push/presence.hpp"
 #include "actors/push/recv_writer.hpp"
 #include "actors/resident.hpp"
 #include "actors/timed_event.hpp"
@@ -13,8 +14,6 @@
 #include <vector>
 
 namespace jindou::actors {
-
-class session_table;
 
 /// What all pushers of a node share.
 struct pusher_options {
@@ -43,18 +42,16 @@ public:
 
 private:
   struct totals {
-    push_counts counts;
-    std::uint64_t recvs = 0;
+    std::uint64_t delivered = 0;
+    std::uint64_t dropped = 0;
     std::uint64_t failed = 0;
   };
 
-  void push_online(const push_batch& x, std::string_view uid, totals& sum);
   void try_push(const push_batch& x, const session_ptr& to,
                 const session_identity& who, totals& sum);
   void set_aside(const push_batch& x, const session_identity& who,
                  std::string_view why, totals& sum);
   void push_to(const recv_block& block, session_ptr to, totals& sum);
-  void park(const push_batch& x, std::string_view uid, totals& sum);
   void mark_dirty(session_ptr who);
   void wake_dirty();
 
@@ -62,7 +59,7 @@ private:
   pusher_options options_;
   recv_writer writer_;
   std::int64_t now_ms_ = 0;
-  std::vector<session_ptr> sessions_;
+  presence presence_;
   std::vector<inspection::traces::push_to> pushed_to_;
   std::vector<std::pair<io_port*, std::vector<session_ptr>>> dirty_;
   timed_event online_;

@@ -1,0 +1,63 @@
+#include "actors/push/presence.hpp"
+#include "actors/session/session_table.hpp"
+#include "tests/support/recording_session.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors {
+namespace {
+
+/// Ann has a master device on line, Bob another one, Cat none.
+class presence_test : public testing::Test {
+protected:
+  presence_test() {
+    log_in(1, "ann", device_level::master);
+    log_in(2, "bob", device_level::slave);
+    content->items.resize(1);
+    push.content = content;
+    push.receivers = std::make_shared<std::vector<std::string>>(
+      std::vector<std::string>{"ann", "bob", "cat"});
+  }
+
+  void log_in(connection_id id, std::string uid, device_level level) {
+    auto x = std::make_shared<test::recording_session>(id, io);
+    session_identity who;
+    who.uid = std::move(uid);
+    who.level = level;
+    x->establish(who);
+    logins.add(x);
+  }
+
+  session_table logins;
+  test::counting_io io;
+  std::shared_ptr<push_content> content = std::make_shared<push_content>();
+  push_batch push;
+  presence aut;
+};
+
+TEST_F(presence_test, who_has_no_master_device_on_line_is_off_line) {
+  aut.look(logins, push);
+  EXPECT_EQ(aut.on_line.size(), 2u);
+  EXPECT_EQ(aut.off_line, 2u);
+  log_in(3, "bob", device_level::master);
+  aut.look(logins, push);
+  EXPECT_EQ(aut.on_line.size(), 3u);
+  EXPECT_EQ(aut.off_line, 1u);
+}
+
+TEST_F(presence_test, nobody_misses_a_message_of_his_own) {
+  content->items[0].stored.body.from_uid = "cat";
+  aut.look(logins, push);
+  EXPECT_EQ(aut.off_line, 1u);
+}
+
+TEST_F(presence_test, finds_the_sessions_that_listen_and_waits_for_none) {
+  push.only = std::make_shared<std::vector<connection_id>>(1, 2);
+  aut.look(logins, push);
+  ASSERT_EQ(aut.on_line.size(), 1u);
+  EXPECT_EQ(aut.on_line[0].who->uid, "bob");
+  EXPECT_EQ(aut.off_line, 0u);
+}
+
+} // namespace
+} // namespace jindou::actors
