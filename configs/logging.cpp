@@ -16,8 +16,9 @@ namespace jindou::configs {
 
 namespace {
 
-const std::string& level_of(const std::string& room, const log_options& x,
-                            const log_level_options& levels) {
+const std::string& level_of(const std::string& room,
+                            const option_sections::log& x,
+                            const option_sections::log_levels& levels) {
   const std::pair<const char*, const std::string*> own[]{
     {"storage", &levels.storage},
     {"cluster", &levels.cluster},
@@ -36,7 +37,7 @@ public:
   using file = spdlog::sinks::rotating_file_sink_mt;
 
   /// spdlog throws if the file cannot be opened.
-  result<void, config_error> open(const log_options& x) {
+  result<void, config_error> open(const option_sections::log& x) {
     try {
       auto fresh
         = std::make_shared<file>(x.file, x.file_bytes_max, x.files_max);
@@ -94,8 +95,9 @@ const std::vector<std::string>& log_rooms() {
   return rooms;
 }
 
-result<void, config_error> start_logging(const log_options& x,
-                                         const log_level_options& levels) {
+result<void, config_error>
+start_logging(const option_sections::log& x,
+              const option_sections::log_levels& levels) {
   std::vector<spdlog::sink_ptr> sinks{
     std::make_shared<spdlog::sinks::stderr_sink_mt>()};
   sinks.front()->set_formatter(
@@ -114,13 +116,14 @@ result<void, config_error> start_logging(const log_options& x,
   return {};
 }
 
-void change_levels(const log_options& x, const log_level_options& levels) {
+void change_levels(const option_sections::log& x,
+                   const option_sections::log_levels& levels) {
   for (auto& room : log_rooms())
     if (auto logger = spdlog::get(room))
       logger->set_level(spdlog::level::from_str(level_of(room, x, levels)));
 }
 
-result<void, config_error> reopen_log(const log_options& x) {
+result<void, config_error> reopen_log(const option_sections::log& x) {
   return log_file() ? log_file()->open(x) : result<void, config_error>{};
 }
 

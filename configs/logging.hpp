@@ -14,16 +14,18 @@ const std::vector<std::string>& log_rooms();
 /// standard error, with levels that the journal of systemd understands if it is
 /// there, and to a rotating file if one is named.
 /// Errors: the file cannot be written.
-result<void, config_error> start_logging(const log_options& x,
-                                         const log_level_options& levels);
+result<void, config_error>
+start_logging(const option_sections::log& x,
+              const option_sections::log_levels& levels);
 
 /// Gives the loggers other levels; everything else stays.
-void change_levels(const log_options& x, const log_level_options& levels);
+void change_levels(const option_sections::log& x,
+                   const option_sections::log_levels& levels);
 
 /// Goes on in the file that now has the name of the log, which is made if
 /// somebody has moved it away.
 /// Errors: the file cannot be written; the log goes on in the one that is open.
-result<void, config_error> reopen_log(const log_options& x);
+result<void, config_error> reopen_log(const option_sections::log& x);
 
 /// Writes what is buffered and forgets the loggers.
 void stop_logging();

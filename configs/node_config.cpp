@@ -37,7 +37,7 @@ void node_config::set_network() {
   set("middleman.app-identifiers", std::vector<std::string>{name});
 }
 
-std::size_t scheduler_threads(const scheduler_options& x) {
+std::size_t scheduler_threads(const option_sections::scheduler& x) {
   if (x.max_threads > 0)
     return x.max_threads;
   return static_cast<std::size_t>(

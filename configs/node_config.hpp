@@ -9,7 +9,7 @@
 namespace jindou::configs {
 
 /// The options of a node as an actor system wants them. CAF itself parses
-/// neither file nor arguments: `configs::parse` has done so. The roof adds its
+/// neither file nor arguments: `configs::parse` has done so. A program adds its
 /// message types (`add_message_types`) and modules (`load`) before it makes the
 /// system.
 class node_config : public caf::actor_system_config {
@@ -28,6 +28,6 @@ private:
 };
 
 /// Returns how many threads run actors: the option, or one per core.
-std::size_t scheduler_threads(const scheduler_options& x);
+std::size_t scheduler_threads(const option_sections::scheduler& x);
 
 } // namespace jindou::configs

@@ -10,24 +10,23 @@
 
 namespace jindou::configs {
 
-/// The member of `options` that an option fills.
+/// The member of `option_values` that an option fills.
 using field = std::variant<bool*, std::uint32_t*, std::int64_t*, std::size_t*,
                            std::string*, duration*>;
 
-/// One option, declared once: the parser, `--help`, `--dump-config` and
-/// `node.conf` are all made from this.
+/// A row of `messages/options.def`.
 struct option {
   std::string_view section;
   std::string_view name;
-  /// What it means, for an operator; no dot at the end.
-  std::string_view sentence;
   /// What is counted (`bytes`, `threads`), or the choices of a text, separated
   /// by bars (`text|json`); empty where nothing needs to be said.
   std::string_view unit;
   /// Bounds of a number; of a duration in nanoseconds; of a text in bytes.
   std::int64_t min;
   std::int64_t max;
-  field (*place)(options&);
+  field (*place)(option_values&);
+  /// What it means, for an operator; no dot at the end.
+  std::string_view sentence;
   /// SIGHUP takes a change over; every other one needs a new start.
   bool live = false;
 };

@@ -30,7 +30,7 @@ verdict may_listen_at(const std::string& key, const std::string& text) {
   return text.empty() ? verdict{} : listens_at(key, text);
 }
 
-verdict has_files_for_tls(const gateway_options& x) {
+verdict has_files_for_tls(const option_sections::gateway& x) {
   if (x.tls_addr.empty() && x.wss_addr.empty())
     return {};
   if (x.tls_cert_file.empty())
@@ -40,16 +40,72 @@ verdict has_files_for_tls(const gateway_options& x) {
   return {};
 }
 
-/// Walks lazily: the first error wins.
-template <class... Checks>
-verdict first_fault(Checks... checks) {
-  verdict found;
-  auto run = [&found](auto& check) {
-    found = check();
-    return static_cast<bool>(found);
-  };
-  static_cast<void>((run(checks) && ...));
-  return found;
+verdict check_section(const option_sections::node& x) {
+  if (x.data_dir.empty())
+    return about("node.data-dir", "must not be empty");
+  return {};
+}
+
+verdict check_section(const option_sections::gateway& x) {
+  if (auto tcp = listens_at("gateway.tcp-addr", x.tcp_addr); !tcp)
+    return tcp;
+  if (auto ws = listens_at("gateway.ws-addr", x.ws_addr); !ws)
+    return ws;
+  if (auto tls = may_listen_at("gateway.tls-addr", x.tls_addr); !tls)
+    return tls;
+  if (auto wss = may_listen_at("gateway.wss-addr", x.wss_addr); !wss)
+    return wss;
+  if (auto files = has_files_for_tls(x); !files)
+    return files;
+  if (x.first_frame_time > x.connect_timeout)
+    return about("gateway.first-frame-time",
+                 "must not be longer than gateway.connect-timeout");
+  return {};
+}
+
+verdict check_section(const option_sections::http& x) {
+  if (x.manager_uid.empty())
+    return about("http.manager-uid", "must not be empty");
+  return listens_at("http.addr", x.addr);
+}
+
+verdict check_section(const option_sections::monitor& x) {
+  return listens_at("monitor.addr", x.addr);
+}
+
+verdict check_section(const option_sections::inspection& x) {
+  if (auto good = may_listen_at("inspection.addr", x.addr);
+      !good || x.addr.empty())
+    return good;
+  const std::array<std::pair<const char*, const std::string*>, 3> files{{
+    {"inspection.cert-file", &x.cert_file},
+    {"inspection.key-file", &x.key_file},
+    {"inspection.ca-file", &x.ca_file},
+  }};
+  auto given = [](auto& file) { return !file.second->empty(); };
+  if (is_loopback(*parse_address(x.addr))
+      && std::none_of(files.begin(), files.end(), given))
+    return {};
+  for (auto& file : files)
+    if (!given(file))
+      return about(file.first, "must be given for TLS, which inspection.addr "
+                               "needs beyond this machine");
+  return {};
+}
+
+verdict check_section(const option_sections::message_retry& x) {
+  if (x.scan_interval > x.interval)
+    return about("message-retry.scan-interval",
+                 "must not be longer than message-retry.interval");
+  return {};
+}
+
+verdict check_section(const option_sections::storage& x) {
+  if ((x.dedupe_records & (x.dedupe_records - 1)) != 0)
+    return about("storage.dedupe-records", "must be a power of two");
+  if (x.cut_age > x.fold_age)
+    return about("storage.cut-age", "must not be longer than storage.fold-age");
+  return {};
 }
 
 verdict distinct_listeners(const options& x) {
@@ -81,81 +137,14 @@ std::string to_string(const config_error& x) {
   return visible(out.empty() ? x.text : out + ": " + x.text);
 }
 
-result<void, config_error> validate(const node_options& x) {
-  if (x.data_dir.empty())
-    return about("node.data-dir", "must not be empty");
-  return {};
-}
-
-result<void, config_error> validate(const gateway_options& x) {
-  if (auto tcp = listens_at("gateway.tcp-addr", x.tcp_addr); !tcp)
-    return tcp;
-  if (auto ws = listens_at("gateway.ws-addr", x.ws_addr); !ws)
-    return ws;
-  if (auto tls = may_listen_at("gateway.tls-addr", x.tls_addr); !tls)
-    return tls;
-  if (auto wss = may_listen_at("gateway.wss-addr", x.wss_addr); !wss)
-    return wss;
-  if (auto files = has_files_for_tls(x); !files)
-    return files;
-  if (x.first_frame_time > x.connect_timeout)
-    return about("gateway.first-frame-time",
-                 "must not be longer than gateway.connect-timeout");
-  return {};
-}
-
-result<void, config_error> validate(const http_options& x) {
-  if (x.manager_uid.empty())
-    return about("http.manager-uid", "must not be empty");
-  return listens_at("http.addr", x.addr);
-}
-
-result<void, config_error> validate(const monitor_options& x) {
-  return listens_at("monitor.addr", x.addr);
-}
-
-result<void, config_error> validate(const inspection_options& x) {
-  if (auto good = may_listen_at("inspection.addr", x.addr);
-      !good || x.addr.empty())
-    return good;
-  const std::array<std::pair<const char*, const std::string*>, 3> files{{
-    {"inspection.cert-file", &x.cert_file},
-    {"inspection.key-file", &x.key_file},
-    {"inspection.ca-file", &x.ca_file},
-  }};
-  auto given = [](auto& file) { return !file.second->empty(); };
-  if (is_loopback(*parse_address(x.addr))
-      && std::none_of(files.begin(), files.end(), given))
-    return {};
-  for (auto& file : files)
-    if (!given(file))
-      return about(file.first, "must be given for TLS, which inspection.addr "
-                               "needs beyond this machine");
-  return {};
-}
-
-result<void, config_error> validate(const message_retry_options& x) {
-  if (x.scan_interval > x.interval)
-    return about("message-retry.scan-interval",
-                 "must not be longer than message-retry.interval");
-  return {};
-}
-
-result<void, config_error> validate(const storage_options& x) {
-  if ((x.dedupe_records & (x.dedupe_records - 1)) != 0)
-    return about("storage.dedupe-records", "must be a power of two");
-  if (x.cut_age > x.fold_age)
-    return about("storage.cut-age", "must not be longer than storage.fold-age");
-  return {};
-}
-
 result<void, config_error> validate(const options& x) {
-  return first_fault(
-    [&] { return validate(x.node); }, [&] { return validate(x.gateway); },
-    [&] { return validate(x.http); }, [&] { return validate(x.monitor); },
-    [&] { return validate(x.inspection); },
-    [&] { return validate(x.message_retry); },
-    [&] { return validate(x.storage); }, [&] { return distinct_listeners(x); });
+  for (auto& found :
+       {check_section(x.node), check_section(x.gateway), check_section(x.http),
+        check_section(x.monitor), check_section(x.inspection),
+        check_section(x.message_retry), check_section(x.storage)})
+    if (!found)
+      return found;
+  return distinct_listeners(x);
 }
 
 } // namespace jindou::configs

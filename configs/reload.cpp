@@ -7,8 +7,8 @@
 
 namespace jindou::configs {
 
-std::vector<changed_option> changes(const options& running,
-                                    const options& fresh) {
+std::vector<changed_option> changes(const option_values& running,
+                                    const option_values& fresh) {
   std::vector<changed_option> res;
   for (auto& x : option_table()) {
     auto before = render(x, running);
@@ -20,7 +20,8 @@ std::vector<changed_option> changes(const options& running,
   return res;
 }
 
-options taken_over(const options& running, const options& fresh) {
+option_values taken_over(const option_values& running,
+                         const option_values& fresh) {
   auto res = running;
   auto from = fresh;
   for (auto& x : option_table()) {

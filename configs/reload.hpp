@@ -18,11 +18,12 @@ struct changed_option {
 };
 
 /// Says what a file read again changes.
-std::vector<changed_option> changes(const options& running,
-                                    const options& fresh);
+std::vector<changed_option> changes(const option_values& running,
+                                    const option_values& fresh);
 
 /// Returns the running values with those of `fresh` that may change while a
 /// node runs.
-options taken_over(const options& running, const options& fresh);
+option_values taken_over(const option_values& running,
+                         const option_values& fresh);
 
 } // namespace jindou::configs

@@ -57,7 +57,7 @@ bool among_choices(const option& x, const std::string& text) {
 
 template <class T>
 bool holds(const option& x) {
-  options defaults;
+  option_values defaults;
   return std::holds_alternative<T*>(x.place(defaults));
 }
 
@@ -159,18 +159,18 @@ std::string with_unit(const option& x, std::string text) {
 } // namespace
 
 result<void, config_error> assign(const option& x, const ini_value& value,
-                                  options& target) {
+                                  option_values& target) {
   if (std::visit(taker{x, value}, x.place(target)))
     return {};
   return refuse(x, value);
 }
 
 result<void, config_error> assign_text(const option& x, std::string_view text,
-                                       options& target) {
+                                       option_values& target) {
   return assign(x, {.text = std::string{text}, .quoted = true}, target);
 }
 
-std::string render(const option& x, const options& source) {
+std::string render(const option& x, const option_values& source) {
   auto copy = source;
   auto print = [](auto* member) -> std::string {
     using type = std::remove_pointer_t<decltype(member)>;

@@ -11,14 +11,14 @@ namespace jindou::configs {
 /// Puts the value of a file into its member; refuses what is none of its type
 /// and what lies outside the bounds.
 result<void, config_error> assign(const option& x, const ini_value& value,
-                                  options& target);
+                                  option_values& target);
 
 /// Puts the text of `--section.name=text` into its member.
 result<void, config_error> assign_text(const option& x, std::string_view text,
-                                       options& target);
+                                       option_values& target);
 
 /// Renders the value that `source` has for `x`, as a file writes it.
-std::string render(const option& x, const options& source);
+std::string render(const option& x, const option_values& source);
 
 /// Renders type, unit and bounds: `integer from 1 to 64, threads`.
 std::string render_bounds(const option& x);

@@ -63,7 +63,7 @@ public:
     receivers_.assign(std::move(uids));
     actors::pusher_options x{sessions_, stats_,
                              [] { return now_ns() / 1'000'000; }};
-    configs::pusher_options usual;
+    option_sections::pusher usual;
     pushers_ = std::make_unique<actors::pusher_pool>(
       system_, usual.workers, std::int64_t{1} << 40, std::move(x));
   }

@@ -13,9 +13,8 @@ namespace {
 
 namespace inspection = actors::inspection;
 
-std::vector<inspection::option_value>
-values_of(const configs::options& running) {
-  static const configs::options by_default;
+std::vector<inspection::option_value> values_of(const option_values& running) {
+  static const option_values by_default;
   std::vector<inspection::option_value> res;
   for (auto& x : configs::option_table())
     res.push_back({configs::full_name(x), configs::render(x, running),
@@ -29,7 +28,7 @@ result<inspection::secrets, start_error> node::impl::shell_secrets() const {
   inspection::secrets res;
   for (auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
-    auto path = chosen_.node.data_dir + "/" + name + ".secret";
+    auto path = config_->node.data_dir + "/" + name + ".secret";
     auto secret = secret_of({"secret of the shell", path});
     if (!secret)
       return secret.error();
@@ -49,13 +48,12 @@ inspection::node_parts node::impl::node_parts_of() {
   x.pushers = pushers_;
   x.stats = stats_;
   x.traces = traces_;
-  x.retry_interval = ms(chosen_.message_retry.interval);
-  x.retry_max = chosen_.message_retry.max_count;
+  x.retry_interval = ms(config_->message_retry.interval);
+  x.retry_max = config_->message_retry.max_count;
   auto calls = node_functions_of();
   x.fetch_channel = calls.fetch_channel;
   x.fetch_history = calls.fetch_history;
-  shown_ = std::make_shared<const configs::options>(chosen_);
-  x.options = [this] { return values_of(*shown_.load()); };
+  x.options = [this] { return values_of(*config_); };
   x.store = [this] {
     auto& health = replicas_->health();
     return inspection::store_state{health.free_bytes, health.no_space,
@@ -69,19 +67,19 @@ inspection::node_parts node::impl::node_parts_of() {
 
 /// What keeps it closed keeps no message from anybody: the node goes on.
 void node::impl::open_shell_port() {
-  if (chosen_.inspection.addr.empty())
+  if (config_->inspection.addr.empty())
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] node lets no jindou-shell in at {}: {}",
-                 chosen_.inspection.addr, why);
+                 config_->inspection.addr, why);
   };
   auto secrets = shell_secrets();
   if (!secrets)
     return closed(secrets.error().text);
-  auto to = configs::parse_address(chosen_.inspection.addr); // checked
+  auto to = configs::parse_address(config_->inspection.addr); // checked
   auto port = inspection::shell_port::open(
-    {to->ip, to->port, chosen_.inspection.cert_file,
-     chosen_.inspection.key_file, chosen_.inspection.ca_file},
+    {to->ip, to->port, config_->inspection.cert_file,
+     config_->inspection.key_file, config_->inspection.ca_file},
     inspection::desk{inspection::all_commands(node_parts_of()), *secrets});
   if (!port)
     return closed(port.error());

@@ -11,14 +11,8 @@
 
 namespace jindou::app {
 
-std::pair<std::string, std::uint16_t> host_and_port(const std::string& addr) {
-  auto colon = addr.rfind(':');
-  return {addr.substr(0, colon),
-          static_cast<std::uint16_t>(std::stoi(addr.substr(colon + 1)))};
-}
-
 actors::gateway_options node::impl::gateway_options_of() {
-  auto& from = chosen_.gateway;
+  auto& from = config_->gateway;
   actors::gateway_options x;
   x.tcp_addr = from.tcp_addr;
   x.ws_addr = from.ws_addr;
@@ -30,7 +24,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.trusted_proxies = from.trusted_proxies;
   x.proxy_header_required = from.proxy_header_required;
   x.json_rpc = !from.disable_json_rpc;
-  x.demo_json_rpc = chosen_.demo.on;
+  x.demo_json_rpc = config_->demo.on;
   x.conn_idle_time = ms(from.conn_idle_time);
   x.ws_ping_time = ms(from.ws_ping_time);
   x.hello_timeout = ms(from.first_frame_time);
@@ -47,7 +41,7 @@ actors::gateway_options node::impl::gateway_options_of() {
 }
 
 actors::http::route_addresses node::impl::addresses() const {
-  auto& from = chosen_.gateway;
+  auto& from = config_->gateway;
   auto with_ip = [&from, machine = machine_ip()](const std::string& addr) {
     auto told = told_address(addr, from.external_ip, machine);
     if (told != addr && from.external_ip.empty())
@@ -142,20 +136,20 @@ actors::http::node_functions node::impl::node_functions_of() {
 
 actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
-  auto api = configs::parse_address(chosen_.http.addr); // checked by configs
-  auto monitor = configs::parse_address(chosen_.monitor.addr);
+  auto api = configs::parse_address(config_->http.addr); // checked by configs
+  auto monitor = configs::parse_address(config_->monitor.addr);
   std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
-  x.body_bytes_max = chosen_.http.body_bytes_max;
-  x.conversations_max = chosen_.conversation.max;
+  x.body_bytes_max = config_->http.body_bytes_max;
+  x.conversations_max = config_->conversation.user_max_count;
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
-  x.times.stop = std::min(x.times.stop, ms(chosen_.node.shutdown_time) / 2);
+  x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
   x.manager_token = token_;
   x.addresses = addresses();
-  if (chosen_.demo.on)
+  if (config_->demo.on)
     x.demo_folder = find_demo();
   x.counters = stats_;
   x.traces = traces_;

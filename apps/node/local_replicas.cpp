@@ -39,17 +39,17 @@ constexpr auto ready_limit = 60s;
 /// How often the free space of the disk is measured.
 constexpr auto probe_interval = 500ms;
 
-storage::store_options store_options_of(const configs::options& chosen) {
+storage::store_options store_options_of(const shared_options& config) {
   storage::store_options x;
-  x.dir = chosen.node.data_dir;
-  x.cache_kib = chosen.storage.cache_kib;
+  x.dir = config->node.data_dir;
+  x.cache_kib = config->storage.cache_kib;
   x.checkpoint_pages
-    = static_cast<std::uint32_t>(chosen.storage.checkpoint_bytes / 8'192);
-  x.node_id = chosen.node.id;
-  x.cluster_id = chosen.cluster.id;
-  x.data_groups = chosen.cluster.groups;
-  x.free_min = chosen.storage.free_bytes_min;
-  x.reserve_bytes = chosen.storage.reserve_bytes;
+    = static_cast<std::uint32_t>(config->storage.checkpoint_bytes / 8'192);
+  x.node_id = config->node.id;
+  x.cluster_id = config->cluster.id;
+  x.data_groups = config->cluster.groups;
+  x.free_min = config->storage.free_bytes_min;
+  x.reserve_bytes = config->storage.reserve_bytes;
   return x;
 }
 
@@ -127,14 +127,14 @@ std::int64_t newest_log_time(const storage::start_report& report) {
 /// How many groups hold data: the store knows, since each key lies where the
 /// number of the first start has put it. The option counts for new stores.
 std::uint32_t data_groups_of(const storage::start_report& report,
-                             const configs::options& chosen) {
+                             const shared_options& config) {
   std::uint32_t groups = 0; // the control group
   for (auto& x : report.replicas)
     groups = std::max<std::uint32_t>(groups, x.row.group);
-  if (groups != chosen.cluster.groups)
+  if (groups != config->cluster.groups)
     spdlog::warn("[groups-kept] store keeps the {} groups it was made with; "
                  "cluster.groups = {} counts for new ones",
-                 groups, chosen.cluster.groups);
+                 groups, config->cluster.groups);
   return groups;
 }
 
@@ -145,23 +145,23 @@ groups_of_slots(std::uint32_t groups) {
 }
 
 storage::applier_options
-applier_options_of(const configs::options& chosen,
+applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
                    std::shared_ptr<slot_versions> versions, metrics_ptr stats) {
   storage::applier_options x;
-  x.state.path = chosen.node.data_dir + "/store.db";
-  x.state.dedupe.records_max = chosen.storage.dedupe_records;
+  x.state.path = config->node.data_dir + "/store.db";
+  x.state.dedupe.records_max = config->storage.dedupe_records;
   x.state.dedupe.age_s_max = static_cast<std::uint32_t>(
-    std::chrono::duration_cast<std::chrono::seconds>(chosen.storage.dedupe_age)
+    std::chrono::duration_cast<std::chrono::seconds>(config->storage.dedupe_age)
       .count());
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
   x.versions = std::move(versions);
   x.counters = std::move(stats);
   x.cut_age = std::chrono::duration_cast<std::chrono::milliseconds>(
-    chosen.storage.cut_age);
+    config->storage.cut_age);
   x.fold_age = std::chrono::duration_cast<std::chrono::milliseconds>(
-    chosen.storage.fold_age);
+    config->storage.fold_age);
   x.fatal = store_failed;
   return x;
 }
@@ -183,10 +183,10 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
 } // namespace
 
 result<std::unique_ptr<local_replicas>, start_error>
-local_replicas::open(caf::actor_system& system, const configs::options& chosen,
+local_replicas::open(caf::actor_system& system, const shared_options& config,
                      metrics_ptr stats) {
   auto report = std::make_shared<storage::start_report>();
-  auto store_options = store_options_of(chosen);
+  auto store_options = store_options_of(config);
   auto store = storage::log_store::open(store_options, *report);
   if (!store)
     return store_fault(store_options.dir, store.error());
@@ -195,7 +195,7 @@ local_replicas::open(caf::actor_system& system, const configs::options& chosen,
   x->last_log_time_ = newest_log_time(*report);
   x->restored_at_ = report->restored_at;
   x->report_ = report;
-  x->data_groups_ = data_groups_of(*report, chosen);
+  x->data_groups_ = data_groups_of(*report, config);
   if (x->data_groups_ == 0 || report->replicas.size() <= x->data_groups_)
     return store_fault(store_options.dir,
                        {storage::fault::corrupt, 0, 0, "replicas are missing"});
@@ -204,7 +204,7 @@ local_replicas::open(caf::actor_system& system, const configs::options& chosen,
   writer.store = std::make_shared<storage::log_store>(*std::move(store));
   writer.counters = stats;
   writer.fatal = store_failed;
-  writer.linger = chosen.storage.linger;
+  writer.linger = config->storage.linger;
   writer.space = {store_options.free_min, store_options.reserve_bytes};
   writer.probe = probe_interval;
   x->health_ = writer.health;
@@ -215,7 +215,7 @@ local_replicas::open(caf::actor_system& system, const configs::options& chosen,
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, store_options.free_min, x->writer_, std::move(desk),
     [of = x.get()] { return of->damage(); });
-  auto ok = x->start(system, chosen, std::move(stats));
+  auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;
   x->stop(system);
@@ -223,10 +223,10 @@ local_replicas::open(caf::actor_system& system, const configs::options& chosen,
 }
 
 result<void, start_error> local_replicas::start(caf::actor_system& system,
-                                                const configs::options& chosen,
+                                                const shared_options& config,
                                                 metrics_ptr stats) {
-  auto store_options = store_options_of(chosen);
-  for (std::size_t i = 0; i < chosen.storage.readers; ++i) {
+  auto store_options = store_options_of(config);
+  for (std::size_t i = 0; i < config->storage.readers; ++i) {
     auto reader = storage::reader::open(store_options);
     if (!reader)
       return store_fault(store_options.dir, reader.error());
@@ -235,7 +235,7 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
                           std::make_shared<storage::reader>(*std::move(reader)),
                           stats, store_failed, damage_}));
   }
-  introduce(system, chosen, std::move(stats));
+  introduce(system, config, std::move(stats));
   if (!wait_until_ready())
     return start_error{configs::exit_failed,
                        "data directory " + store_options.dir
@@ -254,10 +254,10 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
 }
 
 void local_replicas::introduce(caf::actor_system& system,
-                               const configs::options& chosen,
+                               const shared_options& config,
                                metrics_ptr stats) {
   auto versions = std::make_shared<slot_versions>();
-  auto options = applier_options_of(chosen, report_, versions, stats);
+  auto options = applier_options_of(config, report_, versions, stats);
   options.groups = group_of_slot_;
   options.writer = writer_;
   options.readers = readers_;

@@ -2,10 +2,10 @@
 
 #include "apps/node/backup_runner.hpp"
 #include "apps/node/start_error.hpp"
-#include "configs/options.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 #include "messages/result.hpp"
 #include "storage/state/applier.hpp"
 
@@ -37,7 +37,7 @@ public:
   /// Opens the data directory, spawns all and waits until every group is
   /// ready.
   static result<std::unique_ptr<local_replicas>, start_error>
-  open(caf::actor_system& system, const configs::options& chosen,
+  open(caf::actor_system& system, const shared_options& config,
        metrics_ptr stats);
 
   const slot_map_ptr& slots() const {
@@ -101,9 +101,9 @@ private:
   local_replicas() = default;
 
   result<void, start_error> start(caf::actor_system& system,
-                                  const configs::options& chosen,
+                                  const shared_options& config,
                                   metrics_ptr stats);
-  void introduce(caf::actor_system& system, const configs::options& chosen,
+  void introduce(caf::actor_system& system, const shared_options& config,
                  metrics_ptr stats);
   bool wait_until_ready() const;
 

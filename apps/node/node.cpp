@@ -65,17 +65,17 @@ result<void, start_error> node::impl::build() {
 
 void node::impl::look_at_open_files() {
   open_files_ = raise_open_files();
-  if (chosen_.gateway.connections_max > client_files(open_files_))
+  if (config_->gateway.connections_max > client_files(open_files_))
     spdlog::warn("[few-open-files] the system lets this process have {} files "
                  "open, so {} clients may connect, not {}; LimitNOFILE of the "
                  "unit or `ulimit -n` changes that",
                  open_files_, client_files(open_files_),
-                 chosen_.gateway.connections_max);
+                 config_->gateway.connections_max);
 }
 
 result<void, start_error> node::impl::open_store() {
-  system_ = std::make_unique<caf::actor_system>(config_);
-  auto replicas = local_replicas::open(*system_, chosen_, stats_);
+  system_ = std::make_unique<caf::actor_system>(caf_config_);
+  auto replicas = local_replicas::open(*system_, config_, stats_);
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
@@ -83,10 +83,10 @@ result<void, start_error> node::impl::open_store() {
     stats_, [book = replicas_->damaged_messages()] {
       return actors::inspection::lost_messages{book->size(), book->first()};
     });
-  token_file_ = chosen_.http.manager_token_file.empty()
-                  ? chosen_.node.data_dir + "/manager.token"
-                  : chosen_.http.manager_token_file;
-  if (chosen_.http.manager_token_on) {
+  token_file_ = config_->http.manager_token_file.empty()
+                  ? config_->node.data_dir + "/manager.token"
+                  : config_->http.manager_token_file;
+  if (config_->http.manager_token_on) {
     auto token = secret_of({"manager token", token_file_});
     if (!token)
       return token.error();
@@ -102,9 +102,9 @@ actors::channel_services node::impl::channel_services_of() {
   x.ids = ids_;
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
-  x.allow_list_off = chosen_.auth.whitelist_off_of_person;
+  x.allow_list_off = config_->auth.whitelist_off_of_person;
   x.send_rate = channel_rate_;
-  x.handler_time_max = chosen_.scheduler.handler_time;
+  x.handler_time_max = config_->scheduler.handler_time;
   x.traces = traces_;
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
@@ -126,18 +126,18 @@ actors::user_services node::impl::user_services_of() {
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();
-  x.token_auth_on = chosen_.auth.token_auth_on;
-  x.disable_encryption = chosen_.auth.disable_encryption;
-  x.manager_uid = chosen_.http.manager_uid;
+  x.token_auth_on = config_->auth.token_auth_on;
+  x.disable_encryption = config_->auth.disable_encryption;
+  x.manager_uid = config_->http.manager_uid;
   x.manager_token = token_;
-  x.visitors_on = chosen_.auth.visitors_on;
-  x.visitors_suffix = chosen_.auth.visitors_suffix;
+  x.visitors_on = config_->auth.visitors_on;
+  x.visitors_suffix = config_->auth.visitors_suffix;
   x.send_rate = user_rate_;
   x.address_rates = address_rates_;
-  x.handler_time_max = chosen_.scheduler.handler_time;
-  x.retry_interval = ms(chosen_.message_retry.interval);
-  x.retry_max = chosen_.message_retry.max_count;
-  x.subscriptions_max = chosen_.gateway.subscriptions_max;
+  x.handler_time_max = config_->scheduler.handler_time;
+  x.retry_interval = ms(config_->message_retry.interval);
+  x.retry_max = config_->message_retry.max_count;
+  x.subscriptions_max = config_->gateway.subscriptions_max;
   x.traces = traces_;
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
   x.forget = [this](std::string_view uid, const lease* who) {
@@ -155,20 +155,19 @@ void node::impl::build_pools() {
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,
                               replicas_->quarantine(), traces_};
   pushers_ = std::make_shared<actors::pusher_pool>(
-    *system_, chosen_.pusher.workers, chosen_.pusher.queue_max, push);
+    *system_, config_->pusher.workers, config_->pusher.queue_max, push);
   channel_services_
     = std::make_shared<actors::channel_services>(channel_services_of());
   channels_ = actors::make_channel_directory(
-    *system_, chosen_.channel.queue_max, stats_,
+    *system_, config_->channel.queue_max, stats_,
     [this] { return channel_services_; });
   user_services_ = std::make_shared<actors::user_services>(user_services_of());
-  users_ = actors::make_user_directory(*system_, chosen_.user.queue_max, stats_,
-                                       [this] { return user_services_; });
+  users_
+    = actors::make_user_directory(*system_, config_->user.queue_max, stats_,
+                                  [this] { return user_services_; });
   sweeper_ = system_->spawn<caf::detached + caf::hidden>(
-    sweeper, sweeper_options{users_, channels_, pushers_,
-                             chosen_.user.idle_time, chosen_.channel.idle_time,
-                             chosen_.message_retry.scan_interval,
-                             chosen_.scheduler.handler_time, stats_, watch_});
+    sweeper,
+    sweeper_options{users_, channels_, pushers_, config_, stats_, watch_});
   proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
   probe_ = std::make_unique<scheduler_probe>(*system_);
 }
@@ -210,20 +209,20 @@ std::string node::impl::not_ready() const {
 void node::impl::announce() const {
   banner_facts x;
   x.version = configs::version;
-  x.data_dir = chosen_.node.data_dir;
+  x.data_dir = config_->node.data_dir;
   x.tcp = gateway_->tcp_address();
   x.ws = gateway_->ws_address();
   x.tls = gateway_->tls_address();
   x.wss = gateway_->wss_address();
-  x.http = with_port(chosen_.http.addr, http_->api_port());
-  x.monitor = with_port(chosen_.monitor.addr, http_->monitor_port());
+  x.http = with_port(config_->http.addr, http_->api_port());
+  x.monitor = with_port(config_->monitor.addr, http_->monitor_port());
   x.client = sibling_program("jindou-client");
   x.shell = sibling_program("jindou-shell");
   if (shells_)
-    x.inspection = with_port(chosen_.inspection.addr, shells_->port());
-  x.shell_over_tls = !chosen_.inspection.cert_file.empty();
+    x.inspection = with_port(config_->inspection.addr, shells_->port());
+  x.shell_over_tls = !config_->inspection.cert_file.empty();
   x.token_file = token_.empty() ? std::string{} : token_file_;
-  x.token_auth = chosen_.auth.token_auth_on;
+  x.token_auth = config_->auth.token_auth_on;
   x.demo = demo_there_;
   x.start_ms = std::chrono::duration<double, std::milli>(
                  std::chrono::steady_clock::now() - started_)
@@ -248,7 +247,7 @@ void node::impl::stop() {
   if (std::exchange(stopped_, true) || !system_)
     return;
   auto deadline = std::chrono::steady_clock::now()
-                  + ms(chosen_.node.shutdown_time) * 8 / 10;
+                  + ms(config_->node.shutdown_time) * 8 / 10;
   stopping_ = true;
   spdlog::info("[node-stopping] node finishes what is in flight");
   if (gateway_) {

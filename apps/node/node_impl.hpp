@@ -37,9 +37,8 @@ namespace jindou::app {
 class node::impl {
 public:
   explicit impl(const configs::options& chosen)
-      : chosen_(chosen), config_(chosen) {
-    config_.add_message_types<caf::id_block::jindou_messages>();
-    config_.add_error_category(caf::atom("jindou"), render_errc);
+      : config_(chosen), caf_config_(chosen) {
+    caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
 
   ~impl() {
@@ -80,8 +79,8 @@ private:
   std::string not_ready() const;
   void wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
 
-  configs::options chosen_;
-  configs::node_config config_;
+  shared_options config_;
+  configs::node_config caf_config_;
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   std::uint64_t open_files_ = 0;
@@ -91,7 +90,7 @@ private:
   metrics_ptr stats_ = std::make_shared<metrics>();
   actors::inspection::traces_ptr traces_
     = std::make_shared<actors::inspection::traces>(
-      chosen_.inspection.trace_bytes_max);
+      config_->inspection.trace_bytes_max);
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<local_replicas> replicas_;
@@ -119,8 +118,6 @@ private:
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
   std::unique_ptr<actors::inspection::shell_port> shells_;
-  /// What `chosen_` says, for other threads.
-  std::atomic<std::shared_ptr<const configs::options>> shown_;
   std::atomic<bool> stopping_{false};
   bool stopped_ = false;
 };
@@ -131,8 +128,5 @@ std::int64_t wall_clock_ms();
 inline std::chrono::milliseconds ms(configs::duration d) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(d);
 }
-
-/// Cuts "host:port" at the last colon.
-std::pair<std::string, std::uint16_t> host_and_port(const std::string& addr);
 
 } // namespace jindou::app

@@ -11,7 +11,7 @@
 namespace jindou::app {
 
 void node::impl::reload(const configs::options& fresh) {
-  for (auto& x : configs::changes(chosen_, fresh)) {
+  for (auto& x : configs::changes(*config_, fresh)) {
     if (x.live)
       spdlog::info("[option-changed] node takes over {} = {}, was {}", x.name,
                    x.after, x.before);
@@ -20,9 +20,8 @@ void node::impl::reload(const configs::options& fresh) {
                    "started again with {}",
                    x.name, x.before, x.after);
   }
-  chosen_ = configs::taken_over(chosen_, fresh);
-  shown_ = std::make_shared<const configs::options>(chosen_);
-  configs::change_levels(chosen_.log, chosen_.log_levels);
+  config_.replace(configs::taken_over(*config_, fresh));
+  configs::change_levels(config_->log, config_->log_levels);
   take_over_rates();
   gateway_->change_limits(gateway_limits_of());
   reload_certificates();
@@ -30,14 +29,14 @@ void node::impl::reload(const configs::options& fresh) {
 
 /// At the start as well.
 void node::impl::take_over_rates() {
-  auto& rates = chosen_.rates;
+  auto& rates = config_->rates;
   user_rate_->set({rates.user_per_second, rates.user_burst});
   channel_rate_->set({rates.channel_per_second, rates.channel_burst});
   address_rates_->change({rates.ip_per_second, rates.ip_burst});
 }
 
 actors::gateway_limits node::impl::gateway_limits_of() const {
-  auto& from = chosen_.gateway;
+  auto& from = config_->gateway;
   auto per_ip = from.connections_per_ip_max;
   auto all
     = std::min<std::uint64_t>(from.connections_max, client_files(open_files_));

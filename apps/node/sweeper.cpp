@@ -42,7 +42,8 @@ std::int64_t sweeper_state::clock_ns() const {
 
 void sweeper_state::start(sweeper_options options) {
   options_ = std::move(options);
-  next_scan_ns_ = clock_ns() + options_.retry_scan.count();
+  next_scan_ns_
+    = clock_ns() + options_.config->message_retry.scan_interval.count();
   self_->delayed_send(self_, std::chrono::seconds{1}, atom::tick::value);
 }
 
@@ -66,7 +67,8 @@ void sweeper_state::sweep(const Directory& dir, std::string_view pool,
 void sweeper_state::watch(const lease& who, std::string_view pool,
                           const std::string& key) {
   auto since = who.running_since_ns.load(std::memory_order_relaxed);
-  if (since == 0 || now_ns_ - since <= options_.turn_max.count())
+  if (since == 0
+      || now_ns_ - since <= options_.config->scheduler.handler_time.count())
     return;
   std::pair<const lease*, std::int64_t> turn{&who, since};
   overdue_.push_back(turn);
@@ -81,10 +83,12 @@ void sweeper_state::on_tick() {
   now_ns_ = clock_ns();
   auto scan = now_ns_ >= next_scan_ns_;
   if (scan)
-    next_scan_ns_ = now_ns_ + options_.retry_scan.count();
+    next_scan_ns_
+      = now_ns_ + options_.config->message_retry.scan_interval.count();
   overdue_.clear();
-  sweep(*options_.users, "user", options_.user_idle_time, scan);
-  sweep(*options_.channels, "channel", options_.channel_idle_time, false);
+  sweep(*options_.users, "user", options_.config->user.idle_time, scan);
+  sweep(*options_.channels, "channel", options_.config->channel.idle_time,
+        false);
   options_.pushers->look([&](std::size_t number, const lease& lease) {
     watch(lease, "pusher", std::to_string(number));
   });

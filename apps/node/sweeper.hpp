@@ -4,6 +4,7 @@
 #include "actors/inspection/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/user/user_directory.hpp"
+#include "messages/options.hpp"
 
 #include <caf/replies_to.hpp>
 #include <caf/stateful_actor.hpp>
@@ -28,12 +29,7 @@ struct sweeper_options {
   std::shared_ptr<actors::user_directory> users;
   std::shared_ptr<actors::channel_directory> channels;
   std::shared_ptr<actors::pusher_pool> pushers;
-  std::chrono::nanoseconds user_idle_time{};
-  std::chrono::nanoseconds channel_idle_time{};
-  /// How often users look for RECVs to be pushed again.
-  std::chrono::nanoseconds retry_scan{};
-  /// A turn that runs longer is counted and logged once.
-  std::chrono::nanoseconds turn_max{};
+  shared_options config;
   metrics_ptr stats;
   /// Looks at the metrics now and then; may be null.
   std::shared_ptr<actors::inspection::watch> watching = nullptr;

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cctype>
 #include <regex>
 
 // An option that nobody reads is a promise nobody keeps.
@@ -13,10 +14,14 @@ namespace {
 /// Returns `section.member` of every option of the table.
 std::vector<std::string> members(const std::string& table) {
   std::vector<std::string> found;
-  const std::regex place{R"(return &x\.(\w+\.\w+);)"};
-  for (std::sregex_iterator i{table.begin(), table.end(), place}, end; i != end;
+  const std::regex row{R"(\n *JINDOU_(?:SECTION\((\w+)|OPTION\(\S+ (\w+)))"};
+  std::string section;
+  for (std::sregex_iterator i{table.begin(), table.end(), row}, end; i != end;
        ++i)
-    found.push_back((*i)[1]);
+    if ((*i)[1].matched)
+      section = (*i)[1];
+    else
+      found.push_back(section + "." + (*i)[2].str());
   return found;
 }
 
@@ -32,26 +37,37 @@ bool is_unique(const std::string& member, const std::vector<std::string>& all) {
 /// Says whether some text reads the member.
 bool is_read(const std::string& member, const std::string& text,
              bool by_any_name) {
-  auto wanted
-    = by_any_name ? "\\" + member.substr(member.find('.')) : "\\b" + member;
-  return std::regex_search(text, std::regex{wanted + "\\b"});
+  auto wanted = by_any_name ? member.substr(member.find('.')) : member;
+  auto in_name = [&text](std::size_t i) {
+    return i < text.size()
+           && (std::isalnum(static_cast<unsigned char>(text[i])) != 0
+               || text[i] == '_');
+  };
+  for (auto at = text.find(wanted); at != text.npos;
+       at = text.find(wanted, at + 1))
+    if (!in_name(at + wanted.size()) && (by_any_name || !in_name(at - 1)))
+      return true;
+  return false;
 }
 
-/// What the roof, the CAF settings and the logging say, in one text.
+/// What the rooms, the CAF settings and the logging say, in one text.
 std::string readers() {
   std::string all = text_of("configs/node_config.cpp");
   all += text_of("configs/logging.cpp");
   for (auto& x : all_texts())
-    if (starts_with(x.path, "apps/node/"))
+    if (ends_with(x.path, "pp")
+        && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
+            || starts_with(x.path, "storage/")
+            || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;
 }
 
 TEST(options_test, finds_the_members_of_the_table) {
-  auto found = members("[](options& x) -> field { return &x.node.id; }},");
+  auto found = members("\nJINDOU_SECTION(node,\n  JINDOU_OPTION(int, id, 1,");
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(found[0], "node.id");
-  EXPECT_GT(members(text_of("configs/option_table.cpp")).size(), 50u);
+  EXPECT_GT(members(text_of("messages/options.def")).size(), 50u);
 }
 
 TEST(options_test, tells_a_member_that_is_read_from_one_that_is_not) {
@@ -67,7 +83,7 @@ TEST(options_test, tells_a_member_that_is_read_from_one_that_is_not) {
 
 TEST(options_test, reads_every_option_somewhere) {
   auto text = readers();
-  auto all = members(text_of("configs/option_table.cpp"));
+  auto all = members(text_of("messages/options.def"));
   findings unread;
   for (auto& member : all)
     if (!is_read(member, text, is_unique(member, all)))

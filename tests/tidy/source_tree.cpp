@@ -15,9 +15,9 @@ namespace {
 constexpr std::array<std::string_view, 7> cpp_roots{
   "messages", "storage", "cluster", "actors", "configs", "apps", "tests"};
 
-constexpr std::array<std::string_view, 14> text_endings{
-  ".hpp", ".cpp", ".md", ".sh",   ".cmake", ".txt", ".conf",
-  ".js",  ".mjs", ".ts", ".html", ".css",   ".yml", ".service"};
+constexpr std::array<std::string_view, 15> text_endings{
+  ".hpp", ".cpp", ".md",   ".sh",  ".cmake", ".txt",     ".conf", ".js",
+  ".mjs", ".ts",  ".html", ".css", ".yml",   ".service", ".def"};
 
 /// Folders that hold nothing of ours.
 constexpr std::array<std::string_view, 5> skipped_folders{

@@ -17,8 +17,13 @@ protected:
     log_in("ann", "t");
     lease = lease_of("ann");
     pass(1h);
-    aut = sys.spawn(sweeper, sweeper_options{users, channels, pushers, 30s, 24h,
-                                             2s, 1s, stats});
+    option_values times;
+    times.user.idle_time = 30s;
+    times.channel.idle_time = 24h;
+    times.message_retry.scan_interval = 2s;
+    times.scheduler.handler_time = 1s;
+    aut = sys.spawn(sweeper, sweeper_options{users, channels, pushers,
+                                             shared_options{times}, stats});
     settle();
   }
 

@@ -35,7 +35,7 @@ protected:
 
   std::filesystem::path folder
     = std::filesystem::path{testing::TempDir()} / "jindou_logging";
-  log_options to_file;
+  jindou::option_sections::log to_file;
 };
 
 } // namespace
@@ -51,7 +51,7 @@ TEST_F(logging_test, makes_a_logger_per_room) {
 }
 
 TEST_F(logging_test, sets_a_level_per_room) {
-  log_level_options levels;
+  jindou::option_sections::log_levels levels;
   levels.storage = "debug";
   levels.actors = "error";
   ASSERT_TRUE(start_logging(to_file, levels));

@@ -35,7 +35,8 @@ TEST(options_test, lets_client_ports_leave_loopback) {
 }
 
 TEST(options_test, refuses_an_address_that_is_none) {
-  for (auto member : {&gateway_options::tcp_addr, &gateway_options::ws_addr}) {
+  for (auto member : {&jindou::option_sections::gateway::tcp_addr,
+                      &jindou::option_sections::gateway::ws_addr}) {
     options x;
     x.gateway.*member = "5100";
     EXPECT_NE(blamed(x), "");
@@ -49,7 +50,8 @@ TEST(options_test, refuses_an_address_that_is_none) {
 }
 
 TEST(options_test, needs_certificate_and_key_for_tls) {
-  for (auto member : {&gateway_options::tls_addr, &gateway_options::wss_addr}) {
+  for (auto member : {&jindou::option_sections::gateway::tls_addr,
+                      &jindou::option_sections::gateway::wss_addr}) {
     options x;
     x.gateway.*member = "5210";
     EXPECT_NE(blamed(x), "");

@@ -41,7 +41,8 @@ protected:
     config_.add_message_types<caf::id_block::jindou_messages>();
     config_.add_error_category(caf::atom("jindou"), render_errc);
     system_.emplace(config_);
-    auto opened = local_replicas::open(*system_, options_, stats_);
+    auto opened
+      = local_replicas::open(*system_, shared_options{options_}, stats_);
     EXPECT_TRUE(opened);
     replicas_ = *std::move(opened);
     services_->slots = replicas_->slots();
