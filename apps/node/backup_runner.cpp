@@ -1,12 +1,12 @@
 #include "apps/node/backup_runner.hpp"
 
 #include "apps/node/store_fault.hpp"
+#include "messages/wire/json_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
 #include <caf/send.hpp>
-#include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
 
 #include <chrono>
@@ -57,16 +57,18 @@ bool is_under_way(backup_state::step x) {
 } // namespace
 
 std::string backup_json(const backup_state& x) {
-  nlohmann::ordered_json res;
-  res["state"] = name_of(x.at);
-  res["dir"] = x.dir;
-  res["done_bytes"] = x.done;
-  res["total_bytes"] = x.total;
+  byte_vector bytes;
+  wire::json_writer out{bytes};
+  out.text("state", name_of(x.at));
+  out.text("dir", x.dir);
+  out.number("done_bytes", x.done);
+  out.number("total_bytes", x.total);
   if (!x.why.empty())
-    res["reason"] = x.why;
+    out.text("reason", x.why);
   if (!x.damage.empty())
-    res["damage"] = x.damage;
-  return res.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    out.text("damage", x.damage);
+  out.close();
+  return std::string{as_text(bytes)};
 }
 
 std::string backup_runner::start(const std::string& dir) {

@@ -1,18 +1,23 @@
 #include "apps/node/maintenance.hpp"
 
-#include "apps/node/http_request.hpp"
 #include "apps/node/secret_file.hpp"
 #include "apps/node/store_fault.hpp"
+#include "configs/address.hpp"
 #include "configs/command_line.hpp"
+#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json_text.hpp"
 #include "storage/copies/restore.hpp"
 
-#include <nlohmann/json.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
 
+#include <charconv>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
+#include <map>
 #include <thread>
-#include <type_traits>
 #include <unistd.h>
 
 namespace jindou::app {
@@ -20,6 +25,10 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
+namespace beast_http = boost::beast::http;
+
+constexpr auto answer_time_max = 10s;
+constexpr std::streamsize answer_bytes_max = 1 << 20;
 
 int complain(const std::string& text) {
   std::fprintf(stderr, "jindou-node: %s\n", text.c_str());
@@ -74,40 +83,109 @@ result<std::string, refusal> token_of(const configs::options& chosen) {
   return *token;
 }
 
-/// A member of an answer; what other programs say may be of any type.
-template <class T>
-T member(const nlohmann::json& of, const char* name, T otherwise) {
-  auto i = of.find(name);
-  auto text = std::is_same_v<T, std::string>;
-  if (i == of.end() || !(text ? i->is_string() : i->is_number_unsigned()))
-    return otherwise;
-  return i->template get<T>();
+/// The texts and numbers of a JSON object. What other programs say may be of
+/// any type: such members are as good as missing.
+class flat_object : wire::json_listener {
+public:
+  /// False: `json` is no object.
+  bool read(std::string_view json) {
+    auto value = wire::read_json(json, *this);
+    return value.is == wire::json_extent::verdict::good
+           && json[value.at - 1] == '}';
+  }
+
+  std::string text_of(const char* key,
+                      const std::string& otherwise = {}) const {
+    auto i = texts_.find(key);
+    return i == texts_.end() ? otherwise : i->second;
+  }
+
+  std::uint64_t number_of(const char* key) const {
+    std::uint64_t res = 0;
+    if (auto i = numbers_.find(key); i != numbers_.end())
+      std::from_chars(i->second.data(), i->second.data() + i->second.size(),
+                      res);
+    return res;
+  }
+
+private:
+  using members = std::map<std::string, std::string>;
+
+  bool keep(members& to, std::string_view x) const {
+    if (depth_ == 1)
+      to[name_] = x;
+    return true;
+  }
+
+  // clang-format off
+  bool null() override { return true; }
+  bool truth(bool) override { return true; }
+  bool number(std::string_view x) override { return keep(numbers_, x); }
+  bool text(std::string_view x) override { return keep(texts_, x); }
+  bool name(std::string_view x) override { name_ = x; return true; }
+  bool begin_object() override { ++depth_; return true; }
+  bool begin_array() override { ++depth_; return true; }
+  bool end() override { --depth_; return true; }
+  // clang-format on
+
+  members texts_;
+  members numbers_;
+  std::string name_;
+  int depth_ = 0;
+};
+
+using http_answer = beast_http::response<beast_http::string_body>;
+
+/// Sends a request that asks for the end of the connection, and reads up to it.
+result<http_answer, refusal> round_trip(const std::string& address,
+                                        const std::string& request) {
+  namespace ip = boost::asio::ip;
+  auto to = configs::parse_address(address); // checked by configs
+  boost::system::error_code wrong;
+  ip::tcp::iostream socket;
+  socket.expires_after(answer_time_max);
+  socket.connect(ip::tcp::endpoint{ip::make_address(to->ip, wrong), to->port});
+  if (!socket)
+    return refusal{"no node answers at " + address + ": "
+                   + socket.error().message()};
+  if (!(socket << request << std::flush))
+    return refusal{"the node at " + address + " hung up"};
+  std::string bytes(answer_bytes_max, '\0');
+  bytes.resize(static_cast<std::size_t>(
+    socket.read(bytes.data(), answer_bytes_max).gcount()));
+  beast_http::response_parser<beast_http::string_body> parser;
+  parser.eager(true);
+  parser.put(boost::asio::const_buffer{bytes.data(), bytes.size()}, wrong);
+  if (!parser.is_header_done())
+    return refusal{"what answers at " + address + " is no node"};
+  return parser.release();
 }
 
-std::string text_of(const nlohmann::json& of, const char* name,
-                    std::string otherwise = {}) {
-  return member(of, name, std::move(otherwise));
-}
-
-/// One request; the body as JSON.
-result<nlohmann::json, refusal> ask(const configs::options& chosen,
-                                    const std::string& token,
-                                    const char* method_path,
-                                    const std::string& body) {
-  auto got = http_request(chosen.monitor.addr, method_path, token, body);
+/// One request to the running node.
+result<flat_object, refusal> ask(const configs::options& chosen,
+                                 const std::string& token,
+                                 const std::string& method_path,
+                                 const std::string& body) {
+  auto& address = chosen.monitor.addr;
+  auto got
+    = round_trip(address, method_path + " HTTP/1.1\r\nHost: " + address
+                            + "\r\nConnection: close\r\ntoken: " + token
+                            + "\r\nContent-Length: "
+                            + std::to_string(body.size()) + "\r\n\r\n" + body);
   if (!got)
-    return refusal{got.error()};
-  auto parsed = nlohmann::json::parse(got->body, nullptr, false);
-  if (got->status == 401)
+    return got.error();
+  auto status = got->result_int();
+  if (status == 401)
     return refusal{"the node does not accept this manager token"};
-  if (got->status == 404)
-    return refusal{"what answers at " + chosen.monitor.addr
+  if (status == 404)
+    return refusal{"what answers at " + address
                    + " cannot make backups; is it an older node?"};
-  if (!parsed.is_object())
-    return refusal{"the node answered " + std::to_string(got->status)};
-  if (got->status != 200)
-    return refusal{text_of(parsed, "msg", std::to_string(got->status))};
-  return parsed;
+  flat_object said;
+  if (!said.read(got->body()))
+    return refusal{"the node answered " + std::to_string(status)};
+  if (status != 200)
+    return refusal{said.text_of("msg", std::to_string(status))};
+  return said;
 }
 
 /// Waits for the end of a backup.
@@ -119,14 +197,14 @@ int follow(const configs::options& chosen, const std::string& token,
     auto state = ask(chosen, token, "GET /backup", {});
     if (!state)
       return complain(state.error().text);
-    auto at = text_of(*state, "state");
-    auto total = member(*state, "total_bytes", std::uint64_t{0});
-    auto done = member(*state, "done_bytes", std::uint64_t{0});
-    if (text_of(*state, "dir") != dir || at == "none")
+    auto at = state->text_of("state");
+    auto total = state->number_of("total_bytes");
+    auto done = state->number_of("done_bytes");
+    if (state->text_of("dir") != dir || at == "none")
       return complain("the node has begun something else");
     if (at == "failed") {
       line.end();
-      return complain(text_of(*state, "reason", "the backup failed"));
+      return complain(state->text_of("reason", "the backup failed"));
     }
     line.show(at == "copying" ? "copies" : "checks", done, total);
     if (at != "done")
@@ -140,7 +218,7 @@ int follow(const configs::options& chosen, const std::string& token,
                    dir.c_str());
     std::printf("backup of %llu bytes in %s\n",
                 static_cast<unsigned long long>(total), dir.c_str());
-    auto damage = text_of(*state, "damage");
+    auto damage = state->text_of("damage");
     if (damage.empty())
       return configs::exit_ok;
     complain("the store that was copied is damaged, keep older backups: "
@@ -158,10 +236,8 @@ int backup_to(const configs::options& chosen) {
                .string();
   if (code)
     return complain(chosen.maintenance.backup_to + ": " + code.message());
-  nlohmann::json request{{"dir", dir}};
-  auto body
-    = request.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  if (nlohmann::json::parse(body) != request)
+  auto body = "{\"dir\":" + wire::json_string(dir) + "}";
+  if (flat_object echo; !echo.read(body) || echo.text_of("dir") != dir)
     return complain(dir + " is not UTF-8, so no node can be told of it");
   auto token = token_of(chosen);
   if (!token)
