@@ -5,13 +5,46 @@
 #include "configs/value.hpp"
 #include "storage/store_health.hpp"
 
+#include <caf/typed_event_based_actor.hpp>
+
+#include <chrono>
 #include <utility>
+
+namespace jindou::app {
+
+/// Asks `whom` what it is.
+struct status_question {
+  status_actor whom;
+  reply_ptr<std::string> answer;
+};
+using status_question_ptr = std::shared_ptr<status_question>;
+
+} // namespace jindou::app
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::app::status_question_ptr)
 
 namespace jindou::app {
 
 namespace {
 
 namespace inspection = actors::inspection;
+
+/// Asks actors for those who are none, or belong to another actor system: a
+/// request of theirs would have the actor run on their threads.
+using status_asker_actor = caf::typed_actor<
+  // Answers with what the actor says, or `errc::unknown` after a second.
+  caf::reacts_to<status_question_ptr>>;
+
+status_asker_actor::behavior_type
+status_asker(status_asker_actor::pointer self) {
+  return {
+    [self](const status_question_ptr& x) {
+      self->request(x->whom, std::chrono::seconds{1}, atom::status::value)
+        .then([x](std::string& text) { x->answer->answer(std::move(text)); },
+              [x](const caf::error&) { x->answer->answer(errc::unknown); });
+    },
+  };
+}
 
 std::vector<inspection::option_value> values_of(const option_values& running) {
   static const option_values by_default;
@@ -60,7 +93,14 @@ inspection::node_parts node::impl::node_parts_of() {
                                    replicas_->damaged_groups()};
   };
   x.quarantine = replicas_->quarantine_orders();
-  tell_of_pools(x);
+  x.watching = watch_;
+  x.slots = replicas_->slots();
+  x.ask_status = [asker = system_->spawn<caf::hidden>(status_asker)](
+                   status_actor whom, reply_ptr<std::string> answer) {
+    caf::anon_send(asker, std::make_shared<status_question>(status_question{
+                            std::move(whom), std::move(answer)}));
+  };
+  x.others = replicas_->actors();
   x.not_ready = [this] { return not_ready(); };
   return x;
 }

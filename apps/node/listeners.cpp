@@ -1,9 +1,7 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
-#include "actors/session/recv_memory.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/told_address.hpp"
-#include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -167,45 +165,6 @@ result<void, start_error> node::impl::open_listeners() {
     return start_error{1, http.error()};
   http_ = *std::move(http);
   return {};
-}
-
-/// What dashboards of WuKongIM v2 ask for, under its names.
-void node::impl::add_known_gauges() {
-  auto add = [this](const char* name, std::function<std::size_t()> read) {
-    stats_->gauge(name, "As WuKongIM v2 names it.", "",
-                  [read] { return static_cast<double>(read()); });
-  };
-  add("app_conn_count", [this] { return gateway_->connection_count(); });
-  add("app_online_user_count", [this] { return sessions_->user_count(); });
-  add("app_online_device_count", [this] { return sessions_->session_count(); });
-}
-
-void node::impl::add_gauges() {
-  add_known_gauges();
-  add_pool_gauges();
-  auto add = [this](const char* name, const char* help, const char* labels,
-                    std::function<double()> read) {
-    stats_->gauge(name, help, labels, std::move(read));
-  };
-  auto as_double = [](auto x) { return static_cast<double>(x); };
-  add("jindou_store_free_bytes", "Free space of the disk of the store.", "",
-      [=, this] { return as_double(replicas_->health().free_bytes.load()); });
-  add("jindou_store_full", "1: the store takes no new messages.", "",
-      [=, this] { return replicas_->health().no_space ? 1.0 : 0.0; });
-  add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
-      [=, this] { return as_double(replicas_->damaged_groups().size()); });
-  add("jindou_messages_damaged", "Messages that cannot be read any more.", "",
-      [=, book = replicas_->damaged_messages()] {
-        return as_double(book->size());
-      });
-  add("jindou_connections", "Open client connections.", "",
-      [=, this] { return as_double(gateway_->connection_count()); });
-  add("jindou_recv_bytes", "Messages that wait for clients or their RECVACK.",
-      "", [=] { return as_double(actors::recv_memory::bytes()); });
-  add("jindou_sessions", "Logged-in sessions.", "",
-      [=, this] { return as_double(sessions_->session_count()); });
-  add("jindou_online_users", "Users with a session.", "",
-      [=, this] { return as_double(sessions_->user_count()); });
 }
 
 } // namespace jindou::app

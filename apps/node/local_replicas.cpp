@@ -1,7 +1,7 @@
 #include "apps/node/local_replicas.hpp"
 
 #include "apps/node/proposer.hpp"
-#include "apps/node/ready_deadline.hpp"
+#include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"

@@ -74,7 +74,6 @@ private:
   void add_gauges();
   void add_known_gauges();
   void add_pool_gauges();
-  void tell_of_pools(actors::inspection::node_parts& to);
   void look_at_open_files();
   std::string not_ready() const;
   void wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;

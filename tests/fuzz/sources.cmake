@@ -23,7 +23,7 @@ set(decoders
     actors/http/server/request_head.cpp actors/http/api/requests.cpp)
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
-     configs/nearest.cpp configs/option_table.cpp configs/options.cpp
+     configs/option_table.cpp configs/options.cpp
      configs/strict_load.cpp configs/value.cpp)
 list(APPEND decoders
      messages/channel_id.cpp messages/command.cpp messages/errc.cpp

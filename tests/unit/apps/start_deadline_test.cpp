@@ -1,4 +1,4 @@
-#include "apps/node/ready_deadline.hpp"
+#include "apps/node/start_deadline.hpp"
 
 #include <gtest/gtest.h>
 

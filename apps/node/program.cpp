@@ -1,0 +1,203 @@
+#include "apps/node/program.hpp"
+
+#include "actors/net/address_list.hpp"
+#include "actors/net/tls_context.hpp"
+#include "apps/node/maintenance.hpp"
+#include "apps/node/node.hpp"
+#include "apps/node/service_notice.hpp"
+#include "apps/node/start_advice.hpp"
+#include "configs/command_line.hpp"
+#include "configs/log_format.hpp"
+#include "configs/logging.hpp"
+#include "messages/visible_text.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <functional>
+#include <future>
+#include <sys/stat.h>
+#include <thread>
+#include <variant>
+
+namespace jindou::app {
+
+namespace {
+
+configs::config_error about(std::string key, const std::string& text) {
+  auto whole = key + ": " + text;
+  return {.key = std::move(key), .text = std::move(whole)};
+}
+
+void warn(const std::string& text) {
+  std::fprintf(stderr, "warning: %s\n", visible(text).c_str());
+}
+
+/// Checks what only the room that uses an option can check: addresses of
+/// proxies and, where nothing is to be run, certificate and key: a start reads
+/// these itself, and what is wrong with them may be over at the next one. Then
+/// it also writes to standard error what is doubtful.
+/// Errors: names option and fault; the loader adds file and line.
+result<void, configs::config_error> check_further(const configs::options& x,
+                                                  bool only_checked) {
+  auto& gateway = x.gateway;
+  auto proxies = actors::address_list::parse(gateway.trusted_proxies);
+  if (!proxies)
+    return about("gateway.trusted-proxies", proxies.error());
+  auto required = actors::address_list::parse(gateway.proxy_header_required);
+  if (!required)
+    return about("gateway.proxy-header-required", required.error());
+  if (!only_checked)
+    return {};
+  for (auto& doubt : doubts(x))
+    warn(doubt);
+  if (gateway.tls_addr.empty() && gateway.wss_addr.empty())
+    return {};
+  auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);
+  if (!tls)
+    return explained(tls.error(), x);
+  if (auto validity = actors::validity_of(**tls); validity.over)
+    warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
+         + "' ended on " + validity.until + "; clients refuse it");
+  return {};
+}
+
+/// Those that end the process.
+sigset_t end_signals() {
+  sigset_t set;
+  sigemptyset(&set);
+  sigaddset(&set, SIGTERM);
+  sigaddset(&set, SIGINT);
+  return set;
+}
+
+/// Blocks all that are waited for in all threads that come later.
+sigset_t block_signals() {
+  auto set = end_signals();
+  sigaddset(&set, SIGHUP);
+  pthread_sigmask(SIG_BLOCK, &set, nullptr);
+  std::signal(SIGPIPE, SIG_IGN);
+  return set;
+}
+
+timespec timespec_of(std::chrono::nanoseconds x) {
+  constexpr std::int64_t second = 1'000'000'000;
+  return {x.count() / second, x.count() % second};
+}
+
+using reload_fun = std::function<void()>;
+
+/// Goes on in a new file if somebody has moved that of the log away.
+void reopen_log(const configs::options& chosen) {
+  if (auto ok = configs::reopen_log(chosen.log); !ok)
+    spdlog::error("[log-not-reopened] node writes on into the file that is "
+                  "open: {}",
+                  ok.error().text);
+}
+
+/// Reads arguments and file again; what is wrong changes nothing.
+void reload(int argc, char** argv, node& running) {
+  auto parsed = configs::parse(argc, argv, check_further);
+  if (auto* fresh = std::get_if<configs::options>(&parsed))
+    return running.reload(*fresh);
+  auto text = std::get<configs::ending>(parsed).text;
+  while (!text.empty() && text.back() == '\n')
+    text.pop_back();
+  spdlog::error("[node-reload-failed] node keeps its options: {}", text);
+}
+
+/// Waits for SIGTERM or SIGINT; SIGHUP makes the node read its files again.
+/// Meanwhile tells a service manager that watches this process whether it
+/// lives.
+void wait_for_end(const sigset_t& set, node& running,
+                  const reload_fun& on_hangup) {
+  auto interval = service::watchdog_interval();
+  for (;;) {
+    auto limit = timespec_of(interval.value_or(std::chrono::hours{1}));
+    auto got = sigtimedwait(&set, nullptr, &limit);
+    if (got > 0 && got != SIGHUP)
+      return;
+    if (got == SIGHUP)
+      on_hangup();
+    if (interval)
+      service::alive_if(running.lives());
+  }
+}
+
+/// SIGTERM and SIGINT end the process at once until it has started: nobody has
+/// been promised anything.
+std::thread watch_start(std::future<void> started) {
+  // By default the first process of a container ignores them.
+  for (auto s : {SIGTERM, SIGINT})
+    std::signal(s, [](int got) { std::_Exit(128 + got); });
+  return std::thread{[started = std::move(started)] {
+    auto set = end_signals();
+    pthread_sigmask(SIG_UNBLOCK, &set, nullptr);
+    started.wait();
+  }};
+}
+
+/// A second signal, or a stop that takes too long, ends the process at once:
+/// what was acknowledged is on disk already. Terminals that close and logs that
+/// are rotated do not.
+void watch_stop(std::chrono::nanoseconds budget) {
+  std::thread{[set = end_signals(), budget] {
+    using clock = std::chrono::steady_clock;
+    auto end = clock::now() + budget + std::chrono::seconds{1};
+    int got = -1;
+    // A debugger that attaches, or SIGCONT, interrupts the wait.
+    while (got < 0 && clock::now() < end) {
+      timespec limit{1, 0};
+      got = sigtimedwait(&set, nullptr, &limit);
+    }
+    std::_Exit(got > 0 ? 128 + got : configs::exit_failed);
+  }}.detach();
+}
+
+} // namespace
+
+int run_program(int argc, char** argv) {
+  umask(077); // messages and tokens are nobody else's
+  auto parsed = configs::parse(argc, argv, check_further);
+  if (auto* end = std::get_if<configs::ending>(&parsed))
+    return configs::finish(*end);
+  auto& chosen = std::get<configs::options>(parsed);
+  if (!chosen.maintenance.backup_to.empty())
+    return backup_to(chosen);
+  if (!chosen.maintenance.restore_from.empty())
+    return restore_from(chosen);
+  auto signals = block_signals();
+  if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {
+    auto text = "jindou-node: " + to_string(ok.error()) + "\n";
+    std::fputs(configs::as_errors(text).c_str(), stderr);
+    return configs::exit_config;
+  }
+  std::promise<void> over;
+  auto start_watch = watch_start(over.get_future());
+  auto started = node::start(chosen);
+  over.set_value();
+  start_watch.join();
+  if (!started) {
+    spdlog::error("[start-failed] {}",
+                  explained(started.error().text, chosen).text);
+    configs::stop_logging();
+    return started.error().code;
+  }
+  (*started)->announce();
+  for (auto& doubt : doubts(chosen))
+    spdlog::warn("[option-doubtful] {}", doubt);
+  service::ready("takes traffic");
+  wait_for_end(signals, **started, [&] {
+    reopen_log(chosen);
+    reload(argc, argv, **started);
+  });
+  service::stopping();
+  watch_stop(chosen.node.shutdown_time);
+  (*started)->stop();
+  configs::stop_logging();
+  return configs::exit_ok;
+}
+
+} // namespace jindou::app
