@@ -21,7 +21,6 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
-#include <future>
 #include <random>
 #include <thread>
 #include <utility>
@@ -31,10 +30,6 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
-
-/// For one group: a healthy one takes milliseconds, a long duplicate window on
-/// a slow disk many seconds.
-constexpr auto ready_limit = 60s;
 
 /// How often the free space of the disk is measured.
 constexpr auto probe_interval = 500ms;
@@ -170,14 +165,10 @@ applier_options_of(const shared_options& config,
 errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
                      std::uint32_t groups) {
   auto put = cluster::first_slot_table(std::nullopt, groups);
-  std::promise<errc> outcome;
-  auto answer = make_reply<std::vector<command::applied>>(
-    [&](const result<std::vector<command::applied>>& x) {
-      outcome.set_value(x ? errc::none : x.error());
-    });
   http_proposer proposer{system, slots};
-  proposer.propose_to(0, {*put}, std::move(answer));
-  return outcome.get_future().get();
+  auto done = await_reply<std::vector<command::applied>>(
+    [&](auto answer) { proposer.propose_to(0, {*put}, std::move(answer)); });
+  return done ? errc::none : done.error();
 }
 
 } // namespace
@@ -286,7 +277,7 @@ void local_replicas::introduce(caf::actor_system& system,
 }
 
 bool local_replicas::wait_until_ready() const {
-  ready_deadline deadline{ready_deadline::clock::now(), ready_limit};
+  ready_deadline deadline{ready_deadline::clock::now(), start_step_max};
   for (;;) {
     auto ready = status_->ready_groups + status_->aside_groups;
     if (ready >= groups_)

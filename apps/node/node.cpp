@@ -1,12 +1,12 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
+#include "apps/node/start_deadline.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <future>
 #include <thread>
 
 namespace jindou::app {
@@ -174,17 +174,14 @@ void node::impl::build_pools() {
 
 /// Before anybody sends. Shape: a group that cannot be read has none.
 void node::impl::read_system_accounts() {
-  using page = result<std::vector<list_member>>;
   auto read = node_functions_of().fetch_members;
   std::string last;
   for (auto more = true; more;) {
-    std::promise<page> answer;
-    read(std::make_shared<fetch_members>(
-      fetch_members{actors::system_accounts::kept_in(), command::list::allow,
-                    last, limits::uids_per_command_max,
-                    make_reply<std::vector<list_member>>(
-                      [&](page x) { answer.set_value(std::move(x)); })}));
-    auto got = answer.get_future().get();
+    auto got = await_reply<std::vector<list_member>>([&](auto answer) {
+      read(std::make_shared<fetch_members>(
+        fetch_members{actors::system_accounts::kept_in(), command::list::allow,
+                      last, limits::uids_per_command_max, std::move(answer)}));
+    });
     if (!got)
       return spdlog::warn("[no-system-accounts] nobody but ____system is one: "
                           "{}",

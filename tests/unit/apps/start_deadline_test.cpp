@@ -24,4 +24,15 @@ TEST(ready_deadline_test, gives_up_when_nothing_gets_ready) {
   EXPECT_FALSE(aut.holds(begin + 61s, 0));
 }
 
+TEST(await_reply_test, returns_what_is_answered) {
+  EXPECT_EQ(*app::await_reply<int>([](auto to) { to->answer(7); }, 0s), 7);
+}
+
+TEST(await_reply_test, gives_up_and_takes_no_harm_from_a_late_answer) {
+  reply_ptr<int> held;
+  auto got = app::await_reply<int>([&](auto to) { held = std::move(to); }, 0s);
+  EXPECT_EQ(got.error(), errc::unknown);
+  held->answer(7);
+}
+
 } // namespace jindou
