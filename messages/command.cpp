@@ -3,12 +3,14 @@
 #include "messages/limits.hpp"
 #include "messages/little_endian.hpp"
 
+#include <array>
 #include <limits>
+#include <type_traits>
 
-// Bodies of all commands but append_message: version u8, then the fields of
-// the struct in their order. A flag, enum or type is u8, flags of a channel are
-// u32, a seq is u64, a name is u16 length + bytes, a token or value u32 length
-// + bytes, a list of uids u16 count + names.
+// Bodies of all commands but append_message: version u8, then their `fields`.
+// A number has the size of its type; a flag, a list and what is `up_to` a last
+// value are u8; a name is u16 length + bytes, a value u32 length + bytes, a
+// channel u8 type + name, names are u16 count + names.
 
 namespace jindou::command {
 
@@ -26,41 +28,46 @@ public:
   }
 
   template <class T>
-  void number(T x) {
+  writer& number(T x) {
     append_le(out_, x);
-  }
-
-  void flag(bool x) {
-    number(static_cast<std::uint8_t>(x ? 1 : 0));
+    return *this;
   }
 
   template <class T>
-  void enumerator(T x) {
+  writer& up_to(T x, T /*last*/) {
     static_assert(sizeof(T) == 1);
-    number(static_cast<std::uint8_t>(x));
+    return number(static_cast<std::uint8_t>(x));
   }
 
-  void name(std::string_view x) {
-    sized<std::uint16_t>(x);
+  writer& flag(bool x) {
+    return number(static_cast<std::uint8_t>(x));
   }
 
-  void value(std::string_view x) {
-    sized<std::uint32_t>(x);
+  writer& list(command::list x) {
+    return number(static_cast<std::uint8_t>(x));
   }
 
-  void channel(const channel_key& x) {
-    number(x.type);
-    name(x.id);
+  writer& name(std::string_view x) {
+    return sized<std::uint16_t>(x);
   }
 
-  void names(const std::vector<std::string>& xs) {
+  writer& value(std::string_view x) {
+    return sized<std::uint32_t>(x);
+  }
+
+  writer& channel(const channel_key& x) {
+    return number(x.type).name(x.id);
+  }
+
+  writer& names(const std::vector<std::string>& xs) {
     if (xs.size() > limits::uids_per_command_max) {
       fits_ = false;
-      return;
+      return *this;
     }
     number(static_cast<std::uint16_t>(xs.size()));
     for (auto& x : xs)
       name(x);
+    return *this;
   }
 
   bool fits() const {
@@ -69,29 +76,33 @@ public:
 
 private:
   template <class Length>
-  void sized(std::string_view x) {
+  writer& sized(std::string_view x) {
     if (x.size() > limits::command_bytes_max
         || x.size() > std::numeric_limits<Length>::max()) {
       fits_ = false;
-      return;
+      return *this;
     }
     number(static_cast<Length>(x.size()));
     append_text(out_, x);
+    return *this;
   }
 
   byte_vector& out_;
   bool fits_ = true;
 };
 
-bool fits_names(const append_message& x, std::string_view id) {
+bool fits_names(const append_message& x) {
   constexpr std::size_t max = std::numeric_limits<std::uint16_t>::max();
   return x.from_uid.size() <= max && x.client_msg_no.size() <= max
-         && id.size() <= max && x.topic.size() <= max
+         && x.channel_id.size() <= max && x.topic.size() <= max
          && x.stream_no.size() <= max && x.sent_id.size() <= max
          && x.payload.size() <= limits::command_bytes_max;
 }
 
-void write(writer& out, byte_vector& bytes, const append_message& x) {
+bool write_body(const append_message& x, byte_vector& bytes) {
+  if (!fits_names(x))
+    return false;
+  writer out{bytes};
   auto id = x.chan_no == 0 ? x.channel_id : std::string_view{};
   out.number(x.message_id);
   out.number(x.chan_no);
@@ -109,102 +120,14 @@ void write(writer& out, byte_vector& bytes, const append_message& x) {
   for (auto text : {x.from_uid, x.client_msg_no, id, x.topic, x.stream_no,
                     x.sent_id, x.payload})
     append_text(bytes, text);
+  return true;
 }
 
-void write(writer& out, const channel_put& x) {
-  out.channel(x.channel);
-  out.number(x.flags);
-  out.flag(x.only_if_missing);
-}
-
-void write(writer& out, const channel_disband& x) {
-  out.channel(x.channel);
-}
-
-void write(writer& out, const members_add& x) {
-  out.channel(x.channel);
-  out.enumerator(x.list);
-  out.flag(x.reset);
-  out.names(x.uids);
-}
-
-void write(writer& out, const members_remove& x) {
-  out.channel(x.channel);
-  out.enumerator(x.list);
-  out.names(x.uids);
-}
-
-void write(writer& out, const members_clear& x) {
-  out.channel(x.channel);
-  out.enumerator(x.list);
-}
-
-void write(writer& out, const user_put& x) {
-  out.name(x.uid);
-  out.name(x.plugin_no);
-}
-
-void write(writer& out, const device_put& x) {
-  out.name(x.uid);
-  out.number(x.flag);
-  out.enumerator(x.level);
-  out.value(x.token);
-}
-
-void write(writer& out, const conversation_put& x) {
-  out.name(x.uid);
-  out.channel(x.channel);
-  out.number(x.kind);
-  out.number(x.read_to);
-  out.number(x.deleted_at);
-  out.enumerator(x.how);
-}
-
-void write(writer& out, const conversation_drop& x) {
-  out.name(x.uid);
-  out.channel(x.channel);
-}
-
-void write(writer& out, const control_put& x) {
-  out.name(x.name);
-  out.value(x.value);
-}
-
-void write(writer& out, const conversations_open& x) {
-  out.channel(x.channel);
-  out.number(x.kind);
-  out.number(x.read_to);
-  out.names(x.uids);
-}
-
-void write(writer& out, const conversation_read& x) {
-  out.name(x.uid);
-  out.channel(x.channel);
-  out.number(x.first);
-  out.number(x.last);
-}
-
-void write(writer& out, const conversations_drop& x) {
-  out.channel(x.channel);
-  out.names(x.uids);
-}
-
-bool write_body(const any& x, byte_vector& out) {
-  writer fields{out};
-  if (auto msg = std::get_if<append_message>(&x)) {
-    if (!fits_names(*msg, msg->channel_id))
-      return false;
-    write(fields, out, *msg);
-    return true;
-  }
-  fields.number(body_version);
-  std::visit(
-    [&](const auto& cmd) {
-      if constexpr (!std::is_same_v<decltype(cmd), const append_message&>)
-        write(fields, cmd);
-    },
-    x);
-  return fields.fits();
+template <class Command>
+bool write_body(const Command& x, byte_vector& bytes) {
+  writer out{bytes};
+  Command::fields(x, out.number(body_version));
+  return out.fits();
 }
 
 /// Reads the fields of one command; whatever is out of range makes it bad.
@@ -216,42 +139,49 @@ public:
   }
 
   template <class T>
-  T number() {
-    return in_.number<T>();
+  body_reader& number(T& x) {
+    x = in_.number<T>();
+    return *this;
   }
 
-  std::uint8_t up_to(std::uint8_t max) {
-    auto res = in_.number<std::uint8_t>();
-    if (res > max)
+  template <class T>
+  body_reader& up_to(T& x, T last) {
+    auto found = in_.number<std::uint8_t>();
+    if (found > static_cast<std::uint8_t>(last))
       in_.refuse();
-    return res;
+    x = static_cast<T>(found);
+    return *this;
   }
 
-  std::string name() {
-    return std::string{in_.text(in_.number<std::uint16_t>())};
+  body_reader& flag(bool& x) {
+    return up_to(x, true);
   }
 
-  std::string value() {
-    return std::string{in_.text(in_.number<std::uint32_t>())};
+  body_reader& list(command::list& x) {
+    return up_to(x, command::list::allow);
   }
 
-  channel_key channel() {
-    auto type = in_.number<std::uint8_t>();
-    return {type, name()};
+  body_reader& name(std::string& x) {
+    x = in_.text(in_.number<std::uint16_t>());
+    return *this;
   }
 
-  command::list list() {
-    return static_cast<command::list>(up_to(2));
+  body_reader& value(std::string& x) {
+    x = in_.text(in_.number<std::uint32_t>());
+    return *this;
   }
 
-  std::vector<std::string> names() {
+  body_reader& channel(channel_key& x) {
+    return number(x.type).name(x.id);
+  }
+
+  body_reader& names(std::vector<std::string>& xs) {
     std::size_t n = in_.number<std::uint16_t>();
     if (n > limits::uids_per_command_max)
       in_.refuse();
-    std::vector<std::string> res;
-    for (std::size_t i = 0; i < n && in_.good(); ++i)
-      res.push_back(name());
-    return res;
+    while (xs.size() < n && in_.good())
+      name(xs.emplace_back());
+    return *this;
   }
 
   bool done() const {
@@ -262,49 +192,14 @@ private:
   le_reader in_;
 };
 
-// Braces are evaluated from left to right, which is the order of the fields.
-
-any read_body(op code, body_reader& in) {
-  switch (code) {
-  case op::append_message: // read_append
-    break;
-  case op::channel_put:
-    return channel_put{in.channel(), in.number<std::uint32_t>(),
-                       in.up_to(1) != 0};
-  case op::channel_disband:
-    return channel_disband{in.channel()};
-  case op::members_add:
-    return members_add{in.channel(), in.list(), in.up_to(1) != 0, in.names()};
-  case op::members_remove:
-    return members_remove{in.channel(), in.list(), in.names()};
-  case op::members_clear:
-    return members_clear{in.channel(), in.list()};
-  case op::user_put:
-    return user_put{in.name(), in.name()};
-  case op::device_put:
-    return device_put{in.name(), in.number<std::uint8_t>(),
-                      static_cast<device_level>(in.up_to(1)), in.value()};
-  case op::conversation_put:
-    return conversation_put{in.name(),
-                            in.channel(),
-                            in.up_to(1),
-                            in.number<message_seq>(),
-                            in.number<message_seq>(),
-                            static_cast<conversation_put::mode>(in.up_to(3))};
-  case op::conversation_drop:
-    return conversation_drop{in.name(), in.channel()};
-  case op::control_put:
-    return control_put{in.name(), in.value()};
-  case op::conversations_open:
-    return conversations_open{in.channel(), in.up_to(1),
-                              in.number<message_seq>(), in.names()};
-  case op::conversation_read:
-    return conversation_read{in.name(), in.channel(), in.number<message_seq>(),
-                             in.number<message_seq>()};
-  case op::conversations_drop:
-    return conversations_drop{in.channel(), in.names()};
-  }
-  return append_message{};
+template <class Command>
+result<any> read_body(byte_span rec) {
+  body_reader in{record::body_of(rec)};
+  Command res;
+  Command::fields(res, in);
+  if (!in.done())
+    return errc::corrupt;
+  return any{std::move(res)};
 }
 
 result<append_message> read_append(byte_span rec) {
@@ -336,6 +231,20 @@ result<append_message> read_append(byte_span rec) {
   return res;
 }
 
+template <>
+result<any> read_body<append_message>(byte_span rec) {
+  auto msg = read_append(rec);
+  return msg ? result<any>{any{*msg}} : result<any>{msg.error()};
+}
+
+template <class... Commands>
+constexpr auto readers_of(std::type_identity<std::variant<Commands...>>) {
+  return std::array{&read_body<Commands>...};
+}
+
+/// In the order of `op`.
+constexpr auto body_readers = readers_of(std::type_identity<any::variant>{});
+
 bool is_command(byte_span rec) {
   return record::has_head(rec)
          && record::peek(rec).kind == record::kind::command;
@@ -365,7 +274,7 @@ errc encode(const any& x, byte_vector& out) {
   store_le(out.data() + start + 12,
            static_cast<std::uint8_t>(record::kind::command));
   store_le(out.data() + start + 13, static_cast<std::uint8_t>(op_of(x)));
-  auto fits = write_body(x, out);
+  auto fits = std::visit([&](auto& cmd) { return write_body(cmd, out); }, x);
   if (fits && out.size() - start <= limits::command_bytes_max)
     return errc::none;
   out.resize(start);
@@ -378,15 +287,7 @@ result<any> decode(byte_span rec) {
   auto code = record::peek(rec).op;
   if (code == 0 || code > op_count)
     return errc::corrupt;
-  if (static_cast<op>(code) == op::append_message) {
-    auto msg = read_append(rec);
-    return msg ? result<any>{any{*msg}} : result<any>{msg.error()};
-  }
-  body_reader in{record::body_of(rec)};
-  auto res = read_body(static_cast<op>(code), in);
-  if (!in.done())
-    return errc::corrupt;
-  return res;
+  return body_readers[code - 1U](rec);
 }
 
 result<append_message> decode_append(byte_span rec) {

@@ -13,6 +13,8 @@
 
 /// Replicated commands: everything that can stand in the log. One struct each;
 /// what apply decides, it decides from these bytes and the applied state alone.
+/// `fields` is the layout of a body, for writing and for reading; command.cpp
+/// says what each kind of field takes.
 namespace jindou::command {
 
 /// Command codes; byte 13 of a record. Written to disk, never renumber.
@@ -40,15 +42,22 @@ struct channel_put {
   std::uint32_t flags = 0;
   bool only_if_missing = false;
 
-  friend bool operator==(const channel_put&, const channel_put&) = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.flags).flag(x.only_if_missing);
+  }
+
+  bool operator==(const channel_put&) const = default;
 };
 
 /// Sets the disband flag if a record exists.
 struct channel_disband {
   channel_key channel;
 
-  friend bool operator==(const channel_disband&, const channel_disband&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel);
+  }
+
+  bool operator==(const channel_disband&) const = default;
 };
 
 /// Adds uids to a list; those on it stay as they are. With `reset` the list is
@@ -60,7 +69,11 @@ struct members_add {
   bool reset = false;
   std::vector<std::string> uids;
 
-  friend bool operator==(const members_add&, const members_add&) = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).list(x.list).flag(x.reset).names(x.uids);
+  }
+
+  bool operator==(const members_add&) const = default;
 };
 
 /// Removes uids from a list.
@@ -69,8 +82,11 @@ struct members_remove {
   command::list list = command::list::subscriber;
   std::vector<std::string> uids;
 
-  friend bool operator==(const members_remove&, const members_remove&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).list(x.list).names(x.uids);
+  }
+
+  bool operator==(const members_remove&) const = default;
 };
 
 /// Empties a list.
@@ -78,7 +94,11 @@ struct members_clear {
   channel_key channel;
   command::list list = command::list::subscriber;
 
-  friend bool operator==(const members_clear&, const members_clear&) = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).list(x.list);
+  }
+
+  bool operator==(const members_clear&) const = default;
 };
 
 /// Makes a user record if it is missing.
@@ -86,7 +106,11 @@ struct user_put {
   std::string uid;
   std::string plugin_no;
 
-  friend bool operator==(const user_put&, const user_put&) = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).name(x.plugin_no);
+  }
+
+  bool operator==(const user_put&) const = default;
 };
 
 /// Makes or overwrites the device record (uid, flag); makes the user, too.
@@ -96,7 +120,12 @@ struct device_put {
   device_level level = device_level::slave;
   std::string token;
 
-  friend bool operator==(const device_put&, const device_put&) = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).number(x.flag).up_to(x.level, device_level::master);
+    f.value(x.token);
+  }
+
+  bool operator==(const device_put&) const = default;
 };
 
 /// Makes a conversation record of `uid`.
@@ -116,8 +145,12 @@ struct conversation_put {
   message_seq deleted_at = 0;
   conversation_put::mode how = mode::if_missing;
 
-  friend bool operator==(const conversation_put&, const conversation_put&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).channel(x.channel).up_to(x.kind, conversation_kind::command);
+    f.number(x.read_to).number(x.deleted_at).up_to(x.how, mode::raise_existing);
+  }
+
+  bool operator==(const conversation_put&) const = default;
 };
 
 /// Deletes a conversation record of `uid`.
@@ -125,8 +158,11 @@ struct conversation_drop {
   std::string uid;
   channel_key channel;
 
-  friend bool operator==(const conversation_drop&, const conversation_drop&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).channel(x.channel);
+  }
+
+  bool operator==(const conversation_drop&) const = default;
 };
 
 /// Sets a named value of the control group (slot map, system accounts).
@@ -134,7 +170,11 @@ struct control_put {
   std::string name;
   std::string value;
 
-  friend bool operator==(const control_put&, const control_put&) = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.name).value(x.value);
+  }
+
+  bool operator==(const control_put&) const = default;
 };
 
 /// Makes a conversation record of each user who has none in this channel.
@@ -147,8 +187,12 @@ struct conversations_open {
   message_seq read_to = 0;
   std::vector<std::string> uids;
 
-  friend bool operator==(const conversations_open&, const conversations_open&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).up_to(x.kind, conversation_kind::command);
+    f.number(x.read_to).names(x.uids);
+  }
+
+  bool operator==(const conversations_open&) const = default;
 };
 
 /// Notes that `uid` has read the messages `first`...`last` of a channel. Counts
@@ -159,8 +203,11 @@ struct conversation_read {
   message_seq first = 1;
   message_seq last = 0;
 
-  friend bool operator==(const conversation_read&, const conversation_read&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).channel(x.channel).number(x.first).number(x.last);
+  }
+
+  bool operator==(const conversation_read&) const = default;
 };
 
 /// Deletes the conversation records that users have with one channel.
@@ -170,11 +217,14 @@ struct conversations_drop {
   channel_key channel;
   std::vector<std::string> uids;
 
-  friend bool operator==(const conversations_drop&, const conversations_drop&)
-    = default;
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).names(x.uids);
+  }
+
+  bool operator==(const conversations_drop&) const = default;
 };
 
-/// One of them; a struct, so that it can be declared ahead.
+/// One of them, in the order of `op`. A struct can be declared ahead.
 struct any
     : std::variant<append_message, channel_put, channel_disband, members_add,
                    members_remove, members_clear, user_put, device_put,

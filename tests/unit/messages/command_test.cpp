@@ -157,6 +157,20 @@ TEST(command_test, accepts_a_changed_byte_only_as_another_valid_command) {
   }
 }
 
+TEST(command_test, refuses_the_first_value_beyond_each_range) {
+  using mode = command::conversation_put::mode;
+  channel_key g{2, "g"};
+  auto list = static_cast<command::list>(3);
+  for (auto& x : command::sequence{
+         command::members_add{g, list, false, {}},
+         command::members_remove{g, list, {}}, command::members_clear{g, list},
+         command::device_put{"u", 0, static_cast<device_level>(2), "t"},
+         command::conversation_put{"u", g, 2, 0, 0, mode::raise},
+         command::conversation_put{"u", g, 1, 0, 0, static_cast<mode>(4)},
+         command::conversations_open{g, 2, 0, {}}})
+    EXPECT_FALSE(command::decode(encoded(x))) << x.index();
+}
+
 TEST(command_test, leaves_the_id_out_when_the_number_is_known) {
   auto msg = sample_message();
   msg.chan_no = 5;
