@@ -1,125 +1,118 @@
 #include "storage/schema.hpp"
 
+#include "messages/assert.hpp"
+#include "messages/command.hpp"
+#include "storage/columns.hpp"
+#include "storage/state/rows.hpp"
+
 #include <array>
 
 namespace jindou::storage::schema {
 
 namespace {
 
-constexpr std::string_view schema_1 = R"sql(
-CREATE TABLE log(pos INTEGER PRIMARY KEY, rec BLOB NOT NULL) STRICT;
-CREATE TABLE ix(k INTEGER PRIMARY KEY, b BLOB NOT NULL) STRICT;
-CREATE TABLE head(k INTEGER PRIMARY KEY, b BLOB NOT NULL) STRICT;
-CREATE TABLE journal(k INTEGER PRIMARY KEY, b BLOB NOT NULL) STRICT;
-CREATE TABLE dedupe(k INTEGER PRIMARY KEY, b BLOB NOT NULL) STRICT;
-CREATE TABLE replica(
-  rep INTEGER PRIMARY KEY, grp INTEGER NOT NULL, replica_id INTEGER NOT NULL,
-  state INTEGER NOT NULL, term INTEGER NOT NULL, vote INTEGER NOT NULL,
-  first_index INTEGER NOT NULL, first_term INTEGER NOT NULL,
-  first_members BLOB NOT NULL) STRICT;
-CREATE UNIQUE INDEX replica_one ON replica(grp) WHERE state IN (1,4);
-CREATE TABLE cut(
-  rep INTEGER PRIMARY KEY, cut_no INTEGER NOT NULL, applied INTEGER NOT NULL,
-  applied_term INTEGER NOT NULL, digest INTEGER NOT NULL,
-  log_time INTEGER NOT NULL, apply_schema INTEGER NOT NULL,
-  feature_level INTEGER NOT NULL, members BLOB NOT NULL, terms BLOB NOT NULL,
-  next_chan INTEGER NOT NULL, dd_first INTEGER NOT NULL,
-  dd_next INTEGER NOT NULL, keep_from INTEGER NOT NULL,
-  hook_cursor INTEGER NOT NULL, log_block BLOB NOT NULL) STRICT;
-CREATE TABLE store_meta(name TEXT PRIMARY KEY, value ANY NOT NULL)
-  STRICT, WITHOUT ROWID;
-CREATE TABLE channel(
-  k INTEGER PRIMARY KEY, rep INTEGER NOT NULL, type INTEGER NOT NULL,
-  id TEXT NOT NULL, flags INTEGER NOT NULL, members INTEGER NOT NULL,
-  denied INTEGER NOT NULL, allowed INTEGER NOT NULL,
-  list_version INTEGER NOT NULL, created INTEGER NOT NULL,
-  updated INTEGER NOT NULL) STRICT;
-CREATE UNIQUE INDEX channel_key ON channel(rep, type, id);
-CREATE TABLE member(
-  k INTEGER NOT NULL, list INTEGER NOT NULL, uid TEXT NOT NULL,
-  since INTEGER NOT NULL, PRIMARY KEY(k, list, uid)) STRICT, WITHOUT ROWID;
-CREATE TABLE msg_event(
-  k INTEGER NOT NULL, client_msg_no TEXT NOT NULL, event_key TEXT NOT NULL,
-  seq INTEGER NOT NULL, status INTEGER NOT NULL, body BLOB NOT NULL,
-  PRIMARY KEY(k, client_msg_no, event_key)) STRICT, WITHOUT ROWID;
-CREATE TABLE user(
-  rep INTEGER NOT NULL, uid TEXT NOT NULL, plugin_no TEXT NOT NULL,
-  created INTEGER NOT NULL, PRIMARY KEY(rep, uid)) STRICT, WITHOUT ROWID;
-CREATE TABLE device(
-  rep INTEGER NOT NULL, uid TEXT NOT NULL, flag INTEGER NOT NULL,
-  level INTEGER NOT NULL, token TEXT NOT NULL, updated INTEGER NOT NULL,
-  PRIMARY KEY(rep, uid, flag)) STRICT, WITHOUT ROWID;
-CREATE TABLE conversation(
-  rep INTEGER NOT NULL, uid TEXT NOT NULL, type INTEGER NOT NULL,
-  id TEXT NOT NULL, kind INTEGER NOT NULL, read_to INTEGER NOT NULL,
-  deleted_at INTEGER NOT NULL, created INTEGER NOT NULL,
-  updated INTEGER NOT NULL, PRIMARY KEY(rep, uid, type, id))
-  STRICT, WITHOUT ROWID;
-CREATE TABLE control(
-  rep INTEGER NOT NULL, name TEXT NOT NULL, value BLOB NOT NULL,
-  PRIMARY KEY(rep, name)) STRICT, WITHOUT ROWID;
-CREATE TABLE quarantine(
-  no INTEGER PRIMARY KEY, at INTEGER NOT NULL, actor TEXT NOT NULL,
-  event INTEGER NOT NULL, reason TEXT NOT NULL, body BLOB NOT NULL) STRICT;
-)sql";
-
-/// The tables are the same; both formats of duplicates are read.
-constexpr std::string_view schema_2;
-
-/// The tables are the same; the log may have `conversations_open`.
-constexpr std::string_view schema_3;
-
-/// The log may have `conversations_drop`, too. Who sent the messages that it
-/// has already is looked up when somebody asks: a start does not read them all.
-constexpr std::string_view schema_4 = R"sql(
-CREATE TABLE sender(
-  k INTEGER NOT NULL, uid TEXT NOT NULL, seq INTEGER NOT NULL,
-  exact INTEGER NOT NULL, PRIMARY KEY(k, uid)) STRICT, WITHOUT ROWID;
-INSERT INTO store_meta(name, value)
-  SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;
-)sql";
-
 constexpr std::array all_migrations{
-  migration{0, schema_1}, migration{1, schema_2}, migration{2, schema_3},
-  migration{3, schema_4}};
+  migration{0, 11},
+  // Rows of duplicates know the sender, which earlier programs would take for
+  // damage. Both formats are read.
+  migration{1, 11},
+  // Commands alone.
+  migration{2, 13},
+  // Records of format 2; who sent last to a channel. Who sent what is there
+  // already is looked up when somebody asks: a start does not read it all.
+  migration{3, 14,
+            "INSERT INTO store_meta(name, value) "
+            "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
+};
 
-using names = std::span<const std::string_view>;
+static_assert(std::ssize(all_migrations) == version);
+static_assert(all_migrations.back().last_op == command::op_count,
+              "a new command needs a store version that no release has: "
+              "earlier programs would pass over it");
 
-constexpr std::array<std::string_view, 1> key_pos{"pos"};
-constexpr std::array<std::string_view, 1> key_k{"k"};
-constexpr std::array<std::string_view, 1> key_rep{"rep"};
-constexpr std::array<std::string_view, 1> key_name{"name"};
-constexpr std::array<std::string_view, 1> key_no{"no"};
-constexpr std::array<std::string_view, 3> key_member{"k", "list", "uid"};
-constexpr std::array<std::string_view, 3> key_event{"k", "client_msg_no",
-                                                    "event_key"};
-constexpr std::array<std::string_view, 2> key_sender{"k", "uid"};
-constexpr std::array<std::string_view, 2> key_user{"rep", "uid"};
-constexpr std::array<std::string_view, 3> key_device{"rep", "uid", "flag"};
-constexpr std::array<std::string_view, 4> key_conversation{"rep", "uid", "type",
-                                                           "id"};
-constexpr std::array<std::string_view, 2> key_control{"rep", "name"};
+/// In the order of `value`.
+constexpr std::array sql_types{"INTEGER", "TEXT", "BLOB"};
 
-// In the order of `table`.
-constexpr std::array<shape, table_count> shapes{{
-  {"log", key_pos, 2},
-  {"ix", key_k, 2},
-  {"head", key_k, 2},
-  {"journal", key_k, 2},
-  {"dedupe", key_k, 2},
-  {"replica", key_rep, 9},
-  {"cut", key_rep, 16},
-  {"store_meta", key_name, 2},
-  {"channel", key_k, 11},
-  {"member", key_member, 4},
-  {"msg_event", key_event, 6},
-  {"user", key_user, 4},
-  {"device", key_device, 6},
-  {"conversation", key_conversation, 9},
-  {"control", key_control, 3},
-  {"quarantine", key_no, 6},
-  {"sender", key_sender, 4},
-}};
+/// Adds the columns of a row to those that say whose it is.
+template <class Row>
+shape with(shape res) {
+  res.owner_columns = static_cast<int>(res.columns.size());
+  const Row row{};
+  Row::columns(row, [&](const column& x, const auto& member) {
+    JINDOU_ASSERT(x.since <= version);
+    res.columns.push_back(
+      {x.name, sql_types[column_value(member).index()], x.since});
+  });
+  return res;
+}
+
+constexpr auto replica_index
+  = "CREATE UNIQUE INDEX replica_one ON replica(grp) WHERE state IN (1,4);";
+constexpr auto channel_index
+  = "CREATE UNIQUE INDEX channel_key ON channel(rep, type, id);";
+
+/// In the order of `table`.
+std::array<shape, table_count> all_shapes() {
+  return {{
+    {"log", 1, {{"pos"}, {"rec", "BLOB"}}},
+    {"ix", 1, {{"k"}, {"b", "BLOB"}}},
+    {"head", 1, {{"k"}, {"b", "BLOB"}}},
+    {"journal", 1, {{"k"}, {"b", "BLOB"}}},
+    {"dedupe", 1, {{"k"}, {"b", "BLOB"}}},
+    with<replica_row>({"replica", 1, {}, replica_index}),
+    with<cut_row>({"cut", 1, {}}),
+    {"store_meta", 1, {{"name", "TEXT"}, {"value", "ANY"}}},
+    with<channel_row>({"channel", 1, {{"k"}, {"rep"}}, channel_index}),
+    with<member_row>({"member", 3, {{"k"}, {"list"}}}),
+    {"msg_event",
+     3,
+     {{"k"},
+      {"client_msg_no", "TEXT"},
+      {"event_key", "TEXT"},
+      {"seq"},
+      {"status"},
+      {"body", "BLOB"}}},
+    with<user_row>({"user", 2, {{"rep"}}}),
+    with<device_row>({"device", 3, {{"rep"}}}),
+    with<conversation_row>({"conversation", 4, {{"rep"}}}),
+    {"control", 2, {{"rep"}, {"name", "TEXT"}, {"value", "BLOB"}}},
+    with<event_to_keep>({"quarantine", 1, {{"no"}}}),
+    with<last_sent>({"sender", 2, {{"k"}, {"uid", "TEXT"}}, "", 4}),
+  }};
+}
+
+std::string first_names(const shape& of, std::size_t n) {
+  std::string res;
+  for (auto& x : std::span{of.columns}.first(n))
+    res.append(res.empty() ? "" : ", ").append(x.name);
+  return res;
+}
+
+std::string declared(const typed_column& x) {
+  return std::string{x.name}.append(" ").append(x.type);
+}
+
+/// Later columns are added by their migrations, in a new store as in an old
+/// one.
+std::string create_sql(const shape& of) {
+  auto single = of.key_columns == 1;
+  auto res = "CREATE TABLE " + of.name + "(" + declared(of.columns[0])
+             + (single ? " PRIMARY KEY" : " NOT NULL");
+  for (auto& x : std::span{of.columns}.subspan(1))
+    if (x.since <= of.since)
+      res.append(", ").append(declared(x)).append(" NOT NULL");
+  if (!single)
+    res += ", PRIMARY KEY(" + first_names(of, of.key_columns) + ")";
+  auto rowid = single && of.columns[0].type == "INTEGER";
+  res += rowid ? ") STRICT;" : ") STRICT, WITHOUT ROWID;";
+  return res.append(of.index_sql);
+}
+
+const char* default_of(const typed_column& x) {
+  if (x.type == "TEXT")
+    return "''";
+  return x.type == "BLOB" ? "x''" : "0";
+}
 
 } // namespace
 
@@ -151,8 +144,10 @@ result<void> migrate(connection& db, std::int64_t from) {
   for (auto& step : all_migrations) {
     if (step.from < from)
       continue;
-    auto done = db.run(std::string{step.sql});
-    if (!done)
+    std::string sql;
+    for (std::size_t i = 0; i < table_count; ++i)
+      sql += change_sql(shape_of(static_cast<table>(i)), step.from + 1);
+    if (auto done = db.run(sql.append(step.sql)); !done)
       return done;
   }
   return db.run("PRAGMA application_id=" + std::to_string(application_id)
@@ -160,16 +155,32 @@ result<void> migrate(connection& db, std::int64_t from) {
 }
 
 const shape& shape_of(table t) {
+  // Never destroyed: a thread may still write while the process ends.
+  static const auto& shapes = *new auto(all_shapes());
   return shapes[static_cast<std::size_t>(t)];
+}
+
+std::string change_sql(const shape& of, std::int64_t to) {
+  if (to == of.since)
+    return create_sql(of);
+  std::string res;
+  for (auto& x : of.columns)
+    if (to > of.since && x.since == to)
+      res += "ALTER TABLE " + of.name + " ADD COLUMN " + declared(x)
+             + " NOT NULL DEFAULT " + default_of(x) + ";";
+  return res;
+}
+
+std::string column_names(table t) {
+  return first_names(shape_of(t), shape_of(t).columns.size());
 }
 
 std::string insert_sql(table t) {
   auto& s = shape_of(t);
   // Plain for the log: a position taken twice is a bug that must show.
   std::string res = t == table::log ? "INSERT INTO " : "REPLACE INTO ";
-  res += s.name;
-  res += " VALUES(?";
-  for (int i = 1; i < s.columns; ++i)
+  res += s.name + "(" + column_names(t) + ") VALUES(?";
+  for (std::size_t i = 1; i < s.columns.size(); ++i)
     res += ",?";
   return res + ")";
 }
@@ -178,11 +189,10 @@ std::string insert_sql(table t) {
 /// all share: a list of a million members is noticed.
 std::string drop_sql(table t, std::size_t columns) {
   auto& s = shape_of(t);
-  std::string res = "DELETE FROM ";
-  res += s.name;
+  auto res = "DELETE FROM " + s.name;
   for (std::size_t i = 0; i < columns; ++i) {
     res += i == 0 ? " WHERE " : " AND ";
-    res += s.key[i];
+    res += s.columns[i].name;
     res += "=?";
   }
   return res;
@@ -190,11 +200,8 @@ std::string drop_sql(table t, std::size_t columns) {
 
 std::string drop_range_sql(table t) {
   auto& s = shape_of(t);
-  std::string res = "DELETE FROM ";
-  res += s.name;
-  res += " WHERE ";
-  res += s.key[0];
-  return res + " BETWEEN ? AND ?";
+  return "DELETE FROM " + s.name + " WHERE " + first_names(s, 1)
+         + " BETWEEN ? AND ?";
 }
 
 } // namespace jindou::storage::schema

@@ -3,7 +3,9 @@
 #include "storage/sqlite.hpp"
 
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 /// Tables of the store, their versions, and the SQL that a row needs.
 namespace jindou::storage::schema {
@@ -11,16 +13,16 @@ namespace jindou::storage::schema {
 /// "jdou": says that a file is ours. Written to disk, never change.
 constexpr std::int64_t application_id = 0x6a646f75;
 
-/// What this program writes; earlier programs must not open the file. 2: rows
-/// of duplicates know the sender, which they would take for damage. 3: the log
-/// has commands that they would pass over. 4: records of format 2; who sent
-/// last to a channel; `conversations_drop`.
+/// What this program writes; earlier programs must not open the file.
 constexpr std::int64_t version = 4;
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {
   std::int64_t from;
-  std::string_view sql;
+  /// The log may have the commands up to this code from then on.
+  unsigned last_op;
+  /// Runs when the new tables and columns are there.
+  std::string_view sql = {};
 };
 
 std::span<const migration> migrations();
@@ -33,17 +35,35 @@ result<std::int64_t> check(connection& db);
 /// the version.
 result<void> migrate(connection& db, std::int64_t from);
 
+/// A column as SQL declares it; `since` as in `column`.
+struct typed_column {
+  std::string_view name;
+  std::string_view type = "INTEGER";
+  std::int64_t since = 1;
+};
+
 /// Name and columns of a table as the store writes them.
 struct shape {
-  std::string_view name;
-  /// Columns of the primary key, in order; the first ones of the table.
-  std::span<const std::string_view> key;
-  std::uint8_t columns;
+  std::string name;
+  /// So many of the first columns are the primary key.
+  std::size_t key_columns;
+  std::vector<typed_column> columns;
+  std::string_view index_sql = {};
+  /// The version that brought the table.
+  std::int64_t since = 1;
+  /// So many stand in front of the `columns` of its row struct.
+  int owner_columns = 0;
 };
 
 constexpr std::size_t table_count = 17;
 
 const shape& shape_of(table t);
+
+/// Makes of a table what version `to` brought: all, some columns, or nothing.
+std::string change_sql(const shape& of, std::int64_t to);
+
+/// Returns the names of all columns, with commas.
+std::string column_names(table t);
 
 std::string insert_sql(table t);
 

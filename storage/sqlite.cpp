@@ -273,13 +273,7 @@ result<bool> statement::step() {
 }
 
 result<void> statement::run() {
-  for (;;) {
-    auto row = step();
-    if (!row)
-      return row.error();
-    if (!*row)
-      return {};
-  }
+  return each([] {});
 }
 
 void statement::reset() {

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 struct sqlite3;
 struct sqlite3_backup;
@@ -125,6 +126,24 @@ public:
   /// error the statement is as new.
   result<bool> step();
 
+  /// Calls `f` at each row. If it returns a result, an error in that ends it.
+  template <class F>
+  result<void> each(F f) {
+    for (;;) {
+      auto more = step();
+      if (!more)
+        return more.error();
+      if (!*more)
+        return {};
+      if constexpr (std::is_void_v<decltype(f())>) {
+        f();
+      } else if (auto done = f(); !done) {
+        reset();
+        return done;
+      }
+    }
+  }
+
   /// Runs to the end; rows are skipped.
   result<void> run();
 
@@ -135,6 +154,11 @@ public:
   std::int64_t integer(int column) const;
   std::string_view text(int column) const;
   byte_span blob(int column) const;
+
+  byte_vector bytes(int column) const {
+    auto x = blob(column);
+    return {x.begin(), x.end()};
+  }
 
 private:
   void bind_number(int i, std::int64_t x);

@@ -124,23 +124,4 @@ jindou::result<std::vector<raft::term_run>> decode_terms(byte_span bytes) {
   return res;
 }
 
-row_put put_of(const replica_row& x) {
-  return {table::replica,
-          {number(x.rep), number(x.group), number(x.replica_id),
-           number(static_cast<std::uint8_t>(x.state)),
-           number(x.hard_state.term), number(x.hard_state.vote),
-           number(x.first_index), number(x.first_term),
-           encode(x.first_members)}};
-}
-
-row_put put_of(const cut_row& x) {
-  return {table::cut,
-          {number(x.rep), number(x.cut_no), number(x.applied),
-           number(x.applied_term), number(x.digest), number(x.log_time),
-           number(x.apply_schema), number(x.feature_level), encode(x.members),
-           encode(x.terms), number(x.next_chan), number(x.dd_first),
-           number(x.dd_next), number(x.keep_from), number(x.hook_cursor),
-           x.log_block}};
-}
-
 } // namespace jindou::storage

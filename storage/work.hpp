@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/limits.hpp"
+#include "messages/log_time.hpp"
 #include "messages/raft.hpp"
 #include "messages/result.hpp"
 #include "messages/store.hpp"
@@ -9,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -83,6 +86,17 @@ enum class table : std::uint8_t {
 /// INTEGER, TEXT or BLOB.
 using value = std::variant<std::int64_t, std::string, byte_vector>;
 
+/// A column as the `columns` of a row name it. That list is the only one: the
+/// SQL of the table, its migrations, writing and reading are made from it.
+struct column {
+  std::string_view name;
+  /// A number beyond these is damage; one below 0 counts as above everything.
+  std::uint64_t least = 0;
+  std::uint64_t most = ~std::uint64_t{0};
+  /// The store version that added it to its table; older rows say 0 or "".
+  std::int64_t since = 1;
+};
+
 /// A whole row, columns in the order of the schema; replaces one of that key.
 struct row_put {
   table into = table::log;
@@ -125,6 +139,25 @@ struct state_change {
   std::vector<row_put> puts;
   /// Chosen by the applier, to know its own work again.
   std::uint64_t number = 0;
+};
+
+/// An event that failed twice, for the table of this node.
+struct event_to_keep {
+  std::int64_t at = 0; // milliseconds
+  std::string_view actor;
+  std::uint16_t event = 0;
+  std::string_view reason;
+  byte_span body;
+
+  static constexpr auto in = table::quarantine;
+
+  static void columns(auto& x, auto&& f) {
+    f({"at"}, x.at);
+    f({"actor"}, x.actor);
+    f({"event"}, x.event);
+    f({"reason"}, x.reason);
+    f({"body"}, x.body);
+  }
 };
 
 // -- keys ---------------------------------------------------------------------
@@ -171,6 +204,15 @@ enum class replica_state : std::uint8_t {
   quarantined = 4,
 };
 
+/// Ids: what SQLite can hold.
+constexpr std::uint64_t id_max = ~std::uint64_t{0} >> 1;
+/// Each start needs a higher term than the last one.
+constexpr std::uint64_t term_max = id_max >> 1;
+/// Indexes beyond have no key in `ix`.
+constexpr std::uint64_t index_max = std::uint64_t{1} << 42;
+/// Numbers of cuts and of duplicate records go on from here.
+constexpr std::uint64_t ordinal_max = serial_max / 2;
+
 /// A row of `replica`.
 struct replica_row {
   rep_t rep = 0;
@@ -181,6 +223,20 @@ struct replica_row {
   raft::log_index first_index = 1;
   raft::term_t first_term = 1;
   raft::membership first_members;
+
+  static constexpr auto in = table::replica;
+
+  static void columns(auto& x, auto&& f) {
+    f({"rep", 1, rep_max}, x.rep);
+    f({"grp", 0, limits::slots}, x.group);
+    f({"replica_id", 1, id_max}, x.replica_id);
+    f({"state", 1, 4}, x.state);
+    f({"term", 1, term_max}, x.hard_state.term);
+    f({"vote", 0, id_max}, x.hard_state.vote);
+    f({"first_index", 1, index_max}, x.first_index);
+    f({"first_term", 1, term_max}, x.first_term);
+    f({"first_members"}, x.first_members);
+  }
 
   friend bool operator==(const replica_row&, const replica_row&) = default;
 };
@@ -205,6 +261,27 @@ struct cut_row {
   raft::log_index hook_cursor = 0;
   /// Open block of channel 0; empty = no entry yet.
   byte_vector log_block;
+
+  static constexpr auto in = table::cut;
+
+  static void columns(auto& x, auto&& f) {
+    f({"rep"}, x.rep);
+    f({"cut_no", 0, ordinal_max}, x.cut_no);
+    f({"applied", 1, index_max}, x.applied);
+    f({"applied_term", 1, term_max}, x.applied_term);
+    f({"digest"}, x.digest);
+    f({"log_time", 0, log_time_end}, x.log_time);
+    f({"apply_schema", 1, UINT32_MAX}, x.apply_schema);
+    f({"feature_level", 0, UINT32_MAX}, x.feature_level);
+    f({"members"}, x.members);
+    f({"terms"}, x.terms);
+    f({"next_chan", 1, chan_max}, x.next_chan);
+    f({"dd_first", 0, ordinal_max}, x.dd_first);
+    f({"dd_next", x.dd_first, ordinal_max}, x.dd_next);
+    f({"keep_from", 0, index_max}, x.keep_from);
+    f({"hook_cursor", 0, index_max}, x.hook_cursor);
+    f({"log_block"}, x.log_block);
+  }
 
   friend bool operator==(const cut_row&, const cut_row&) = default;
 };
@@ -277,8 +354,5 @@ jindou::result<raft::membership> decode_membership(byte_span bytes);
 /// Term runs as a blob: version u8, n u32, then per run first u64, term u64.
 byte_vector encode(const std::vector<raft::term_run>& x);
 jindou::result<std::vector<raft::term_run>> decode_terms(byte_span bytes);
-
-row_put put_of(const replica_row& x);
-row_put put_of(const cut_row& x);
 
 } // namespace jindou::storage

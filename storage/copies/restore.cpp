@@ -1,6 +1,7 @@
 #include "storage/copies/restore.hpp"
 
 #include "messages/record.hpp"
+#include "storage/columns.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"

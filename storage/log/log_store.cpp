@@ -3,6 +3,7 @@
 #include "messages/assert.hpp"
 #include "messages/limits.hpp"
 #include "messages/mutant.hpp"
+#include "storage/columns.hpp"
 #include "storage/log/checkpoint_plan.hpp"
 #include "storage/log/file_watch.hpp"
 #include "storage/log/row_writer.hpp"
@@ -277,11 +278,7 @@ result<void> log_store::inner::append(writable& to, const raft::entry& x) {
 }
 
 result<void> log_store::inner::write_event(const event_to_keep& x) {
-  value body = byte_vector{x.body.begin(), x.body.end()};
-  row_put row{table::quarantine,
-              {next_event, x.at, std::string{x.actor}, std::int64_t{x.event},
-               std::string{x.reason}, std::move(body)}};
-  if (auto done = rows.put(row); !done)
+  if (auto done = rows.put(put_of(x, next_event)); !done)
     return done;
   auto oldest = next_event - std::int64_t{limits::quarantine_rows_max};
   ++next_event;

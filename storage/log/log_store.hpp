@@ -12,15 +12,6 @@
 
 namespace jindou::storage {
 
-/// An event that failed twice, for the table of this node.
-struct event_to_keep {
-  std::int64_t at = 0; // milliseconds
-  std::string_view actor;
-  std::uint16_t event = 0;
-  std::string_view reason;
-  byte_span body;
-};
-
 /// Everything that one transaction writes, in this order.
 struct write_batch {
   const state_change* cut = nullptr;

@@ -9,12 +9,7 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
   statement rows{db_, "SELECT no, at, actor, event, reason, length(body) "
                       "FROM quarantine WHERE ?1 IN (0, no) ORDER BY no DESC"};
   rows.bind(no);
-  for (;;) {
-    auto more = rows.step();
-    if (!more)
-      return more.error();
-    if (!*more)
-      return res;
+  auto done = rows.each([&] {
     quarantined_event x;
     x.no = rows.integer(0);
     x.at_ms = rows.integer(1);
@@ -23,7 +18,10 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
     x.reason = rows.text(4);
     x.body_bytes = static_cast<std::uint64_t>(rows.integer(5));
     res.push_back(std::move(x));
-  }
+  });
+  if (!done)
+    return done.error();
+  return res;
 }
 
 result<void> quarantine_table::drop(std::int64_t no) {

@@ -34,15 +34,10 @@ result<reader> reader::open(const store_options& options) {
 
 result<void> reader::read_groups() {
   statement rows{db_, "SELECT rep, grp FROM replica"};
-  for (;;) {
-    auto more = rows.step();
-    if (!more)
-      return more.error();
-    if (!*more)
-      return {};
+  return rows.each([&] {
     groups_[static_cast<rep_t>(rows.integer(0))]
       = static_cast<group_id>(rows.integer(1));
-  }
+  });
 }
 
 /// Whole, and of the replica that its rep says.

@@ -20,7 +20,8 @@ result<void> row_writer::mark(rep_t rep, replica_state state) {
 }
 
 result<void> row_writer::put(const row_put& row) {
-  JINDOU_ASSERT(row.columns.size() == schema::shape_of(row.into).columns);
+  JINDOU_ASSERT(row.columns.size()
+                == schema::shape_of(row.into).columns.size());
   auto& place = puts_[static_cast<std::size_t>(row.into)];
   auto& insert = prepared(place, [&] { return schema::insert_sql(row.into); });
   for (std::size_t i = 0; i < row.columns.size(); ++i)
@@ -30,7 +31,7 @@ result<void> row_writer::put(const row_put& row) {
 
 result<void> row_writer::drop(const row_drop& rows) {
   auto n = rows.key.size();
-  JINDOU_ASSERT(n > 0 && n <= schema::shape_of(rows.from).key.size());
+  JINDOU_ASSERT(n > 0 && n <= schema::shape_of(rows.from).key_columns);
   auto& remove = prepared(drops_[{rows.from, n}],
                           [&] { return schema::drop_sql(rows.from, n); });
   for (std::size_t i = 0; i < n; ++i)

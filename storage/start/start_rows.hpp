@@ -4,9 +4,6 @@
 
 namespace jindou::storage {
 
-/// Reads a number that was written by its bits: SQLite has no unsigned ones.
-std::uint64_t number(const statement& row, int column);
-
 /// Reads the rows of all replicas. What is damaged in one sets it aside.
 result<void> read_replicas(connection& db, start_report& report);
 

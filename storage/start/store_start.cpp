@@ -3,6 +3,7 @@
 #include "messages/hex.hpp"
 #include "messages/limits.hpp"
 #include "messages/mutant.hpp"
+#include "storage/columns.hpp"
 #include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/start/damage_list.hpp"
@@ -112,13 +113,9 @@ error gone(const std::string& path, const std::string& sign) {
 
 result<void> read_identity(connection& db, start_report& report) {
   statement rows{db, "SELECT name, value FROM store_meta"};
-  for (;;) {
-    auto more = rows.step();
-    if (!more)
-      return more.error();
-    if (!*more)
-      return {};
+  return rows.each([&] {
     auto name = rows.text(0);
+    auto bits = static_cast<std::uint64_t>(rows.integer(1));
     if (name == "data_uuid")
       report.data_uuid = rows.text(1);
     else if (name == "cluster_id")
@@ -126,16 +123,16 @@ result<void> read_identity(connection& db, start_report& report) {
     else if (name == "node_id")
       report.node_id = static_cast<node_id>(rows.integer(1));
     else if (name == "boot_id")
-      report.boot_id = number(rows, 1);
+      report.boot_id = bits;
     else if (name == "clean_pos")
-      report.clean_pos = number(rows, 1);
+      report.clean_pos = bits;
     else if (name == "unnoted_to")
-      report.unnoted_to = number(rows, 1);
+      report.unnoted_to = bits;
     else if (name == "restored_at")
-      report.restored_at = number(rows, 1);
+      report.restored_at = bits;
     else if (auto x = damaged_row_of(name, rows.text(1)))
       report.damaged.push_back(*std::move(x));
-  }
+  });
 }
 
 /// What a start finds out of each replica: who is damaged now, and who was set

@@ -1,5 +1,7 @@
 #include "storage/state/member_overlay.hpp"
 
+#include "storage/columns.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -121,13 +123,11 @@ void member_overlay::seal(state_change& to) {
   });
   changes_.seal([&](const member_key& key, const auto& since) {
     auto& [chan_no, list, uid] = key;
-    std::vector<value> columns{chan_key(rep_, chan_no), code(list), uid};
-    if (since) {
-      columns.emplace_back(number(*since));
-      to.puts.push_back({table::member, std::move(columns)});
-    } else {
-      to.drops.push_back({table::member, std::move(columns)});
-    }
+    auto chan = chan_key(rep_, chan_no);
+    if (since)
+      to.puts.push_back(put_of(member_row{{uid, *since}}, chan, list));
+    else
+      to.drops.push_back({table::member, {chan, code(list), uid}});
   });
 }
 

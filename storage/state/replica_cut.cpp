@@ -1,5 +1,6 @@
 #include "messages/assert.hpp"
 #include "messages/mutant.hpp"
+#include "storage/columns.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <algorithm>
@@ -17,31 +18,6 @@ constexpr std::size_t dedupe_drops_max = 64;
 /// next cut, half a page at most: a node that cuts for every message would
 /// leave 259,200 rows of one record behind in three days.
 constexpr std::size_t dedupe_row_short = 256;
-
-row_put put_of(std::int64_t key, const channel_row& x, rep_t rep) {
-  return {table::channel,
-          {key, number(rep), number(x.key.type), x.key.id, number(x.flags),
-           number(x.counts[0]), number(x.counts[1]), number(x.counts[2]),
-           number(x.list_version), number(x.created), number(x.updated)}};
-}
-
-row_put put_of(const user_row& x, rep_t rep) {
-  return {table::user, {number(rep), x.uid, x.plugin_no, number(x.created)}};
-}
-
-row_put put_of(const device_row& x, rep_t rep) {
-  return {table::device,
-          {number(rep), x.uid, number(x.flag),
-           number(static_cast<std::uint8_t>(x.level)), x.token,
-           number(x.updated)}};
-}
-
-row_put put_of(const conversation_row& x, rep_t rep) {
-  return {table::conversation,
-          {number(rep), x.uid, number(x.channel.type), x.channel.id,
-           number(x.kind), number(x.read_to), number(x.deleted_at),
-           number(x.created), number(x.updated)}};
-}
 
 } // namespace
 
@@ -66,7 +42,7 @@ state_change replica_store::seal() {
   seal_dedupe(res);
   mark_.log_block = log_open_.encode();
   JINDOU_MUTANT_POINT("cut-too-far", ++res.applied; ++mark_.applied);
-  res.puts.push_back(storage::put_of(mark_));
+  res.puts.push_back(put_of(mark_));
   JINDOU_MUTANT_POINT("cut-too-far", --mark_.applied);
   sealed_applied_ = mark_.applied;
   cut_under_way_ = true;
@@ -117,7 +93,7 @@ void replica_store::seal_channels(state_change& to) {
     JINDOU_ASSERT(c != nullptr && c->row_open);
     c->row_open = false;
     c->row_sealed = true;
-    to.puts.push_back(put_of(chan_key(rep(), chan_no), c->row, rep()));
+    to.puts.push_back(put_of(c->row, chan_key(rep(), chan_no), rep()));
   }
   sealed_ = std::move(touched_);
   touched_.clear();
@@ -139,10 +115,8 @@ void replica_store::seal_users(state_change& to) {
         {table::conversation, {number(rep()), uid, number(type), id}});
   });
   control_.seal([&](const auto& name, const auto& x) {
-    auto bytes = as_bytes(*x);
     to.puts.push_back(
-      {table::control,
-       {number(rep()), name, byte_vector{bytes.begin(), bytes.end()}}});
+      {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
   });
 }
 

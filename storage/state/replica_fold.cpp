@@ -1,5 +1,6 @@
 #include "messages/assert.hpp"
 #include "messages/mutant.hpp"
+#include "storage/columns.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <algorithm>
@@ -89,10 +90,7 @@ bool replica_store::fold_senders(cached_channel& of, state_change& to) {
   auto key = chan_key(rep(), of.row.chan_no);
   return of.senders->fold(fold_rows_max - to.puts.size(),
                           [&](const std::string& uid, const last_sent& x) {
-                            to.puts.push_back(
-                              {table::sender,
-                               {key, uid, static_cast<std::int64_t>(x.seq),
-                                std::int64_t{x.exact ? 1 : 0}}});
+                            to.puts.push_back(put_of(x, key, uid));
                           });
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/command_parts.hpp"
 #include "messages/ids.hpp"
+#include "messages/views.hpp"
 #include "storage/work.hpp"
 
 #include <array>
@@ -9,7 +10,8 @@
 #include <string>
 
 /// Rows of the tables that commands change. Times are milliseconds since 1970,
-/// of the entry that changed the row.
+/// of the entry that changed the row. In front of their `columns` stand those
+/// that say whose row it is; see schema.cpp.
 namespace jindou::storage {
 
 /// A channel that was used: by a message, a list or a record.
@@ -24,13 +26,45 @@ struct channel_row {
   std::uint64_t created = 0;
   std::uint64_t updated = 0;
 
+  static constexpr auto in = table::channel;
+
+  static void columns(auto& x, auto&& f) {
+    f({"type"}, x.key.type);
+    f({"id"}, x.key.id);
+    f({"flags"}, x.flags);
+    f({"members"}, x.counts[0]);
+    f({"denied"}, x.counts[1]);
+    f({"allowed"}, x.counts[2]);
+    f({"list_version"}, x.list_version);
+    f({"created"}, x.created);
+    f({"updated"}, x.updated);
+  }
+
   friend bool operator==(const channel_row&, const channel_row&) = default;
+};
+
+/// Somebody on a list.
+struct member_row : list_member {
+  static constexpr auto in = table::member;
+
+  static void columns(auto& x, auto&& f) {
+    f({"uid"}, x.uid);
+    f({"since"}, x.since);
+  }
 };
 
 struct user_row {
   std::string uid;
   std::string plugin_no;
   std::uint64_t created = 0;
+
+  static constexpr auto in = table::user;
+
+  static void columns(auto& x, auto&& f) {
+    f({"uid"}, x.uid);
+    f({"plugin_no"}, x.plugin_no);
+    f({"created"}, x.created);
+  }
 
   friend bool operator==(const user_row&, const user_row&) = default;
 };
@@ -41,6 +75,16 @@ struct device_row {
   device_level level = device_level::slave;
   std::string token;
   std::uint64_t updated = 0;
+
+  static constexpr auto in = table::device;
+
+  static void columns(auto& x, auto&& f) {
+    f({"uid"}, x.uid);
+    f({"flag"}, x.flag);
+    f({"level"}, x.level);
+    f({"token"}, x.token);
+    f({"updated"}, x.updated);
+  }
 
   friend bool operator==(const device_row&, const device_row&) = default;
 };
@@ -54,6 +98,19 @@ struct conversation_row {
   std::uint64_t created = 0;
   std::uint64_t updated = 0;
 
+  static constexpr auto in = table::conversation;
+
+  static void columns(auto& x, auto&& f) {
+    f({"uid"}, x.uid);
+    f({"type"}, x.channel.type);
+    f({"id"}, x.channel.id);
+    f({"kind"}, x.kind);
+    f({"read_to"}, x.read_to);
+    f({"deleted_at"}, x.deleted_at);
+    f({"created"}, x.created);
+    f({"updated"}, x.updated);
+  }
+
   friend bool operator==(const conversation_row&, const conversation_row&)
     = default;
 };
@@ -63,6 +120,13 @@ struct conversation_row {
 struct last_sent {
   message_seq seq = 0;
   bool exact = true;
+
+  static constexpr auto in = table::sender;
+
+  static void columns(auto& x, auto&& f) {
+    f({"seq"}, x.seq);
+    f({"exact"}, x.exact);
+  }
 
   friend bool operator==(const last_sent&, const last_sent&) = default;
 };

@@ -1,54 +1,36 @@
 #include "storage/state/state_tables.hpp"
 
-#include <limits>
+#include "storage/columns.hpp"
 
 namespace jindou::storage {
 
 namespace {
 
-constexpr auto sql_channel_columns
-  = "SELECT k, type, id, flags, members, denied, allowed, list_version, "
-    "created, updated FROM channel ";
-
-std::string channel_sql(const char* where) {
-  return std::string{sql_channel_columns} + where;
+std::string rows_sql(table from, const char* where) {
+  return "SELECT " + schema::column_names(from) + " FROM "
+         + schema::shape_of(from).name + " WHERE " + where;
 }
 
-std::string conversation_sql(const char* which) {
-  return std::string{"SELECT uid, type, id, kind, read_to, deleted_at, "
-                     "created, updated FROM conversation "
-                     "WHERE rep = ?1 AND uid = ?2 AND "}
-         + which;
+/// These tables have no ranges and no blobs to decode, so nothing is misread.
+template <class Row>
+Row row_at(const statement& from) {
+  Row res;
+  read_row(from, res);
+  return res;
 }
 
-std::uint64_t unsigned_at(const statement& from, int column) {
-  return static_cast<std::uint64_t>(from.integer(column));
+channel_row channel_at(const statement& from) {
+  auto res = row_at<channel_row>(from);
+  res.chan_no = static_cast<chan_t>(from.integer(0) & chan_max);
+  return res;
 }
 
-byte_vector bytes_at(const statement& from, int column) {
-  auto x = from.blob(column);
-  return {x.begin(), x.end()};
-}
-
-std::string text_at(const statement& from, int column) {
-  return std::string{from.text(column)};
-}
-
-device_row device_at(const statement& from) {
-  return {text_at(from, 0), static_cast<std::uint8_t>(from.integer(1)),
-          static_cast<device_level>(from.integer(2)), text_at(from, 3),
-          unsigned_at(from, 4)};
-}
-
-conversation_row conversation_at(const statement& from) {
-  conversation_row res;
-  res.uid = text_at(from, 0);
-  res.channel = {static_cast<std::uint8_t>(from.integer(1)), text_at(from, 2)};
-  res.kind = static_cast<std::uint8_t>(from.integer(3));
-  res.read_to = unsigned_at(from, 4);
-  res.deleted_at = unsigned_at(from, 5);
-  res.created = unsigned_at(from, 6);
-  res.updated = unsigned_at(from, 7);
+template <class Row, class As = Row>
+result<std::vector<As>> all_rows(statement& from) {
+  std::vector<As> res;
+  auto done = from.each([&] { res.push_back(row_at<Row>(from)); });
+  if (!done)
+    return done.error();
   return res;
 }
 
@@ -57,8 +39,8 @@ std::int64_t code(command::list x) {
 }
 
 /// Steps once and lets `read` make a row of what is there.
-template <class Row, class Read>
-result<std::optional<Row>> one(statement& from, Read read) {
+template <class Row, class Read = Row (*)(const statement&)>
+result<std::optional<Row>> one(statement& from, Read read = row_at<Row>) {
   auto there = from.step();
   if (!there)
     return there.error();
@@ -91,28 +73,31 @@ result<std::optional<Row>> decoded(statement& from,
 
 state_tables::state_tables(connection& db)
     : db_(&db),
-      channel_by_key_(db,
-                      channel_sql("WHERE rep = ?1 AND type = ?2 AND id = ?3")),
-      channel_by_no_(db, channel_sql("WHERE k = ?1")),
+      channel_by_key_(
+        db, rows_sql(table::channel, "rep = ?1 AND type = ?2 AND id = ?3")),
+      channel_by_no_(db, rows_sql(table::channel, "k = ?1")),
       last_channel_(db, "SELECT max(k) FROM channel WHERE k BETWEEN ?1 AND ?2"),
       head_(db, "SELECT b FROM head WHERE k = ?1"),
       block_(db, "SELECT b FROM ix WHERE k = ?1"),
       record_(db, "SELECT rec FROM log WHERE pos = ?1"),
       has_member_(db, "SELECT 1 FROM member WHERE k = ?1 AND list = ?2 "
                       "AND uid = ?3"),
-      members_after_(db, "SELECT uid, since FROM member WHERE k = ?1 "
-                         "AND list = ?2 AND uid > ?3 ORDER BY uid LIMIT ?4"),
-      last_of_(db, "SELECT seq, exact FROM sender WHERE k = ?1 AND uid = ?2"),
-      user_(db, "SELECT uid, plugin_no, created FROM user "
-                "WHERE rep = ?1 AND uid = ?2"),
-      device_(db, "SELECT uid, flag, level, token, updated FROM device "
-                  "WHERE rep = ?1 AND uid = ?2 AND flag = ?3"),
-      devices_(db, "SELECT uid, flag, level, token, updated FROM device "
-                   "WHERE rep = ?1 AND uid = ?2 ORDER BY flag"),
-      conversation_(db, conversation_sql("type = ?3 AND id = ?4")),
+      members_after_(db, rows_sql(table::member,
+                                  "k = ?1 AND list = ?2 AND uid > ?3 "
+                                  "ORDER BY uid LIMIT ?4")),
+      last_of_(db, rows_sql(table::sender, "k = ?1 AND uid = ?2")),
+      user_(db, rows_sql(table::user, "rep = ?1 AND uid = ?2")),
+      device_(db,
+              rows_sql(table::device, "rep = ?1 AND uid = ?2 AND flag = ?3")),
+      devices_(db,
+               rows_sql(table::device, "rep = ?1 AND uid = ?2 ORDER BY flag")),
+      conversation_(
+        db, rows_sql(table::conversation,
+                     "rep = ?1 AND uid = ?2 AND type = ?3 AND id = ?4")),
       conversations_after_(
-        db, conversation_sql("kind = ?3 AND (type, id) > (?4, ?5) "
-                             "ORDER BY type, id LIMIT ?6")),
+        db, rows_sql(table::conversation,
+                     "rep = ?1 AND uid = ?2 AND kind = ?3 AND "
+                     "(type, id) > (?4, ?5) ORDER BY type, id LIMIT ?6")),
       control_(db, "SELECT value FROM control WHERE rep = ?1 AND name = ?2"),
       journal_(db, "SELECT k, b FROM journal WHERE k >= ?1 AND k < ?2 "
                    "ORDER BY k LIMIT 1"),
@@ -125,12 +110,13 @@ state_tables::state_tables(connection& db)
 
 result<std::optional<channel_row>>
 state_tables::channel(rep_t rep, std::uint8_t type, std::string_view id) {
-  return read_channel(channel_by_key_.bind(rep, type, id));
+  return one<channel_row>(channel_by_key_.bind(rep, type, id), channel_at);
 }
 
 result<std::optional<channel_row>> state_tables::channel(rep_t rep,
                                                          chan_t chan_no) {
-  return read_channel(channel_by_no_.bind(chan_key(rep, chan_no)));
+  return one<channel_row>(channel_by_no_.bind(chan_key(rep, chan_no)),
+                          channel_at);
 }
 
 result<chan_t> state_tables::last_channel(rep_t rep) {
@@ -141,21 +127,6 @@ result<chan_t> state_tables::last_channel(rep_t rep) {
   auto res = static_cast<chan_t>(from.integer(0) & chan_max); // none: NULL, 0
   from.reset();
   return res;
-}
-
-result<std::optional<channel_row>> state_tables::read_channel(statement& from) {
-  return one<channel_row>(from, [](const statement& x) {
-    channel_row res;
-    res.chan_no = static_cast<chan_t>(x.integer(0) & chan_max);
-    res.key = {static_cast<std::uint8_t>(x.integer(1)), text_at(x, 2)};
-    res.flags = static_cast<std::uint32_t>(x.integer(3));
-    for (std::size_t i = 0; i < res.counts.size(); ++i)
-      res.counts[i] = unsigned_at(x, static_cast<int>(4 + i));
-    res.list_version = unsigned_at(x, 7);
-    res.created = unsigned_at(x, 8);
-    res.updated = unsigned_at(x, 9);
-    return res;
-  });
 }
 
 result<std::optional<channel_head>> state_tables::head(rep_t rep,
@@ -176,7 +147,7 @@ result<byte_vector> state_tables::record_at(position pos) {
     return there.error();
   byte_vector res;
   if (*there) {
-    res = bytes_at(record_, 0);
+    res = record_.bytes(0);
     record_.reset();
   }
   return res;
@@ -196,51 +167,29 @@ result<std::vector<list_member>>
 state_tables::members_after(std::int64_t chan, command::list list,
                             std::string_view after, std::size_t limit) {
   members_after_.bind(chan, code(list), after, limit);
-  std::vector<list_member> res;
-  for (;;) {
-    auto there = members_after_.step();
-    if (!there)
-      return there.error();
-    if (!*there)
-      return res;
-    res.push_back({text_at(members_after_, 0), unsigned_at(members_after_, 1)});
-  }
+  return all_rows<member_row, list_member>(members_after_);
 }
 
 result<std::optional<last_sent>>
 state_tables::last_of(rep_t rep, chan_t chan_no, std::string_view uid) {
-  return one<last_sent>(
-    last_of_.bind(chan_key(rep, chan_no), uid), [](const statement& x) {
-      return last_sent{unsigned_at(x, 0), x.integer(1) != 0};
-    });
+  return one<last_sent>(last_of_.bind(chan_key(rep, chan_no), uid));
 }
 
 // -- users and what belongs to them -------------------------------------------
 
 result<std::optional<user_row>> state_tables::user(rep_t rep,
                                                    std::string_view uid) {
-  return one<user_row>(user_.bind(rep, uid), [](const statement& x) {
-    return user_row{text_at(x, 0), text_at(x, 1), unsigned_at(x, 2)};
-  });
+  return one<user_row>(user_.bind(rep, uid));
 }
 
 result<std::optional<device_row>>
 state_tables::device(rep_t rep, std::string_view uid, std::uint8_t flag) {
-  return one<device_row>(device_.bind(rep, uid, flag), device_at);
+  return one<device_row>(device_.bind(rep, uid, flag));
 }
 
 result<std::vector<device_row>> state_tables::devices(rep_t rep,
                                                       std::string_view uid) {
-  auto& from = devices_.bind(rep, uid);
-  std::vector<device_row> res;
-  for (;;) {
-    auto there = from.step();
-    if (!there)
-      return there.error();
-    if (!*there)
-      return res;
-    res.push_back(device_at(from));
-  }
+  return all_rows<device_row>(devices_.bind(rep, uid));
 }
 
 result<std::optional<conversation_row>>
@@ -248,7 +197,7 @@ state_tables::conversation(rep_t rep, std::string_view uid,
                            const channel_key& channel) {
   auto& from
     = conversation_.bind(rep, uid, channel.type, std::string_view{channel.id});
-  return one<conversation_row>(from, conversation_at);
+  return one<conversation_row>(from);
 }
 
 result<std::vector<conversation_row>>
@@ -257,15 +206,7 @@ state_tables::conversations_after(rep_t rep, std::string_view uid,
                                   std::size_t limit) {
   auto& from = conversations_after_.bind(rep, uid, kind, after.type,
                                          std::string_view{after.id}, limit);
-  std::vector<conversation_row> res;
-  for (;;) {
-    auto there = from.step();
-    if (!there)
-      return there.error();
-    if (!*there)
-      return res;
-    res.push_back(conversation_at(from));
-  }
+  return all_rows<conversation_row>(from);
 }
 
 result<std::optional<std::string>>
@@ -284,25 +225,17 @@ state_tables::journal_from(rep_t rep, std::uint64_t cut_no) {
                 serial_key(static_cast<rep_t>(rep + 1), 0));
   return one<journal_row>(journal_, [zero](const statement& x) {
     return journal_row{static_cast<std::uint64_t>(x.integer(0) - zero),
-                       bytes_at(x, 1)};
+                       x.bytes(1)};
   });
 }
 
 result<void> state_tables::each_dedupe(rep_t rep, const dedupe_fun& take) {
   auto zero = serial_key(rep, 0);
   dedupe_.bind(zero, serial_key(static_cast<rep_t>(rep + 1), 0));
-  for (;;) {
-    auto there = dedupe_.step();
-    if (!there)
-      return there.error();
-    if (!*there)
-      return {};
+  return dedupe_.each([&] {
     auto first = static_cast<std::uint64_t>(dedupe_.integer(0) - zero);
-    if (auto done = take(first, dedupe_.blob(1)); !done) {
-      dedupe_.reset();
-      return done;
-    }
-  }
+    return take(first, dedupe_.blob(1));
+  });
 }
 
 } // namespace jindou::storage

@@ -90,8 +90,6 @@ public:
   result<void> each_dedupe(rep_t rep, const dedupe_fun& take);
 
 private:
-  result<std::optional<channel_row>> read_channel(statement& from);
-
   connection* db_;
   statement channel_by_key_;
   statement channel_by_no_;

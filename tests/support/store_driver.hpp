@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/command.hpp"
+#include "storage/columns.hpp"
 #include "storage/log/log_store.hpp"
 #include "tests/support/entry_maker.hpp"
 

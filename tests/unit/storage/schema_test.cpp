@@ -56,17 +56,17 @@ TEST_F(schema_test, describes_every_table_as_it_is) {
   ASSERT_TRUE(db);
   for (std::size_t i = 0; i < schema::table_count; ++i) {
     auto& shape = schema::shape_of(static_cast<table>(i));
-    auto name = std::string{shape.name};
+    auto& name = shape.name;
     auto columns
       = db->number("SELECT count(*) FROM pragma_table_info('" + name + "')");
     ASSERT_TRUE(columns);
-    EXPECT_EQ(*columns, shape.columns) << name;
+    EXPECT_EQ(*columns, std::ssize(shape.columns)) << name;
     statement key{*db, "SELECT name FROM pragma_table_info('" + name
                          + "') WHERE pk > 0 ORDER BY pk"};
-    for (auto column : shape.key) {
+    for (auto& column : std::span{shape.columns}.first(shape.key_columns)) {
       auto more = key.step();
       ASSERT_TRUE(more && *more) << name;
-      EXPECT_EQ(key.text(0), column);
+      EXPECT_EQ(key.text(0), column.name);
     }
     auto more = key.step();
     EXPECT_TRUE(more && !*more) << name;
@@ -126,6 +126,30 @@ TEST_F(schema_test, has_a_migration_from_every_older_version) {
   ASSERT_EQ(static_cast<std::int64_t>(all.size()), schema::version);
   for (std::size_t i = 0; i < all.size(); ++i)
     EXPECT_EQ(all[i].from, static_cast<std::int64_t>(i));
+}
+
+TEST_F(schema_test, keeps_the_commands_of_the_released_version) {
+  EXPECT_EQ(schema::migrations()[2].last_op, 13U);
+}
+
+TEST_F(schema_test, keeps_the_table_that_version_4_brought) {
+  auto& senders = schema::shape_of(table::sender);
+  EXPECT_EQ(schema::change_sql(senders, 1), "");
+  EXPECT_EQ(schema::change_sql(senders, 4),
+            "CREATE TABLE sender(k INTEGER NOT NULL, uid TEXT NOT NULL, "
+            "seq INTEGER NOT NULL, exact INTEGER NOT NULL, "
+            "PRIMARY KEY(k, uid)) STRICT, WITHOUT ROWID;");
+}
+
+TEST_F(schema_test, adds_later_columns_to_the_rows_that_are_there) {
+  schema::shape t{
+    "t",
+    1,
+    {{"k"}, {"n", "INTEGER", 3}, {"v"}, {"s", "TEXT", 3}, {"b", "BLOB", 3}}};
+  make(schema::change_sql(t, 1) + "INSERT INTO t VALUES(1, 7)");
+  EXPECT_EQ(schema::change_sql(t, 2), "");
+  make(schema::change_sql(t, 3));
+  EXPECT_EQ(number("SELECT v FROM t WHERE n = 0 AND s = '' AND b = x''"), 7);
 }
 
 TEST_F(schema_test, refuses_a_newer_store_and_leaves_it_alone) {

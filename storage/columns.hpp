@@ -1,0 +1,78 @@
+#pragma once
+
+#include "storage/schema.hpp"
+
+#include <string>
+#include <type_traits>
+#include <utility>
+
+namespace jindou::storage {
+
+/// Returns a member of a row as its column holds it.
+template <class T>
+value column_value(const T& x) {
+  if constexpr (std::is_scalar_v<T>)
+    return static_cast<std::int64_t>(x);
+  else if constexpr (std::is_convertible_v<T, std::string_view>)
+    return std::string{x};
+  else if constexpr (std::is_convertible_v<T, byte_span>)
+    return byte_vector{x.begin(), x.end()};
+  else
+    return encode(x);
+}
+
+/// Returns a row to be written, behind the columns that say whose it is.
+template <class Row>
+row_put put_of(const Row& x, const auto&... owner) {
+  row_put res{Row::in, {}};
+  res.columns.reserve(schema::shape_of(Row::in).columns.size());
+  (res.columns.push_back(column_value(owner)), ...);
+  Row::columns(x, [&](const column&, const auto& member) {
+    res.columns.push_back(column_value(member));
+  });
+  return res;
+}
+
+/// What could not be read of a row; such members stay as they were.
+struct misread {
+  /// The first number beyond its range: `term is 0`.
+  std::string number;
+  /// A blob could not be decoded.
+  bool blob = false;
+};
+
+/// Reads the present row of a statement that selects `schema::column_names`.
+template <class Row>
+misread read_row(const statement& from, Row& to) {
+  misread res;
+  auto next = schema::shape_of(Row::in).owner_columns;
+  auto take = [&](auto decoded, auto& x) {
+    if (decoded)
+      x = std::move(*decoded);
+    else
+      res.blob = true;
+  };
+  auto ranged = [&]<class T>(const column& of, std::int64_t found, T& x) {
+    auto bits = static_cast<std::uint64_t>(found);
+    if (bits >= of.least && bits <= of.most)
+      x = static_cast<T>(bits);
+    else if (res.number.empty())
+      res.number = std::string{of.name} + " is " + std::to_string(found);
+  };
+  Row::columns(to, [&]<class T>(const column& of, T& x) {
+    auto i = next++;
+    if constexpr (std::is_scalar_v<T>)
+      ranged(of, from.integer(i), x);
+    else if constexpr (std::is_same_v<T, std::string>)
+      x = from.text(i);
+    else if constexpr (std::is_same_v<T, byte_vector>)
+      x = from.bytes(i);
+    else if constexpr (std::is_same_v<T, raft::membership>)
+      take(decode_membership(from.blob(i)), x);
+    else
+      take(decode_terms(from.blob(i)), x);
+  });
+  return res;
+}
+
+} // namespace jindou::storage
