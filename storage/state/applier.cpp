@@ -164,7 +164,7 @@ bool applier_state::apply_items(std::size_t i, order_at& x) {
 bool applier_state::make_space(std::size_t i) {
   auto& x = *members_[i].store;
   auto rows = x.open_rows();
-  auto messages = x.open_messages();
+  auto messages = x.channels().open_messages();
   if (rows < rows_due && messages < messages_due)
     return true;
   if (x.cut_under_way())
@@ -222,7 +222,7 @@ void applier_state::cut(std::size_t i, bool in_turn) {
 
 void applier_state::fold(std::size_t i) {
   auto& x = *members_[i].store;
-  if (!x.folding())
+  if (!x.fold().active())
     x.begin_fold();
   hand_over(x.next_fold_step());
   fold_under_way_ = true;
@@ -254,9 +254,9 @@ void applier_state::on_durable(const cut_work_ptr& work) {
   if (members_[i].broken)
     return plan_tick(); // it is the turn of another, and stays so
   if (folded)
-    folds_.stepped(i, x.folding() ? x.fold_steps_left() : 0, now);
-  auto overdue = x.journal_bytes() >= journal_bytes_due;
-  auto left = x.channels_to_fold() + (x.folding() ? 1 : 0);
+    folds_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
+  auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
+  auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
   folds_.waits(i, {left, overdue}, now);
   fold_if_due(now); // at once, since what waits may make the next cut at once
   carry_out(i);
@@ -293,7 +293,7 @@ bool applier_state::has_no_cut_under_way(std::size_t i) const {
 void applier_state::load_next() {
   auto i = next_to_load_++;
   if (usable(i))
-    folds_.waits(i, {members_[i].store->channels_to_fold(), false},
+    folds_.waits(i, {members_[i].store->fold().waiting(), false},
                  self_->clock().now());
 }
 
@@ -384,8 +384,8 @@ std::string applier_state::on_status() const {
   std::size_t waiting = 0, channels = 0, broken = 0, journal = 0;
   for (auto& x : members_) {
     waiting += x.orders.size();
-    channels += x.store->channels();
-    journal += x.store->journal_bytes();
+    channels += x.store->channels().size();
+    journal += x.store->fold().left().journal_bytes;
     broken += x.broken ? 1U : 0U;
   }
   return line("replicas", members_.size()) + line("damaged", broken)

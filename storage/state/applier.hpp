@@ -115,18 +115,9 @@ private:
   errc failed(std::size_t i, const error& why);
 
   // applier_reads.cpp
-  result<user_view> view_of(const fetch_user& what, replica_store& mine);
-  result<channel_view> view_of(const fetch_channel& what);
-  result<person_view> view_of(const fetch_person& what);
-  result<std::vector<conversation_view>>
-  view_of(const fetch_conversations& what);
-  result<std::vector<list_member>> view_of(const fetch_members& what);
-  result<channel_end> end_of(const channel_key& key, replica_store& of);
-  result<read_rows_ptr> resolve(const history_request_ptr& what);
-  result<search_own_ptr> search_for(const history_request_ptr& what);
   reader_actor& next_reader();
   jindou::result<std::size_t> place_of(std::uint64_t hash);
-  template <class View, class Fetch>
+  template <class Fetch>
   void answer_fetch(const Fetch& what, std::uint64_t hash);
 
   applier_actor::pointer self_;

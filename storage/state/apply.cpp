@@ -65,8 +65,8 @@ result<applied> applying::run(byte_span rec) {
 
 result<channel*> applying::find(const command::append_message& x) {
   if (x.chan_no != 0)
-    return state_.find(x.chan_no);
-  return state_.find(x.channel_type, x.channel_id);
+    return state_.channels().find(x.chan_no);
+  return state_.channels().find(x.channel_type, x.channel_id);
 }
 
 result<void> applying::on(const command::append_message& x) {
@@ -86,7 +86,8 @@ result<void> applying::on(const command::append_message& x) {
     if (*dup)
       return {};
   } else if (state_.mark().next_chan <= chan_no_max) {
-    to = state_.make({x.channel_type, std::string{x.channel_id}}, head_.time);
+    to = state_.channels().make({x.channel_type, std::string{x.channel_id}},
+                                head_.time);
   }
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
@@ -132,17 +133,17 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
-  auto at = state_.locate(to, seq);
+  auto at = state_.channels().locate(to, seq);
   if (!at)
     return at.error();
-  auto rec = state_.record_at(*at);
+  auto rec = state_.channels().record_at(*at);
   if (!rec)
     return rec.error();
   auto first = record::read(*rec)
                  ? command::decode_append(*rec)
                  : jindou::result<command::append_message>{errc::corrupt};
   if (!first) {
-    state_.pass_over(to, seq, *at);
+    state_.channels().pass_over(to, seq, *at);
     repeats(to, seq, x.message_id); // nobody knows the id that it had
     return true;
   }
@@ -166,9 +167,9 @@ void applying::repeats(const channel& to, message_seq seq, message_id id) {
 
 void applying::store(channel& to, const command::append_message& x,
                      const number_hashes& hash) {
-  state_.append(to, pos_,
-                hash.number == 0 ? std::uint16_t{0} : number_hint(hash.number),
-                x.from_uid);
+  state_.channels().append(
+    to, pos_, hash.number == 0 ? std::uint16_t{0} : number_hint(hash.number),
+    x.from_uid);
   stored_seq_ = to.head.last_seq;
   if (hash.sent != 0) {
     auto cover = by_number_alone() ? hash_cover::sender : hash_cover::payload;

@@ -18,12 +18,12 @@ std::uint64_t& count_of(channel& x, command::list list) {
 // -- channels and lists -------------------------------------------------------
 
 result<channel*> applying::find_or_make(const channel_key& key) {
-  auto found = state_.find(key.type, key.id);
+  auto found = state_.channels().find(key.type, key.id);
   if (!found || *found != nullptr)
     return found;
   if (state_.mark().next_chan > chan_no_max)
     return nullptr;
-  return state_.make(key, head_.time);
+  return state_.channels().make(key, head_.time);
 }
 
 result<void> applying::on(const command::channel_put& x) {
@@ -44,13 +44,13 @@ result<void> applying::on(const command::channel_put& x) {
   row.flags = x.flags | command::channel_flags::exists;
   row.updated = head_.time;
   res_.changed = 1;
-  state_.touch(**to);
+  state_.channels().touch(**to);
   channel_changed(x.channel);
   return {};
 }
 
 result<void> applying::on(const command::channel_disband& x) {
-  auto to = state_.find(x.channel.type, x.channel.id);
+  auto to = state_.channels().find(x.channel.type, x.channel.id);
   if (!to)
     return to.error();
   if (*to == nullptr)
@@ -62,7 +62,7 @@ result<void> applying::on(const command::channel_disband& x) {
   row.flags |= command::channel_flags::disband;
   row.updated = head_.time;
   res_.changed = 1;
-  state_.touch(**to);
+  state_.channels().touch(**to);
   channel_changed(x.channel);
   return {};
 }
@@ -81,12 +81,12 @@ result<void> applying::on(const command::members_add& x) {
   for (auto& uid : x.uids) {
     if (uid.empty())
       continue;
-    auto has = state_.has(ch.row.chan_no, x.list, uid);
+    auto has = state_.lists().has(ch.row.chan_no, x.list, uid);
     if (!has)
       return has.error();
     if (*has)
       continue;
-    state_.add(ch.row.chan_no, x.list, uid, head_.time);
+    state_.lists().add(ch.row.chan_no, x.list, uid, head_.time);
     ++count_of(ch, x.list);
     ++res_.changed;
   }
@@ -95,19 +95,19 @@ result<void> applying::on(const command::members_add& x) {
 }
 
 result<void> applying::on(const command::members_remove& x) {
-  auto to = state_.find(x.channel.type, x.channel.id);
+  auto to = state_.channels().find(x.channel.type, x.channel.id);
   if (!to)
     return to.error();
   if (*to == nullptr)
     return {};
   auto& ch = **to;
   for (auto& uid : x.uids) {
-    auto has = state_.has(ch.row.chan_no, x.list, uid);
+    auto has = state_.lists().has(ch.row.chan_no, x.list, uid);
     if (!has)
       return has.error();
     if (!*has)
       continue;
-    state_.remove(ch.row.chan_no, x.list, uid);
+    state_.lists().remove(ch.row.chan_no, x.list, uid);
     --count_of(ch, x.list);
     ++res_.changed;
   }
@@ -116,7 +116,7 @@ result<void> applying::on(const command::members_remove& x) {
 }
 
 result<void> applying::on(const command::members_clear& x) {
-  auto to = state_.find(x.channel.type, x.channel.id);
+  auto to = state_.channels().find(x.channel.type, x.channel.id);
   if (!to)
     return to.error();
   if (*to == nullptr)
@@ -130,7 +130,7 @@ void applying::drop_list(channel& of, command::list list) {
   auto& count = count_of(of, list);
   if (count == 0)
     return;
-  state_.clear(of.row.chan_no, list);
+  state_.lists().clear(of.row.chan_no, list);
   res_.changed += static_cast<std::uint32_t>(count);
   count = 0;
 }
@@ -141,7 +141,7 @@ void applying::close_list_change(channel& of) {
     return;
   ++of.row.list_version;
   of.row.updated = head_.time;
-  state_.touch(of);
+  state_.channels().touch(of);
   channel_changed(of.row.key);
 }
 
@@ -161,12 +161,12 @@ void applying::user_changed(std::string_view uid) {
 result<void> applying::on(const command::user_put& x) {
   if (x.uid.empty())
     return refuse(errc::invalid_argument);
-  auto found = state_.user(x.uid);
+  auto found = state_.users().user(x.uid);
   if (!found)
     return found.error();
   if (*found)
     return {};
-  state_.put(user_row{x.uid, x.plugin_no, head_.time});
+  state_.users().put(user_row{x.uid, x.plugin_no, head_.time});
   res_.changed = 1;
   user_changed(x.uid);
   return {};
@@ -177,7 +177,7 @@ result<void> applying::on(const command::device_put& x) {
     return res;
   if (res_.error != errc::none)
     return {};
-  state_.put(device_row{x.uid, x.flag, x.level, x.token, head_.time});
+  state_.users().put(device_row{x.uid, x.flag, x.level, x.token, head_.time});
   ++res_.changed;
   user_changed(x.uid);
   return {};
@@ -187,7 +187,7 @@ result<void> applying::on(const command::conversation_put& x) {
   using mode = command::conversation_put::mode;
   if (x.uid.empty() || x.channel.id.empty())
     return refuse(errc::invalid_argument);
-  auto found = state_.conversation(x.uid, x.channel);
+  auto found = state_.users().conversation(x.uid, x.channel);
   if (!found)
     return found.error();
   if (!*found && x.how == mode::raise_existing)
@@ -206,18 +206,18 @@ result<void> applying::on(const command::conversation_put& x) {
         return {};
     }
   }
-  state_.put(row);
+  state_.users().put(row);
   res_.changed = 1;
   return {};
 }
 
 result<void> applying::on(const command::conversation_drop& x) {
-  auto found = state_.conversation(x.uid, x.channel);
+  auto found = state_.users().conversation(x.uid, x.channel);
   if (!found)
     return found.error();
   if (!*found)
     return {};
-  state_.drop_conversation(x.uid, x.channel);
+  state_.users().drop_conversation(x.uid, x.channel);
   res_.changed = 1;
   return {};
 }
@@ -228,20 +228,20 @@ result<void> applying::on(const command::conversations_open& x) {
   for (auto& uid : x.uids) {
     if (uid.empty())
       continue;
-    auto found = state_.conversation(uid, x.channel);
+    auto found = state_.users().conversation(uid, x.channel);
     if (!found)
       return found.error();
     if (*found)
       continue;
-    state_.put(conversation_row{uid, x.channel, x.kind, x.read_to, 0,
-                                head_.time, head_.time});
+    state_.users().put(conversation_row{uid, x.channel, x.kind, x.read_to, 0,
+                                        head_.time, head_.time});
     ++res_.changed;
   }
   return {};
 }
 
 result<void> applying::on(const command::conversation_read& x) {
-  auto found = state_.conversation(x.uid, x.channel);
+  auto found = state_.users().conversation(x.uid, x.channel);
   if (!found)
     return found.error();
   auto& row = *found;
@@ -249,19 +249,19 @@ result<void> applying::on(const command::conversation_read& x) {
     return {};
   row->read_to = x.last;
   row->updated = head_.time;
-  state_.put(*row);
+  state_.users().put(*row);
   res_.changed = 1;
   return {};
 }
 
 result<void> applying::on(const command::conversations_drop& x) {
   for (auto& uid : x.uids) {
-    auto found = state_.conversation(uid, x.channel);
+    auto found = state_.users().conversation(uid, x.channel);
     if (!found)
       return found.error();
     if (!*found)
       continue;
-    state_.drop_conversation(uid, x.channel);
+    state_.users().drop_conversation(uid, x.channel);
     ++res_.changed;
   }
   return {};

@@ -43,12 +43,12 @@ void member_overlay::clear(chan_t chan_no, command::list list) {
   cleared_.set({chan_no, list}, true);
 }
 
-result<std::vector<std::string>> member_overlay::all(chan_t chan_no,
-                                                     command::list list) {
+result<std::vector<std::string>> member_overlay::list(chan_t chan_no,
+                                                      command::list list) {
   std::vector<std::string> res;
   for (auto more = true; more;) {
     auto after = res.empty() ? std::string{} : res.back(); // no uid is empty
-    auto next = page(chan_no, list, after, page_rows);
+    auto next = members(chan_no, list, after, page_rows);
     if (!next)
       return next.error();
     more = next->size() == page_rows;
@@ -58,10 +58,10 @@ result<std::vector<std::string>> member_overlay::all(chan_t chan_no,
   return res;
 }
 
-result<std::vector<list_member>> member_overlay::page(chan_t chan_no,
-                                                      command::list list,
-                                                      std::string_view after,
-                                                      std::size_t limit) {
+result<std::vector<list_member>> member_overlay::members(chan_t chan_no,
+                                                         command::list list,
+                                                         std::string_view after,
+                                                         std::size_t limit) {
   std::vector<list_member> res;
   if (limit == 0)
     return res;

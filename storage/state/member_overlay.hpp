@@ -14,21 +14,24 @@ namespace jindou::storage {
 /// The lists of the channels of one replica: the table and what is newer. A
 /// list that was emptied hides what the table says until a cut has emptied it
 /// there, too.
-class member_overlay {
+class member_overlay final : public member_tables {
 public:
   member_overlay(state_tables& tables, rep_t rep) : tables_(tables), rep_(rep) {
     // nop
   }
 
-  result<bool> has(chan_t chan_no, command::list list, std::string_view uid);
+  result<bool> has(chan_t chan_no, command::list list,
+                   std::string_view uid) override;
   void add(chan_t chan_no, command::list list, const std::string& uid,
-           std::uint64_t since);
-  void remove(chan_t chan_no, command::list list, const std::string& uid);
-  void clear(chan_t chan_no, command::list list);
-  result<std::vector<std::string>> all(chan_t chan_no, command::list list);
-  result<std::vector<list_member>> page(chan_t chan_no, command::list list,
-                                        std::string_view after,
-                                        std::size_t limit);
+           std::uint64_t since) override;
+  void remove(chan_t chan_no, command::list list,
+              const std::string& uid) override;
+  void clear(chan_t chan_no, command::list list) override;
+  result<std::vector<std::string>> list(chan_t chan_no,
+                                        command::list list) override;
+  result<std::vector<list_member>> members(chan_t chan_no, command::list list,
+                                           std::string_view after,
+                                           std::size_t limit) override;
 
   void seal(state_change& to);
   void done();

@@ -33,10 +33,103 @@ struct channel {
   channel_head head;
 };
 
+/// The channels of a replica and where their messages lie.
+/// A pointer to a channel is good until the next call of `find` or `make`.
+class channel_tables {
+public:
+  virtual ~channel_tables() = default;
+
+  /// Returns a channel that was used before, else nullptr.
+  virtual result<channel*> find(std::uint8_t type, std::string_view id) = 0;
+  virtual result<channel*> find(chan_t chan_no) = 0;
+
+  /// Makes a channel that `find` did not find and gives it the next number.
+  virtual channel* make(const channel_key& key, std::uint64_t time) = 0;
+
+  /// The row of this channel has changed.
+  virtual void touch(channel& x) = 0;
+
+  /// Gives a message of `sender` the next seq.
+  virtual void append(channel& x, position pos, std::uint16_t hint,
+                      std::string_view sender)
+    = 0;
+
+  /// Returns the last message that `uid` sent to a channel.
+  virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
+
+  /// Where a message lies; 0 if what says so is damaged. Shape:
+  /// `1 <= seq <= last_seq`.
+  virtual result<position> locate(channel& x, message_seq seq) = 0;
+
+  /// Reads a stored record; empty if there is no row.
+  virtual result<byte_vector> record_at(position pos) = 0;
+
+  /// Somebody has found that the message at a position is damaged.
+  virtual void pass_over(const channel& /*of*/, message_seq /*seq*/,
+                         position /*pos*/) {
+    // nop
+  }
+};
+
+/// The lists of those channels.
+class member_tables {
+public:
+  virtual ~member_tables() = default;
+
+  virtual result<bool> has(chan_t chan_no, command::list list,
+                           std::string_view uid)
+    = 0;
+  virtual void add(chan_t chan_no, command::list list, const std::string& uid,
+                   std::uint64_t since)
+    = 0;
+  virtual void remove(chan_t chan_no, command::list list,
+                      const std::string& uid)
+    = 0;
+  virtual void clear(chan_t chan_no, command::list list) = 0;
+
+  /// Returns the uids of a list, sorted.
+  virtual result<std::vector<std::string>> list(chan_t chan_no,
+                                                command::list which)
+    = 0;
+
+  /// Returns the first `limit` of a list behind `after`, sorted by uid.
+  virtual result<std::vector<list_member>>
+  members(chan_t chan_no, command::list which, std::string_view after,
+          std::size_t limit)
+    = 0;
+};
+
+/// The users of a replica and what belongs to them.
+class user_tables {
+public:
+  virtual ~user_tables() = default;
+
+  virtual result<std::optional<user_row>> user(std::string_view uid) = 0;
+  virtual void put(const user_row& x) = 0;
+
+  virtual result<std::optional<device_row>> device(std::string_view uid,
+                                                   std::uint8_t flag)
+    = 0;
+  virtual void put(const device_row& x) = 0;
+
+  virtual result<std::optional<conversation_row>>
+  conversation(std::string_view uid, const channel_key& channel) = 0;
+  virtual void put(const conversation_row& x) = 0;
+
+  /// Returns the first `limit` conversations of a user behind `after`, in the
+  /// order of their channels. `kind`: of `command::conversation_kind`.
+  virtual result<std::vector<conversation_row>>
+  conversations(std::string_view uid, std::uint8_t kind,
+                const channel_key& after, std::size_t limit)
+    = 0;
+  virtual void drop_conversation(const std::string& uid,
+                                 const channel_key& channel)
+    = 0;
+};
+
 /// The applied state of one replica, as `apply` changes it and reads see it.
 /// Implemented over the tables (`replica_store`) and over plain maps
 /// (`memory_tables`), which must agree in everything.
-/// A pointer to a channel is good until the next call of `find` or `make`.
 class state {
 public:
   state(const cut_row& mark, dedupe_limits limits, std::uint64_t salt)
@@ -61,90 +154,13 @@ public:
     return ring_;
   }
 
-  // -- channels ---------------------------------------------------------------
-
-  /// Returns a channel that was used before, else nullptr.
-  virtual result<channel*> find(std::uint8_t type, std::string_view id) = 0;
-  virtual result<channel*> find(chan_t chan_no) = 0;
-
-  /// Makes a channel that `find` did not find and gives it the next number.
-  virtual channel* make(const channel_key& key, std::uint64_t time) = 0;
-
-  /// The row of this channel has changed.
-  virtual void touch(channel& x) = 0;
-
-  /// Gives a message of `sender` the next seq.
-  virtual void append(channel& x, position pos, std::uint16_t hint,
-                      std::string_view sender)
-    = 0;
-
-  /// Returns the last message that `uid` sent to a channel.
-  virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
-
-  /// Where a message lies; 0 if what says so is damaged. Shape:
-  /// `1 <= seq <= last_seq`.
-  virtual result<position> locate(channel& x, message_seq seq) = 0;
+  virtual channel_tables& channels() = 0;
+  virtual member_tables& lists() = 0;
+  virtual user_tables& users() = 0;
 
   /// The entry of the log that was applied last: channel 0.
   virtual void note_entry(raft::log_index index, position pos,
                           std::uint16_t hint)
-    = 0;
-
-  /// Reads a stored record; empty if there is no row.
-  virtual result<byte_vector> record_at(position pos) = 0;
-
-  /// Somebody has found that the message at a position is damaged.
-  virtual void pass_over(const channel& /*of*/, message_seq /*seq*/,
-                         position /*pos*/) {
-    // nop
-  }
-
-  // -- lists ------------------------------------------------------------------
-
-  virtual result<bool> has(chan_t chan_no, command::list list,
-                           std::string_view uid)
-    = 0;
-  virtual void add(chan_t chan_no, command::list list, const std::string& uid,
-                   std::uint64_t since)
-    = 0;
-  virtual void remove(chan_t chan_no, command::list list,
-                      const std::string& uid)
-    = 0;
-  virtual void clear(chan_t chan_no, command::list list) = 0;
-
-  /// Returns the uids of a list, sorted.
-  virtual result<std::vector<std::string>> list(chan_t chan_no,
-                                                command::list which)
-    = 0;
-
-  /// Returns the first `limit` of a list behind `after`, sorted by uid.
-  virtual result<std::vector<list_member>>
-  members(chan_t chan_no, command::list which, std::string_view after,
-          std::size_t limit)
-    = 0;
-
-  // -- users and what belongs to them -----------------------------------------
-
-  virtual result<std::optional<user_row>> user(std::string_view uid) = 0;
-  virtual void put(const user_row& x) = 0;
-
-  virtual result<std::optional<device_row>> device(std::string_view uid,
-                                                   std::uint8_t flag)
-    = 0;
-  virtual void put(const device_row& x) = 0;
-
-  virtual result<std::optional<conversation_row>>
-  conversation(std::string_view uid, const channel_key& channel) = 0;
-  virtual void put(const conversation_row& x) = 0;
-
-  /// Returns the first `limit` conversations of a user behind `after`, in the
-  /// order of their channels. `kind`: of `command::conversation_kind`.
-  virtual result<std::vector<conversation_row>>
-  conversations(std::string_view uid, std::uint8_t kind,
-                const channel_key& after, std::size_t limit)
-    = 0;
-  virtual void drop_conversation(const std::string& uid,
-                                 const channel_key& channel)
     = 0;
 
   virtual result<std::optional<std::string>> control(std::string_view name) = 0;

@@ -22,12 +22,12 @@ state_store::state_store(connection db, const state_options& options,
       damage_(options.damage),
       tables_(db_),
       clean_(options.clean_bytes_max) {
+  replica_context shared{tables_, clean_, report.unnoted_to, damage_.get()};
   for (auto& x : report.replicas) {
     if (!x.healthy())
       continue;
-    auto replica = std::make_unique<replica_store>(
-      tables_, clean_, x, options.dedupe, options.salt, report.unnoted_to,
-      damage_.get());
+    auto replica = std::make_unique<replica_store>(shared, x, options.dedupe,
+                                                   options.salt);
     all_.push_back(replica.get());
     replicas_.emplace(x.row.group, std::move(replica));
   }

@@ -85,9 +85,9 @@ void seal_some(group_store& store, std::mt19937_64& random,
   auto to_fold = pick();
   if (to_fold == to_cut)
     return;
-  if (!to_fold->folding() && to_fold->channels_to_fold() > 0)
+  if (!to_fold->fold().active() && to_fold->fold().waiting() > 0)
     to_fold->begin_fold();
-  if (to_fold->folding())
+  if (to_fold->fold().active())
     fold = to_fold->next_fold_step();
 }
 

@@ -11,10 +11,21 @@ struct both {
   memory_tables& memory;
 };
 
+/// Channel 0 is the log.
+storage::result<position_block> block_of(replica_store& x, chan_t chan_no,
+                                         std::uint64_t seq) {
+  if (chan_no == 0)
+    return x.log_block_of(seq);
+  auto found = x.channels().block_of(**x.channels().find(chan_no), seq);
+  if (!found)
+    return found.error();
+  return **found;
+}
+
 void expect_same_places(const both& twin, chan_t chan_no) {
   auto& places = twin.memory.places(chan_no);
   for (std::size_t i = 0; i < places.size(); ++i) {
-    auto block = twin.tables.block_of(chan_no, i + 1);
+    auto block = block_of(twin.tables, chan_no, i + 1);
     ASSERT_TRUE(block) << block.error().context;
     auto at = static_cast<unsigned>(i % position_block::capacity);
     ASSERT_LT(at, block->size());
@@ -28,7 +39,7 @@ void expect_same_places(const both& twin, chan_t chan_no) {
 void expect_same_members(const both& twin, chan_t chan_no, command::list list) {
   std::string after;
   for (std::size_t limit = 1;; limit = 1 + limit % 3) {
-    auto there = twin.tables.members(chan_no, list, after, limit);
+    auto there = twin.tables.lists().members(chan_no, list, after, limit);
     ASSERT_TRUE(there) << there.error().context;
     ASSERT_EQ(*there, *twin.memory.members(chan_no, list, after, limit));
     if (there->empty())
@@ -38,31 +49,31 @@ void expect_same_members(const both& twin, chan_t chan_no, command::list list) {
 }
 
 void expect_same_channel(const both& twin, chan_t chan_no) {
-  auto there = twin.tables.find(chan_no);
+  auto there = twin.tables.channels().find(chan_no);
   auto here = twin.memory.find(chan_no);
   ASSERT_TRUE(there && *there != nullptr) << "channel " << chan_no;
   ASSERT_EQ((*there)->row, (*here)->row);
   ASSERT_EQ((*there)->head, (*here)->head) << "channel " << chan_no;
   for (message_seq seq = 1; seq <= (*here)->head.last_seq; ++seq) {
-    auto x = twin.tables.locate(**there, seq);
+    auto x = twin.tables.channels().locate(**there, seq);
     ASSERT_TRUE(x) << x.error().context;
     ASSERT_EQ(*x, *twin.memory.locate(**here, seq));
   }
   for (int i = 0; i < 12; ++i) {
     auto uid = "u" + std::to_string(i);
-    auto last = twin.tables.last_of(**there, uid);
+    auto last = twin.tables.channels().last_of(**there, uid);
     ASSERT_TRUE(last) << last.error().context;
     ASSERT_EQ(*last, *twin.memory.last_of(**here, uid))
       << uid << " in channel " << chan_no;
   }
   expect_same_places(twin, chan_no);
   auto key = (*here)->row.key;
-  auto by_key = twin.tables.find(key.type, key.id);
+  auto by_key = twin.tables.channels().find(key.type, key.id);
   ASSERT_TRUE(by_key && *by_key != nullptr);
   ASSERT_EQ((*by_key)->row.chan_no, chan_no);
   for (auto list :
        {command::list::subscriber, command::list::deny, command::list::allow}) {
-    auto uids = twin.tables.list(chan_no, list);
+    auto uids = twin.tables.lists().list(chan_no, list);
     ASSERT_TRUE(uids) << uids.error().context;
     ASSERT_EQ(*uids, *twin.memory.list(chan_no, list));
     ASSERT_EQ(uids->size(),
@@ -76,7 +87,7 @@ void expect_same_conversations(const both& twin, const std::string& uid,
                                std::uint8_t kind) {
   channel_key after;
   for (std::size_t limit = 1;; limit = 1 + limit % 3) {
-    auto there = twin.tables.conversations(uid, kind, after, limit);
+    auto there = twin.tables.users().conversations(uid, kind, after, limit);
     ASSERT_TRUE(there) << there.error().context;
     ASSERT_EQ(*there, *twin.memory.conversations(uid, kind, after, limit));
     if (there->empty())
@@ -86,14 +97,15 @@ void expect_same_conversations(const both& twin, const std::string& uid,
 }
 
 void expect_same_user(const both& twin, const std::string& uid) {
-  ASSERT_EQ(*twin.tables.user(uid), *twin.memory.user(uid));
+  ASSERT_EQ(*twin.tables.users().user(uid), *twin.memory.user(uid));
   for (std::uint8_t flag = 0; flag < 3; ++flag)
-    ASSERT_EQ(*twin.tables.device(uid, flag), *twin.memory.device(uid, flag));
+    ASSERT_EQ(*twin.tables.users().device(uid, flag),
+              *twin.memory.device(uid, flag));
   ASSERT_EQ(*twin.tables.control(uid), *twin.memory.control(uid));
   for (std::uint8_t type = 1; type <= 2; ++type)
     for (int i = 0; i < 6; ++i) {
       channel_key key{type, (type == 1 ? "u" : "g") + std::to_string(i)};
-      ASSERT_EQ(*twin.tables.conversation(uid, key),
+      ASSERT_EQ(*twin.tables.users().conversation(uid, key),
                 *twin.memory.conversation(uid, key));
     }
   for (std::uint8_t kind = 0; kind < 2; ++kind)

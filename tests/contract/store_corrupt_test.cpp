@@ -57,10 +57,10 @@ protected:
     auto& x = twin.replica();
     if (!twin.loaded)
       return twin.loaded.error().sqlite_code == 0;
-    auto found = x.find(channel_type::group, "g");
+    auto found = x.channels().find(channel_type::group, "g");
     if (!found)
       return found.error().sqlite_code == 0;
-    auto at = x.locate(**found, 1);
+    auto at = x.channels().locate(**found, 1);
     return at && *at == 0; // costs its messages alone
   }
 

@@ -44,7 +44,7 @@ protected:
     }
     if (next.below(2) == 0)
       static_cast<void>(twin.replica().seal()); // sealed, never written
-    else if (twin.replica().folding())
+    else if (twin.replica().fold().active())
       static_cast<void>(twin.replica().next_fold_step());
     twin.open();
   }
@@ -70,10 +70,11 @@ TEST_F(store_cut_fold_test, a_crash_between_any_two_steps_loses_nothing) {
   }
   twin.cut();
   twin.fold();
-  EXPECT_EQ(twin.replica().journal_bytes(), 0U);
-  EXPECT_EQ(twin.replica().channels_to_fold(), 0U);
+  EXPECT_EQ(twin.replica().fold().left().journal_bytes, 0U);
+  EXPECT_EQ(twin.replica().fold().waiting(), 0U);
   twin.open();
-  EXPECT_EQ(twin.replica().channels(), 0U); // nothing but heads and blocks
+  EXPECT_EQ(twin.replica().channels().size(),
+            0U); // nothing but heads and blocks
   expect_same_state(twin);
 }
 
@@ -82,13 +83,13 @@ TEST_F(store_cut_fold_test, stopped_the_node_for_a_channel_of_two_names) {
   twin.cut();
   twin.fold();
   twin.open();
-  auto known = twin.replica().find(1);
+  auto known = twin.replica().channels().find(1);
   ASSERT_TRUE(known && *known);
   {
     auto db = storage::connection::open({.path = twin.tables.path});
     ASSERT_TRUE(db && db->run("UPDATE channel SET id = 'other'"));
   }
-  auto found = twin.replica().find(channel_type::group, "other");
+  auto found = twin.replica().channels().find(channel_type::group, "other");
   ASSERT_FALSE(found);
   EXPECT_EQ(found.error().what, storage::fault::corrupt);
 }
@@ -108,7 +109,7 @@ TEST_F(store_cut_fold_test, a_step_has_a_bounded_number_of_rows) {
   auto& x = twin.replica();
   x.begin_fold();
   std::size_t steps = 0;
-  while (x.folding()) {
+  while (x.fold().active()) {
     auto step = x.next_fold_step();
     EXPECT_LE(step.puts.size(), storage::fold_rows_max);
     twin.write(step);
@@ -119,17 +120,17 @@ TEST_F(store_cut_fold_test, a_step_has_a_bounded_number_of_rows) {
 }
 
 TEST_F(store_cut_fold_test, counts_steps_by_channels_and_full_blocks) {
-  EXPECT_EQ(twin.replica().fold_steps_left(), 1U);
+  EXPECT_EQ(twin.replica().fold().steps_left(), 1U);
   send(4'000, 1);
   send(4'000, 1);
   twin.cut();
   auto& x = twin.replica();
   x.begin_fold();
-  EXPECT_EQ(x.fold_steps_left(), 2U); // 125 full blocks and a head
+  EXPECT_EQ(x.fold().steps_left(), 2U); // 125 full blocks and a head
   twin.fold_step();
-  EXPECT_EQ(x.fold_steps_left(), 1U);
+  EXPECT_EQ(x.fold().steps_left(), 1U);
   twin.fold_step();
-  EXPECT_FALSE(x.folding());
+  EXPECT_FALSE(x.fold().active());
 }
 
 TEST_F(store_cut_fold_test, an_idle_replica_has_nothing_to_cut) {

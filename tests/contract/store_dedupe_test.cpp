@@ -91,7 +91,7 @@ protected:
   }
 
   message_seq last_seq() {
-    auto found = twin.replica().find(channel_type::group, "g");
+    auto found = twin.replica().channels().find(channel_type::group, "g");
     return (*found)->head.last_seq;
   }
 

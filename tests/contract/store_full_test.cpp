@@ -76,12 +76,12 @@ protected:
     for (group_id g = 1; g <= group_life::groups; ++g) {
       auto& replica = *store->state->find(g);
       for (storage::chan_t i = 1; i < replica.mark().next_chan; ++i) {
-        auto c = replica.find(i);
+        auto c = replica.channels().find(i);
         EXPECT_TRUE(c && *c != nullptr);
         for (message_seq seq = 1; seq <= (*c)->head.last_seq; ++seq) {
-          auto at = replica.locate(**c, seq);
+          auto at = replica.channels().locate(**c, seq);
           EXPECT_TRUE(at);
-          auto rec = replica.record_at(*at);
+          auto rec = replica.channels().record_at(*at);
           EXPECT_TRUE(rec && record::read(*rec));
           ++res;
         }

@@ -11,12 +11,27 @@ namespace jindou::storage {
 
 /// The twin of the tables: the same state over plain maps, without cuts and
 /// without a disk. What it does is what the tables must do.
-class memory_tables final : public state {
+class memory_tables final : public state,
+                            public channel_tables,
+                            public member_tables,
+                            public user_tables {
 public:
   memory_tables(const cut_row& mark, dedupe_limits limits);
 
   /// Keeps a record where the log would: apply reads it there again.
   void keep(position pos, byte_vector record);
+
+  channel_tables& channels() override {
+    return *this;
+  }
+
+  member_tables& lists() override {
+    return *this;
+  }
+
+  user_tables& users() override {
+    return *this;
+  }
 
   result<channel*> find(std::uint8_t type, std::string_view id) override;
   result<channel*> find(chan_t chan_no) override;

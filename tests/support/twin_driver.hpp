@@ -110,9 +110,9 @@ public:
   /// Writes one step of a fold; begins one if none is under way.
   void fold_step() {
     auto& x = replica();
-    if (!x.folding() && x.channels_to_fold() > 0)
+    if (!x.fold().active() && x.fold().waiting() > 0)
       x.begin_fold();
-    if (!x.folding())
+    if (!x.fold().active())
       return;
     write(x.next_fold_step());
     x.done(storage::state_change::kind::fold);
@@ -121,7 +121,7 @@ public:
   void fold() {
     do
       fold_step();
-    while (replica().folding());
+    while (replica().fold().active());
   }
 
   temp_folder folder;
