@@ -81,17 +81,17 @@ void applier_state::start(applier_options options) {
   }
   store_ = std::move(*opened);
   for (auto* x : store_->all()) {
-    places_.emplace(x->group(), members_.size());
-    members_.push_back({x, {}, false});
+    by_group_.emplace(x->group(), replicas_.size());
+    replicas_.push_back({x, {}, false});
   }
-  cuts_ = cut_scheduler{members_.size(), options_.cut_age};
-  folds_ = fold_scheduler{members_.size(), options_.fold_age};
+  cuts_ = cut_scheduler{replicas_.size(), options_.cut_age};
+  folds_ = fold_scheduler{replicas_.size(), options_.fold_age};
   plan_tick();
 }
 
 void applier_state::on_exit(const caf::error& reason) {
-  for (std::size_t i = 0; i < members_.size() && !dead_; ++i) {
-    auto& x = members_[i];
+  for (std::size_t i = 0; i < replicas_.size() && !dead_; ++i) {
+    auto& x = replicas_[i];
     if (!x.broken && x.store->loaded() && x.store->changed()
         && !x.store->cut_under_way())
       cut(i, true);
@@ -108,19 +108,19 @@ void applier_state::on_order(const apply_order_ptr& order) {
              clock_type::now(),
              0,
              {}};
-  auto place = places_.find(order->group);
+  auto index = by_group_.find(order->group);
   if (dead_)
     return; // nothing may be answered any more
-  if (place == places_.end())
+  if (index == by_group_.end())
     return refuse(x, errc::unavailable);
-  members_[place->second].orders.push_back(std::move(x));
-  carry_out(place->second);
+  replicas_[index->second].orders.push_back(std::move(x));
+  carry_out(index->second);
   plan_tick();
 }
 
 /// Works off what waits for one replica, until that must wait for its cut.
 void applier_state::carry_out(std::size_t i) {
-  auto& m = members_[i];
+  auto& m = replicas_[i];
   while (!m.orders.empty()) {
     auto ready = usable(i);
     auto done = ready && apply_items(i, m.orders.front());
@@ -135,12 +135,12 @@ void applier_state::carry_out(std::size_t i) {
 
 /// Returns false if the order has to wait.
 bool applier_state::apply_items(std::size_t i, order_at& x) {
-  auto& m = members_[i];
+  auto& m = replicas_[i];
   auto& items = x.order->items;
   x.results.reserve(items.size());
   std::uint64_t stored = 0;
   auto before = x.next;
-  for (; x.next < items.size() && make_space(i); ++x.next) {
+  for (; x.next < items.size() && cut_if_due(i); ++x.next) {
     auto& item = items[x.next];
     changed_slots_.clear();
     auto done = apply(*m.store, item.record.span(), item.pos, changed_slots_);
@@ -161,8 +161,8 @@ bool applier_state::apply_items(std::size_t i, order_at& x) {
 }
 
 /// Cuts early when much waits. False = the replica must wait for its cut.
-bool applier_state::make_space(std::size_t i) {
-  auto& x = *members_[i].store;
+bool applier_state::cut_if_due(std::size_t i) {
+  auto& x = *replicas_[i].store;
   auto rows = x.open_rows();
   auto messages = x.channels().open_messages();
   if (rows < rows_due && messages < messages_due)
@@ -203,7 +203,7 @@ void applier_state::refuse(const order_at& x, errc why) {
 
 /// What was committed and is not applied here has an outcome nobody knows.
 void applier_state::refuse_all(std::size_t i) {
-  auto& orders = members_[i].orders;
+  auto& orders = replicas_[i].orders;
   for (auto& x : orders)
     refuse(x, errc::unknown);
   orders.clear();
@@ -213,7 +213,7 @@ void applier_state::refuse_all(std::size_t i) {
 
 /// `in_turn`: it was due by its age; else the others keep their time.
 void applier_state::cut(std::size_t i, bool in_turn) {
-  hand_over(members_[i].store->seal());
+  hand_over(replicas_[i].store->seal());
   if (in_turn)
     cuts_.sealed(i, self_->clock().now());
   else
@@ -221,7 +221,7 @@ void applier_state::cut(std::size_t i, bool in_turn) {
 }
 
 void applier_state::fold(std::size_t i) {
-  auto& x = *members_[i].store;
+  auto& x = *replicas_[i].store;
   if (!x.fold().active())
     x.begin_fold();
   hand_over(x.next_fold_step());
@@ -233,7 +233,7 @@ void applier_state::hand_over(state_change&& x) {
   static_cast<state_change&>(*work) = std::move(x);
   work->number = next_number_++;
   work->from = static_cast<applier_actor>(self_);
-  under_way_.emplace(work.get(), places_.at(work->group));
+  under_way_.emplace(work.get(), by_group_.at(work->group));
   self_->send(options_.writer, cut_work_ptr{std::move(work)});
 }
 
@@ -245,13 +245,13 @@ void applier_state::on_durable(const cut_work_ptr& work) {
     return; // none of ours
   auto i = found->second;
   under_way_.erase(found);
-  auto& x = *members_[i].store;
+  auto& x = *replicas_[i].store;
   auto now = self_->clock().now();
   x.done(work->what);
   auto folded = work->what == state_change::kind::fold;
   if (folded)
     fold_under_way_ = false;
-  if (members_[i].broken)
+  if (replicas_[i].broken)
     return plan_tick(); // it is the turn of another, and stays so
   if (folded)
     folds_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
@@ -269,7 +269,7 @@ void applier_state::on_tick() {
   auto now = self_->clock().now();
   if (next_tick_ && *next_tick_ <= now) // else an earlier one, or a later one
     next_tick_.reset();
-  if (next_to_load_ < members_.size())
+  if (next_to_load_ < replicas_.size())
     load_next();
   auto may = [this](std::size_t i) { return has_no_cut_under_way(i); };
   if (auto i = cuts_.due(now, may))
@@ -286,14 +286,14 @@ void applier_state::fold_if_due(clock_type::time_point now) {
 }
 
 bool applier_state::has_no_cut_under_way(std::size_t i) const {
-  return !members_[i].broken && !members_[i].store->cut_under_way();
+  return !replicas_[i].broken && !replicas_[i].store->cut_under_way();
 }
 
 /// Loads one replica more; those that are asked first load themselves.
 void applier_state::load_next() {
   auto i = next_to_load_++;
   if (usable(i))
-    folds_.waits(i, {members_[i].store->fold().waiting(), false},
+    folds_.waits(i, {replicas_[i].store->fold().waiting(), false},
                  self_->clock().now());
 }
 
@@ -303,7 +303,7 @@ void applier_state::plan_tick() {
   // A fold that is due may wait for a cut; looking now and then is enough.
   auto soon = now + options_.cut_age / 64;
   std::optional<clock_type::time_point> at;
-  if (next_to_load_ < members_.size())
+  if (next_to_load_ < replicas_.size())
     at = now;
   else if (cuts_.active() > 0)
     at = soon;
@@ -320,7 +320,7 @@ void applier_state::plan_tick() {
 
 /// Loads a replica that is asked for the first time.
 bool applier_state::usable(std::size_t i) {
-  auto& x = members_[i];
+  auto& x = replicas_[i];
   if (dead_ || x.broken)
     return false;
   if (x.store->loaded())
@@ -334,7 +334,7 @@ bool applier_state::usable(std::size_t i) {
 /// A damaged row costs its replica, a fault of the disk the process. Returns
 /// what a reader hears.
 errc applier_state::failed(std::size_t i, const error& why) {
-  auto& x = members_[i];
+  auto& x = replicas_[i];
   if (is_damage(why)) {
     log().error("[replica-damaged] group {} has a damaged row ({}), takes part "
                 "no more",
@@ -353,24 +353,24 @@ errc applier_state::failed(std::size_t i, const error& why) {
 
 /// Takes a replica out and has the store remember it.
 void applier_state::set_aside(std::size_t i) {
-  if (std::exchange(members_[i].broken, true))
+  if (std::exchange(replicas_[i].broken, true))
     return;
   cuts_.sealed(i, self_->clock().now());
   folds_.forget(i);
   auto work = std::make_shared<cut_work>();
   work->what = state_change::kind::aside;
-  work->group = members_[i].store->group();
+  work->group = replicas_[i].store->group();
   work->from = static_cast<applier_actor>(self_);
   self_->send(options_.writer, cut_work_ptr{std::move(work)});
 }
 
 /// The writer has noted a damaged replica; a reader may have found it.
 void applier_state::on_aside(group_id group) {
-  auto place = places_.find(group);
-  if (place == places_.end())
+  auto index = by_group_.find(group);
+  if (index == by_group_.end())
     return;
-  auto i = place->second;
-  if (!std::exchange(members_[i].broken, true)) {
+  auto i = index->second;
+  if (!std::exchange(replicas_[i].broken, true)) {
     cuts_.sealed(i, self_->clock().now());
     folds_.forget(i);
   }
@@ -382,13 +382,13 @@ std::string applier_state::on_status() const {
     return std::string{key} + ' ' + std::to_string(x) + '\n';
   };
   std::size_t waiting = 0, channels = 0, broken = 0, journal = 0;
-  for (auto& x : members_) {
+  for (auto& x : replicas_) {
     waiting += x.orders.size();
     channels += x.store->channels().size();
     journal += x.store->fold().left().journal_bytes;
     broken += x.broken ? 1U : 0U;
   }
-  return line("replicas", members_.size()) + line("damaged", broken)
+  return line("replicas", replicas_.size()) + line("damaged", broken)
          + line("waiting_orders", waiting) + line("channels", channels)
          + line("clean_bytes", store_ ? store_->clean_bytes() : 0)
          + line("journal_bytes", journal) + line("to_cut", cuts_.active())

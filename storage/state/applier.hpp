@@ -84,7 +84,7 @@ private:
   };
 
   /// One replica and what waits for it.
-  struct member {
+  struct served_replica {
     replica_store* store = nullptr;
     std::deque<order_at> orders;
     /// Damaged: applies and answers nothing any more.
@@ -94,7 +94,7 @@ private:
   // applier.cpp: orders
   void carry_out(std::size_t i);
   bool apply_items(std::size_t i, order_at& x);
-  bool make_space(std::size_t i);
+  bool cut_if_due(std::size_t i);
   void answer(order_at& x);
   void refuse(const order_at& x, errc why);
   void refuse_all(std::size_t i);
@@ -116,15 +116,15 @@ private:
 
   // applier_reads.cpp
   reader_actor& next_reader();
-  jindou::result<std::size_t> place_of(std::uint64_t hash);
+  jindou::result<std::size_t> replica_for(std::uint64_t hash);
   template <class Fetch>
   void answer_fetch(const Fetch& what, std::uint64_t hash);
 
   applier_actor::pointer self_;
   applier_options options_;
   std::unique_ptr<state_store> store_;
-  std::vector<member> members_;
-  std::map<group_id, std::size_t> places_;
+  std::vector<served_replica> replicas_;
+  std::map<group_id, std::size_t> by_group_;
   std::vector<slot_id> changed_slots_;
   cut_scheduler cuts_{0, {}};
   fold_scheduler folds_{0, {}};

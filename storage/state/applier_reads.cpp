@@ -213,25 +213,25 @@ result<search_own_ptr> search_for(const history_request_ptr& what, state& of) {
 // -- which one is asked, and what its faults cost -----------------------------
 
 /// Returns the replica that keeps a key, ready to be asked.
-jindou::result<std::size_t> applier_state::place_of(std::uint64_t hash) {
+jindou::result<std::size_t> applier_state::replica_for(std::uint64_t hash) {
   if (dead_)
     return errc::disk_failed;
-  auto place = places_.find((*options_.groups)[slot_of(hash)]);
-  if (place == places_.end())
+  auto index = by_group_.find((*options_.groups)[slot_of(hash)]);
+  if (index == by_group_.end())
     return errc::not_leader;
-  if (!usable(place->second))
+  if (!usable(index->second))
     return errc::corrupt;
-  return place->second;
+  return index->second;
 }
 
 template <class Fetch>
 void applier_state::answer_fetch(const Fetch& what, std::uint64_t hash) {
-  auto place = place_of(hash);
-  if (!place)
-    return what.answer->answer(place.error());
-  auto view = view_of(what, *members_[*place].store);
+  auto index = replica_for(hash);
+  if (!index)
+    return what.answer->answer(index.error());
+  auto view = view_of(what, *replicas_[*index].store);
   if (!view)
-    return what.answer->answer(failed(*place, view.error()));
+    return what.answer->answer(failed(*index, view.error()));
   what.answer->answer(std::move(*view));
 }
 
@@ -239,16 +239,16 @@ void applier_state::on_fetch_user(const fetch_user& what) {
   // The record of (uid, person) may lie in another group than the user, and
   // what is damaged there is no fault of this one.
   auto key = person(what.uid);
-  auto other = place_of(hash_of(key));
+  auto other = replica_for(hash_of(key));
   if (!other)
     return what.answer->answer(other.error());
-  auto mine = place_of(hash_of_user(what.uid));
+  auto mine = replica_for(hash_of_user(what.uid));
   if (!mine)
     return what.answer->answer(mine.error());
-  auto view = view_of(what, *members_[*mine].store);
+  auto view = view_of(what, *replicas_[*mine].store);
   if (!view)
     return what.answer->answer(failed(*mine, view.error()));
-  auto record = members_[*other].store->channels().find(key.type, key.id);
+  auto record = replicas_[*other].store->channels().find(key.type, key.id);
   if (!record)
     return what.answer->answer(failed(*other, record.error()));
   if (*record != nullptr)
@@ -278,13 +278,13 @@ void applier_state::on_fetch_ends(const fetch_ends& what) {
   res.reserve(what.channels.size());
   for (auto& key : what.channels) {
     auto& end = res.emplace_back();
-    auto place = place_of(hash_of(key));
-    if (!place)
+    auto index = replica_for(hash_of(key));
+    if (!index)
       continue;
-    if (auto found = end_of(key, *members_[*place].store))
+    if (auto found = end_of(key, *replicas_[*index].store))
       end = *found;
     else
-      failed(*place, found.error());
+      failed(*index, found.error());
   }
   if (dead_)
     return what.answer->answer(errc::disk_failed);
@@ -294,17 +294,17 @@ void applier_state::on_fetch_ends(const fetch_ends& what) {
 // -- history ------------------------------------------------------------------
 
 void applier_state::on_history(const history_request_ptr& what) {
-  auto place = place_of(hash_of(what->range.channel));
-  if (!place)
-    return what->answer->answer(place.error());
-  auto search = search_for(what, *members_[*place].store);
+  auto index = replica_for(hash_of(what->range.channel));
+  if (!index)
+    return what->answer->answer(index.error());
+  auto search = search_for(what, *replicas_[*index].store);
   if (!search)
-    return what->answer->answer(failed(*place, search.error()));
+    return what->answer->answer(failed(*index, search.error()));
   if (*search)
     return self_->send(next_reader(), std::move(*search));
-  auto rows = resolve(what, *members_[*place].store);
+  auto rows = resolve(what, *replicas_[*index].store);
   if (!rows)
-    return what->answer->answer(failed(*place, rows.error()));
+    return what->answer->answer(failed(*index, rows.error()));
   options_.counters->add(counter::history_reads);
   if (!(*rows)->positions.empty())
     return self_->send(next_reader(), std::move(*rows));
@@ -321,18 +321,18 @@ reader_actor& applier_state::next_reader() {
 /// Notes what was found, so that nobody looks there again, and goes on.
 void applier_state::on_searched(const search_own& x) {
   auto& range = x.request->range;
-  auto place = place_of(hash_of(range.channel));
-  if (!place)
-    return x.request->answer->answer(place.error());
-  auto& of = *members_[*place].store;
+  auto index = replica_for(hash_of(range.channel));
+  if (!index)
+    return x.request->answer->answer(index.error());
+  auto& of = *replicas_[*index].store;
   auto to = of.channels().find(range.channel.type, range.channel.id);
   if (!to || *to == nullptr)
     return x.request->answer->answer(to ? errc::corrupt
-                                        : failed(*place, to.error()));
+                                        : failed(*index, to.error()));
   auto last = x.found != 0 ? last_sent{x.found, true}
                            : last_sent{x.first - 1, x.first == 1};
   of.channels().found_last(**to, range.own_of, last);
-  folds_.waits(*place, {of.fold().waiting(), false}, self_->clock().now());
+  folds_.waits(*index, {of.fold().waiting(), false}, self_->clock().now());
   plan_tick();
   on_history(x.request);
 }
