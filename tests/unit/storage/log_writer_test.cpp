@@ -225,6 +225,30 @@ TEST_F(log_writer_test, answers_a_full_disk_and_takes_the_jobs_again) {
   EXPECT_EQ(said.results[3]->error, errc::none);
 }
 
+// So the host cannot tell them apart: it keeps what is under way for its next
+// attempt, and refuses what is new.
+TEST_F(log_writer_test, answers_a_foreign_lock_as_it_answers_a_full_disk) {
+  stop();
+  drv.options.pages_max = 60;
+  start();
+  auto large = order({drv.append(1, {std::string(900'000, 'x')})});
+  auto other = connection::open({.path = folder / "store.db"});
+  ASSERT_TRUE(other);
+  for (auto full : {false, true}) {
+    ASSERT_TRUE(other->run(full ? "ROLLBACK" : "BEGIN IMMEDIATE"));
+    said.results.clear();
+    self->send(aut, large);
+    settle();
+    EXPECT_EQ(health->no_space, full);
+    EXPECT_TRUE(health->lacks.load());
+    ASSERT_EQ(said.results.size(), 1U);
+    EXPECT_EQ(said.results[0]->error, errc::unavailable);
+    EXPECT_TRUE(said.results[0]->finished.empty());
+    EXPECT_TRUE(said.results[0]->placed.empty());
+  }
+  EXPECT_TRUE(failures.empty());
+}
+
 TEST_F(log_writer_test, keeps_a_cut_for_which_there_is_no_space) {
   stop();
   drv.options.pages_max = 60;
