@@ -31,7 +31,7 @@ void check_names(const std::vector<std::string>& all) {
   }
 }
 
-void check(const fault& x) {
+void check(const bad_request& x) {
   require(!x.text.empty() && x.text.size() < 1'024);
 }
 
@@ -128,7 +128,7 @@ void check(const conversation_request& x) {
 }
 
 template <class T>
-void check(const result<T, fault>& x) {
+void check(const result<T, bad_request>& x) {
   if (x)
     check(*x);
   else

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_call.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "messages/errc.hpp"
 #include "messages/ids.hpp"
 #include "messages/views.hpp"

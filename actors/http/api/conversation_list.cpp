@@ -136,7 +136,7 @@ reading reading_of(const conversation_view& of, const history& found) {
 
 } // namespace
 
-result<conversation_sync_request, fault>
+result<conversation_sync_request, bad_request>
 parse_conversation_sync(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
@@ -155,7 +155,7 @@ parse_conversation_sync(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<conversations_asked, fault>
+result<conversations_asked, bad_request>
 parse_conversations_asked(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
@@ -173,7 +173,7 @@ parse_conversations_asked(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<conversation_request, fault>
+result<conversation_request, bad_request>
 parse_conversation_request(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
@@ -184,7 +184,8 @@ parse_conversation_request(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<std::string, fault> parse_conversation_owner(std::string_view body) {
+result<std::string, bad_request>
+parse_conversation_owner(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto uid = uid_of(x);

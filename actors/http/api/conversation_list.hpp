@@ -41,7 +41,7 @@ struct conversation_sync_request {
   std::size_t page_size = 0;
 };
 
-result<conversation_sync_request, fault>
+result<conversation_sync_request, bad_request>
 parse_conversation_sync(std::string_view body);
 
 /// POST /conversation/syncByChannels.
@@ -51,7 +51,7 @@ struct conversations_asked {
   std::uint32_t msg_count = 0;
 };
 
-result<conversations_asked, fault>
+result<conversations_asked, bad_request>
 parse_conversations_asked(std::string_view body);
 
 /// POST /conversations/clearUnread, setUnread and delete.
@@ -61,11 +61,12 @@ struct conversation_request {
   std::int64_t unread = 0;
 };
 
-result<conversation_request, fault>
+result<conversation_request, bad_request>
 parse_conversation_request(std::string_view body);
 
 /// POST /conversation/channels.
-result<std::string, fault> parse_conversation_owner(std::string_view body);
+result<std::string, bad_request>
+parse_conversation_owner(std::string_view body);
 
 /// How far the user has read when `unread` messages are to be left of `last`.
 /// 0: nothing changes.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_call.hpp"
+#include "actors/http/api/http_call.hpp"
 
 /// One function per endpoint; which path leads to which, `routes.cpp` says.
 namespace jindou::actors::http {

@@ -93,7 +93,7 @@ std::string stored_id_for_reader(std::string_view login_uid, std::string id,
   return is_command_channel(id) ? command_channel_id(stored) : stored;
 }
 
-result<sync_request, fault> parse_sync(std::string_view body) {
+result<sync_request, bad_request> parse_sync(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   sync_request out;
@@ -119,16 +119,16 @@ result<sync_request, fault> parse_sync(std::string_view body) {
   return out;
 }
 
-result<channel_key, fault> parse_max_seq(std::string_view query) {
+result<channel_key, bad_request> parse_max_seq(std::string_view query) {
   auto key = parse_list_query(query);
   if (!key || key->type != channel_type::person)
     return key;
   auto login_uid = query_value(query, "login_uid").value_or("");
   if (login_uid.empty() && !split_channel_id(key->id))
-    return fault{"login_uid must not be empty"};
+    return bad_request{"login_uid must not be empty"};
   if (login_uid.size() > limits::name_bytes_max
       || login_uid.find('\0') != std::string::npos)
-    return fault{"login_uid must be a name that can be stored"};
+    return bad_request{"login_uid must be a name that can be stored"};
   key->id = stored_id_for_reader(login_uid, std::move(key->id), key->type);
   return key;
 }

@@ -31,10 +31,10 @@ std::string stored_id_for_reader(std::string_view login_uid, std::string id,
                                  std::uint8_t type);
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.
-result<sync_request, fault> parse_sync(std::string_view body);
+result<sync_request, bad_request> parse_sync(std::string_view body);
 
 /// Query of GET /channel/max_message_seq: the stored channel.
-result<channel_key, fault> parse_max_seq(std::string_view query);
+result<channel_key, bad_request> parse_max_seq(std::string_view query);
 
 /// The range to be read; nothing if the answer is empty whatever is stored.
 std::optional<history_range> range_of(const sync_request& request);

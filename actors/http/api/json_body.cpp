@@ -117,21 +117,23 @@ bool storable(std::string_view text) {
 
 } // namespace
 
-result<json, fault> parse_json(std::string_view text) {
+result<json, bad_request> parse_json(std::string_view text) {
   using verdict = wire::json_extent::verdict;
   builder to;
   auto read = wire::read_json(text, to);
   if (read.is == verdict::good)
     return std::move(to.root);
   if (read.is == verdict::stopped)
-    return fault{"the body has more than " + std::to_string(values_max)
-                 + " values"};
+    return bad_request{"the body has more than " + std::to_string(values_max)
+                       + " values"};
   if (read.is == verdict::too_deep)
-    return fault{"the body is nested too deeply"};
-  return fault{"the body is not JSON: see byte " + std::to_string(read.at)};
+    return bad_request{"the body is nested too deeply"};
+  return bad_request{"the body is not JSON: see byte "
+                     + std::to_string(read.at)};
 }
 
-result<std::vector<std::string>, fault> parse_names(std::string_view body) {
+result<std::vector<std::string>, bad_request>
+parse_names(std::string_view body) {
   auto parsed = parse_json(body);
   if (!parsed)
     return parsed.error();

@@ -15,7 +15,7 @@
 namespace jindou::actors::http {
 
 /// Why a request is refused, in words for its caller.
-struct fault {
+struct bad_request {
   std::string text;
 };
 
@@ -24,10 +24,11 @@ struct fault {
 /// Shape:  at most 250,000 values, and nothing of what is nested deeper than 16
 ///         levels: what a body costs in memory is bounded.
 /// Errors: not JSON, too many values.
-result<nlohmann::json, fault> parse_json(std::string_view text);
+result<nlohmann::json, bad_request> parse_json(std::string_view text);
 
 /// Reads an array of names, as /route/batch has it.
-result<std::vector<std::string>, fault> parse_names(std::string_view body);
+result<std::vector<std::string>, bad_request>
+parse_names(std::string_view body);
 
 /// The fields of one object. The first fault sticks; after it everything reads
 /// as zero.
@@ -79,7 +80,7 @@ public:
     return fault_.empty();
   }
 
-  fault error() const {
+  bad_request error() const {
     return {fault_};
   }
 
@@ -93,7 +94,7 @@ private:
 
 /// Ends a parser: the value, or the first fault.
 template <class T>
-result<T, fault> done(const json_fields& x, T value) {
+result<T, bad_request> done(const json_fields& x, T value) {
   if (!x.good())
     return x.error();
   return value;

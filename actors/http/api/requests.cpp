@@ -131,7 +131,8 @@ void check_receivers_of(json_fields& x, const send_request& request) {
 
 } // namespace
 
-result<user_token_request, fault> parse_user_token(std::string_view body) {
+result<user_token_request, bad_request>
+parse_user_token(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   user_token_request out;
@@ -152,7 +153,8 @@ result<user_token_request, fault> parse_user_token(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<device_quit_request, fault> parse_device_quit(std::string_view body) {
+result<device_quit_request, bad_request>
+parse_device_quit(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   device_quit_request out;
@@ -166,7 +168,7 @@ result<device_quit_request, fault> parse_device_quit(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<channel_request, fault> parse_channel(std::string_view body) {
+result<channel_request, bad_request> parse_channel(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   channel_request out;
@@ -182,7 +184,8 @@ result<channel_request, fault> parse_channel(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<channel_request, fault> parse_channel_flags(std::string_view body) {
+result<channel_request, bad_request>
+parse_channel_flags(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   channel_request out;
@@ -192,7 +195,7 @@ result<channel_request, fault> parse_channel_flags(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<channel_key, fault> parse_channel_delete(std::string_view body) {
+result<channel_key, bad_request> parse_channel_delete(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto key = read_key(x);
@@ -202,7 +205,8 @@ result<channel_key, fault> parse_channel_delete(std::string_view body) {
   return done(x, std::move(key));
 }
 
-result<members_request, fault> parse_subscriber_add(std::string_view body) {
+result<members_request, bad_request>
+parse_subscriber_add(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   members_request out;
@@ -220,7 +224,8 @@ result<members_request, fault> parse_subscriber_add(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<members_request, fault> parse_subscriber_remove(std::string_view body) {
+result<members_request, bad_request>
+parse_subscriber_remove(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   members_request out;
@@ -232,7 +237,8 @@ result<members_request, fault> parse_subscriber_remove(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<channel_key, fault> parse_subscriber_remove_all(std::string_view body) {
+result<channel_key, bad_request>
+parse_subscriber_remove_all(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto key = read_key(x);
@@ -242,7 +248,7 @@ result<channel_key, fault> parse_subscriber_remove_all(std::string_view body) {
   return done(x, std::move(key));
 }
 
-result<members_request, fault> parse_list_change(std::string_view body) {
+result<members_request, bad_request> parse_list_change(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto out = read_list(x);
@@ -251,7 +257,8 @@ result<members_request, fault> parse_list_change(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<members_request, fault> parse_whitelist_add(std::string_view body) {
+result<members_request, bad_request>
+parse_whitelist_add(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto out = read_list(x);
@@ -261,7 +268,7 @@ result<members_request, fault> parse_whitelist_add(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<members_request, fault> parse_list_set(std::string_view body) {
+result<members_request, bad_request> parse_list_set(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto out = read_list(x);
@@ -269,7 +276,7 @@ result<members_request, fault> parse_list_set(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<channel_key, fault> parse_list_clear(std::string_view body) {
+result<channel_key, bad_request> parse_list_clear(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto key = read_key(x);
@@ -278,21 +285,21 @@ result<channel_key, fault> parse_list_clear(std::string_view body) {
   return done(x, std::move(key));
 }
 
-result<channel_key, fault> parse_list_query(std::string_view query) {
+result<channel_key, bad_request> parse_list_query(std::string_view query) {
   channel_key key;
   key.id = query_value(query, "channel_id").value_or("");
   auto type = query_value(query, "channel_type").value_or("0");
   auto end = type.data() + type.size();
   auto read = std::from_chars(type.data(), end, key.type);
   if (read.ec != std::errc{} || read.ptr != end)
-    return fault{"channel_type must be a whole number up to 255"};
+    return bad_request{"channel_type must be a whole number up to 255"};
   if (is_blank(key.id) || key.id.size() > limits::name_bytes_max
       || key.id.find('\0') != std::string::npos)
-    return fault{"channel_id must be a name that can be stored"};
+    return bad_request{"channel_id must be a name that can be stored"};
   return key;
 }
 
-result<send_request, fault> parse_send(std::string_view body) {
+result<send_request, bad_request> parse_send(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   send_request out;
@@ -316,7 +323,7 @@ result<send_request, fault> parse_send(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<send_request, fault> parse_send_batch(std::string_view body) {
+result<send_request, bad_request> parse_send_batch(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   send_request out;
@@ -333,7 +340,8 @@ result<send_request, fault> parse_send_batch(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<command_sync_request, fault> parse_command_sync(std::string_view body) {
+result<command_sync_request, bad_request>
+parse_command_sync(std::string_view body) {
   constexpr std::size_t limit_unless_given = 200;
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
@@ -347,7 +355,7 @@ result<command_sync_request, fault> parse_command_sync(std::string_view body) {
   return done(x, std::move(out));
 }
 
-result<std::string, fault> parse_command_ack(std::string_view body) {
+result<std::string, bad_request> parse_command_ack(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   auto uid = x.name("uid");

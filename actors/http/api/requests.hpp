@@ -22,7 +22,7 @@ struct user_token_request {
 };
 
 /// POST /user/token.
-result<user_token_request, fault> parse_user_token(std::string_view body);
+result<user_token_request, bad_request> parse_user_token(std::string_view body);
 
 /// Whose devices are logged out.
 struct device_quit_request {
@@ -31,7 +31,8 @@ struct device_quit_request {
 };
 
 /// POST /user/device_quit: the flag -1 stands for 0, 1 and 2.
-result<device_quit_request, fault> parse_device_quit(std::string_view body);
+result<device_quit_request, bad_request>
+parse_device_quit(std::string_view body);
 
 /// A channel record and who shall be in it.
 struct channel_request {
@@ -44,13 +45,13 @@ struct channel_request {
 };
 
 /// POST /channel.
-result<channel_request, fault> parse_channel(std::string_view body);
+result<channel_request, bad_request> parse_channel(std::string_view body);
 
 /// POST /channel/info: the flags alone, id and type unchecked.
-result<channel_request, fault> parse_channel_flags(std::string_view body);
+result<channel_request, bad_request> parse_channel_flags(std::string_view body);
 
 /// POST /channel/delete.
-result<channel_key, fault> parse_channel_delete(std::string_view body);
+result<channel_key, bad_request> parse_channel_delete(std::string_view body);
 
 /// Uids and the channel to whose list they are put or from which they go.
 struct members_request {
@@ -60,28 +61,31 @@ struct members_request {
 };
 
 /// POST /channel/subscriber_add.
-result<members_request, fault> parse_subscriber_add(std::string_view body);
+result<members_request, bad_request>
+parse_subscriber_add(std::string_view body);
 
 /// POST /channel/subscriber_remove.
-result<members_request, fault> parse_subscriber_remove(std::string_view body);
+result<members_request, bad_request>
+parse_subscriber_remove(std::string_view body);
 
 /// POST /channel/subscriber_remove_all.
-result<channel_key, fault> parse_subscriber_remove_all(std::string_view body);
+result<channel_key, bad_request>
+parse_subscriber_remove_all(std::string_view body);
 
 /// POST /channel/blacklist_add and _remove, whitelist_remove.
-result<members_request, fault> parse_list_change(std::string_view body);
+result<members_request, bad_request> parse_list_change(std::string_view body);
 
 /// POST /channel/whitelist_add: no special characters.
-result<members_request, fault> parse_whitelist_add(std::string_view body);
+result<members_request, bad_request> parse_whitelist_add(std::string_view body);
 
 /// POST /channel/blacklist_set and whitelist_set: no uids empties the list.
-result<members_request, fault> parse_list_set(std::string_view body);
+result<members_request, bad_request> parse_list_set(std::string_view body);
 
 /// POST /channel/blacklist_remove_all and whitelist_remove_all.
-result<channel_key, fault> parse_list_clear(std::string_view body);
+result<channel_key, bad_request> parse_list_clear(std::string_view body);
 
 /// GET /channel/whitelist.
-result<channel_key, fault> parse_list_query(std::string_view query);
+result<channel_key, bad_request> parse_list_query(std::string_view query);
 
 /// A message of the business back end.
 struct send_request {
@@ -98,10 +102,10 @@ struct send_request {
 };
 
 /// POST /message/send.
-result<send_request, fault> parse_send(std::string_view body);
+result<send_request, bad_request> parse_send(std::string_view body);
 
 /// POST /message/sendbatch: a person message to each of `subscribers`.
-result<send_request, fault> parse_send_batch(std::string_view body);
+result<send_request, bad_request> parse_send_batch(std::string_view body);
 
 /// Who asks for missed commands, and for how many.
 struct command_sync_request {
@@ -110,9 +114,10 @@ struct command_sync_request {
 };
 
 /// POST /message/sync.
-result<command_sync_request, fault> parse_command_sync(std::string_view body);
+result<command_sync_request, bad_request>
+parse_command_sync(std::string_view body);
 
 /// POST /message/syncack: whose last /message/sync has arrived.
-result<std::string, fault> parse_command_ack(std::string_view body);
+result<std::string, bad_request> parse_command_ack(std::string_view body);
 
 } // namespace jindou::actors::http

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_call.hpp"
+#include "actors/http/api/http_call.hpp"
 
 #include <span>
 #include <string_view>

@@ -14,7 +14,7 @@ namespace {
 constexpr auto kept_as = command::list::allow;
 
 /// `{"uids":[...]}`; none change nothing.
-result<members_request, fault> parse_uids(std::string_view body) {
+result<members_request, bad_request> parse_uids(std::string_view body) {
   nlohmann::json storage;
   auto x = json_fields::of(body, storage);
   members_request out{.channel = system_accounts::kept_in(),

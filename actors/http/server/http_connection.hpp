@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/server/http_call.hpp"
 #include "actors/log_limit.hpp"
 
 #include <boost/asio/ip/tcp.hpp>

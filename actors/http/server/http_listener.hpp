@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_options.hpp"
+#include "actors/http/api/http_options.hpp"
 #include "messages/result.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_options.hpp"
+#include "actors/http/api/http_options.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/actors.hpp"
 #include "messages/command.hpp"

@@ -12,7 +12,7 @@ using namespace jindou::actors::http;
 namespace {
 
 template <class T>
-std::string fault_text(const result<T, fault>& x) {
+std::string fault_text(const result<T, bad_request>& x) {
   return x ? "" : x.error().text;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/demo_files.hpp"
+#include "actors/http/api/http_options.hpp"
 #include "actors/http/api/synced_commands.hpp"
-#include "actors/http/server/http_options.hpp"
 #include "actors/http/server/loop_gate.hpp"
 #include "messages/errc.hpp"
 
