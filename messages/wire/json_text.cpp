@@ -76,6 +76,16 @@ bool second_fits(unsigned lead, unsigned second) {
   }
 }
 
+/// Bytes of the broken character that `text` begins with: as many as a whole
+/// one could begin with (Unicode 3.9, "maximal subpart").
+std::size_t broken_size(std::string_view text) {
+  auto lead = octet(text[0]);
+  if (size_by_lead(lead) == 0 || !continues(text, 1, 2)
+      || !second_fits(lead, octet(text[1])))
+    return 1;
+  return continues(text, 2, 3) ? 3 : 2;
+}
+
 /// Gives a string of JSON to `raw`, part by part.
 template <class Fun>
 void append_quoted(std::string_view text, Fun raw) {
@@ -126,6 +136,24 @@ std::string json_string(std::string_view text) {
   out.reserve(text.size() + 2);
   append_quoted(text, [&out](std::string_view part) { out += part; });
   return out;
+}
+
+void append_json_string(std::string& out, std::string_view text) {
+  out += '"';
+  while (!text.empty()) {
+    auto size = utf8_size(text);
+    if (size == 0) {
+      out += "\ufffd";
+      size = broken_size(text);
+    } else if (octet(text[0]) < 0x20 || text[0] == '"' || text[0] == '\\') {
+      auto in_quotes = json_string(text.substr(0, 1));
+      out.append(in_quotes, 1, in_quotes.size() - 2);
+    } else {
+      out += text.substr(0, size);
+    }
+    text.remove_prefix(size);
+  }
+  out += '"';
 }
 
 json_writer::json_writer(byte_vector& out) : out_(out) {

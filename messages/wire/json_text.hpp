@@ -47,6 +47,10 @@ private:
 /// `text` as a string of JSON.
 std::string json_string(std::string_view text);
 
+/// Appends `text` as a string of JSON with only the escapes that JSON needs, as
+/// the HTTP API has them. A broken character becomes one U+FFFD.
+void append_json_string(std::string& out, std::string_view text);
+
 /// Number of bytes of the UTF-8 character that `text` begins with, 0 if it
 /// begins with none.
 std::size_t utf8_size(std::string_view text);
