@@ -140,6 +140,7 @@ actors::http::http_options node::impl::http_options_of() {
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
   x.body_bytes_max = config_->http.body_bytes_max;
+  x.trusted_proxies = config_->gateway.trusted_proxies;
   x.conversations_max = config_->conversation.user_max_count;
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
@@ -160,7 +161,7 @@ result<void, start_error> node::impl::open_listeners() {
   gateway_ = std::make_unique<actors::gateway>(gateway_options_of());
   if (auto why = gateway_->start(); !why.empty())
     return start_error{1, why};
-  auto http = actors::http::http_listener::start(http_options_of());
+  auto http = actors::http::serve_api(http_options_of());
   if (!http)
     return start_error{1, http.error()};
   http_ = *std::move(http);

@@ -4,7 +4,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/gateway/gateway.hpp"
-#include "actors/http/server/http_listener.hpp"
+#include "actors/http/api/http_options.hpp"
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/shell_port.hpp"
 #include "actors/inspection/watch.hpp"

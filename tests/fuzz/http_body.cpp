@@ -1,14 +1,11 @@
 #include "actors/http/api/conversation_list.hpp"
 #include "actors/http/api/history_page.hpp"
 #include "actors/http/api/newest_conversations.hpp"
-#include "actors/http/api/orders.hpp"
 #include "actors/http/api/outgoing.hpp"
 #include "actors/http/api/requests.hpp"
 #include "messages/command.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"
-
-#include <nlohmann/json.hpp>
 
 // The body of every endpoint. What is taken becomes commands that the log can
 // hold, and batches whose names are within bounds.
@@ -40,7 +37,12 @@ void check(const channel_key& x) {
 }
 
 void check(const channel_order& x) {
+  check(x.channel);
   for (auto& one : x.commands) {
+    if (auto* added = std::get_if<command::members_add>(&one))
+      check_names(added->uids);
+    if (auto* removed = std::get_if<command::members_remove>(&one))
+      check_names(removed->uids);
     byte_vector record;
     require(command::encode(one, record) == errc::none);
     auto read = command::decode(record);
@@ -51,20 +53,6 @@ void check(const channel_order& x) {
 void check(const user_token_request& x) {
   check_name(x.uid);
   require(!is_blank(x.uid));
-}
-
-void check(const channel_request& x) {
-  check(x.channel);
-  check_names(x.subscribers);
-  check(channel_order_of(x));
-}
-
-void check(const members_request& x) {
-  check(x.channel);
-  check_names(x.uids);
-  check(subscriber_add_order(x));
-  check(list_order(x, command::list::allow));
-  check(remove_order(x, command::list::deny));
 }
 
 void check(const submit_batch& x, const send_request& from) {
@@ -137,7 +125,7 @@ void check(const result<T, bad_request>& x) {
 
 template <auto Parse>
 void parse(std::string_view body) {
-  check(Parse(body));
+  check(parse_body(Parse, body));
 }
 
 using parser = void (*)(std::string_view);
@@ -148,10 +136,10 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_subscriber_add>,
                               parse<parse_subscriber_remove>,
                               parse<parse_subscriber_remove_all>,
-                              parse<parse_list_change>,
-                              parse<parse_whitelist_add>,
-                              parse<parse_list_set>,
-                              parse<parse_list_clear>,
+                              parse<deny_list<parse_list_remove>>,
+                              parse<allow_list<parse_list_add>>,
+                              parse<deny_list<parse_list_set>>,
+                              parse<deny_list<parse_list_clear>>,
                               parse<parse_send>,
                               parse<parse_send_batch>,
                               parse<parse_sync>,
@@ -161,7 +149,7 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_conversation_sync>,
                               parse<parse_conversations_asked>,
                               parse<parse_conversation_request>,
-                              parse<parse_conversation_owner>,
+                              parse<parse_uid>,
                               parse<parse_names>};
 
 void run(byte_span input) {

@@ -26,7 +26,7 @@ void run(byte_span input) {
   for (auto name : {"channel_id", "uid", ""})
     if (auto value = query_value(parts.query, name))
       require(value->size() <= parts.query.size());
-  check_key(parse_list_query(parts.query));
+  check_key(parse_channel_query(parts.query));
   check_key(parse_max_seq(parts.query));
 }
 

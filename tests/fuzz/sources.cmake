@@ -18,7 +18,7 @@ set(decoders
     actors/http/api/conversation_list.cpp actors/http/api/history_page.cpp
     actors/http/api/json_body.cpp
     actors/http/api/message_json.cpp actors/http/api/newest_conversations.cpp
-    actors/http/api/orders.cpp
+    actors/http/api/json_text.cpp
     actors/http/api/outgoing.cpp actors/http/server/query.cpp
     actors/http/server/request_head.cpp actors/http/api/requests.cpp)
 list(APPEND decoders

@@ -26,7 +26,6 @@ const std::vector<exception> exceptions{};
 
 /// Files with a function that may be longer; an unused one fails the test.
 const std::vector<exception> function_exceptions{
-  {"actors/http/api/routes.cpp", "the table of all endpoints, a line each"},
   {"messages/errc.cpp", "one switch names all errors; -Wswitch completes it"},
   {"messages/event.cpp", "one switch names all events; -Wswitch completes it"},
 };

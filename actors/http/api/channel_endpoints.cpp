@@ -1,77 +1,102 @@
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/endpoints.hpp"
-#include "actors/http/api/node_calls.hpp"
-#include "actors/http/api/orders.hpp"
+#include "actors/http/api/json_text.hpp"
+#include "actors/http/api/requests.hpp"
+#include "actors/http/api/routes.hpp"
+#include "messages/hash.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <chrono>
+
+// Channels, their subscribers, their deny and allow lists.
 
 namespace jindou::actors::http {
 
 namespace {
 
-/// Carries out an order that changes flags. Who is banned by them is thrown out
-/// before the answer.
-http_reply answer_flags(http_call& call, channel_order order,
-                        std::uint32_t flags) {
-  auto channel = order.channel;
-  auto answer = co_await answer_order(call, std::move(order));
-  if (answer.status != 200 || channel.type != channel_type::person
-      || (flags & command::channel_flags::ban) == 0)
-    co_return answer;
+/// Who is banned by the flags of the record is thrown out before the answer.
+waiting<result<void>> put_channel(http_call& call, channel_order order) {
+  auto put = std::get<command::channel_put>(order.commands.front());
+  auto done = co_await carry_out(call, std::move(order));
+  if (!done || put.channel.type != channel_type::person
+      || (put.flags & command::channel_flags::ban) == 0)
+    co_return done;
   end_sessions event;
   event.why = wire::reason::ban;
-  auto e
-    = co_await end_sessions_of(call, std::move(channel.id), std::move(event));
-  co_return e == errc::none ? ok() : failure(e);
+  co_return co_await end_sessions_of(call, put.channel.id, std::move(event));
+}
+
+/// For where v2 answers 200 of a channel that is not there.
+waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
+  auto done = co_await carry_out(call, std::move(order));
+  if (!done && done.error() == errc::not_found)
+    co_return result<void>{};
+  co_return done;
+}
+
+auto read_allow_list(http_call& call, channel_key channel) {
+  return read_members(call, std::move(channel), command::list::allow);
+}
+
+/// A time of the log as Go writes it.
+std::string time_text(std::uint64_t ms) {
+  using namespace std::chrono;
+  sys_time<milliseconds> at{milliseconds{ms}};
+  auto day = floor<days>(at);
+  year_month_day date{day};
+  hh_mm_ss time{at - day};
+  return fmt::format(
+    "{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:03}Z", static_cast<int>(date.year()),
+    static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
+    time.hours().count(), time.minutes().count(), time.seconds().count(),
+    time.subseconds().count());
+}
+
+std::string members_json(const std::vector<list_member>& members) {
+  return json_array(members, [](const list_member& x) {
+    auto since = time_text(x.since);
+    return json_object{}
+      .number("id", hash_of_user(x.uid)) // rows have no number of their own
+      .text("uid", x.uid)
+      .text("created_at", since)
+      .text("updated_at", since)
+      .end();
+  });
 }
 
 } // namespace
 
-http_reply channel_put(http_call& call) {
-  auto request = parse_channel(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto order = channel_order_of(*request);
-  co_return co_await answer_flags(call, std::move(order), request->flags);
-}
-
-http_reply channel_flags_put(http_call& call) {
-  auto request = parse_channel_flags(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto order = channel_order_of(*request);
-  order.event = event_type::channel_update;
-  co_return co_await answer_flags(call, std::move(order), request->flags);
-}
-
-http_reply channel_delete(http_call& call) {
-  auto channel = parse_channel_delete(call.body);
-  if (!channel)
-    co_return failure(channel.error().text);
-  auto order = delete_order(*channel);
-  co_return co_await answer_order(call, std::move(order));
-}
-
-http_reply subscriber_add(http_call& call) {
-  auto request = parse_subscriber_add(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto order = subscriber_add_order(*request);
-  co_return co_await answer_order(call, std::move(order));
-}
-
-http_reply subscriber_remove(http_call& call) {
-  auto request = parse_subscriber_remove(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto order = remove_order(*request, command::list::subscriber);
-  co_return co_await answer_order(call, std::move(order));
-}
-
-http_reply subscriber_remove_all(http_call& call) {
-  auto channel = parse_subscriber_remove_all(call.body);
-  if (!channel)
-    co_return failure(channel.error().text);
-  auto order = clear_order(*channel, command::list::subscriber);
-  co_return co_await answer_order(call, std::move(order));
+std::span<const route> channel_routes() {
+  static constexpr route rows[]{
+    {"POST", "/channel", steps<parse_channel, put_channel, ok_json>},
+    {"POST", "/channel/info", steps<parse_channel_flags, put_channel, ok_json>},
+    {"POST", "/channel/delete",
+     steps<parse_channel_delete, carry_out_if_found, ok_json>},
+    {"POST", "/channel/subscriber_add",
+     steps<parse_subscriber_add, carry_out, ok_json>},
+    {"POST", "/channel/subscriber_remove",
+     steps<parse_subscriber_remove, carry_out, ok_json>},
+    {"POST", "/channel/subscriber_remove_all",
+     steps<parse_subscriber_remove_all, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_add",
+     steps<deny_list<parse_list_add>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_set",
+     steps<deny_list<parse_list_set>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_remove",
+     steps<deny_list<parse_list_remove>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_remove_all",
+     steps<deny_list<parse_list_clear>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_add",
+     steps<allow_list<parse_list_add>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_set",
+     steps<allow_list<parse_list_set>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_remove",
+     steps<allow_list<parse_list_remove>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_remove_all",
+     steps<allow_list<parse_list_clear>, carry_out, ok_json>},
+    {"GET", "/channel/whitelist",
+     steps<parse_channel_query, read_allow_list, members_json>},
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

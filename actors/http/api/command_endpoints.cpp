@@ -1,10 +1,10 @@
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/endpoints.hpp"
+#include "actors/http/api/json_text.hpp"
 #include "actors/http/api/message_json.hpp"
-#include "actors/http/api/node_calls.hpp"
 #include "actors/http/api/requests.hpp"
+#include "actors/http/api/routes.hpp"
 
 #include <algorithm>
+#include <map>
 
 // Commands that a user has missed, and how far it has read them.
 
@@ -48,16 +48,6 @@ struct missed_commands {
                       [](const one& x) { return x.message.body.message_id; });
   }
 
-  std::string text() const {
-    std::string out = "[";
-    for (const auto& x : found) {
-      if (out.size() > 1)
-        out += ',';
-      out += message_json(x.channel, x.message);
-    }
-    return out += ']';
-  }
-
   /// The last message of each channel. Shape: sorted by age.
   std::vector<read_mark> marks() const {
     std::map<channel_key, message_seq> last;
@@ -94,44 +84,52 @@ waiting<errc> add_unread(http_call& call,
   co_return errc::none;
 }
 
-} // namespace
-
-http_reply message_sync(http_call& call) {
-  auto request = parse_command_sync(call.body);
-  if (!request)
-    co_return failure(request.error().text);
+waiting<result<missed_commands>>
+read_missed(http_call& call, const command_sync_request& request) {
   missed_commands missed;
   channel_key after;
-  for (auto more = true; more && !missed.full(request->limit);) {
-    auto page = co_await read_conversations(call, request->uid,
+  for (auto more = true; more && !missed.full(request.limit);) {
+    auto page = co_await read_conversations(call, request.uid,
                                             command::conversation_kind::command,
                                             after, command_page_max);
     if (!page)
-      co_return failure(page.error());
+      co_return page.error();
     more = page->size() == command_page_max;
     if (more)
       after = page->back().channel;
-    auto e = co_await add_unread(call, *page, request->limit, missed);
+    auto e = co_await add_unread(call, *page, request.limit, missed);
     if (e != errc::none)
-      co_return failure(e);
+      co_return e;
   }
   missed.sort_by_age();
-  call.synced.remember(request->uid, missed.marks());
-  co_return http_answer{200, missed.text()};
+  call.synced.remember(request.uid, missed.marks());
+  co_return missed;
 }
 
-http_reply message_sync_ack(http_call& call) {
-  auto uid = parse_command_ack(call.body);
-  if (!uid)
-    co_return failure(uid.error().text);
-  auto marks = call.synced.take(*uid);
-  if (marks.empty())
-    co_return ok();
-  auto e = co_await note_read(call, *uid, marks);
-  if (e == errc::none)
-    co_return ok();
-  call.synced.remember(*uid, std::move(marks)); // to be acknowledged again
-  co_return failure(e);
+std::string missed_json(const missed_commands& missed) {
+  return json_array(missed.found,
+                    [](auto& x) { return message_json(x.channel, x.message); });
+}
+
+waiting<result<void>> acknowledge_missed(http_call& call,
+                                         const std::string& uid) {
+  auto marks = call.synced.take(uid);
+  auto done = co_await note_read(call, uid, marks);
+  if (!done)
+    call.synced.remember(uid, std::move(marks)); // to be acknowledged again
+  co_return done;
+}
+
+} // namespace
+
+std::span<const route> command_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/sync",
+     steps<parse_command_sync, read_missed, missed_json>},
+    {"POST", "/message/syncack",
+     steps<parse_command_ack, acknowledge_missed, ok_json>},
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

@@ -1,11 +1,9 @@
-#include "actors/http/api/answers.hpp"
 #include "actors/http/api/conversation_list.hpp"
-#include "actors/http/api/endpoints.hpp"
 #include "actors/http/api/newest_conversations.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/requests.hpp"
+#include "actors/http/api/routes.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <map>
 #include <span>
 #include <utility>
@@ -29,12 +27,6 @@ constexpr std::size_t messages_bytes_max = 64 << 20;
 constexpr std::size_t histories_at_once = 16;
 constexpr std::size_t last_words_max = 256;
 
-/// As long as all goes well, each part of a long answer has the time of a whole
-/// request.
-void go_on(http_call& call) {
-  call.deadline = std::chrono::steady_clock::now() + call.options.times.request;
-}
-
 /// The conversations of a user, page by page.
 class conversation_pages {
 public:
@@ -47,7 +39,7 @@ public:
   waiting<result<std::vector<conversation_view>>> next() {
     if (!std::exchange(more_, false))
       co_return std::vector<conversation_view>{};
-    go_on(call_);
+    call_.renew_deadline();
     auto page = co_await read_conversations(call_, uid_,
                                             command::conversation_kind::chat,
                                             after_, conversations_at_once);
@@ -148,17 +140,18 @@ waiting<result<std::vector<history>>> read_wave(http_call& call,
 
 /// Answers with the texts of all; `also_empty`: even of channels without a
 /// message.
-http_reply answer_list(http_call& call, std::string uid,
-                       std::vector<element> all, bool also_empty) {
+waiting<result<std::string>> answer_list(http_call& call, std::string uid,
+                                         std::vector<element> all,
+                                         bool also_empty) {
   std::string out = "[";
   std::span<const element> left{all};
   while (!left.empty()) {
     auto wave = left.first(std::min(histories_at_once, left.size()));
     left = left.subspan(wave.size());
-    go_on(call);
+    call.renew_deadline();
     auto found = co_await read_wave(call, uid, wave);
     if (!found)
-      co_return failure(found.error());
+      co_return found.error();
     for (std::size_t i = 0; i < wave.size(); ++i) {
       auto show = wave[i].show;
       if (out.size() > messages_bytes_max)
@@ -171,15 +164,15 @@ http_reply answer_list(http_call& call, std::string uid,
     }
   }
   out += ']';
-  co_return http_answer{200, std::move(out)};
+  co_return out;
 }
 
-/// Puts what the user has of these channels in their places.
+/// Fills in what the user has of these channels.
 waiting<errc> fill_in(http_call& call, std::string uid,
                       std::vector<conversation_view>& asked) {
-  std::multimap<channel_key, conversation_view*> places;
+  std::multimap<channel_key, conversation_view*> by_channel;
   for (auto& x : asked)
-    places.emplace(x.channel, &x);
+    by_channel.emplace(x.channel, &x);
   for (conversation_pages pages{call, std::move(uid)};;) {
     auto page = co_await pages.next();
     if (!page)
@@ -187,7 +180,7 @@ waiting<errc> fill_in(http_call& call, std::string uid,
     if (page->empty())
       co_return errc::none;
     for (const auto& x : *page) {
-      auto [first, last] = places.equal_range(x.channel);
+      auto [first, last] = by_channel.equal_range(x.channel);
       for (auto i = first; i != last; ++i)
         *i->second = x;
     }
@@ -196,108 +189,115 @@ waiting<errc> fill_in(http_call& call, std::string uid,
 
 /// Carries out `what` of one conversation; of a channel without messages there
 /// is nothing to read or to delete.
-http_reply
-change_one(http_call& call,
-           std::function<void(const conversation_request&, message_seq last,
-                              command::conversation_put& to)>
-             what) {
-  auto request = parse_conversation_request(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto view = co_await fetch_view(call, request->channel);
+waiting<result<void>>
+change_one(http_call& call, const conversation_request& request,
+           void (*what)(const conversation_request&, message_seq last,
+                        command::conversation_put& to)) {
+  auto view = co_await fetch_view(call, request.channel);
   if (!view)
-    co_return failure(view.error());
+    co_return view.error();
   if (view->last_seq == 0)
-    co_return ok();
+    co_return result<void>{};
   command::conversation_put put;
-  put.uid = request->uid;
-  put.channel = request->channel;
+  put.uid = request.uid;
+  put.channel = request.channel;
   put.how = command::conversation_put::mode::raise;
-  what(*request, view->last_seq, put);
+  what(request, view->last_seq, put);
   std::vector<command::any> commands;
   commands.emplace_back(std::move(put));
-  auto e = co_await propose_for(call, request->uid, std::move(commands));
-  co_return e == errc::none ? ok() : failure(e);
+  co_return co_await propose_for(call, request.uid, std::move(commands));
 }
 
-} // namespace
-
-http_reply conversation_sync(http_call& call) {
-  auto request = parse_conversation_sync(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  if (request->msg_count == 0)
-    co_return http_answer{200, "[]"};
-  request->outdated
-    = request->version > 0 && request->version < call.options.restored_at_ns;
-  auto found = co_await find_conversations(call, *request);
-  if (!found)
-    co_return failure(found.error());
-  std::vector<element> shown;
-  for (auto& x : *found) {
-    recent_messages show{shown_after(*request, x.of, x.end.last_seq),
-                         request->msg_count};
-    shown.push_back({std::move(x.of), x.end.last_seq, show});
-  }
-  co_return co_await answer_list(call, std::move(request->uid),
-                                 std::move(shown), false);
-}
-
-http_reply conversation_sync_by_channels(http_call& call) {
-  auto request = parse_conversations_asked(call.body);
-  if (!request)
-    co_return failure(request.error().text);
+waiting<result<std::string>> sync_by_channels(http_call& call,
+                                              conversations_asked request) {
   std::vector<conversation_view> asked;
-  for (auto& channel : request->channels)
+  for (auto& channel : request.channels)
     asked.push_back({std::move(channel), 0, 0, 0});
-  if (auto e = co_await fill_in(call, request->uid, asked); e != errc::none)
-    co_return failure(e);
+  if (auto e = co_await fill_in(call, request.uid, asked); e != errc::none)
+    co_return e;
   auto ends = co_await read_ends(call, asked);
   if (!ends)
-    co_return failure(ends.error());
+    co_return ends.error();
   std::vector<element> shown;
   for (std::size_t i = 0; i < asked.size(); ++i) {
-    recent_messages show{asked[i].deleted_at, request->msg_count};
+    recent_messages show{asked[i].deleted_at, request.msg_count};
     shown.push_back({std::move(asked[i]), (*ends)[i].last_seq, show});
   }
-  co_return co_await answer_list(call, std::move(request->uid),
-                                 std::move(shown), true);
+  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
+                                 true);
 }
 
-http_reply conversation_channels(http_call& call) {
-  auto uid = parse_conversation_owner(call.body);
-  if (!uid)
-    co_return failure(uid.error().text);
+waiting<result<std::vector<conversation_view>>>
+all_conversations(http_call& call, std::string uid) {
   std::vector<conversation_view> all;
-  for (conversation_pages pages{call, *std::move(uid)};;) {
+  for (conversation_pages pages{call, std::move(uid)};;) {
     auto page = co_await pages.next();
     if (!page)
-      co_return failure(page.error());
+      co_return page.error();
     if (page->empty())
       break;
     std::ranges::move(*page, std::back_inserter(all));
   }
-  co_return http_answer{200, channels_json(all)};
+  co_return all;
 }
 
-http_reply conversation_clear_unread(http_call& call) {
-  co_return co_await change_one(
-    call, [](const auto&, message_seq last, auto& to) { to.read_to = last; });
+auto clear_unread(http_call& call, const conversation_request& x) {
+  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
+    to.read_to = last;
+  });
 }
 
-http_reply conversation_set_unread(http_call& call) {
-  co_return co_await change_one(
-    call, [](const auto& request, message_seq last, auto& to) {
-      to.read_to = read_to_leave(request.unread, last);
-    });
+auto leave_unread(http_call& call, const conversation_request& x) {
+  return change_one(call, x,
+                    [](const auto& request, message_seq last, auto& to) {
+                      to.read_to = read_to_leave(request.unread, last);
+                    });
 }
 
-http_reply conversation_delete(http_call& call) {
-  co_return co_await change_one(
-    call, [](const auto&, message_seq last, auto& to) {
-      to.deleted_at = last;
-      to.how = command::conversation_put::mode::raise_existing;
-    });
+auto delete_conversation(http_call& call, const conversation_request& x) {
+  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
+    to.deleted_at = last;
+    to.how = command::conversation_put::mode::raise_existing;
+  });
+}
+
+} // namespace
+
+waiting<result<std::string>>
+sync_conversations(http_call& call, conversation_sync_request request) {
+  if (request.msg_count == 0)
+    co_return std::string{"[]"};
+  request.outdated
+    = request.version > 0 && request.version < call.options.restored_at_ns;
+  auto found = co_await find_conversations(call, request);
+  if (!found)
+    co_return found.error();
+  std::vector<element> shown;
+  for (auto& x : *found) {
+    recent_messages show{shown_after(request, x.of, x.end.last_seq),
+                         request.msg_count};
+    shown.push_back({std::move(x.of), x.end.last_seq, show});
+  }
+  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
+                                 false);
+}
+
+std::span<const route> conversation_routes() {
+  static constexpr route rows[]{
+    {"POST", "/conversation/sync",
+     steps<parse_conversation_sync, sync_conversations, as_written>},
+    {"POST", "/conversation/syncByChannels",
+     steps<parse_conversations_asked, sync_by_channels, as_written>},
+    {"POST", "/conversation/channels",
+     steps<parse_uid, all_conversations, channels_json>},
+    {"POST", "/conversations/clearUnread",
+     steps<parse_conversation_request, clear_unread, ok_json>},
+    {"POST", "/conversations/setUnread",
+     steps<parse_conversation_request, leave_unread, ok_json>},
+    {"POST", "/conversations/delete",
+     steps<parse_conversation_request, delete_conversation, ok_json>},
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

@@ -1,8 +1,8 @@
 #include "actors/http/api/conversation_list.hpp"
 
-#include "actors/http/api/history_page.hpp"
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/message_json.hpp"
+#include "actors/http/api/requests.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/limits.hpp"
 
@@ -15,7 +15,7 @@ namespace jindou::actors::http {
 namespace {
 
 /// Conversations that may be asked for by name.
-constexpr std::size_t conversations_max = 1'000;
+constexpr std::size_t channels_named_max = 1'000;
 
 constexpr std::size_t page_size_usual = 100;
 constexpr std::size_t page_size_max = 500;
@@ -25,21 +25,11 @@ constexpr std::uint32_t msg_count_usual = 15;
 constexpr std::size_t known_bytes_max = 2 << 20;
 constexpr std::size_t item_bytes_max = limits::name_bytes_max + 32;
 
-std::string uid_of(json_fields& x) {
-  auto uid = x.name("uid");
-  if (is_blank(uid))
-    x.refuse("uid must not be empty");
-  return uid;
-}
-
 channel_key channel_of(json_fields& x, std::string_view uid) {
-  auto id = x.name("channel_id");
-  auto type = static_cast<std::uint8_t>(x.number("channel_type", 0, UINT8_MAX));
-  if (is_blank(id))
-    x.refuse("channel_id must not be empty");
-  if (type == 0)
-    x.refuse("channel_type must not be 0");
-  return {type, stored_id_for_reader(uid, std::move(id), type)};
+  auto named = read_channel(x);
+  x.refuse_if(is_blank(named.id), "channel_id must not be empty");
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  return stored_channel(std::move(named), uid, channel_use::read);
 }
 
 std::uint32_t count_of(json_fields& x) {
@@ -136,12 +126,9 @@ reading reading_of(const conversation_view& of, const history& found) {
 
 } // namespace
 
-result<conversation_sync_request, bad_request>
-parse_conversation_sync(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+conversation_sync_request parse_conversation_sync(json_fields& x) {
   conversation_sync_request out;
-  out.uid = uid_of(x);
+  out.uid = parse_uid(x);
   out.only_unread = x.flag("only_unread");
   out.version = x.number("version", INT64_MIN, INT64_MAX);
   out.only_new = out.only_unread || out.version > 0;
@@ -152,44 +139,28 @@ parse_conversation_sync(std::string_view body) {
   out.page = static_cast<std::size_t>(x.number("page", 0, INT32_MAX));
   auto size = static_cast<std::size_t>(x.number("page_size", 0, INT32_MAX));
   out.page_size = size == 0 ? page_size_usual : std::min(size, page_size_max);
-  return done(x, std::move(out));
+  return out;
 }
 
-result<conversations_asked, bad_request>
-parse_conversations_asked(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+conversations_asked parse_conversations_asked(json_fields& x) {
   conversations_asked out;
-  out.uid = uid_of(x);
-  for (auto& one : x.objects("channels")) {
+  out.uid = parse_uid(x);
+  for (auto& one : x.objects("channels"))
     out.channels.push_back(channel_of(one, out.uid));
-    x.refuse_like(one);
-  }
-  if (out.channels.empty() || out.channels.size() > conversations_max)
-    x.refuse("channels must name 1 to 1000 channels");
+  x.refuse_if(out.channels.empty() || out.channels.size() > channels_named_max,
+              "channels must name 1 to 1000 channels");
   out.msg_count = count_of(x);
   if (out.msg_count == 0)
     out.msg_count = msg_count_usual;
-  return done(x, std::move(out));
+  return out;
 }
 
-result<conversation_request, bad_request>
-parse_conversation_request(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+conversation_request parse_conversation_request(json_fields& x) {
   conversation_request out;
-  out.uid = uid_of(x);
+  out.uid = parse_uid(x);
   out.channel = channel_of(x, out.uid);
   out.unread = x.number("unread", INT64_MIN, INT64_MAX);
-  return done(x, std::move(out));
-}
-
-result<std::string, bad_request>
-parse_conversation_owner(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto uid = uid_of(x);
-  return done(x, std::move(uid));
+  return out;
 }
 
 bool is_left_out(const conversation_view& x,
@@ -239,40 +210,34 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
     = found.messages.empty() || found.messages.back().seq <= of.deleted_at;
   auto read = none ? reading{std::max(of.read_to, of.deleted_at), 0}
                    : reading_of(of, found);
-  nlohmann::ordered_json head;
-  head["channel_id"] = shown_to(uid, of.channel);
-  head["channel_type"] = of.channel.type;
-  head["unread"] = read.unread;
   auto seconds = none ? 0 : found.messages.back().time / 1'000;
-  head["timestamp"] = seconds;
-  head["last_msg_seq"] = none ? 0 : found.messages.back().seq;
-  head["last_client_msg_no"]
-    = none ? std::string_view{} : found.messages.back().body.client_msg_no;
-  head["offset_msg_seq"] = 0;
-  head["readed_to_msg_seq"] = read.read_to;
-  head["version"] = none ? of.updated * 1'000'000 : seconds * 1'000'000'000;
-  auto out = json_text(head);
-  out.pop_back();
-  out += R"(,"recents":[)";
-  std::size_t shown = 0;
-  for (auto i = found.messages.rbegin(); i != found.messages.rend(); ++i) {
-    if (i->seq <= show.after || shown == show.count)
-      break;
-    out += shown++ == 0 ? "" : ",";
-    out += message_json(of.channel, *i);
-  }
-  return out += "]}";
+  std::vector<const stored_message*> recents;
+  for (auto i = found.messages.rbegin(); i != found.messages.rend(); ++i)
+    if (i->seq > show.after && recents.size() < show.count)
+      recents.push_back(&*i);
+  return json_object{}
+    .text("channel_id", shown_to(uid, of.channel))
+    .number("channel_type", of.channel.type)
+    .number("unread", read.unread)
+    .number("timestamp", seconds)
+    .number("last_msg_seq", none ? 0 : found.messages.back().seq)
+    .text("last_client_msg_no",
+          none ? "" : found.messages.back().body.client_msg_no)
+    .number("offset_msg_seq", 0)
+    .number("readed_to_msg_seq", read.read_to)
+    .number("version", none ? of.updated * 1'000'000 : seconds * 1'000'000'000)
+    .array("recents", recents,
+           [&](auto* x) { return message_json(of.channel, *x); })
+    .end();
 }
 
 std::string channels_json(const std::vector<conversation_view>& all) {
-  auto out = nlohmann::ordered_json::array();
-  for (const auto& x : all) {
-    nlohmann::ordered_json one;
-    one["channel_id"] = x.channel.id;
-    one["channel_type"] = x.channel.type;
-    out.push_back(std::move(one));
-  }
-  return json_text(out);
+  return json_array(all, [](const conversation_view& x) {
+    return json_object{}
+      .text("channel_id", x.channel.id)
+      .number("channel_type", x.channel.type)
+      .end();
+  });
 }
 
 } // namespace jindou::actors::http

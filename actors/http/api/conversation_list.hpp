@@ -3,7 +3,6 @@
 #include "actors/http/api/json_body.hpp"
 #include "messages/history.hpp"
 #include "messages/ids.hpp"
-#include "messages/result.hpp"
 #include "messages/views.hpp"
 
 #include <cstddef>
@@ -41,8 +40,7 @@ struct conversation_sync_request {
   std::size_t page_size = 0;
 };
 
-result<conversation_sync_request, bad_request>
-parse_conversation_sync(std::string_view body);
+conversation_sync_request parse_conversation_sync(json_fields& x);
 
 /// POST /conversation/syncByChannels.
 struct conversations_asked {
@@ -51,8 +49,7 @@ struct conversations_asked {
   std::uint32_t msg_count = 0;
 };
 
-result<conversations_asked, bad_request>
-parse_conversations_asked(std::string_view body);
+conversations_asked parse_conversations_asked(json_fields& x);
 
 /// POST /conversations/clearUnread, setUnread and delete.
 struct conversation_request {
@@ -61,12 +58,7 @@ struct conversation_request {
   std::int64_t unread = 0;
 };
 
-result<conversation_request, bad_request>
-parse_conversation_request(std::string_view body);
-
-/// POST /conversation/channels.
-result<std::string, bad_request>
-parse_conversation_owner(std::string_view body);
+conversation_request parse_conversation_request(json_fields& x);
 
 /// How far the user has read when `unread` messages are to be left of `last`.
 /// 0: nothing changes.

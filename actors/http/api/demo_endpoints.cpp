@@ -1,8 +1,6 @@
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/endpoints.hpp"
+#include "actors/http/api/conversation_list.hpp"
 #include "actors/http/api/json_body.hpp"
 #include "actors/http/api/json_text.hpp"
-#include "actors/http/api/node_calls.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/channel_id.hpp"
@@ -38,37 +36,45 @@ device_of(http_call& call, const std::string& uid, const std::string& token) {
 }
 
 /// The newest chats of one user, as /conversation/sync gives them to back ends.
-http_reply chats_of(http_call& call, const std::string& uid) {
-  nlohmann::json request;
-  request["uid"] = uid;
-  request["msg_count"] = query_value(call.query, "msg_count") == "0" ? 0 : 50;
-  request["page"] = 1;
-  request["page_size"] = chats_max;
-  auto body = json_text(request);
-  auto inner = call;
-  inner.body = body;
-  co_return co_await conversation_sync(inner);
+auto chats_of(http_call& call, const std::string& uid) {
+  conversation_sync_request request;
+  request.uid = uid;
+  request.msg_count
+    = query_value(call.request.query, "msg_count") == "0" ? 0 : 50;
+  request.page = 1;
+  request.page_size = chats_max;
+  return sync_conversations(call, std::move(request));
 }
 
-} // namespace
-
-http_reply demo_chats(http_call& call) {
-  auto uid = query_value(call.query, "uid").value_or("");
+waiting<http_answer> demo_chats(http_call& call) {
+  auto uid = query_value(call.request.query, "uid").value_or("");
   if (is_blank(uid) || uid.size() > limits::name_bytes_max
       || has_special_characters(uid))
     co_return failure("a name must not be empty or contain @, # or &");
   // Encoded as in a URL: a header takes no other letters.
-  auto token = query_value("x=" + std::string{call.token}, "x").value_or("");
+  auto token
+    = query_value("x=" + std::string{call.request.token}, "x").value_or("");
   auto device = co_await device_of(call, uid, token);
   if (!device)
-    co_return failure(device.error());
+    co_return failure(device.error(), call.options.node);
   if (!*device)
     co_return http_answer{401, R"({"msg":"this is no token of this user"})"};
   auto chats = co_await chats_of(call, uid);
-  if (chats.status != 200)
-    co_return chats;
-  co_return http_answer{200, R"({"device_flag":)" + std::to_string(**device)
-                               + R"(,"chats":)" + chats.body + "}"};
+  if (!chats)
+    co_return failure(chats.error(), call.options.node);
+  json_object out;
+  out.number("device_flag", **device).json("chats", *chats);
+  co_return http_answer{200, out.end()};
+}
+
+} // namespace
+
+waiting<http_answer> serve_demo(http_call& call) {
+  if (call.request.path == "/demo/chats")
+    return demo_chats(call);
+  if (auto file = call.demo.find(call.request.path))
+    return ready_answer({200, file->bytes, file->content_type});
+  return ready_answer(no_such_page());
 }
 
 } // namespace jindou::actors::http

@@ -16,10 +16,8 @@ struct demo_file {
 /// so no path of a request ever reaches the file system.
 class demo_files {
 public:
-  /// No page.
-  demo_files() = default;
-
-  /// Reads the files of known kinds in `folder`, without its subfolders.
+  /// Reads the files of known kinds in `folder`, without its subfolders;
+  /// none if there is no such folder.
   /// Shape: at most 64 files of at most 4 MiB; others are left out.
   explicit demo_files(const std::string& folder);
 

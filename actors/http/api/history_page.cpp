@@ -8,7 +8,6 @@
 #include "messages/limits.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <span>
 
 namespace jindou::actors::http {
@@ -85,22 +84,10 @@ bool has_more(const sync_request& request, const shown_page& page,
 
 } // namespace
 
-std::string stored_id_for_reader(std::string_view login_uid, std::string id,
-                                 std::uint8_t type) {
-  if (type != channel_type::person || split_channel_id(id))
-    return id;
-  auto stored = person_channel_id(login_uid, without_command_suffix(id));
-  return is_command_channel(id) ? command_channel_id(stored) : stored;
-}
-
-result<sync_request, bad_request> parse_sync(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+sync_request parse_sync(json_fields& x) {
   sync_request out;
   out.login_uid = x.name("login_uid");
-  auto id = x.name("channel_id");
-  out.channel.type
-    = static_cast<std::uint8_t>(x.number("channel_type", 0, UINT8_MAX));
+  auto named = read_channel(x);
   out.start
     = static_cast<message_seq>(x.number("start_message_seq", 0, INT64_MAX));
   out.end = static_cast<message_seq>(x.number("end_message_seq", 0, INT64_MAX));
@@ -108,29 +95,23 @@ result<sync_request, bad_request> parse_sync(std::string_view body) {
   out.limit = static_cast<std::uint32_t>(
     std::clamp<std::int64_t>(limit, 0, std::int64_t{limits::history_rows_max}));
   out.up = x.flag("pull_mode");
-  if (is_blank(out.login_uid))
-    x.refuse("login_uid must not be empty");
-  if (is_blank(id))
-    x.refuse("channel_id must not be empty");
-  if (!x.good())
-    return x.error();
-  out.channel.id
-    = stored_id_for_reader(out.login_uid, std::move(id), out.channel.type);
+  x.refuse_if(is_blank(out.login_uid), "login_uid must not be empty");
+  x.refuse_if(is_blank(named.id), "channel_id must not be empty");
+  out.channel
+    = stored_channel(std::move(named), out.login_uid, channel_use::read);
   return out;
 }
 
 result<channel_key, bad_request> parse_max_seq(std::string_view query) {
-  auto key = parse_list_query(query);
+  auto key = parse_channel_query(query);
   if (!key || key->type != channel_type::person)
     return key;
   auto login_uid = query_value(query, "login_uid").value_or("");
   if (login_uid.empty() && !split_channel_id(key->id))
     return bad_request{"login_uid must not be empty"};
-  if (login_uid.size() > limits::name_bytes_max
-      || login_uid.find('\0') != std::string::npos)
+  if (!is_storable(login_uid))
     return bad_request{"login_uid must be a name that can be stored"};
-  key->id = stored_id_for_reader(login_uid, std::move(key->id), key->type);
-  return key;
+  return stored_channel(*std::move(key), login_uid, channel_use::read);
 }
 
 std::optional<history_range> range_of(const sync_request& request) {
@@ -165,22 +146,15 @@ std::string history_json(const sync_request& request, const history& found,
                          std::size_t bytes_max) {
   auto page = page_of(request, found, bytes_max);
   auto used = found.last_seq > 0;
-  nlohmann::ordered_json head;
-  head["start_message_seq"] = used ? request.start : 0;
-  head["end_message_seq"] = used ? request.end : 0;
-  head["more"] = has_more(request, page, found.last_seq) ? 1 : 0;
+  json_object out;
+  out.number("start_message_seq", used ? request.start : 0)
+    .number("end_message_seq", used ? request.end : 0)
+    .number("more", has_more(request, page, found.last_seq) ? 1 : 0);
   if (!page.missing.empty())
-    head["missing_seqs"] = page.missing;
-  auto out = json_text(head);
-  out.pop_back();
-  out += R"(,"messages":[)";
-  std::string_view separator;
-  for (const auto& x : page.messages) {
-    out += separator;
-    out += message_json(request.channel, x);
-    separator = ",";
-  }
-  return out += "]}";
+    out.array("missing_seqs", page.missing,
+              [](message_seq x) { return std::to_string(x); });
+  auto json_of = [&](auto& x) { return message_json(request.channel, x); };
+  return out.array("messages", page.messages, json_of).end();
 }
 
 } // namespace jindou::actors::http

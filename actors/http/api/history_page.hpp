@@ -25,13 +25,8 @@ struct sync_request {
   bool up = false;
 };
 
-/// The stored id of what `login_uid` calls `id` when it reads; of an agent
-/// channel the whole id is given.
-std::string stored_id_for_reader(std::string_view login_uid, std::string id,
-                                 std::uint8_t type);
-
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.
-result<sync_request, bad_request> parse_sync(std::string_view body);
+sync_request parse_sync(json_fields& x);
 
 /// Query of GET /channel/max_message_seq: the stored channel.
 result<channel_key, bad_request> parse_max_seq(std::string_view query);

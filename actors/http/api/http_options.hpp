@@ -1,14 +1,12 @@
 #pragma once
 
+#include "actors/http/server/http_listener.hpp"
 #include "actors/inspection/traces.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/channel.hpp"
-#include "messages/limits.hpp"
-#include "messages/metrics.hpp"
 #include "messages/session.hpp"
 #include "messages/user.hpp"
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -81,43 +79,17 @@ struct node_functions {
   std::function<std::string()> backup_state;
 };
 
-/// Time limits of a connection.
-struct time_limits {
-  /// Between two requests. Callers are told of a second less, or a request
-  /// would now and then meet the end of its connection.
-  std::chrono::milliseconds idle{121'000};
-  /// From the first byte of a request to the end of its header.
-  std::chrono::milliseconds header{10'000};
-  /// From the end of the header to the end of the body.
-  std::chrono::milliseconds body{30'000};
-  /// For writing an answer.
-  std::chrono::milliseconds write{30'000};
-  /// For the node to answer; then the caller hears that the outcome is unknown.
-  std::chrono::milliseconds request{limits::request_deadline};
-  /// For requests under way when the node stops.
-  std::chrono::milliseconds stop{5'000};
-};
-
 /// Everything the HTTP side of a node is told.
-struct http_options {
-  std::string api_address = "127.0.0.1";
-  /// 0 = any free port.
-  std::uint16_t api_port = 5001;
-  std::string monitor_address = "127.0.0.1";
-  std::uint16_t monitor_port = 5300;
-  std::size_t connections_max = 1'024;
-  std::size_t body_bytes_max = limits::http_body_bytes_max;
+struct http_options : server_options {
   /// Conversations that one user is told of.
   std::size_t conversations_max = 1'000;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
-  time_limits times;
   /// Asked of every request to the API port; empty: nobody is asked.
   std::string manager_token;
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;
-  metrics_ptr counters;
   /// Remembers what became of messages.
   inspection::traces_ptr traces = inspection::no_traces();
   /// Shared with the channels that ask them.
@@ -125,5 +97,9 @@ struct http_options {
     = std::make_shared<system_accounts>();
   node_functions node;
 };
+
+/// Starts a server that answers with the API; see `http_listener::start`.
+result<std::unique_ptr<http_listener>, std::string>
+serve_api(const http_options& options);
 
 } // namespace jindou::actors::http

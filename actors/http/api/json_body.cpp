@@ -4,267 +4,168 @@
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include <charconv>
 
 namespace jindou::actors::http {
 
+/// A value of a body.
+struct json_value {
+  enum class kind : std::uint8_t { null, truth, number, text, array, object };
+
+  /// Null reads as the zero of every kind.
+  bool fits(kind wanted) const {
+    return is == wanted || is == kind::null;
+  }
+
+  kind is = kind::null;
+  /// Of a field, in lower case.
+  std::string name;
+  /// Of a number, its digits.
+  std::string text;
+  std::vector<json_value> items;
+};
+
+struct json_fields::document {
+  json_value root;
+  json_value absent;
+  std::string fault;
+};
+
 namespace {
 
-using nlohmann::json;
+using json_kind = json_value::kind;
 
 /// No field that is read lies deeper; what does is passed over.
 constexpr std::size_t depth_max = 16;
 constexpr std::size_t values_max = 250'000;
 
-/// A number as fields have it; one that is not whole, or too large, stays a
-/// number, which is all that anybody wants to know of it.
-json number_of(std::string_view digits) {
-  std::int64_t x = 0;
-  auto end = digits.data() + digits.size();
-  auto [at, bad] = std::from_chars(digits.data(), end, x);
-  return bad == std::errc{} && at == end ? json(x) : json(0.5);
-}
-
 /// Builds the value of a body.
 class builder final : public wire::json_listener {
 public:
-  bool null() override {
-    // In Go null leaves a field as it is.
-    return open_.empty() || !open_.back()->is_object() ? add(nullptr) : count();
+  explicit builder(json_value& root) : root_(root) {
+    // nop
   }
 
-  bool truth(bool x) override {
-    return add(x);
+  bool null() override {
+    return add(json_kind::null);
+  }
+
+  bool truth(bool) override {
+    return add(json_kind::truth);
   }
 
   bool number(std::string_view digits) override {
-    return add(number_of(digits));
+    return add(json_kind::number, digits);
   }
 
   bool text(std::string_view x) override {
-    return add(x);
+    return add(json_kind::text, x);
   }
 
   bool begin_object() override {
-    return open(json::object());
+    return add(json_kind::object);
   }
 
   bool name(std::string_view x) override {
-    key_.assign(x);
-    for (auto& c : key_)
+    name_.assign(x);
+    for (auto& c : name_)
       if (c >= 'A' && c <= 'Z')
         c = static_cast<char>(c - 'A' + 'a');
     return true;
   }
 
   bool begin_array() override {
-    return open(json::array());
+    return add(json_kind::array);
   }
 
   bool end() override {
-    if (beyond_ > 0)
-      --beyond_;
-    else
+    if (--depth_ < depth_max)
       open_.pop_back();
     return true;
   }
 
-  json root;
-
 private:
-  bool count() {
+  bool add(json_kind is, std::string_view content = {}) {
+    auto opens = is == json_kind::array || is == json_kind::object;
+    if (depth_ < depth_max) {
+      auto& x = open_.empty() ? root_ : open_.back()->items.emplace_back();
+      x.is = is;
+      x.name.swap(name_);
+      x.text = content;
+      if (opens)
+        open_.push_back(&x);
+    }
+    if (opens)
+      ++depth_;
     return ++values_ <= values_max;
   }
 
-  json* place(json x) {
-    if (open_.empty())
-      return &(root = std::move(x));
-    if (open_.back()->is_array())
-      return &open_.back()->emplace_back(std::move(x));
-    return &((*open_.back())[key_] = std::move(x));
-  }
-
-  bool add(json x) {
-    if (beyond_ == 0)
-      place(std::move(x));
-    return count();
-  }
-
-  bool open(json x) {
-    if (beyond_ > 0 || open_.size() == depth_max)
-      ++beyond_;
-    else
-      open_.push_back(place(std::move(x)));
-    return count();
-  }
-
-  std::vector<json*> open_;
-  std::size_t beyond_ = 0; // levels below `depth_max`
-  std::string key_;
+  json_value& root_;
+  std::vector<json_value*> open_;
+  std::size_t depth_ = 0;
+  std::string name_;
   std::size_t values_ = 0;
 };
 
-std::string quoted(std::string_view name) {
-  return "field " + std::string{name};
-}
-
-bool storable(std::string_view text) {
-  return text.size() <= limits::name_bytes_max
-         && text.find('\0') == std::string_view::npos;
-}
-
 } // namespace
 
-result<json, bad_request> parse_json(std::string_view text) {
+json_fields::json_fields(std::string_view body)
+    : body_(std::make_shared<document>()), object_(&body_->root) {
   using verdict = wire::json_extent::verdict;
-  builder to;
-  auto read = wire::read_json(text, to);
-  if (read.is == verdict::good)
-    return std::move(to.root);
+  builder to{body_->root};
+  auto read = wire::read_json(body, to);
   if (read.is == verdict::stopped)
-    return bad_request{"the body has more than " + std::to_string(values_max)
-                       + " values"};
-  if (read.is == verdict::too_deep)
-    return bad_request{"the body is nested too deeply"};
-  return bad_request{"the body is not JSON: see byte "
-                     + std::to_string(read.at)};
-}
-
-result<std::vector<std::string>, bad_request>
-parse_names(std::string_view body) {
-  auto parsed = parse_json(body);
-  if (!parsed)
-    return parsed.error();
-  json object = json::object();
-  object["body"] = std::move(*parsed);
-  json_fields fields{object};
-  auto names = fields.names("body");
-  if (!fields.good())
-    return fields.error();
-  return names;
-}
-
-json_fields::json_fields(const json& object) : object_(&object) {
-  if (!object.is_object() && !object.is_null())
-    refuse("an object is expected");
-}
-
-json_fields json_fields::of(std::string_view body, json& storage) {
-  auto parsed = parse_json(body);
-  if (parsed)
-    storage = std::move(*parsed);
-  json_fields fields{storage};
-  if (!parsed)
-    fields.refuse(parsed.error().text);
-  return fields;
-}
-
-const json* json_fields::find(std::string_view name) {
-  if (!good() || !object_->is_object())
-    return nullptr;
-  auto found = object_->find(name);
-  return found == object_->end() || found->is_null() ? nullptr : &*found;
+    body_->fault
+      = "the body has more than " + std::to_string(values_max) + " values";
+  else if (read.is == verdict::too_deep)
+    body_->fault = "the body is nested too deeply";
+  else if (read.is != verdict::good)
+    body_->fault = "the body is not JSON: see byte " + std::to_string(read.at);
 }
 
 std::string json_fields::text(std::string_view name, std::size_t bytes_max) {
-  auto found = find(name);
-  if (!found)
-    return {};
-  if (!found->is_string()) {
-    refuse(quoted(name) + " must be a string");
-    return {};
-  }
-  const auto& text = found->get_ref<const std::string&>();
-  if (text.size() > bytes_max) {
-    refuse(quoted(name) + " is too long");
-    return {};
-  }
-  return text;
+  const auto& x = find(name);
+  expect(x.fits(json_kind::text), name, "must be a string");
+  return expect(x.text.size() <= bytes_max, name, "is too long") ? x.text : "";
 }
 
 std::string json_fields::name(std::string_view name) {
-  auto text = this->text(name, limits::name_bytes_max);
-  if (!storable(text)) {
-    refuse(quoted(name) + " must not contain a NUL");
-    return {};
-  }
-  return text;
+  auto found = text(name, limits::name_bytes_max);
+  if (!expect(is_storable(found), name, "must not contain a NUL"))
+    found.clear();
+  return found;
 }
 
 std::int64_t json_fields::number(std::string_view name, std::int64_t min,
                                  std::int64_t max) {
-  auto found = find(name);
-  if (!found)
-    return 0;
-  if (!found->is_number_integer()) {
-    refuse(quoted(name) + " must be a whole number");
-    return 0;
-  }
-  auto n = found->get<std::int64_t>();
-  if (n < min || n > max) {
-    refuse(quoted(name) + " is out of range");
-    return 0;
-  }
-  return n;
+  return number_of(find(name), name, min, max);
 }
 
 bool json_fields::flag(std::string_view name) {
   return number(name, INT64_MIN, INT64_MAX) == 1;
 }
 
-const json* json_fields::find_array(std::string_view name) {
-  auto found = find(name);
-  if (!found || found->is_array())
-    return found;
-  refuse(quoted(name) + " must be an array");
-  return nullptr;
+std::vector<std::string> json_fields::names(std::string_view name) {
+  return names_of(find(name), name);
+}
+
+std::vector<std::string> json_fields::as_names() {
+  return names_of(*object_, "body");
 }
 
 std::vector<std::int64_t> json_fields::numbers(std::string_view name,
                                                std::int64_t min,
                                                std::int64_t max) {
   std::vector<std::int64_t> out;
-  auto found = find_array(name);
-  if (!found)
-    return out;
-  for (const auto& x : *found) {
-    json one = json::object();
-    one[std::string{name}] = x;
-    json_fields field{one};
-    out.push_back(field.number(name, min, max));
-    refuse_like(field);
-  }
+  for (const auto& x : array_of(find(name), name))
+    out.push_back(number_of(x, name, min, max));
   return out;
 }
 
 std::vector<json_fields> json_fields::objects(std::string_view name) {
   std::vector<json_fields> out;
-  auto found = find_array(name);
-  if (!found)
-    return out;
-  for (const auto& x : *found)
-    out.emplace_back(x);
-  return out;
-}
-
-std::vector<std::string> json_fields::names(std::string_view name) {
-  std::vector<std::string> out;
-  auto found = find_array(name);
-  if (!found)
-    return out;
-  out.reserve(found->size());
-  for (const auto& x : *found) {
-    if (x.is_null())
-      continue;
-    if (!x.is_string() || !storable(x.get_ref<const std::string&>())) {
-      refuse(quoted(name) + " must hold strings that can be stored");
-      return {};
-    }
-    if (!is_blank(x.get_ref<const std::string&>()))
-      out.push_back(x.get_ref<const std::string&>());
-  }
+  for (const auto& x : array_of(find(name), name))
+    out.push_back(at(x));
   return out;
 }
 
@@ -273,32 +174,91 @@ std::string json_fields::bytes(std::string_view name, std::size_t bytes_max) {
   std::string out(wire::base64_bytes_max(coded.size()), '\0');
   auto size
     = wire::base64_decode(coded, reinterpret_cast<std::byte*>(out.data()));
-  if (!size || *size > bytes_max) {
-    refuse(quoted(name) + (size ? " is too long" : " is not base64"));
-    return {};
-  }
-  out.resize(*size);
+  expect(size.has_value(), name, "is not base64");
+  out.resize(size.value_or(0));
+  if (!expect(out.size() <= bytes_max, name, "is too long"))
+    out.clear();
   return out;
 }
 
 json_fields json_fields::object(std::string_view name) {
-  static const json none;
-  auto found = find(name);
-  if (found && !found->is_object()) {
-    refuse(quoted(name) + " must be an object");
-    found = nullptr;
+  const auto& x = find(name);
+  expect(x.fits(json_kind::object), name, "must be an object");
+  return at(x);
+}
+
+void json_fields::refuse_if(bool wrong, std::string_view why) {
+  if (wrong && good())
+    body_->fault = why;
+}
+
+bool json_fields::good() const {
+  return body_->fault.empty();
+}
+
+bad_request json_fields::error() const {
+  return {body_->fault};
+}
+
+json_fields json_fields::at(const json_value& x) const {
+  auto inner = *this;
+  inner.object_ = &x;
+  return inner;
+}
+
+/// In Go null leaves a field as it is.
+const json_value& json_fields::find(std::string_view name) {
+  refuse_if(!object_->fits(json_kind::object), "an object is expected");
+  const auto& all = object_->items;
+  for (auto i = all.rbegin(); good() && i != all.rend(); ++i)
+    if (i->name == name && i->is != json_kind::null)
+      return *i;
+  return body_->absent;
+}
+
+/// Says whether the body is still good.
+bool json_fields::expect(bool right, std::string_view name,
+                         std::string_view otherwise) {
+  if (!right && good())
+    body_->fault.append("field ").append(name).append(" ").append(otherwise);
+  return good();
+}
+
+const std::vector<json_value>& json_fields::array_of(const json_value& x,
+                                                     std::string_view name) {
+  expect(x.fits(json_kind::array), name, "must be an array");
+  return good() ? x.items : body_->absent.items;
+}
+
+std::vector<std::string> json_fields::names_of(const json_value& x,
+                                               std::string_view name) {
+  std::vector<std::string> out;
+  out.reserve(x.items.size());
+  for (const auto& one : array_of(x, name)) {
+    if (!expect(one.fits(json_kind::text) && is_storable(one.text), name,
+                "must hold strings that can be stored"))
+      return {};
+    if (!is_blank(one.text))
+      out.push_back(one.text);
   }
-  return json_fields{found ? *found : none};
+  return out;
 }
 
-void json_fields::refuse(std::string text) {
-  if (good())
-    fault_ = std::move(text);
+std::int64_t json_fields::number_of(const json_value& x, std::string_view name,
+                                    std::int64_t min, std::int64_t max) {
+  if (x.is == json_kind::null)
+    return 0;
+  std::int64_t n = 0;
+  auto end = x.text.data() + x.text.size();
+  auto read = std::from_chars(x.text.data(), end, n);
+  expect(x.is == json_kind::number && read.ec == std::errc{} && read.ptr == end,
+         name, "must be a whole number");
+  return expect(n >= min && n <= max, name, "is out of range") ? n : 0;
 }
 
-void json_fields::refuse_like(const json_fields& inner) {
-  if (!inner.good())
-    refuse(inner.fault_);
+bool is_storable(std::string_view name) {
+  return name.size() <= limits::name_bytes_max
+         && name.find('\0') == std::string_view::npos;
 }
 
 bool is_blank(std::string_view text) {

@@ -2,9 +2,8 @@
 
 #include "messages/result.hpp"
 
-#include <nlohmann/json_fwd.hpp>
-
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,26 +18,17 @@ struct bad_request {
   std::string text;
 };
 
-/// Reads one JSON text. Names of fields come out in lower case; of two equal
-/// ones the last counts, and null never overwrites.
-/// Shape:  at most 250,000 values, and nothing of what is nested deeper than 16
-///         levels: what a body costs in memory is bounded.
-/// Errors: not JSON, too many values.
-result<nlohmann::json, bad_request> parse_json(std::string_view text);
+struct json_value;
 
-/// Reads an array of names, as /route/batch has it.
-result<std::vector<std::string>, bad_request>
-parse_names(std::string_view body);
-
-/// The fields of one object. The first fault sticks; after it everything reads
-/// as zero.
+/// The fields of one object of a body. The first fault of the body sticks;
+/// after it everything reads as zero.
 class json_fields {
 public:
-  /// Takes null for an object without fields.
-  explicit json_fields(const nlohmann::json& object);
-
-  /// Parses a body; a fault of parsing sticks, too.
-  static json_fields of(std::string_view body, nlohmann::json& storage);
+  /// Reads a body; null is an object without fields. Of two fields of one name
+  /// the last counts.
+  /// Shape: at most 250,000 values, and nothing of what is nested deeper than
+  ///        16 levels: what a body costs in memory is bounded.
+  explicit json_fields(std::string_view body);
 
   /// A text of any content up to `bytes_max`.
   std::string text(std::string_view name, std::size_t bytes_max);
@@ -57,6 +47,9 @@ public:
   /// Names; blank ones are left out.
   std::vector<std::string> names(std::string_view name);
 
+  /// The same of a body that is an array itself.
+  std::vector<std::string> as_names();
+
   /// Whole numbers in `min`...`max`.
   std::vector<std::int64_t> numbers(std::string_view name, std::int64_t min,
                                     std::int64_t max);
@@ -70,35 +63,41 @@ public:
   /// The fields of an object within this one.
   json_fields object(std::string_view name);
 
-  /// Makes `text` the fault, unless there is one.
-  void refuse(std::string text);
+  /// Makes `why` the fault if `wrong`, unless there is one.
+  void refuse_if(bool wrong, std::string_view why);
 
-  /// Takes over the fault of an object within this one.
-  void refuse_like(const json_fields& inner);
-
-  bool good() const {
-    return fault_.empty();
-  }
-
-  bad_request error() const {
-    return {fault_};
-  }
+  bool good() const;
+  bad_request error() const;
 
 private:
-  const nlohmann::json* find(std::string_view name);
-  const nlohmann::json* find_array(std::string_view name);
+  struct document;
 
-  const nlohmann::json* object_;
-  std::string fault_;
+  json_fields at(const json_value& x) const;
+  const json_value& find(std::string_view name);
+  bool expect(bool right, std::string_view name, std::string_view otherwise);
+  const std::vector<json_value>& array_of(const json_value& x,
+                                          std::string_view name);
+  std::vector<std::string> names_of(const json_value& x, std::string_view name);
+  std::int64_t number_of(const json_value& x, std::string_view name,
+                         std::int64_t min, std::int64_t max);
+
+  std::shared_ptr<document> body_;
+  const json_value* object_;
 };
 
-/// Ends a parser: the value, or the first fault.
+/// Returns what a parser makes of a body, or the first fault.
 template <class T>
-result<T, bad_request> done(const json_fields& x, T value) {
-  if (!x.good())
-    return x.error();
-  return value;
+result<T, bad_request> parse_body(T (*parser)(json_fields&),
+                                  std::string_view body) {
+  json_fields fields{body};
+  auto request = parser(fields);
+  if (!fields.good())
+    return fields.error();
+  return request;
 }
+
+/// Says whether a name is without NUL and within `limits::name_bytes_max`.
+bool is_storable(std::string_view name);
 
 /// Says whether a text is empty or white space only.
 bool is_blank(std::string_view text);

@@ -1,12 +1,10 @@
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/endpoints.hpp"
 #include "actors/http/api/history_page.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/json_text.hpp"
 #include "actors/http/api/outgoing.hpp"
+#include "actors/http/api/routes.hpp"
 #include "messages/channel_id.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <span>
 
 namespace jindou::actors::http {
@@ -18,6 +16,12 @@ constexpr std::size_t submit_wave_max = 256;
 
 /// Payload bytes of one answer of /channel/messagesync.
 constexpr std::size_t history_bytes_max = 16 << 20;
+
+/// Someone whom /message/sendbatch could not serve.
+struct failed_receiver {
+  std::string uid;
+  std::string reason;
+};
 
 /// What v2 does not report: it has answered before it asks who may write.
 bool is_refusal(errc e) {
@@ -46,34 +50,41 @@ bool add_failures(std::vector<failed_receiver>& to,
   return late;
 }
 
-} // namespace
+/// What a sender is told; of a message to a list, nothing.
+struct accepted_message {
+  message_id id = 0;
+  std::string client_msg_no;
+  bool to_list = false;
+};
 
-http_reply message_send(http_call& call) {
-  auto request = parse_send(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto to_list = !request->subscribers.empty();
-  if (request->client_msg_no.empty() || to_list)
-    request->client_msg_no = random_number_text();
+waiting<result<accepted_message>> send_message(http_call& call,
+                                               send_request request) {
+  auto to_list = !request.subscribers.empty();
+  if (request.client_msg_no.empty() || to_list)
+    request.client_msg_no = random_number_text();
   std::vector<submit_batch> one;
-  one.push_back(submit_of(*request));
+  one.push_back(submit_of(request));
   auto outcomes = co_await submit_all(call, std::move(one));
   const auto& got = outcomes.front();
   if (got.verdict != errc::none && !is_refusal(got.verdict))
-    co_return failure(got.verdict);
-  if (to_list)
-    co_return ok();
-  co_return http_answer{200,
-                        accepted_json(got.message_id, request->client_msg_no)};
+    co_return got.verdict;
+  co_return accepted_message{got.message_id, std::move(request.client_msg_no),
+                             to_list};
 }
 
-http_reply message_send_batch(http_call& call) {
-  auto request = parse_send_batch(call.body);
-  if (!request)
-    co_return failure(request.error().text);
+std::string accepted_json(const accepted_message& x) {
+  if (x.to_list)
+    return ok_json();
+  json_object sent;
+  sent.number("message_id", x.id).text("client_msg_no", x.client_msg_no);
+  return json_object{}.number("status", 200).json("data", sent.end()).end();
+}
+
+waiting<result<std::vector<failed_receiver>>>
+send_to_each(http_call& call, send_request request) {
   std::vector<failed_receiver> failed;
   std::vector<std::string> uids;
-  for (auto& uid : request->subscribers) {
+  for (auto& uid : request.subscribers) {
     if (has_special_characters(uid))
       failed.push_back({uid, "the uid must not contain @, # or &"});
     else
@@ -84,48 +95,68 @@ http_reply message_send_batch(http_call& call) {
   while (!left.empty() && !stuck) {
     auto wave = left.first(std::min(submit_wave_max, left.size()));
     left = left.subspan(wave.size());
-    auto batches = wave_of(*request, wave);
-    // Each wave has the time of a whole request, as long as all goes well.
-    call.deadline
-      = std::chrono::steady_clock::now() + call.options.times.request;
+    auto batches = wave_of(request, wave);
+    call.renew_deadline();
     auto outcomes = co_await submit_all(call, std::move(batches));
     stuck = add_failures(failed, wave, outcomes);
   }
   for (const auto& uid : left)
     failed.push_back({uid, "not tried"});
-  co_return http_answer{200, failed_json(failed)};
+  co_return failed;
 }
 
-http_reply channel_message_sync(http_call& call) {
-  auto request = parse_sync(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  auto range = range_of(*request);
+std::string failed_json(const std::vector<failed_receiver>& failed) {
+  return json_object{}
+    .array("fail_uids", failed, [](auto& x) { return json_text(x.uid); })
+    .array("reason", failed, [](auto& x) { return json_text(x.reason); })
+    .end();
+}
+
+/// What was found, and the request as far as it was served.
+struct page_read {
+  sync_request request;
+  history found;
+};
+
+waiting<result<page_read>> read_page(http_call& call, sync_request request) {
+  auto range = range_of(request);
   if (!range) { // empty, but of a channel that was used it echoes the range
-    auto view = co_await fetch_view(call, request->channel);
+    auto view = co_await fetch_view(call, request.channel);
     if (!view)
-      co_return failure(view.error());
+      co_return view.error();
     history none;
     none.last_seq = view->last_seq;
-    co_return http_answer{200, history_json(*request, none, 0)};
+    co_return page_read{std::move(request), std::move(none)};
   }
   auto wanted = range->limit;
   auto found = co_await read_what_fits(call, *range, read_history);
   if (range->limit < wanted)
-    request->limit = range->limit; // the answer says that there are more
+    request.limit = range->limit; // the answer says that there are more
   if (!found)
-    co_return failure(found.error());
-  co_return http_answer{200, history_json(*request, *found, history_bytes_max)};
+    co_return found.error();
+  co_return page_read{std::move(request), *std::move(found)};
 }
 
-http_reply channel_max_message_seq(http_call& call) {
-  auto channel = parse_max_seq(call.query);
-  if (!channel)
-    co_return failure(channel.error().text);
-  auto view = co_await fetch_view(call, std::move(*channel));
-  if (!view)
-    co_return failure(view.error());
-  co_return http_answer{200, max_seq_json(view->last_seq)};
+std::string page_json(const page_read& x) {
+  return history_json(x.request, x.found, history_bytes_max);
+}
+
+std::string max_seq_json(const channel_view& x) {
+  return json_object{}.number("message_seq", x.last_seq).end();
+}
+
+} // namespace
+
+std::span<const route> message_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/send", steps<parse_send, send_message, accepted_json>},
+    {"POST", "/message/sendbatch",
+     steps<parse_send_batch, send_to_each, failed_json>},
+    {"POST", "/channel/messagesync", steps<parse_sync, read_page, page_json>},
+    {"GET", "/channel/max_message_seq",
+     steps<parse_max_seq, fetch_view, max_seq_json>},
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

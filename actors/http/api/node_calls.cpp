@@ -1,10 +1,15 @@
 #include "actors/http/api/node_calls.hpp"
 
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/ask.hpp"
+#include "actors/http/server/loop_gate.hpp"
 #include "messages/actors.hpp"
 
+#include <boost/asio/redirect_error.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
 #include <algorithm>
+#include <memory>
+#include <optional>
 
 namespace jindou::actors::http {
 
@@ -21,32 +26,146 @@ constexpr std::size_t members_max = 1'000;
 /// milliseconds; where nothing goes on any more, the channel says so.
 constexpr std::chrono::milliseconds time_per_command{250};
 
+/// Waits for a number of answers, but not past the deadline of the call.
+struct countdown {
+  countdown(const http_call& call, std::size_t n)
+      : gate(call.request.gate),
+        timer(gate->context(), call.deadline),
+        left(n) {
+    // nop
+  }
+
+  waiting<void> wait() {
+    boost::system::error_code ec;
+    if (left > 0)
+      co_await timer.async_wait(
+        boost::asio::redirect_error(boost::asio::use_awaitable, ec));
+  }
+
+  std::shared_ptr<loop_gate> gate;
+  boost::asio::steady_timer timer;
+  std::size_t left;
+};
+
+/// Where the answers to some questions are collected, on the HTTP thread.
+template <class T>
+struct answer_slots : countdown {
+  answer_slots(const http_call& call, std::size_t n)
+      : countdown(call, n), values(n) {
+    // nop
+  }
+
+  result<T> take(std::size_t i) {
+    return std::move(values[i]).value_or(errc::unknown);
+  }
+
+  std::vector<std::optional<result<T>>> values;
+};
+
+template <class T>
+using slots_ptr = std::shared_ptr<answer_slots<T>>;
+
+template <class T>
+slots_ptr<T> make_slots(const http_call& call, std::size_t n = 1) {
+  return std::make_shared<answer_slots<T>>(call, n);
+}
+
+/// Returns what brings an answer into its slot. That may be called from any
+/// thread, and several times: the first one counts.
+template <class T>
+auto answer_to(const slots_ptr<T>& slots, std::size_t i = 0) {
+  return [gate = slots->gate, weak = std::weak_ptr{slots}, i](result<T> x) {
+    gate->post([weak, i, value = std::move(x)]() mutable {
+      auto here = weak.lock();
+      if (!here || here->values[i])
+        return;
+      here->values[i].emplace(std::move(value));
+      if (--here->left == 0)
+        here->timer.cancel();
+    });
+  };
+}
+
+template <class T>
+waiting<result<T>> only_answer(slots_ptr<T> slots) {
+  co_await slots->wait();
+  co_return slots->take(0);
+}
+
+/// Gives a question its way back.
+template <class T>
+slots_ptr<T> expect_answer(const http_call& call, reply_ptr<T>& answer) {
+  auto slots = make_slots<T>(call);
+  answer = make_reply<T>(answer_to(slots));
+  return slots;
+}
+
+/// Asks whoever applies, by one of the `node_functions`.
+template <class Question>
+auto fetch(const http_call& call,
+           const std::function<void(std::shared_ptr<Question>)>& by,
+           Question question) {
+  auto slots = expect_answer(call, question.answer);
+  by(std::make_shared<Question>(std::move(question)));
+  return only_answer(std::move(slots));
+}
+
 /// Passes a failed delivery on as the answer; a good one answers otherwise.
-template <class Batch, class T>
-auto failed_to(answer_to<T> to) {
-  return [to = std::move(to)](Batch&, errc e) {
+template <class T>
+auto failure_to(const slots_ptr<T>& slots) {
+  return [to = answer_to(slots)](auto&, errc e) {
     if (e != errc::none)
       to(e);
   };
 }
 
-void start_submit(http_call& call, submit_batch batch,
-                  answer_to<submit_outcome> to) {
+/// Puts an event into the queue of its channel.
+template <class Event>
+auto ask_channel(const http_call& call, Event event) {
+  auto slots = expect_answer(call, event.answer);
+  call.options.node.deliver_channel(std::make_shared<channel_delivery>(
+    channel_batch{std::move(event)}, 1, failure_to(slots)));
+  return only_answer(std::move(slots));
+}
+
+/// Puts an event into the queue of a user.
+template <class Event>
+auto ask_user(const http_call& call, std::string uid, Event event) {
+  auto slots = expect_answer(call, event.answer);
+  user_batch batch;
+  batch.uid = std::move(uid);
+  batch.events.emplace_back(std::move(event));
+  call.options.node.deliver_user(
+    std::make_shared<user_delivery>(std::move(batch), 1, failure_to(slots)));
+  return only_answer(std::move(slots));
+}
+
+void start_submit(const http_call& call, submit_batch batch,
+                  const slots_ptr<submit_outcome>& slots, std::size_t i) {
   call.options.traces->read_over_http(batch);
-  auto answered = [to = std::move(to),
+  auto answered = [to = answer_to(slots, i),
                    traces = call.options.traces](channel_batch& x, errc e) {
     auto batch_back = std::get_if<submit_batch>(&x);
     if (batch_back)
       traces->answered_over_http(*batch_back, e);
     if (e == errc::none && batch_back && !batch_back->items.empty()) {
       const auto& item = batch_back->items.front();
-      to(submit_outcome{item.verdict, item.message_id, item.seq});
+      to(submit_outcome{item.verdict, item.message_id});
     } else {
       to(e == errc::none ? errc::lost : e);
     }
   };
   call.options.node.deliver_channel(std::make_shared<channel_delivery>(
     channel_batch{std::move(batch)}, 1, std::move(answered)));
+}
+
+result<void> first_error(const result<applied_list>& done) {
+  if (!done)
+    return done.error();
+  for (const auto& x : *done)
+    if (x.error != errc::none)
+      return x.error;
+  return {};
 }
 
 } // namespace
@@ -56,109 +175,63 @@ bool is_down(errc e) {
 }
 
 waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel) {
-  co_return co_await ask<channel_view>(call, [&](answer_to<channel_view> to) {
-    auto question = std::make_shared<fetch_channel>();
-    question->channel = std::move(channel);
-    question->answer = make_reply<channel_view>(std::move(to));
-    question->with_lists = false;
-    call.options.node.fetch_channel(std::move(question));
-  });
+  return fetch(
+    call, call.options.node.fetch_channel,
+    {.channel = std::move(channel), .answer = {}, .with_lists = false});
 }
 
-waiting<http_answer> answer_order(http_call& call, channel_order order) {
+waiting<result<void>> carry_out(http_call& call, channel_order order) {
+  if (order.commands.empty())
+    co_return result<void>{};
   call.deadline += time_per_command * order.commands.size();
-  auto done
-    = co_await ask<applied_list>(call, [&](const answer_to<applied_list>& to) {
-        order.answer = make_reply<applied_list>(to);
-        call.options.node.deliver_channel(std::make_shared<channel_delivery>(
-          channel_batch{std::move(order)}, 1, failed_to<channel_batch>(to)));
-      });
-  if (!done)
-    co_return failure(done.error());
-  for (const auto& x : *done)
-    if (x.error != errc::none && x.error != errc::not_found)
-      co_return failure(x.error);
-  co_return ok();
+  auto done = co_await ask_channel(call, std::move(order));
+  co_return first_error(done);
 }
 
 waiting<std::vector<submit_outcome>> submit_all(http_call& call,
                                                 std::vector<submit_batch> all) {
-  auto answers = co_await ask_each<submit_outcome>(
-    call, all.size(), [&](std::size_t i, answer_to<submit_outcome> to) {
-      start_submit(call, std::move(all[i]), std::move(to));
-    });
-  std::vector<submit_outcome> out(answers.size());
+  auto slots = make_slots<submit_outcome>(call, all.size());
+  for (std::size_t i = 0; i < all.size(); ++i)
+    start_submit(call, std::move(all[i]), slots, i);
+  co_await slots->wait();
+  std::vector<submit_outcome> out(all.size());
   for (std::size_t i = 0; i < out.size(); ++i) {
-    if (answers[i])
-      out[i] = *answers[i];
-    else
-      out[i].verdict = answers[i].error();
+    auto x = slots->take(i);
+    out[i] = x ? *x : submit_outcome{x.error()};
   }
   co_return out;
 }
 
 waiting<result<history>> read_history(http_call& call, history_range range) {
-  co_return co_await ask<history>(call, [&](const answer_to<history>& to) {
-    history_request question;
-    question.range = std::move(range);
-    question.answer = make_reply<history>(to);
-    call.options.node.deliver_channel(std::make_shared<channel_delivery>(
-      channel_batch{std::move(question)}, 1, failed_to<channel_batch>(to)));
-  });
+  return ask_channel(call, history_request{std::move(range), {}});
 }
 
 waiting<result<user_view>> read_user(http_call& call, std::string uid,
                                      std::uint8_t device_flag) {
-  co_return co_await ask<user_view>(call, [&](answer_to<user_view> to) {
-    auto question = std::make_shared<fetch_user>();
-    question->uid = std::move(uid);
-    question->device_flag = device_flag;
-    question->answer = make_reply<user_view>(std::move(to));
-    call.options.node.fetch_user(std::move(question));
-  });
+  return fetch(call, call.options.node.fetch_user,
+               {std::move(uid), device_flag, {}});
 }
 
-namespace {
-
-/// Puts an event into the queue of a user and waits for its answer.
-template <class Event>
-waiting<errc> tell_user(http_call& call, std::string uid, Event event) {
-  auto answer = co_await ask<void>(call, [&](const answer_to<void>& to) {
-    event.answer = make_reply<void>(to);
-    user_batch batch;
-    batch.uid = std::move(uid);
-    batch.events.emplace_back(std::move(event));
-    call.options.node.deliver_user(std::make_shared<user_delivery>(
-      std::move(batch), 1, failed_to<user_batch>(to)));
-  });
-  co_return answer ? errc::none : answer.error();
+waiting<result<void>> write_token(http_call& call, std::string uid,
+                                  set_token event) {
+  return ask_user(call, std::move(uid), std::move(event));
 }
 
-} // namespace
-
-waiting<errc> write_token(http_call& call, std::string uid, set_token event) {
-  co_return co_await tell_user(call, std::move(uid), std::move(event));
-}
-
-waiting<errc> end_sessions_of(http_call& call, std::string uid,
-                              end_sessions event) {
-  co_return co_await tell_user(call, std::move(uid), std::move(event));
+waiting<result<void>> end_sessions_of(http_call& call, std::string uid,
+                                      end_sessions event) {
+  return ask_user(call, std::move(uid), std::move(event));
 }
 
 waiting<result<std::vector<channel_end>>>
 read_ends(http_call& call, std::span<const conversation_view> of) {
-  using ends = std::vector<channel_end>;
-  ends out;
+  std::vector<channel_end> out;
   while (out.size() < of.size()) {
-    auto part = of.subspan(out.size());
-    part = part.first(std::min(looked_up_max, part.size()));
-    auto question = std::make_shared<fetch_ends>();
-    for (const auto& x : part)
-      question->channels.push_back(x.channel);
-    auto found = co_await ask<ends>(call, [&](answer_to<ends> to) {
-      question->answer = make_reply<ends>(std::move(to));
-      call.options.node.fetch_ends(std::move(question));
-    });
+    auto left = of.subspan(out.size());
+    fetch_ends question;
+    for (const auto& x : left.first(std::min(looked_up_max, left.size())))
+      question.channels.push_back(x.channel);
+    auto found
+      = co_await fetch(call, call.options.node.fetch_ends, std::move(question));
     if (!found)
       co_return found.error();
     out.insert(out.end(), found->begin(), found->end());
@@ -167,43 +240,36 @@ read_ends(http_call& call, std::span<const conversation_view> of) {
 }
 
 waiting<result<std::vector<list_member>>>
-read_members(http_call& call, const channel_key& channel, command::list list) {
-  using page = std::vector<list_member>;
-  page out;
-  for (auto more = true; more;) {
-    auto found = co_await ask<page>(call, [&](answer_to<page> to) {
-      auto question = std::make_shared<fetch_members>();
-      question->channel = channel;
-      question->list = list;
-      question->after = out.empty() ? std::string{} : out.back().uid;
-      question->limit = members_max;
-      question->answer = make_reply<page>(std::move(to));
-      call.options.node.fetch_members(std::move(question));
-    });
+read_members(http_call& call, channel_key channel, command::list list) {
+  std::vector<list_member> out;
+  fetch_members question{std::move(channel), list, {}, members_max, {}};
+  for (;; question.after = out.back().uid) {
+    auto found
+      = co_await fetch(call, call.options.node.fetch_members, question);
     if (!found)
       co_return found.error();
-    more = found->size() == members_max;
     std::ranges::move(*found, std::back_inserter(out));
+    if (found->size() != members_max)
+      co_return out;
   }
-  co_return out;
 }
 
 waiting<std::vector<result<history>>>
 read_applied_all(http_call& call, const std::vector<history_range>& ranges) {
-  co_return co_await ask_each<history>(
-    call, ranges.size(), [&](std::size_t i, answer_to<history> to) {
-      auto question = std::make_shared<history_request>();
-      question->range = ranges[i];
-      question->answer = make_reply<history>(std::move(to));
-      call.options.node.fetch_history(std::move(question));
-    });
+  auto slots = make_slots<history>(call, ranges.size());
+  for (std::size_t i = 0; i < ranges.size(); ++i)
+    call.options.node.fetch_history(std::make_shared<history_request>(
+      history_request{ranges[i], make_reply<history>(answer_to(slots, i))}));
+  co_await slots->wait();
+  std::vector<result<history>> out;
+  out.reserve(ranges.size());
+  for (std::size_t i = 0; i < ranges.size(); ++i)
+    out.push_back(slots->take(i));
+  co_return out;
 }
 
 waiting<result<history>> read_applied(http_call& call, history_range range) {
-  std::vector<history_range> one;
-  one.push_back(std::move(range));
-  auto found = co_await read_applied_all(call, one);
-  co_return std::move(found.front());
+  return fetch(call, call.options.node.fetch_history, {std::move(range), {}});
 }
 
 waiting<result<history>>
@@ -220,32 +286,24 @@ read_what_fits(http_call& call, history_range& range,
 waiting<result<std::vector<conversation_view>>>
 read_conversations(http_call& call, std::string uid, std::uint8_t kind,
                    channel_key after, std::size_t limit) {
-  using page = std::vector<conversation_view>;
-  co_return co_await ask<page>(call, [&](answer_to<page> to) {
-    auto question = std::make_shared<fetch_conversations>();
-    question->uid = std::move(uid);
-    question->kind = kind;
-    question->after = std::move(after);
-    question->limit = limit;
-    question->answer = make_reply<page>(std::move(to));
-    call.options.node.fetch_conversations(std::move(question));
-  });
+  return fetch(call, call.options.node.fetch_conversations,
+               {std::move(uid), kind, std::move(after), limit, {}});
 }
 
-waiting<errc> propose_for(http_call& call, const std::string& uid,
-                          std::vector<command::any> commands) {
-  auto done = co_await ask<applied_list>(call, [&](answer_to<applied_list> to) {
-    call.options.node.propose_for_user(uid, std::move(commands),
-                                       make_reply<applied_list>(std::move(to)));
-  });
-  co_return done ? errc::none : done.error();
+waiting<result<void>> propose_for(http_call& call, const std::string& uid,
+                                  std::vector<command::any> commands) {
+  auto slots = make_slots<applied_list>(call);
+  call.options.node.propose_for_user(
+    uid, std::move(commands), make_reply<applied_list>(answer_to(slots)));
+  co_await slots->wait();
+  co_return first_error(slots->take(0));
 }
 
-waiting<errc> note_read(http_call& call, const std::string& uid,
-                        const std::vector<read_mark>& marks) {
+waiting<result<void>> note_read(http_call& call, const std::string& uid,
+                                const std::vector<read_mark>& marks) {
   std::span<const read_mark> left{marks};
-  auto outcome = errc::none;
-  while (!left.empty() && outcome == errc::none) {
+  result<void> outcome;
+  while (!left.empty() && outcome) {
     auto part
       = left.first(std::min(limits::proposal_batch_entries_max, left.size()));
     left = left.subspan(part.size());

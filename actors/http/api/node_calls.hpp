@@ -1,6 +1,9 @@
 #pragma once
 
-#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/demo_files.hpp"
+#include "actors/http/api/http_options.hpp"
+#include "actors/http/api/synced_commands.hpp"
+#include "actors/http/server/http_service.hpp"
 #include "messages/channel.hpp"
 #include "messages/command.hpp"
 #include "messages/errc.hpp"
@@ -8,17 +11,30 @@
 #include "messages/user.hpp"
 #include "messages/views.hpp"
 
-#include <functional>
+#include <chrono>
 #include <span>
 #include <string>
 #include <vector>
 
 /// The questions of the endpoints to the rest of the node, each answered by
-/// the deadline of the call.
+/// the deadline of the call, else with `errc::unknown`. Build no aggregate
+/// within a `co_await`: g++ 12 destroys some such temporaries twice.
 namespace jindou::actors::http {
 
-template <class T>
-using waiting = boost::asio::awaitable<T>;
+/// One request while it is being answered. Lives on the HTTP thread.
+struct http_call {
+  const http_request& request;
+  const http_options& options;
+  const demo_files& demo;
+  synced_commands& synced;
+  std::chrono::steady_clock::time_point deadline = {};
+
+  /// As long as all goes well, each part of a long answer has the time of a
+  /// whole request.
+  void renew_deadline() {
+    deadline = std::chrono::steady_clock::now() + options.times.request;
+  }
+};
 
 /// Whether the group of a channel is down. That costs its channels, not a list
 /// of many.
@@ -28,15 +44,15 @@ bool is_down(errc e);
 struct submit_outcome {
   errc verdict = errc::none;
   jindou::message_id message_id = 0;
-  message_seq seq = 0;
 };
 
 /// Reads what is applied of a channel, without its lists.
 waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel);
 
-/// Carries out an order and answers: 200 if every command changed or found what
-/// it names, and all that follows from it stands.
-waiting<http_answer> answer_order(http_call& call, channel_order order);
+/// Carries out an order, until all that follows from it stands. One without
+/// commands is done at once.
+/// Errors: of the first command that has one.
+waiting<result<void>> carry_out(http_call& call, channel_order order);
 
 /// Gives messages to their channels, all at once.
 /// Shape: one outcome per batch of one message; a channel that did not answer
@@ -51,7 +67,7 @@ read_ends(http_call& call, std::span<const conversation_view> of);
 
 /// Reads a list of a channel, as `read_ends` does.
 waiting<result<std::vector<list_member>>>
-read_members(http_call& call, const channel_key& channel, command::list list);
+read_members(http_call& call, channel_key channel, command::list list);
 
 /// Reads history of a channel.
 waiting<result<history>> read_history(http_call& call, history_range range);
@@ -75,22 +91,23 @@ read_conversations(http_call& call, std::string uid, std::uint8_t kind,
                    channel_key after, std::size_t limit);
 
 /// Proposes commands to the group that keeps a user.
-waiting<errc> propose_for(http_call& call, const std::string& uid,
-                          std::vector<command::any> commands);
+waiting<result<void>> propose_for(http_call& call, const std::string& uid,
+                                  std::vector<command::any> commands);
 
 /// Notes that a user has read channels up to these marks.
-waiting<errc> note_read(http_call& call, const std::string& uid,
-                        const std::vector<read_mark>& marks);
+waiting<result<void>> note_read(http_call& call, const std::string& uid,
+                                const std::vector<read_mark>& marks);
 
 /// Reads a user and the device record of one flag.
 waiting<result<user_view>> read_user(http_call& call, std::string uid,
                                      std::uint8_t device_flag);
 
 /// Writes a device record, after the events that wait for the user.
-waiting<errc> write_token(http_call& call, std::string uid, set_token event);
+waiting<result<void>> write_token(http_call& call, std::string uid,
+                                  set_token event);
 
 /// Ends sessions of a user, after the events that wait for it.
-waiting<errc> end_sessions_of(http_call& call, std::string uid,
-                              end_sessions event);
+waiting<result<void>> end_sessions_of(http_call& call, std::string uid,
+                                      end_sessions event);
 
 } // namespace jindou::actors::http

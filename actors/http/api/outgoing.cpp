@@ -44,27 +44,16 @@ bool is_online_command(std::string_view id) {
 }
 
 /// A command goes to the command channel of the channel that is meant.
-void make_command(channel_key& key) {
-  if (key.type != channel_type::temp && !is_online_command(key.id)
-      && !is_command_channel(key.id))
-    key.id = command_channel_id(key.id);
-}
-
-submit_batch to_channel(const send_request& request) {
+submit_batch to_channel(const send_request& request, channel_key named,
+                        std::string_view number) {
   auto out = batch_of(request);
-  auto named = request.channel_type == channel_type::agent
-               && split_channel_id(request.channel_id);
-  out.channel.type = request.channel_type;
-  out.channel.id = named
-                     ? request.channel_id
-                     : stored_channel_id(request.from_uid, request.channel_id,
-                                         request.channel_type);
-  if (request.flags.sync_once)
-    make_command(out.channel);
-  out.channel_id = request.channel_id;
-  add_message(out, request, request.client_msg_no);
-  if (is_online_command(request.channel_id))
-    out.items.front().flags.no_persist = true;
+  out.channel_id = named.id;
+  auto& key = out.channel;
+  key = stored_channel(std::move(named), request.from_uid, channel_use::send);
+  if (request.flags.sync_once && key.type != channel_type::temp
+      && !is_online_command(key.id) && !is_command_channel(key.id))
+    key.id = command_channel_id(key.id);
+  add_message(out, request, number);
   return out;
 }
 
@@ -84,19 +73,18 @@ submit_batch to_list(const send_request& request) {
 } // namespace
 
 submit_batch submit_of(const send_request& request) {
-  return request.subscribers.empty() ? to_channel(request) : to_list(request);
+  if (!request.subscribers.empty())
+    return to_list(request);
+  auto out = to_channel(request, {request.channel_type, request.channel_id},
+                        request.client_msg_no);
+  if (is_online_command(request.channel_id))
+    out.items.front().flags.no_persist = true;
+  return out;
 }
 
 submit_batch submit_to(const send_request& request, const std::string& uid,
                        const std::string& client_msg_no) {
-  auto out = batch_of(request);
-  out.channel.type = channel_type::person;
-  out.channel.id = person_channel_id(request.from_uid, uid);
-  if (request.flags.sync_once)
-    make_command(out.channel);
-  out.channel_id = uid;
-  add_message(out, request, client_msg_no);
-  return out;
+  return to_channel(request, {channel_type::person, uid}, client_msg_no);
 }
 
 std::string random_number_text() {

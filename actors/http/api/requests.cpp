@@ -4,8 +4,6 @@
 #include "messages/channel_id.hpp"
 #include "messages/limits.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <charconv>
 
@@ -18,45 +16,32 @@ namespace flag_bits = command::channel_flags;
 constexpr auto uint8_max = std::int64_t{UINT8_MAX};
 constexpr auto uint32_max = std::int64_t{UINT32_MAX};
 
-void refuse_if(json_fields& x, bool wrong, const char* text) {
-  if (wrong)
-    x.refuse(text);
-}
-
-channel_key read_key(json_fields& x) {
-  channel_key key;
-  key.id = x.name("channel_id");
-  key.type = static_cast<std::uint8_t>(x.number("channel_type", 0, uint8_max));
-  return key;
-}
-
 void need_id(json_fields& x, const channel_key& key) {
-  refuse_if(x, is_blank(key.id), "channel_id must not be empty");
+  x.refuse_if(is_blank(key.id), "channel_id must not be empty");
 }
 
 void need_plain_id(json_fields& x, const channel_key& key) {
   need_id(x, key);
-  refuse_if(x, has_special_characters(key.id),
-            "channel_id must not contain @, # or &");
+  x.refuse_if(has_special_characters(key.id),
+              "channel_id must not contain @, # or &");
 }
 
 /// What is said there would be taken for commands to the rest of the name.
 void need_no_command(json_fields& x, const channel_key& key) {
-  refuse_if(x, is_command_channel(key.id),
-            "channel_id must not end in ____cmd");
+  x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
 }
 
 void need_type(json_fields& x, const channel_key& key) {
-  refuse_if(x, key.type == 0, "channel_type must not be 0");
+  x.refuse_if(key.type == 0, "channel_type must not be 0");
 }
 
 void need_no_person(json_fields& x, const channel_key& key) {
-  refuse_if(x, key.type == channel_type::person,
-            "person channels have no subscribers of their own");
+  x.refuse_if(key.type == channel_type::person,
+              "person channels have no subscribers of their own");
 }
 
 void need_uids(json_fields& x, const std::vector<std::string>& uids) {
-  refuse_if(x, uids.empty(), "at least one uid is needed");
+  x.refuse_if(uids.empty(), "at least one uid is needed");
 }
 
 std::uint32_t read_flags(json_fields& x) {
@@ -75,16 +60,33 @@ wire::header_flags read_header(json_fields& x) {
   flags.no_persist = header.flag("no_persist");
   flags.red_dot = header.flag("red_dot");
   flags.sync_once = header.flag("sync_once");
-  x.refuse_like(header);
   return flags;
 }
 
-members_request read_list(json_fields& x) {
-  members_request request;
-  request.channel = read_key(x);
-  request.uids = x.names("uids");
-  need_id(x, request.channel);
-  return request;
+/// Calls `f(first part), f(second part), ...`.
+template <class F>
+void for_each_part(const std::vector<std::string>& uids, F f) {
+  constexpr auto step
+    = static_cast<std::ptrdiff_t>(limits::uids_per_command_max);
+  for (auto i = uids.begin(); i != uids.end();) {
+    auto end = i + std::min(step, uids.end() - i);
+    f(std::vector<std::string>(i, end));
+    i = end;
+  }
+}
+
+/// Only changes of subscribers are events of their own.
+channel_order list_order(const channel_key& channel, command::list list,
+                         event_type event) {
+  auto own = list == command::list::subscriber;
+  return {channel, own ? event : event_type::channel_update, {}, {}};
+}
+
+channel_order order_of(const channel_key& channel, event_type event,
+                       command::any first) {
+  channel_order out{channel, event, {}, {}};
+  out.commands.push_back(std::move(first));
+  return out;
 }
 
 void check_channel_of(json_fields& x, const send_request& request) {
@@ -92,13 +94,13 @@ void check_channel_of(json_fields& x, const send_request& request) {
   auto whole = request.channel_type == channel_type::agent
                && split_channel_id(request.channel_id)
                && request.channel_id.find_first_of("#&") == std::string::npos;
-  refuse_if(x, !whole && has_special_characters(request.channel_id),
-            "channel_id must not contain @, # or &");
+  x.refuse_if(!whole && has_special_characters(request.channel_id),
+              "channel_id must not contain @, # or &");
   // It becomes part of the channel's id.
   auto named = request.channel_type == channel_type::person
                || request.channel_type == channel_type::agent;
-  refuse_if(x, named && has_special_characters(request.from_uid),
-            "from_uid must not contain @, # or &");
+  x.refuse_if(named && has_special_characters(request.from_uid),
+              "from_uid must not contain @, # or &");
 }
 
 /// Bytes of the names that a RECV has beside the payload.
@@ -114,178 +116,31 @@ std::size_t name_bytes_of(const send_request& x) {
 /// What receivers could not take is refused here.
 void check_payload_of(json_fields& x, const send_request& request) {
   auto most = limits::payload_bytes_beside(name_bytes_of(request));
-  refuse_if(x, request.payload.empty(), "payload must not be empty");
-  refuse_if(x, request.payload.size() > most, "field payload is too long");
+  x.refuse_if(request.payload.empty(), "payload must not be empty");
+  x.refuse_if(request.payload.size() > most, "field payload is too long");
 }
 
 void check_receivers_of(json_fields& x, const send_request& request) {
   auto to_channel = !is_blank(request.channel_id);
   auto to_list = !request.subscribers.empty();
-  refuse_if(x, !to_channel && !to_list,
-            "channel_id or subscribers must be given");
-  refuse_if(x, to_channel && to_list,
-            "channel_id and subscribers must not be given both");
-  refuse_if(x, to_list && !request.flags.sync_once,
-            "subscribers need header.sync_once = 1");
+  x.refuse_if(!to_channel && !to_list,
+              "channel_id or subscribers must be given");
+  x.refuse_if(to_channel && to_list,
+              "channel_id and subscribers must not be given both");
+  x.refuse_if(to_list && !request.flags.sync_once,
+              "subscribers need header.sync_once = 1");
 }
 
 } // namespace
 
-result<user_token_request, bad_request>
-parse_user_token(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  user_token_request out;
-  out.uid = x.name("uid");
-  out.token = x.text("token", limits::wire_string_bytes_max);
-  out.device_flag
-    = static_cast<std::uint8_t>(x.number("device_flag", 0, uint8_max));
-  out.level = x.number("device_level", 0, uint8_max) == 1 ? device_level::master
-                                                          : device_level::slave;
-  refuse_if(x, is_blank(out.uid), "uid must not be empty");
-  refuse_if(x, out.token.empty(), "token must not be empty");
-  refuse_if(x, has_special_characters(out.uid),
-            "uid must not contain @, # or &");
-  refuse_if(x, !is_speakable(out.uid),
-            "uid must not contain control characters, nor end in ____cmd");
-  refuse_if(x, out.uid == well_known::system_uid,
-            "the system account has no token");
-  return done(x, std::move(out));
+channel_key read_channel(json_fields& x) {
+  channel_key key;
+  key.id = x.name("channel_id");
+  key.type = static_cast<std::uint8_t>(x.number("channel_type", 0, uint8_max));
+  return key;
 }
 
-result<device_quit_request, bad_request>
-parse_device_quit(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  device_quit_request out;
-  out.uid = x.name("uid");
-  refuse_if(x, is_blank(out.uid), "uid must not be empty");
-  auto flag = x.number("device_flag", -1, uint8_max);
-  if (flag < 0)
-    out.device_flags = {0, 1, 2};
-  else
-    out.device_flags = {static_cast<std::uint8_t>(flag)};
-  return done(x, std::move(out));
-}
-
-result<channel_request, bad_request> parse_channel(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  channel_request out;
-  out.channel = read_key(x);
-  out.flags = read_flags(x);
-  out.reset = x.flag("reset");
-  out.subscribers = x.names("subscribers");
-  need_plain_id(x, out.channel);
-  need_no_command(x, out.channel);
-  need_type(x, out.channel);
-  if (!out.subscribers.empty())
-    need_no_person(x, out.channel);
-  return done(x, std::move(out));
-}
-
-result<channel_request, bad_request>
-parse_channel_flags(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  channel_request out;
-  out.channel = read_key(x);
-  out.flags = read_flags(x);
-  need_no_command(x, out.channel);
-  return done(x, std::move(out));
-}
-
-result<channel_key, bad_request> parse_channel_delete(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto key = read_key(x);
-  need_id(x, key);
-  refuse_if(x, key.type == channel_type::person,
-            "person channels cannot be deleted");
-  return done(x, std::move(key));
-}
-
-result<members_request, bad_request>
-parse_subscriber_add(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  members_request out;
-  out.channel = read_key(x);
-  out.reset = x.flag("reset");
-  out.uids = x.names("subscribers");
-  if (out.channel.type == 0)
-    out.channel.type = channel_type::group;
-  refuse_if(x, x.flag("temp_subscriber"),
-            "temporary subscribers are not supported");
-  need_plain_id(x, out.channel);
-  need_no_command(x, out.channel);
-  need_no_person(x, out.channel);
-  need_uids(x, out.uids);
-  return done(x, std::move(out));
-}
-
-result<members_request, bad_request>
-parse_subscriber_remove(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  members_request out;
-  out.channel = read_key(x);
-  out.uids = x.names("subscribers");
-  need_id(x, out.channel);
-  need_no_person(x, out.channel);
-  need_uids(x, out.uids);
-  return done(x, std::move(out));
-}
-
-result<channel_key, bad_request>
-parse_subscriber_remove_all(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto key = read_key(x);
-  need_id(x, key);
-  need_type(x, key);
-  need_no_person(x, key);
-  return done(x, std::move(key));
-}
-
-result<members_request, bad_request> parse_list_change(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto out = read_list(x);
-  need_type(x, out.channel);
-  need_uids(x, out.uids);
-  return done(x, std::move(out));
-}
-
-result<members_request, bad_request>
-parse_whitelist_add(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto out = read_list(x);
-  need_plain_id(x, out.channel);
-  need_type(x, out.channel);
-  need_uids(x, out.uids);
-  return done(x, std::move(out));
-}
-
-result<members_request, bad_request> parse_list_set(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto out = read_list(x);
-  out.reset = true;
-  return done(x, std::move(out));
-}
-
-result<channel_key, bad_request> parse_list_clear(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto key = read_key(x);
-  need_id(x, key);
-  need_type(x, key);
-  return done(x, std::move(key));
-}
-
-result<channel_key, bad_request> parse_list_query(std::string_view query) {
+result<channel_key, bad_request> parse_channel_query(std::string_view query) {
   channel_key key;
   key.id = query_value(query, "channel_id").value_or("");
   auto type = query_value(query, "channel_type").value_or("0");
@@ -293,21 +148,200 @@ result<channel_key, bad_request> parse_list_query(std::string_view query) {
   auto read = std::from_chars(type.data(), end, key.type);
   if (read.ec != std::errc{} || read.ptr != end)
     return bad_request{"channel_type must be a whole number up to 255"};
-  if (is_blank(key.id) || key.id.size() > limits::name_bytes_max
-      || key.id.find('\0') != std::string::npos)
+  if (is_blank(key.id) || !is_storable(key.id))
     return bad_request{"channel_id must be a name that can be stored"};
   return key;
 }
 
-result<send_request, bad_request> parse_send(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+channel_key stored_channel(channel_key named, std::string_view uid,
+                           channel_use use) {
+  if (split_channel_id(named.id))
+    return named;
+  if (use == channel_use::send)
+    return {named.type, stored_channel_id(uid, named.id, named.type)};
+  if (named.type != channel_type::person)
+    return named;
+  auto id = person_channel_id(uid, without_command_suffix(named.id));
+  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
+                                                   : std::move(id)};
+}
+
+std::string parse_uid(json_fields& x) {
+  auto uid = x.name("uid");
+  x.refuse_if(is_blank(uid), "uid must not be empty");
+  return uid;
+}
+
+std::vector<std::string> parse_names(json_fields& x) {
+  return x.as_names();
+}
+
+user_token_request parse_user_token(json_fields& x) {
+  user_token_request out;
+  out.uid = x.name("uid");
+  out.token = x.text("token", limits::wire_string_bytes_max);
+  out.device_flag
+    = static_cast<std::uint8_t>(x.number("device_flag", 0, uint8_max));
+  out.level = x.number("device_level", 0, uint8_max) == 1 ? device_level::master
+                                                          : device_level::slave;
+  x.refuse_if(is_blank(out.uid), "uid must not be empty");
+  x.refuse_if(out.token.empty(), "token must not be empty");
+  x.refuse_if(has_special_characters(out.uid),
+              "uid must not contain @, # or &");
+  x.refuse_if(!is_speakable(out.uid),
+              "uid must not contain control characters, nor end in ____cmd");
+  x.refuse_if(out.uid == well_known::system_uid,
+              "the system account has no token");
+  return out;
+}
+
+device_quit_request parse_device_quit(json_fields& x) {
+  device_quit_request out;
+  out.uid = parse_uid(x);
+  auto flag = x.number("device_flag", -1, uint8_max);
+  if (flag < 0)
+    out.device_flags = {0, 1, 2};
+  else
+    out.device_flags = {static_cast<std::uint8_t>(flag)};
+  return out;
+}
+
+void append_members(std::vector<command::any>& to, const channel_key& channel,
+                    command::list list, bool reset,
+                    const std::vector<std::string>& uids) {
+  if (reset && uids.empty())
+    to.emplace_back(command::members_clear{channel, list});
+  for_each_part(uids, [&](std::vector<std::string> part) {
+    to.emplace_back(
+      command::members_add{channel, list, reset, std::move(part)});
+    reset = false; // the later parts come on top of the first
+  });
+}
+
+channel_order add_order(const channel_key& channel, command::list list,
+                        const std::vector<std::string>& uids, bool reset) {
+  auto out = list_order(channel, list, event_type::subscriber_add);
+  append_members(out.commands, channel, list, reset, uids);
+  return out;
+}
+
+channel_order remove_order(const channel_key& channel, command::list list,
+                           const std::vector<std::string>& uids) {
+  auto out = list_order(channel, list, event_type::subscriber_remove);
+  for_each_part(uids, [&](std::vector<std::string> part) {
+    out.commands.emplace_back(
+      command::members_remove{channel, list, std::move(part)});
+  });
+  return out;
+}
+
+channel_order parse_channel(json_fields& x) {
+  auto key = read_channel(x);
+  auto out = order_of(key, event_type::channel_create,
+                      command::channel_put{key, read_flags(x), false});
+  auto reset = x.flag("reset");
+  auto uids = x.names("subscribers");
+  need_plain_id(x, key);
+  need_no_command(x, key);
+  need_type(x, key);
+  if (!uids.empty())
+    need_no_person(x, key);
+  append_members(out.commands, key, command::list::subscriber, reset, uids);
+  return out;
+}
+
+channel_order parse_channel_flags(json_fields& x) {
+  auto key = read_channel(x);
+  command::channel_put put{key, read_flags(x), false};
+  need_no_command(x, key);
+  return order_of(key, event_type::channel_update, std::move(put));
+}
+
+channel_order parse_channel_delete(json_fields& x) {
+  auto key = read_channel(x);
+  need_id(x, key);
+  x.refuse_if(key.type == channel_type::person,
+              "person channels cannot be deleted");
+  return order_of(key, event_type::channel_delete,
+                  command::channel_disband{key});
+}
+
+channel_order parse_subscriber_add(json_fields& x) {
+  auto key = read_channel(x);
+  auto reset = x.flag("reset");
+  auto uids = x.names("subscribers");
+  if (key.type == 0)
+    key.type = channel_type::group;
+  x.refuse_if(x.flag("temp_subscriber"),
+              "temporary subscribers are not supported");
+  need_plain_id(x, key);
+  need_no_command(x, key);
+  need_no_person(x, key);
+  need_uids(x, uids);
+  auto out = order_of(key, event_type::subscriber_add,
+                      command::channel_put{key, flag_bits::exists, true});
+  append_members(out.commands, key, command::list::subscriber, reset, uids);
+  return out;
+}
+
+channel_order parse_subscriber_remove(json_fields& x) {
+  auto key = read_channel(x);
+  auto uids = x.names("subscribers");
+  need_id(x, key);
+  need_no_person(x, key);
+  need_uids(x, uids);
+  return remove_order(key, command::list::subscriber, uids);
+}
+
+channel_order parse_subscriber_remove_all(json_fields& x) {
+  auto out = parse_list_clear(x, command::list::subscriber);
+  need_no_person(x, out.channel);
+  return out;
+}
+
+channel_order parse_list_add(json_fields& x, command::list list) {
+  auto key = read_channel(x);
+  auto uids = x.names("uids");
+  need_id(x, key);
+  if (list == command::list::allow) // as in v2
+    need_plain_id(x, key);
+  need_type(x, key);
+  need_uids(x, uids);
+  return add_order(key, list, uids);
+}
+
+channel_order parse_list_set(json_fields& x, command::list list) {
+  auto key = read_channel(x);
+  auto uids = x.names("uids");
+  need_id(x, key);
+  return add_order(key, list, uids, true);
+}
+
+channel_order parse_list_remove(json_fields& x, command::list list) {
+  auto key = read_channel(x);
+  auto uids = x.names("uids");
+  need_id(x, key);
+  need_type(x, key);
+  need_uids(x, uids);
+  return remove_order(key, list, uids);
+}
+
+channel_order parse_list_clear(json_fields& x, command::list list) {
+  auto key = read_channel(x);
+  need_id(x, key);
+  need_type(x, key);
+  auto out = list_order(key, list, event_type::subscriber_remove);
+  out.commands.emplace_back(command::members_clear{key, list});
+  return out;
+}
+
+send_request parse_send(json_fields& x) {
   send_request out;
   out.flags = read_header(x);
   out.from_uid = x.name("from_uid");
-  out.channel_id = x.name("channel_id");
-  out.channel_type
-    = static_cast<std::uint8_t>(x.number("channel_type", 0, uint8_max));
+  auto named = read_channel(x);
+  out.channel_id = std::move(named.id);
+  out.channel_type = named.type;
   out.payload = x.bytes("payload", limits::payload_bytes_max);
   out.client_msg_no = x.name("client_msg_no");
   if (is_blank(out.client_msg_no))
@@ -320,49 +354,41 @@ result<send_request, bad_request> parse_send(std::string_view body) {
   check_payload_of(x, out);
   check_receivers_of(x, out);
   check_channel_of(x, out);
-  return done(x, std::move(out));
+  return out;
 }
 
-result<send_request, bad_request> parse_send_batch(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
+send_request parse_send_batch(json_fields& x) {
   send_request out;
   out.flags = read_header(x);
   out.from_uid = x.name("from_uid");
   out.channel_type = channel_type::person;
   out.payload = x.bytes("payload", limits::payload_bytes_max);
   out.subscribers = x.names("subscribers");
-  refuse_if(x, is_blank(out.from_uid), "from_uid must not be empty");
-  refuse_if(x, has_special_characters(out.from_uid),
-            "from_uid must not contain @, # or &");
+  x.refuse_if(is_blank(out.from_uid), "from_uid must not be empty");
+  x.refuse_if(has_special_characters(out.from_uid),
+              "from_uid must not contain @, # or &");
   check_payload_of(x, out);
   need_uids(x, out.subscribers);
-  return done(x, std::move(out));
+  return out;
 }
 
-result<command_sync_request, bad_request>
-parse_command_sync(std::string_view body) {
+command_sync_request parse_command_sync(json_fields& x) {
   constexpr std::size_t limit_unless_given = 200;
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
   command_sync_request out;
   out.uid = x.name("uid");
   out.limit = static_cast<std::size_t>(std::min<std::int64_t>(
     x.number("limit", 0, INT64_MAX), limits::history_rows_max));
   if (out.limit == 0)
     out.limit = limit_unless_given;
-  refuse_if(x, is_blank(out.uid), "uid must not be empty");
-  return done(x, std::move(out));
+  x.refuse_if(is_blank(out.uid), "uid must not be empty");
+  return out;
 }
 
-result<std::string, bad_request> parse_command_ack(std::string_view body) {
-  nlohmann::json storage;
-  auto x = json_fields::of(body, storage);
-  auto uid = x.name("uid");
-  refuse_if(x, is_blank(uid), "uid must not be empty");
-  refuse_if(x, x.number("last_message_seq", 0, uint32_max) == 0,
-            "last_message_seq must not be 0");
-  return done(x, std::move(uid));
+std::string parse_command_ack(json_fields& x) {
+  auto uid = parse_uid(x);
+  x.refuse_if(x.number("last_message_seq", 0, uint32_max) == 0,
+              "last_message_seq must not be 0");
+  return uid;
 }
 
 } // namespace jindou::actors::http

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
+#include "messages/channel.hpp"
 #include "messages/command.hpp"
 #include "messages/ids.hpp"
 #include "messages/result.hpp"
@@ -11,8 +12,34 @@
 #include <string_view>
 #include <vector>
 
-/// Bodies of requests as values, checked as v2 checks them. Pure.
+/// Requests as values, checked as v2 checks them. Pure.
 namespace jindou::actors::http {
+
+// -- which channel a request names --------------------------------------------
+
+/// Reads `channel_id` and `channel_type`, unchecked.
+channel_key read_channel(json_fields& x);
+
+/// The same of a query, with an id that can be stored.
+result<channel_key, bad_request> parse_channel_query(std::string_view query);
+
+/// What a user does with the channel that it names.
+enum class channel_use : std::uint8_t { read, send };
+
+/// Returns the stored channel that `uid` means. An id with both ends (`a@b`) is
+/// the stored one; else the id of a person channel names the other end, as does
+/// that of an agent channel for a sender. Calls that speak for no user mean the
+/// channel as it is written.
+channel_key stored_channel(channel_key named, std::string_view uid,
+                           channel_use use);
+
+// -- users --------------------------------------------------------------------
+
+/// `uid`, which must not be blank.
+std::string parse_uid(json_fields& x);
+
+/// A body that is an array of uids.
+std::vector<std::string> parse_names(json_fields& x);
 
 struct user_token_request {
   std::string uid;
@@ -22,7 +49,7 @@ struct user_token_request {
 };
 
 /// POST /user/token.
-result<user_token_request, bad_request> parse_user_token(std::string_view body);
+user_token_request parse_user_token(json_fields& x);
 
 /// Whose devices are logged out.
 struct device_quit_request {
@@ -31,61 +58,56 @@ struct device_quit_request {
 };
 
 /// POST /user/device_quit: the flag -1 stands for 0, 1 and 2.
-result<device_quit_request, bad_request>
-parse_device_quit(std::string_view body);
+device_quit_request parse_device_quit(json_fields& x);
 
-/// A channel record and who shall be in it.
-struct channel_request {
-  channel_key channel;
-  /// `command::channel_flags`.
-  std::uint32_t flags = 0;
-  /// Drops the present subscribers first.
-  bool reset = false;
-  std::vector<std::string> subscribers;
-};
+// -- channels: such a request is the order that it gives ----------------------
 
-/// POST /channel.
-result<channel_request, bad_request> parse_channel(std::string_view body);
+/// Puts `uids` on a list; with `reset` they become the list.
+/// Shape: no command has more than `limits::uids_per_command_max`.
+void append_members(std::vector<command::any>& to, const channel_key& channel,
+                    command::list list, bool reset,
+                    const std::vector<std::string>& uids);
 
-/// POST /channel/info: the flags alone, id and type unchecked.
-result<channel_request, bad_request> parse_channel_flags(std::string_view body);
+/// The same as an order, and one that takes them off the list.
+channel_order add_order(const channel_key& channel, command::list list,
+                        const std::vector<std::string>& uids,
+                        bool reset = false);
+channel_order remove_order(const channel_key& channel, command::list list,
+                           const std::vector<std::string>& uids);
 
-/// POST /channel/delete.
-result<channel_key, bad_request> parse_channel_delete(std::string_view body);
+/// POST /channel: the record with all its flags, then the subscribers.
+channel_order parse_channel(json_fields& x);
 
-/// Uids and the channel to whose list they are put or from which they go.
-struct members_request {
-  channel_key channel;
-  bool reset = false;
-  std::vector<std::string> uids;
-};
+/// POST /channel/info: the record alone, id and type unchecked.
+channel_order parse_channel_flags(json_fields& x);
 
-/// POST /channel/subscriber_add.
-result<members_request, bad_request>
-parse_subscriber_add(std::string_view body);
+/// POST /channel/delete: marks it as disbanded.
+channel_order parse_channel_delete(json_fields& x);
 
-/// POST /channel/subscriber_remove.
-result<members_request, bad_request>
-parse_subscriber_remove(std::string_view body);
+/// POST /channel/subscriber_*. Adding makes the record if it is missing.
+channel_order parse_subscriber_add(json_fields& x);
+channel_order parse_subscriber_remove(json_fields& x);
+channel_order parse_subscriber_remove_all(json_fields& x);
 
-/// POST /channel/subscriber_remove_all.
-result<channel_key, bad_request>
-parse_subscriber_remove_all(std::string_view body);
+/// POST /channel/blacklist_* and whitelist_*. Setting no uids empties the list.
+channel_order parse_list_add(json_fields& x, command::list list);
+channel_order parse_list_set(json_fields& x, command::list list);
+channel_order parse_list_remove(json_fields& x, command::list list);
+channel_order parse_list_clear(json_fields& x, command::list list);
 
-/// POST /channel/blacklist_add and _remove, whitelist_remove.
-result<members_request, bad_request> parse_list_change(std::string_view body);
+/// One of these for the deny list.
+template <auto Parse>
+channel_order deny_list(json_fields& x) {
+  return Parse(x, command::list::deny);
+}
 
-/// POST /channel/whitelist_add: no special characters.
-result<members_request, bad_request> parse_whitelist_add(std::string_view body);
+/// One of these for the allow list.
+template <auto Parse>
+channel_order allow_list(json_fields& x) {
+  return Parse(x, command::list::allow);
+}
 
-/// POST /channel/blacklist_set and whitelist_set: no uids empties the list.
-result<members_request, bad_request> parse_list_set(std::string_view body);
-
-/// POST /channel/blacklist_remove_all and whitelist_remove_all.
-result<channel_key, bad_request> parse_list_clear(std::string_view body);
-
-/// GET /channel/whitelist.
-result<channel_key, bad_request> parse_list_query(std::string_view query);
+// -- messages -----------------------------------------------------------------
 
 /// A message of the business back end.
 struct send_request {
@@ -102,10 +124,10 @@ struct send_request {
 };
 
 /// POST /message/send.
-result<send_request, bad_request> parse_send(std::string_view body);
+send_request parse_send(json_fields& x);
 
 /// POST /message/sendbatch: a person message to each of `subscribers`.
-result<send_request, bad_request> parse_send_batch(std::string_view body);
+send_request parse_send_batch(json_fields& x);
 
 /// Who asks for missed commands, and for how many.
 struct command_sync_request {
@@ -114,10 +136,9 @@ struct command_sync_request {
 };
 
 /// POST /message/sync.
-result<command_sync_request, bad_request>
-parse_command_sync(std::string_view body);
+command_sync_request parse_command_sync(json_fields& x);
 
 /// POST /message/syncack: whose last /message/sync has arrived.
-result<std::string, bad_request> parse_command_ack(std::string_view body);
+std::string parse_command_ack(json_fields& x);
 
 } // namespace jindou::actors::http

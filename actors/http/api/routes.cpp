@@ -1,64 +1,19 @@
 #include "actors/http/api/routes.hpp"
 
-#include "actors/http/api/endpoints.hpp"
+#include "actors/http/api/json_text.hpp"
+#include "actors/log.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/sha.h>
 
 #include <array>
+#include <exception>
+#include <memory>
+#include <vector>
 
 namespace jindou::actors::http {
 
 namespace {
-
-constexpr auto table = std::to_array<route>({
-  {"GET", "/health", access::open, health},
-  {"GET", "/healthz", access::open_monitor, healthz},
-  {"GET", "/readyz", access::open_monitor, readyz},
-  {"GET", "/metrics", access::monitor, metrics_text},
-  {"POST", "/backup", access::operation, backup_begin},
-  {"GET", "/backup", access::operation, backup_state},
-  {"GET", "/route", access::open, route_one},
-  {"POST", "/route/batch", access::token, route_batch},
-  {"POST", "/user/token", access::token, user_token},
-  {"POST", "/user/device_quit", access::token, user_device_quit},
-  {"POST", "/user/onlinestatus", access::token, user_online_status},
-  {"GET", "/user/systemuids", access::token, system_accounts_list},
-  {"POST", "/user/systemuids_add", access::token, system_accounts_add},
-  {"POST", "/user/systemuids_remove", access::token, system_accounts_remove},
-  {"POST", "/channel", access::token, channel_put},
-  {"POST", "/channel/info", access::token, channel_flags_put},
-  {"POST", "/channel/delete", access::token, channel_delete},
-  {"POST", "/channel/subscriber_add", access::token, subscriber_add},
-  {"POST", "/channel/subscriber_remove", access::token, subscriber_remove},
-  {"POST", "/channel/subscriber_remove_all", access::token,
-   subscriber_remove_all},
-  {"POST", "/channel/blacklist_add", access::token, blacklist_add},
-  {"POST", "/channel/blacklist_set", access::token, blacklist_set},
-  {"POST", "/channel/blacklist_remove", access::token, blacklist_remove},
-  {"POST", "/channel/blacklist_remove_all", access::token,
-   blacklist_remove_all},
-  {"POST", "/channel/whitelist_add", access::token, whitelist_add},
-  {"POST", "/channel/whitelist_set", access::token, whitelist_set},
-  {"POST", "/channel/whitelist_remove", access::token, whitelist_remove},
-  {"POST", "/channel/whitelist_remove_all", access::token,
-   whitelist_remove_all},
-  {"GET", "/channel/whitelist", access::token, whitelist},
-  {"POST", "/message/send", access::token, message_send},
-  {"POST", "/message/sendbatch", access::token, message_send_batch},
-  {"POST", "/conversation/sync", access::token, conversation_sync},
-  {"POST", "/conversation/syncByChannels", access::token,
-   conversation_sync_by_channels},
-  {"POST", "/conversation/channels", access::token, conversation_channels},
-  {"POST", "/conversations/clearUnread", access::token,
-   conversation_clear_unread},
-  {"POST", "/conversations/setUnread", access::token, conversation_set_unread},
-  {"POST", "/conversations/delete", access::token, conversation_delete},
-  {"POST", "/message/sync", access::token, message_sync},
-  {"POST", "/message/syncack", access::token, message_sync_ack},
-  {"POST", "/channel/messagesync", access::token, channel_message_sync},
-  {"GET", "/channel/max_message_seq", access::token, channel_max_message_seq},
-});
 
 constexpr bool open_to_all(access who, http_port port) {
   if (who == access::operation)
@@ -74,9 +29,9 @@ constexpr bool listens_on(access who, http_port port) {
          || who == access::open_monitor;
 }
 
-bool is_demo(std::string_view method, std::string_view path, http_port port) {
-  return port == http_port::api && method == "GET"
-         && (path == "/demo" || path.starts_with("/demo/"));
+bool is_demo(const http_request& x) {
+  return x.port == http_port::api && x.method == "GET"
+         && (x.path == "/demo" || x.path.starts_with("/demo/"));
 }
 
 /// Many a client and proxy ends paths with a slash.
@@ -86,36 +41,78 @@ std::string_view without_last_slash(std::string_view path) {
   return path;
 }
 
-const route* find(std::string_view method, std::string_view path,
-                  http_port port) {
-  for (const auto& x : table)
-    if (x.path == path && x.method == method && listens_on(x.who, port))
+const route* route_of(const http_request& head) {
+  auto path = without_last_slash(head.path);
+  for (const auto& x : routes())
+    if (x.path == path && x.method == head.method
+        && listens_on(x.who, head.port))
       return &x;
   return nullptr;
 }
 
+/// Finds the endpoint of a request and checks its token.
+class api_service final : public http_service {
+public:
+  explicit api_service(const http_options& options)
+      : options_(options), demo_(options.demo_folder) {
+    // nop
+  }
+
+  /// A missing token is told before a missing path, as v2 does.
+  admission admit(const http_request& head) override {
+    if (head.method == "OPTIONS" && head.port == http_port::api)
+      return {.answer = {204, "", {}}}; // browsers ask without the token
+    if (is_demo(head) && !options_.demo_folder.empty())
+      return admit_to(serve_demo, true);
+    auto found = route_of(head);
+    auto open = found ? open_to_all(found->who, head.port)
+                      : head.port == http_port::monitor;
+    if (!open && !options_.manager_token.empty()
+        && !same_token(head.token, options_.manager_token))
+      return {.answer = {401, "", {}}};
+    if (!found)
+      return {.answer = no_such_page()};
+    return admit_to(found->handler, open);
+  }
+
+private:
+  admission admit_to(http_handler handler, bool open) {
+    return {[this, handler](auto& x) { return run(handler, x); }, {}, open};
+  }
+
+  waiting<http_answer> run(http_handler handler, const http_request& request) {
+    http_call call{request, options_, demo_, synced_};
+    call.renew_deadline();
+    try {
+      co_return co_await handler(call);
+    } catch (const std::exception& e) {
+      log().error("[http-endpoint-threw] {} threw: {}", request.path, e.what());
+    }
+    co_return failure("internal error");
+  }
+
+  http_options options_;
+  demo_files demo_;
+  synced_commands synced_;
+};
+
 } // namespace
 
 std::span<const route> routes() {
-  return table;
+  static const auto all = [] {
+    std::vector<route> rows;
+    for (auto some : {channel_routes(), command_routes(), conversation_routes(),
+                      message_routes(), state_routes(), system_account_routes(),
+                      user_routes()})
+      rows.insert(rows.end(), some.begin(), some.end());
+    return rows;
+  }();
+  return all;
 }
 
-admission admit(http_port port, std::string_view method, std::string_view path,
-                std::string_view token, const http_options& options) {
-  using kind = admission::kind;
-  if (method == "HEAD")
-    method = "GET"; // the answer is the same, and loses its body on its way
-  if (method == "OPTIONS" && port == http_port::api)
-    return {kind::preflight, nullptr}; // browsers ask without the token
-  if (is_demo(method, path, port) && !options.demo_folder.empty())
-    return {kind::call, path == "/demo/chats" ? demo_chats : demo_page, true};
-  auto found = find(method, without_last_slash(path), port);
-  auto open
-    = found ? open_to_all(found->who, port) : port == http_port::monitor;
-  if (!open && !options.manager_token.empty()
-      && !same_token(token, options.manager_token))
-    return {kind::unauthorized, nullptr};
-  return found ? admission{kind::call, found->handler, open} : admission{};
+result<std::unique_ptr<http_listener>, std::string>
+serve_api(const http_options& options) {
+  return http_listener::start(options, std::make_unique<api_service>(options));
 }
 
 bool same_token(std::string_view given, std::string_view wanted) {
@@ -127,6 +124,36 @@ bool same_token(std::string_view given, std::string_view wanted) {
   SHA256(reinterpret_cast<const unsigned char*>(wanted.data()), wanted.size(),
          b.data());
   return CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0;
+}
+
+std::string ok_json() {
+  return R"({"status":200})";
+}
+
+std::string as_written(std::string json) {
+  return json;
+}
+
+http_answer failure(std::string_view text) {
+  return {400, json_object{}.text("msg", text).number("status", 400).end()};
+}
+
+http_answer failure(errc e, const node_functions& node) {
+  std::string text{to_string(e)};
+  auto lacks = e == errc::unavailable ? node.lacks() : "";
+  return failure(lacks.empty() ? text : text + ": " + lacks);
+}
+
+http_answer no_such_page() {
+  return {404, "404 page not found", "text/plain; charset=utf-8"};
+}
+
+result<std::monostate, bad_request> parse_nothing(std::string_view) {
+  return std::monostate{};
+}
+
+waiting<http_answer> ready_answer(http_answer x) {
+  co_return x;
 }
 
 } // namespace jindou::actors::http

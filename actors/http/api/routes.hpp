@@ -1,14 +1,16 @@
 #pragma once
 
-#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/json_body.hpp"
+#include "actors/http/api/node_calls.hpp"
 
 #include <span>
+#include <string>
 #include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
 
 namespace jindou::actors::http {
-
-/// Which of the two ports a request came in by.
-enum class http_port : unsigned char { api, monitor };
 
 /// Who may call an endpoint.
 enum class access : unsigned char {
@@ -24,32 +26,102 @@ enum class access : unsigned char {
   operation,
 };
 
-/// One line of the table of endpoints.
+/// Answers one call.
+using http_handler = waiting<http_answer> (*)(http_call&);
+
+/// One endpoint. Its handler is made by `steps` or `at_once`.
 struct route {
   std::string_view method;
   std::string_view path;
-  access who;
   http_handler handler;
+  access who = access::token;
 };
 
-/// All endpoints.
+/// The rows of each subject, at the end of its `*_endpoints.cpp`.
+std::span<const route> channel_routes();
+std::span<const route> command_routes();
+std::span<const route> conversation_routes();
+std::span<const route> message_routes();
+std::span<const route> state_routes();
+std::span<const route> system_account_routes();
+std::span<const route> user_routes();
+
+/// All of them.
 std::span<const route> routes();
 
-/// What becomes of a request, as far as its header tells.
-struct admission {
-  enum class kind : unsigned char { call, preflight, unauthorized, not_found };
-  kind what = kind::not_found;
-  http_handler handler = nullptr;
-  /// Anybody may call it, so no large body is read.
-  bool open = false;
-};
+/// Answers all below /demo.
+waiting<http_answer> serve_demo(http_call& call);
 
-/// Finds the endpoint and checks the token, before any body is read.
-/// Shape: a missing token is told before a missing path, as v2 does.
-admission admit(http_port port, std::string_view method, std::string_view path,
-                std::string_view token, const http_options& options);
+struct conversation_sync_request;
+
+/// The action of /conversation/sync, which the demo page uses, too.
+waiting<result<std::string>>
+sync_conversations(http_call& call, conversation_sync_request request);
 
 /// Compares without telling by its duration where the texts differ.
 bool same_token(std::string_view given, std::string_view wanted);
+
+// -- answers as v2 words them -------------------------------------------------
+
+/// `{"status":200}`.
+std::string ok_json();
+
+/// For an action that writes its answer part by part.
+std::string as_written(std::string json);
+
+/// 400 `{"msg":"...","status":400}`, for everything that goes wrong.
+http_answer failure(std::string_view text);
+
+/// 400 for a node that could not do it, with what keeps new messages out of the
+/// store if that is why.
+http_answer failure(errc e, const node_functions& node);
+
+/// 404.
+http_answer no_such_page();
+
+// -- handlers -----------------------------------------------------------------
+
+/// The parser of a call that takes nothing.
+result<std::monostate, bad_request> parse_nothing(std::string_view query);
+
+/// The coroutine of `steps`; rows whose types are the same share it.
+template <class Request, class Action, class Answer>
+waiting<http_answer> run_steps(http_call& call,
+                               result<Request, bad_request> request,
+                               Action action, Answer answer) {
+  if (!request)
+    co_return failure(request.error().text);
+  auto outcome = co_await action(call, std::move(*request));
+  if (!outcome)
+    co_return failure(outcome.error(), call.options.node);
+  if constexpr (std::is_invocable_v<Answer>)
+    co_return http_answer{200, answer()};
+  else
+    co_return http_answer{200, answer(std::move(*outcome))};
+}
+
+/// The handler of a call that asks the node.
+/// Shape:  `Request Parse(json_fields& body)`, or
+///         `result<Request, bad_request> Parse(std::string_view query)`;
+///         `waiting<result<Outcome>> Action(http_call&, Request)`;
+///         `std::string Answer(Outcome)`, the JSON of a 200.
+/// Errors: all of parser and action reach the caller as a `failure`.
+template <auto Parse, auto Action, auto Answer>
+waiting<http_answer> steps(http_call& call) {
+  if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>)
+    return run_steps(call, parse_body(Parse, call.request.body), Action,
+                     Answer);
+  else
+    return run_steps(call, Parse(call.request.query), Action, Answer);
+}
+
+/// The coroutine of `at_once`.
+waiting<http_answer> ready_answer(http_answer x);
+
+/// The handler of a call that waits for nobody and chooses its status itself.
+template <http_answer (*Answer)(const http_call&)>
+waiting<http_answer> at_once(http_call& call) {
+  return ready_answer(Answer(call));
+}
 
 } // namespace jindou::actors::http

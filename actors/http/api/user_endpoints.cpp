@@ -1,70 +1,76 @@
-#include "actors/http/api/answers.hpp"
-#include "actors/http/api/endpoints.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/json_text.hpp"
 #include "actors/http/api/requests.hpp"
+#include "actors/http/api/routes.hpp"
 #include "messages/wire/reason.hpp"
 
+#include <functional>
 #include <unordered_set>
 
 namespace jindou::actors::http {
 
-http_reply user_token(http_call& call) {
-  auto request = parse_user_token(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  channel_key record{channel_type::person, request->uid};
+namespace {
+
+/// Returns the status that the answer names: 200, or why the user gets no
+/// token.
+waiting<result<unsigned>> store_token(http_call& call,
+                                      user_token_request request) {
+  channel_key record{channel_type::person, request.uid};
   auto view = co_await fetch_view(call, std::move(record));
   if (!view)
-    co_return failure(view.error());
+    co_return view.error();
   if ((view->flags & command::channel_flags::ban) != 0)
-    co_return soft_status(static_cast<unsigned>(wire::reason::ban));
+    co_return static_cast<unsigned>(wire::reason::ban);
   if ((view->flags & command::channel_flags::disband) != 0)
-    co_return soft_status(static_cast<unsigned>(wire::reason::disband));
+    co_return static_cast<unsigned>(wire::reason::disband);
   set_token event;
-  event.device_flag = request->device_flag;
-  event.level = request->level;
-  event.token = std::move(request->token);
-  auto e
-    = co_await write_token(call, std::move(request->uid), std::move(event));
-  co_return e == errc::none ? ok() : failure(e);
+  event.device_flag = request.device_flag;
+  event.level = request.level;
+  event.token = std::move(request.token);
+  auto done = co_await write_token(call, request.uid, std::move(event));
+  if (!done)
+    co_return done.error();
+  co_return 200U;
 }
 
-http_reply user_device_quit(http_call& call) {
-  auto request = parse_device_quit(call.body);
-  if (!request)
-    co_return failure(request.error().text);
-  for (auto flag : request->device_flags) {
-    auto view = co_await read_user(call, request->uid, flag);
+std::string status_json(unsigned status) {
+  return json_object{}.number("status", status).end();
+}
+
+waiting<result<void>> quit_devices(http_call& call,
+                                   const device_quit_request& request) {
+  for (auto flag : request.device_flags) {
+    auto view = co_await read_user(call, request.uid, flag);
     if (!view)
-      co_return failure(view.error());
-    auto e = errc::none;
+      co_return view.error();
+    result<void> done;
     if (view->asked_device) { // else a record would be made for it
       set_token event;
       event.device_flag = flag;
       event.level = device_level::master;
-      e = co_await write_token(call, request->uid, std::move(event));
+      done = co_await write_token(call, request.uid, std::move(event));
     }
-    if (e == errc::none) {
+    if (done) {
       end_sessions event;
       event.device_flag = flag;
       event.linger = std::chrono::seconds{2}; // as in v2
-      e = co_await end_sessions_of(call, request->uid, std::move(event));
+      done = co_await end_sessions_of(call, request.uid, std::move(event));
     }
-    if (e != errc::none)
-      co_return failure(e);
+    if (!done)
+      co_return done;
   }
-  co_return ok();
+  co_return result<void>{};
 }
 
-http_reply user_online_status(http_call& call) {
-  auto uids = parse_names(call.body);
+/// One element per connection.
+http_answer online_status(const http_call& call) {
+  auto uids = parse_body(parse_names, call.request.body);
   if (!uids)
-    co_return failure(uids.error().text);
+    return failure(uids.error().text);
   if (uids->empty())
-    co_return ok();
+    return {200, ok_json()};
   // Each uid once, so that the answer has at most the sessions of this node.
   std::unordered_set<std::string_view> seen;
-  std::vector<online_device> devices;
+  std::vector<std::string> devices;
   std::vector<session_ptr> sessions;
   for (const auto& uid : *uids) {
     if (!seen.insert(uid).second)
@@ -73,9 +79,25 @@ http_reply user_online_status(http_call& call) {
     call.options.node.append_sessions(uid, sessions);
     for (const auto& x : sessions)
       if (auto who = x->identity())
-        devices.push_back({uid, who->device_flag});
+        devices.push_back(json_object{}
+                            .text("uid", uid)
+                            .number("device_flag", who->device_flag)
+                            .number("online", 1)
+                            .end());
   }
-  co_return http_answer{200, online_json(devices)};
+  return {200, json_array(devices, std::identity{})};
+}
+
+} // namespace
+
+std::span<const route> user_routes() {
+  static constexpr route rows[]{
+    {"POST", "/user/token", steps<parse_user_token, store_token, status_json>},
+    {"POST", "/user/device_quit",
+     steps<parse_device_quit, quit_devices, ok_json>},
+    {"POST", "/user/onlinestatus", at_once<online_status>},
+  };
+  return rows;
 }
 
 } // namespace jindou::actors::http

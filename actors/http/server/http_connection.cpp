@@ -1,9 +1,9 @@
 #include "actors/http/server/http_connection.hpp"
 
-#include "actors/http/api/answers.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
 #include "actors/log.hpp"
+#include "actors/net/forwarded_client.hpp"
 #include "actors/request_start.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
@@ -11,11 +11,9 @@
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
+#include <boost/beast/core/read_size.hpp>
 #include <boost/beast/http/message.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/http/write.hpp>
-
-#include <exception>
+#include <spdlog/fmt/fmt.h>
 
 namespace jindou::actors::http {
 
@@ -41,7 +39,15 @@ constexpr std::chrono::seconds linger_time{30};
 constexpr std::chrono::seconds part_time{2};
 constexpr std::size_t part_bytes = 16 << 10;
 
-constexpr std::string_view text_plain = "text/plain; charset=utf-8";
+/// What allows pages of other origins to call.
+constexpr std::string_view cors_lines
+  = "Access-Control-Allow-Origin: *\r\n"
+    "Access-Control-Allow-Credentials: true\r\n"
+    "Access-Control-Allow-Methods: POST, OPTIONS, GET, PUT, DELETE, PATCH\r\n"
+    "Access-Control-Allow-Headers: Content-Type, Content-Length, "
+    "Accept-Encoding, Authorization, Accept, Origin, Cache-Control, "
+    "X-Requested-With, X-CSRF-Token, token, appid, sign, noncestr, "
+    "timestamp\r\n";
 
 auto into(boost::system::error_code& ec) {
   return asio::redirect_error(asio::use_awaitable, ec);
@@ -71,6 +77,19 @@ std::string_view phrase_of(unsigned status) {
   return wire_http::obsolete_reason(static_cast<wire_http::status>(status));
 }
 
+/// Whom a line of the log names: a trusted proxy only if it calls for itself.
+std::string client_of(const asio::ip::address& peer,
+                      const std::optional<std::string>& forwarded,
+                      const address_list& proxies) {
+  if (!proxies.contains(peer) || forwarded == "")
+    return peer.to_string();
+  auto named
+    = read_forwarded(forwarded ? *forwarded : std::string_view{}, proxies);
+  if (named.what == forwarded_client::verdict::found)
+    return named.address.to_string();
+  return "an unknown client of " + peer.to_string();
+}
+
 } // namespace
 
 http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
@@ -87,7 +106,7 @@ http_connection::~http_connection() {
   --shared_.connections;
 }
 
-asio::awaitable<void> http_connection::run() {
+waiting<void> http_connection::run() {
   auto self = shared_from_this(); // keeps this alive while it waits
   auto more = true;
   while (more && !shared_.stopping) {
@@ -96,6 +115,7 @@ asio::awaitable<void> http_connection::run() {
     if (more)
       more = co_await serve_one();
     parser_.reset(); // with the body, while the next one is waited for
+    forwarded_.reset();
   }
   unwatch();
 }
@@ -108,7 +128,7 @@ void http_connection::finish() {
 // -- one request --------------------------------------------------------------
 
 /// Waits without a buffer, and passes over empty lines.
-asio::awaitable<bool> http_connection::wait_for_request() {
+waiting<bool> http_connection::wait_for_request() {
   error_code ec;
   watch(shared_.options.times.idle);
   for (;;) {
@@ -118,15 +138,13 @@ asio::awaitable<bool> http_connection::wait_for_request() {
     co_await socket_.async_wait(asio::ip::tcp::socket::wait_read, into(ec));
     if (ec)
       co_return false;
-    auto room = buffer_.prepare(read_bytes);
-    auto n = co_await socket_.async_read_some(room, into(ec));
+    ec = co_await read_some(read_bytes);
     if (ec)
       co_return false;
-    buffer_.commit(n);
   }
 }
 
-asio::awaitable<bool> http_connection::serve_one() {
+waiting<bool> http_connection::serve_one() {
   parser_.emplace();
   parser_->header_limit(limits::http_header_bytes_max);
   parser_->body_limit(shared_.options.body_bytes_max);
@@ -134,20 +152,29 @@ asio::awaitable<bool> http_connection::serve_one() {
   auto ec = co_await read_head();
   if (ec)
     co_return co_await refuse(ec);
-  const auto& head = parser_->get();
-  if (auto bad = fault_of_head(head); bad != 0)
+  if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
-  auto token = head["token"];
-  auto path = split_target(head.target()).path;
-  auto what = admit(port_, head.method_string(), path, token, shared_.options);
-  if (what.what != admission::kind::call)
-    co_return co_await refuse_admission(what);
-  co_return co_await serve_admitted(what);
+  auto asked = request();
+  auto what = shared_.service->admit(asked);
+  if (what.handler) {
+    if (what.open && !is_small_body())
+      co_return co_await write_status(413);
+    ec = co_await read_body();
+    if (ec)
+      co_return co_await refuse(ec);
+    unwatch();
+    receiving_ = false;
+    asked.body = parser_->get().body();
+    what.answer = co_await what.handler(asked);
+  }
+  // An unread body would be taken for the next request.
+  auto keep = parser_->keep_alive() && parser_->is_done();
+  co_return co_await write(std::move(what.answer), keep);
 }
 
 /// Looks at the whole header before it is parsed: the parser joins folded
 /// lines, which somebody in front of us may take for lines of their own.
-asio::awaitable<http_connection::error_code> http_connection::read_head() {
+waiting<http_connection::error_code> http_connection::read_head() {
   error_code ec;
   std::size_t looked_at = 0;
   auto size = head_size(text_of(buffer_), looked_at);
@@ -157,29 +184,64 @@ asio::awaitable<http_connection::error_code> http_connection::read_head() {
     looked_at = buffer_.size();
     if (looked_at > limits::http_header_bytes_max)
       co_return wire_http::error::header_limit;
-    auto room = buffer_.prepare(read_bytes);
-    auto n = co_await socket_.async_read_some(room, into(ec));
+    ec = co_await read_some(read_bytes);
     if (ec)
       co_return ec;
-    buffer_.commit(n);
     size = head_size(text_of(buffer_), looked_at);
   }
   if (!has_plain_lines(text_of(buffer_).substr(0, *size)))
     co_return wire_http::error::bad_field;
-  buffer_.consume(parser_->put(buffer_.data(), ec));
+  ec = parse_buffer();
+  // Of the whole header and no more: the parser adds the client's trailers to
+  // it.
+  if (!shared_.proxies.empty() && (!ec || ec == wire_http::error::body_limit))
+    forwarded_ = forwarded_for(parser_->get());
   co_return ec;
 }
 
-asio::awaitable<bool> http_connection::serve_admitted(const admission& what) {
-  if (what.open && !is_small_body())
-    co_return co_await write_status(413);
-  auto good = co_await read_body();
-  if (!good)
-    co_return false;
-  unwatch();
-  receiving_ = false;
-  auto answer = co_await call(what.handler);
-  co_return co_await write(std::move(answer), parser_->keep_alive());
+waiting<http_connection::error_code> http_connection::read_body() {
+  error_code ec;
+  if (parser_->is_done())
+    co_return ec;
+  watch(shared_.options.times.body);
+  const auto& head = parser_->get();
+  if (head.version() > 10
+      && beast::iequals(head[wire_http::field::expect], "100-continue"))
+    ec = co_await write_all("HTTP/1.1 100 Continue\r\n\r\n", "");
+  parser_->eager(true);
+  while (!ec && !parser_->is_done()) {
+    ec = parse_buffer();
+    if (ec == wire_http::error::need_more)
+      ec = co_await read_some(beast::read_size(buffer_, buffer_bytes_max));
+  }
+  co_return ec;
+}
+
+waiting<http_connection::error_code>
+http_connection::read_some(std::size_t bytes_max) {
+  if (bytes_max == 0)
+    co_return wire_http::error::buffer_overflow;
+  error_code ec;
+  auto space = buffer_.prepare(bytes_max);
+  auto n = co_await socket_.async_read_some(space, into(ec));
+  buffer_.commit(n);
+  co_return ec;
+}
+
+http_connection::error_code http_connection::parse_buffer() {
+  error_code ec = wire_http::error::need_more;
+  if (buffer_.size() > 0)
+    buffer_.consume(parser_->put(buffer_.cdata(), ec));
+  return ec;
+}
+
+http_request http_connection::request() const {
+  const auto& head = parser_->get();
+  auto method = head.method_string();
+  if (head.method() == wire_http::verb::head)
+    method = "GET";
+  auto [path, query] = split_target(head.target());
+  return {port_, method, path, query, head["token"], {}, shared_.gate};
 }
 
 /// Of a body in chunks the parser sees to the bound.
@@ -190,134 +252,83 @@ bool http_connection::is_small_body() {
   return parser_->content_length().value_or(0) <= idle_body_bytes_max;
 }
 
-asio::awaitable<bool> http_connection::refuse_admission(const admission& what) {
-  using kind = admission::kind;
-  http_answer answer{404, "404 page not found", text_plain};
-  if (what.what == kind::unauthorized)
-    answer = {401, "", {}};
-  else if (what.what == kind::preflight)
-    answer = {204, "", {}};
-  // An unread body would be taken for the next request.
-  auto keep = parser_->keep_alive() && parser_->is_done();
-  co_return co_await write(std::move(answer), keep);
-}
-
-asio::awaitable<bool> http_connection::read_body() {
-  if (parser_->is_done())
-    co_return true;
-  error_code ec;
-  watch(shared_.options.times.body);
-  const auto& head = parser_->get();
-  if (head.version() > 10
-      && beast::iequals(head[wire_http::field::expect], "100-continue")) {
-    constexpr std::string_view go_on = "HTTP/1.1 100 Continue\r\n\r\n";
-    co_await asio::async_write(socket_, asio::buffer(go_on), into(ec));
-  }
-  if (!ec)
-    co_await wire_http::async_read(socket_, buffer_, *parser_, into(ec));
-  if (ec)
-    co_return co_await refuse(ec);
-  co_return true;
-}
-
-asio::awaitable<http_answer> http_connection::call(http_handler handler) {
-  const auto& request = parser_->get();
-  auto target = split_target(request.target());
-  http_call x{shared_.options,
-              shared_.demo,
-              shared_.synced,
-              socket_.get_executor(),
-              shared_.gate,
-              std::chrono::steady_clock::now() + shared_.options.times.request,
-              target.path,
-              target.query,
-              request.body(),
-              request["token"]};
-  try {
-    auto answer = co_await handler(x);
-    co_return explained(std::move(answer), x.options.node);
-  } catch (const std::exception& e) {
-    log().error("[http-endpoint-threw] {} threw: {}", target.path, e.what());
-  }
-  co_return failure("internal error");
-}
-
 // -- answers ------------------------------------------------------------------
 
-http_connection::response http_connection::response_of(http_answer answer,
-                                                       bool keep_alive) const {
-  response out;
-  out.version(11);
-  out.result(answer.status);
+/// Nothing in it is the caller's text. Beast's serializer would take seconds to
+/// compile for these few lines.
+std::string http_connection::head_of(const http_answer& answer,
+                                     bool keep_alive) const {
+  auto out = fmt::format("HTTP/1.1 {} {}\r\n", answer.status,
+                         phrase_of(answer.status));
   if (!answer.content_type.empty())
-    out.set(wire_http::field::content_type, answer.content_type);
-  out.set("X-Content-Type-Options", "nosniff");
+    out.append("Content-Type: ").append(answer.content_type).append("\r\n");
+  out += "X-Content-Type-Options: nosniff\r\n";
   if (port_ == http_port::api) // a page is to read refusals, too
-    for (const auto& [name, value] : cors_fields())
-      out.set(name, value);
-  out.set(wire_http::field::connection, keep_alive ? "keep-alive" : "close");
-  auto idle = std::chrono::floor<std::chrono::seconds>(
-    shared_.options.times.idle - std::chrono::seconds{1});
-  if (keep_alive && idle.count() > 0)
-    out.set(wire_http::field::keep_alive,
-            "timeout=" + std::to_string(idle.count()));
-  out.body() = std::move(answer.body);
+    out += cors_lines;
+  out += keep_alive ? "Connection: keep-alive\r\n" : "Connection: close\r\n";
+  auto idle = shared_.options.times.idle / std::chrono::seconds{1} - 1;
+  if (keep_alive && idle > 0)
+    out += fmt::format("Keep-Alive: timeout={}\r\n", idle);
   if (answer.status != 204)
-    out.prepare_payload();
-  if (parser_->get().method() == wire_http::verb::head)
-    out.body().clear();
+    out += fmt::format("Content-Length: {}\r\n", answer.body.size());
+  out += "\r\n";
   return out;
 }
 
-asio::awaitable<bool> http_connection::write(http_answer answer,
-                                             bool keep_alive) {
+waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
   receiving_ = false;
   shared_.options.counters->add(counter::http_requests);
   if (answer.status >= 400)
     shared_.options.counters->add(counter::http_errors);
   if (is_refusal(answer.status))
-    shared_.complain(socket_, phrase_of(answer.status));
+    shared_.complain(socket_, forwarded_, phrase_of(answer.status));
   keep_alive = keep_alive && !shared_.stopping;
-  auto out = response_of(std::move(answer), keep_alive);
-  error_code ec;
+  auto head = head_of(answer, keep_alive);
+  if (parser_->get().method() == wire_http::verb::head)
+    answer.body.clear();
   watch(shared_.options.times.write);
-  co_await wire_http::async_write(socket_, out, into(ec));
+  auto ec = co_await write_all(head, answer.body);
   if (!ec && !keep_alive)
     co_await linger();
   co_return !ec && keep_alive;
 }
 
-asio::awaitable<bool> http_connection::write_status(unsigned status) {
-  // A named answer: g++ 12 destroys some temporaries of co_await twice.
-  http_answer answer{status, {}, text_plain};
-  co_return co_await write(std::move(answer), false);
+waiting<bool> http_connection::write_status(unsigned status) {
+  return write({status, {}, "text/plain; charset=utf-8"}, false);
+}
+
+waiting<http_connection::error_code>
+http_connection::write_all(std::string_view head, std::string_view body) {
+  error_code ec;
+  std::array parts{asio::buffer(head), asio::buffer(body)};
+  co_await asio::async_write(socket_, parts, into(ec));
+  co_return ec;
 }
 
 void http_shared::complain(const asio::ip::tcp::socket& peer,
+                           const std::optional<std::string>& forwarded,
                            std::string_view why) {
   auto others = complaints.admit(why, steady_ms());
   boost::system::error_code ec;
   if (auto from = peer.remote_endpoint(ec); others && !ec)
     log().info("[http-refused] {} is refused: {} ({} others since the last "
                "line)",
-               from.address().to_string(), why, *others);
+               client_of(from.address(), forwarded, proxies), why, *others);
 }
 
-asio::awaitable<bool> http_connection::refuse(error_code why) {
+waiting<bool> http_connection::refuse(error_code why) {
   auto in_request = parser_->got_some() || buffer_.size() > 0;
   if (timed_out_ && in_request)
     co_return co_await write_status(408);
   if (why.category()
-        == wire_http::make_error_code(wire_http::error{}).category()
-      && why != wire_http::error::end_of_stream
-      && why != wire_http::error::partial_message)
+      == wire_http::make_error_code(wire_http::error{}).category())
     co_return co_await write_status(status_of(why));
   co_return false;
 }
 
 /// Closing with unread bytes would reset the connection, and who sends a large
 /// body would see that and not the answer. So the peer is read to its end.
-asio::awaitable<void> http_connection::linger() {
+waiting<void> http_connection::linger() {
   error_code ec;
   socket_.shutdown(asio::ip::tcp::socket::shutdown_send, ec);
   auto end = std::chrono::steady_clock::now() + linger_time;

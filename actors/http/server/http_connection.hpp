@@ -1,8 +1,9 @@
 #pragma once
 
-#include "actors/http/api/http_call.hpp"
-#include "actors/http/api/routes.hpp"
+#include "actors/http/server/http_listener.hpp"
+#include "actors/http/server/http_service.hpp"
 #include "actors/log_limit.hpp"
+#include "actors/net/address_list.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -14,24 +15,28 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace jindou::actors::http {
 
 /// What all connections of a listener share. Lives on the HTTP thread.
 struct http_shared {
-  http_options options;
-  demo_files demo;
-  synced_commands synced;
+  server_options options;
+  std::unique_ptr<http_service> service;
+  address_list proxies;
   std::shared_ptr<loop_gate> gate;
   std::size_t connections = 0;
   bool stopping = false;
   log_limits<std::string_view> complaints{1'000};
   std::array<char, 64 << 10> waste; // where unread bodies go
 
-  /// Says in the log what a peer is refused for, if that was not said of late.
+  /// Says in the log what a client is refused for, unless it was said of late.
   /// `why` is a literal: it is the kind of the line.
-  void complain(const boost::asio::ip::tcp::socket& peer, std::string_view why);
+  /// Shape: `forwarded` is `X-Forwarded-For`; nothing if no header was read.
+  void complain(const boost::asio::ip::tcp::socket& peer,
+                const std::optional<std::string>& forwarded,
+                std::string_view why);
 };
 
 /// One connection: reads a request, answers it, reads the next. Lives on the
@@ -46,7 +51,7 @@ public:
   http_connection& operator=(const http_connection&) = delete;
 
   /// Serves until the peer or a limit ends it. Call once.
-  boost::asio::awaitable<void> run();
+  waiting<void> run();
 
   /// Ends the connection after the request under way, at once if none has come
   /// whole: nobody was promised anything. To be repeated: it does not end a
@@ -57,28 +62,24 @@ private:
   using error_code = boost::system::error_code;
   using request_parser
     = boost::beast::http::request_parser<boost::beast::http::string_body>;
-  using bool_awaitable = boost::asio::awaitable<bool>;
 
-  // -- one request: false ends the connection
-  // ----------------------------------------------------------------------
-  bool_awaitable wait_for_request();
-  bool_awaitable serve_one();
-  boost::asio::awaitable<error_code> read_head();
-  bool_awaitable serve_admitted(const admission& what);
+  // -- one request: false ends the connection ---------------------------------
+  waiting<bool> wait_for_request();
+  waiting<bool> serve_one();
+  waiting<error_code> read_head();
+  waiting<error_code> read_body();
+  waiting<error_code> read_some(std::size_t bytes_max);
+  error_code parse_buffer();
+  http_request request() const;
   bool is_small_body();
-  bool_awaitable refuse_admission(const admission& what);
-  bool_awaitable read_body();
-  boost::asio::awaitable<http_answer> call(http_handler handler);
 
-  // -- answers
-  // ----------------------------------------------------------------------
-  using response
-    = boost::beast::http::response<boost::beast::http::string_body>;
-  response response_of(http_answer answer, bool keep_alive) const;
-  bool_awaitable write(http_answer answer, bool keep_alive);
-  bool_awaitable write_status(unsigned status);
-  bool_awaitable refuse(error_code why);
-  boost::asio::awaitable<void> linger();
+  // -- answers ----------------------------------------------------------------
+  std::string head_of(const http_answer& answer, bool keep_alive) const;
+  waiting<bool> write(http_answer answer, bool keep_alive);
+  waiting<bool> write_status(unsigned status);
+  waiting<error_code> write_all(std::string_view head, std::string_view body);
+  waiting<bool> refuse(error_code why);
+  waiting<void> linger();
 
   /// Cancels what the socket waits for after `limit`.
   void watch(std::chrono::milliseconds limit);
@@ -91,7 +92,8 @@ private:
   http_shared& shared_;
   boost::beast::flat_buffer buffer_;
   std::optional<request_parser> parser_;
-  bool receiving_ = false; // a request, or waits for one
+  std::optional<std::string> forwarded_; // see `http_shared::complain`
+  bool receiving_ = false;               // a request, or waits for one
   bool timed_out_ = false;
 };
 

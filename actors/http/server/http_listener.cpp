@@ -1,6 +1,7 @@
 #include "actors/http/server/http_listener.hpp"
 
 #include "actors/http/server/http_connection.hpp"
+#include "actors/http/server/loop_gate.hpp"
 #include "actors/log.hpp"
 #include "messages/counter.hpp"
 
@@ -38,11 +39,10 @@ void report(const std::exception_ptr& thrown) {
 /// The loop, its thread and what runs on it.
 class http_listener::loop {
 public:
-  explicit loop(http_options options) : api_(io_), monitor_(io_), tick_(io_) {
-    shared_.demo = options.demo_folder.empty()
-                     ? demo_files{}
-                     : demo_files{options.demo_folder};
-    shared_.options = std::move(options);
+  loop(const server_options& options, std::unique_ptr<http_service> service)
+      : api_(io_), monitor_(io_), tick_(io_) {
+    shared_.options = options;
+    shared_.service = std::move(service);
     shared_.gate = std::make_shared<loop_gate>(io_);
   }
 
@@ -52,6 +52,10 @@ public:
 
   std::string open() {
     const auto& o = shared_.options;
+    auto proxies = address_list::parse(o.trusted_proxies);
+    if (!proxies)
+      return "trusted-proxies: " + proxies.error();
+    shared_.proxies = *std::move(proxies);
     auto failed = open(api_, o.api_address, o.api_port);
     return failed.empty() ? open(monitor_, o.monitor_address, o.monitor_port)
                           : failed;
@@ -69,11 +73,6 @@ public:
     shared_.gate->post([this] { begin_stop(); });
     thread_.join();
     shared_.gate->close();
-  }
-
-  static std::uint16_t port_of(const tcp::acceptor& x) {
-    boost::system::error_code ec;
-    return x.local_endpoint(ec).port();
   }
 
   std::uint16_t api_port() const {
@@ -101,7 +100,7 @@ private:
     if (ec)
       return "cannot listen on " + address + ":" + std::to_string(port) + ": "
              + ec.message();
-    (&at == &api_ ? api_port_ : monitor_port_) = port_of(at);
+    (&at == &api_ ? api_port_ : monitor_port_) = at.local_endpoint(ec).port();
     return {};
   }
 
@@ -127,7 +126,7 @@ private:
 
   void turn_away(const tcp::socket& socket) {
     shared_.options.counters->add(counter::http_connections_refused);
-    shared_.complain(socket, "too many connections");
+    shared_.complain(socket, std::nullopt, "too many connections");
   }
 
   asio::awaitable<void> pause() {
@@ -196,8 +195,9 @@ http_listener::~http_listener() {
 }
 
 result<std::unique_ptr<http_listener>, std::string>
-http_listener::start(http_options options) {
-  auto made = std::make_unique<loop>(std::move(options));
+http_listener::start(const server_options& options,
+                     std::unique_ptr<http_service> service) {
+  auto made = std::make_unique<loop>(options, std::move(service));
   auto failed = made->open();
   if (!failed.empty())
     return failed;

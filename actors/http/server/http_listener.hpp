@@ -1,13 +1,50 @@
 #pragma once
 
-#include "actors/http/api/http_options.hpp"
+#include "messages/limits.hpp"
+#include "messages/metrics.hpp"
 #include "messages/result.hpp"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
 
 namespace jindou::actors::http {
+
+class http_service;
+
+/// Time limits of a connection.
+struct time_limits {
+  /// Between two requests. Callers are told of a second less, or a request
+  /// would now and then meet the end of its connection.
+  std::chrono::milliseconds idle{121'000};
+  /// From the first byte of a request to the end of its header.
+  std::chrono::milliseconds header{10'000};
+  /// From the end of the header to the end of the body.
+  std::chrono::milliseconds body{30'000};
+  /// For writing an answer.
+  std::chrono::milliseconds write{30'000};
+  /// For the node to answer; then the caller hears that the outcome is unknown.
+  std::chrono::milliseconds request{limits::request_deadline};
+  /// For requests under way when the node stops.
+  std::chrono::milliseconds stop{5'000};
+};
+
+/// Where a server listens, and its bounds.
+struct server_options {
+  std::string api_address = "127.0.0.1";
+  /// 0 = any free port.
+  std::uint16_t api_port = 5001;
+  std::string monitor_address = "127.0.0.1";
+  std::uint16_t monitor_port = 5300;
+  std::size_t connections_max = 1'024;
+  std::size_t body_bytes_max = limits::http_body_bytes_max;
+  /// Whose `X-Forwarded-For` is believed, as `address_list` reads them.
+  std::string trusted_proxies;
+  time_limits times;
+  metrics_ptr counters;
+};
 
 /// The HTTP side of a node: two ports and the one thread that serves them.
 class http_listener {
@@ -15,7 +52,7 @@ public:
   /// Opens both ports and starts the thread.
   /// Errors: in words, if an address is wrong or a port is taken.
   static result<std::unique_ptr<http_listener>, std::string>
-  start(http_options options);
+  start(const server_options& options, std::unique_ptr<http_service> service);
 
   /// Stops.
   ~http_listener();

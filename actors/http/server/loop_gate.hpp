@@ -3,6 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
+#include <functional>
 #include <mutex>
 #include <utility>
 
@@ -17,11 +18,15 @@ public:
   }
 
   /// Runs `f` on the loop, never within this call; drops it after `close`.
-  template <class F>
-  void post(F f) {
+  void post(std::function<void()> f) {
     std::lock_guard guard{mx_};
     if (io_)
       boost::asio::post(*io_, std::move(f));
+  }
+
+  /// Only for what runs on the loop.
+  boost::asio::io_context& context() const {
+    return *io_;
   }
 
   void close() {

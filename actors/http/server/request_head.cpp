@@ -55,20 +55,11 @@ unsigned fault_of_head(const wire_http::header<true, wire_http::fields>& head) {
   return split_target(head.target()).path.starts_with('/') ? 0 : 400;
 }
 
-const std::array<std::pair<std::string_view, std::string_view>, 4>&
-cors_fields() {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 4>
-    fields{{
-      {"Access-Control-Allow-Origin", "*"},
-      {"Access-Control-Allow-Credentials", "true"},
-      {"Access-Control-Allow-Methods",
-       "POST, OPTIONS, GET, PUT, DELETE, PATCH"},
-      {"Access-Control-Allow-Headers",
-       "Content-Type, Content-Length, Accept-Encoding, Authorization, "
-       "Accept, Origin, Cache-Control, X-Requested-With, X-CSRF-Token, token, "
-       "appid, sign, noncestr, timestamp"},
-    }};
-  return fields;
+std::string forwarded_for(const wire_http::fields& head) {
+  std::string list;
+  for (auto [i, end] = head.equal_range("X-Forwarded-For"); i != end; ++i)
+    list.append(list.empty() ? "" : ",").append(i->value());
+  return list;
 }
 
 } // namespace jindou::actors::http

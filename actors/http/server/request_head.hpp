@@ -3,11 +3,10 @@
 #include <boost/beast/http/fields.hpp>
 #include <boost/beast/http/message.hpp>
 
-#include <array>
 #include <cstddef>
 #include <optional>
+#include <string>
 #include <string_view>
-#include <utility>
 
 namespace jindou::actors::http {
 
@@ -27,8 +26,7 @@ bool has_plain_lines(std::string_view head);
 unsigned fault_of_head(
   const boost::beast::http::header<true, boost::beast::http::fields>& head);
 
-/// What allows pages of other origins to call.
-const std::array<std::pair<std::string_view, std::string_view>, 4>&
-cors_fields();
+/// Returns all lines of `X-Forwarded-For` as one list.
+std::string forwarded_for(const boost::beast::http::fields& head);
 
 } // namespace jindou::actors::http

@@ -1,4 +1,4 @@
-#include "actors/http/api/orders.hpp"
+#include "actors/http/api/requests.hpp"
 #include "messages/counter.hpp"
 #include "messages/hash.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"

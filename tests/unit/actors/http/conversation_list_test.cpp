@@ -151,7 +151,8 @@ TEST(conversation_list_test, leaves_as_many_unread_as_it_is_told) {
 }
 
 TEST(conversation_list_test, reads_what_clients_say_that_they_have) {
-  auto x = parse_conversation_sync(
+  auto x = parse_body(
+    parse_conversation_sync,
     R"({"uid":"u","version":3,"msg_count":5,"exclude_channel_types":[9,3],)"
     R"("last_msg_seqs":"a:1:7|v1|shop:3:5|g:x:2:8||x:1","page_size":9999})");
   ASSERT_TRUE(x);
@@ -171,21 +172,24 @@ TEST(conversation_list_test, reads_nothing_without_end) {
   auto body = [](std::string text) {
     return R"({"uid":"u","last_msg_seqs":")" + text + "\"}";
   };
-  auto x = parse_conversation_sync(
+  auto x = parse_body(
+    parse_conversation_sync,
     body(std::string(2'000, 'x') + "|" + std::string(1 << 20, '|') + "g:2:3"));
   ASSERT_TRUE(x);
   EXPECT_EQ(x->known.size(), 1U);
-  EXPECT_FALSE(parse_conversation_sync(body(std::string(3 << 20, 'x'))));
+  EXPECT_FALSE(
+    parse_body(parse_conversation_sync, body(std::string(3 << 20, 'x'))));
 }
 
 TEST(conversation_list_test, refuses_what_names_no_conversation) {
   for (auto body : {R"({})", R"({"uid":"u","last_msg_seqs":1})",
                     R"({"uid":"u","exclude_channel_types":["a"]})",
                     R"({"uid":"u","exclude_channel_types":3})"})
-    EXPECT_FALSE(parse_conversation_sync(body)) << body;
+    EXPECT_FALSE(parse_body(parse_conversation_sync, body)) << body;
   for (auto body :
        {R"({"uid":"u","channels":[]})", R"({"uid":"u","channels":[1]})",
         R"({"uid":"u","channels":[{"channel_id":"a"}]})"})
-    EXPECT_FALSE(parse_conversations_asked(body)) << body;
-  EXPECT_FALSE(parse_conversation_request(R"({"uid":"u","channel_type":1})"));
+    EXPECT_FALSE(parse_body(parse_conversations_asked, body)) << body;
+  EXPECT_FALSE(
+    parse_body(parse_conversation_request, R"({"uid":"u","channel_type":1})"));
 }

@@ -285,6 +285,14 @@ TEST_F(endpoints_test, channel_delete_disbands_and_bears_a_missing_record) {
     400u);
 }
 
+TEST_F(endpoints_test, answered_200_for_a_command_that_found_nothing) {
+  node.applied_error = errc::not_found;
+  for (auto path : {"/channel/blacklist_add", "/user/systemuids_add"})
+    expect_failure(path, R"({"channel_id":"g","channel_type":2,"uids":["a"]})",
+                   "not_found");
+  EXPECT_FALSE(options.accounts->contains("a"));
+}
+
 TEST_F(endpoints_test, subscriber_add_makes_a_missing_record_of_a_group) {
   expect_ok("/channel/subscriber_add",
             R"({"channel_id":"g","subscribers":["a"," ","b"]})");

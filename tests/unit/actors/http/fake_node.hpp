@@ -37,7 +37,7 @@ public:
       std::lock_guard guard{mx};
       user_view view;
       if (devices.contains({x->uid, x->device_flag}))
-        view.asked_device.emplace();
+        view.asked_device = user_view::device{};
       x->answer->answer(view);
     };
     out.fetch_conversations

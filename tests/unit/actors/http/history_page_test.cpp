@@ -179,10 +179,10 @@ TEST(history_page_test, names_no_gap_beyond_what_is_cut_off) {
 }
 
 TEST(history_page_test, parses_a_request) {
-  auto x
-    = parse_sync(R"({"login_uid":"u1","channel_id":"u2","channel_type":1,)"
-                 R"("start_message_seq":5,"end_message_seq":2,"limit":20000,)"
-                 R"("pull_mode":1,"event_summary_mode":"basic"})");
+  auto x = parse_body(
+    parse_sync, R"({"login_uid":"u1","channel_id":"u2","channel_type":1,)"
+                R"("start_message_seq":5,"end_message_seq":2,"limit":20000,)"
+                R"("pull_mode":1,"event_summary_mode":"basic"})");
   ASSERT_TRUE(x) << x.error().text;
   EXPECT_EQ(x->channel, (channel_key{1, person_channel_id("u1", "u2")}));
   EXPECT_EQ(x->start, 5u);
@@ -190,14 +190,18 @@ TEST(history_page_test, parses_a_request) {
   EXPECT_EQ(x->limit, limits::history_rows_max);
   EXPECT_TRUE(x->up);
   EXPECT_EQ(
-    parse_sync(R"({"login_uid":"a","channel_id":"b","limit":-1})")->limit, 0u);
+    parse_body(parse_sync, R"({"login_uid":"a","channel_id":"b","limit":-1})")
+      ->limit,
+    0u);
 }
 
 TEST(history_page_test, refuses_requests_without_reader_or_channel) {
-  EXPECT_FALSE(parse_sync(R"({"channel_id":"g","channel_type":2})"));
-  EXPECT_FALSE(parse_sync(R"({"login_uid":"u","channel_type":2})"));
   EXPECT_FALSE(
-    parse_sync(R"({"login_uid":"u","channel_id":"g","start_message_seq":-1})"));
+    parse_body(parse_sync, R"({"channel_id":"g","channel_type":2})"));
+  EXPECT_FALSE(parse_body(parse_sync, R"({"login_uid":"u","channel_type":2})"));
+  EXPECT_FALSE(
+    parse_body(parse_sync,
+               R"({"login_uid":"u","channel_id":"g","start_message_seq":-1})"));
 }
 
 TEST(history_page_test, refuses_a_reader_whose_name_nobody_can_have) {
@@ -208,11 +212,13 @@ TEST(history_page_test, refuses_a_reader_whose_name_nobody_can_have) {
 }
 
 TEST(history_page_test, reads_command_channels_by_their_suffix) {
-  auto x = parse_sync(
+  auto x = parse_body(
+    parse_sync,
     R"({"login_uid":"u1","channel_id":"u2____cmd","channel_type":1})");
   ASSERT_TRUE(x);
   EXPECT_EQ(x->channel.id, person_channel_id("u1", "u2") + "____cmd");
-  x = parse_sync(R"({"login_uid":"u1","channel_id":"u@a","channel_type":11})");
+  x = parse_body(parse_sync,
+                 R"({"login_uid":"u1","channel_id":"u@a","channel_type":11})");
   EXPECT_EQ(x->channel.id, "u@a");
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/server/http_listener.hpp"
+#include "actors/http/api/http_options.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -110,7 +110,7 @@ protected:
   }
 
   http_listener& start() {
-    auto started = http_listener::start(options);
+    auto started = serve_api(options);
     if (!started)
       throw std::runtime_error(started.error());
     listener = std::move(*started);

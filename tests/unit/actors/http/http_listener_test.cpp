@@ -1,3 +1,4 @@
+#include "tests/support/caught_lines.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
 #include <chrono>
@@ -16,6 +17,16 @@ protected:
     std::string out = "POST /route/batch HTTP/1.1\r\nHost: x\r\n"
                       "token: secret\r\n";
     return out.append(fields).append("\r\n").append(body);
+  }
+
+  /// Whom the log of a fresh server names when it refuses `request`.
+  std::string blamed_for(std::string_view request) {
+    jindou::test::caught_lines lines;
+    raw(request);
+    listener.reset();
+    auto line = lines.with("[http-refused] ").at(0);
+    line.erase(line.find(" is refused"));
+    return line.substr(line.find(' ') + 1);
   }
 };
 
@@ -308,10 +319,51 @@ TEST_F(http_listener_test, ends_half_requests_when_it_stops) {
 
 TEST_F(http_listener_test, says_in_words_why_it_cannot_listen) {
   options.api_port = api();
-  auto second = http_listener::start(options);
+  auto second = serve_api(options);
   ASSERT_FALSE(second);
   EXPECT_NE(second.error().find("cannot listen on 127.0.0.1:"),
             std::string::npos);
   options.api_address = "no address";
-  EXPECT_FALSE(http_listener::start(options));
+  EXPECT_FALSE(serve_api(options));
+}
+
+TEST_F(http_listener_test, writes_the_header_of_an_answer_to_the_byte) {
+  raw_client client{monitor()};
+  client.write(text("GET", "/healthz", ""));
+  EXPECT_EQ(client.read().head,
+            "HTTP/1.1 200 OK\r\n"
+            "Content-Type: application/json; charset=utf-8\r\n"
+            "X-Content-Type-Options: nosniff\r\nConnection: keep-alive\r\n"
+            "Keep-Alive: timeout=120\r\nContent-Length: 15\r\n\r\n");
+}
+
+TEST_F(http_listener_test, refuses_a_chunk_header_without_end) {
+  auto endless = "1;" + std::string(100'000, 'x');
+  EXPECT_EQ(raw(batch("Transfer-Encoding: chunked\r\n", endless)).status, 431u);
+}
+
+TEST_F(http_listener_test, named_the_proxy_for_the_refusal_of_its_client) {
+  options.trusted_proxies = "127.0.0.1, 10.0.0.0/8";
+  std::string by = "X-Forwarded-For: 192.0.2.1\r\n"
+                   "x-forwarded-for: 192.0.2.7:4711, 10.0.0.2\r\n";
+  EXPECT_EQ(blamed_for(text("POST", "/channel", "", by)), "192.0.2.7");
+  EXPECT_EQ(blamed_for(batch(by + "Content-Length: 999999999\r\n", "")),
+            "192.0.2.7");
+  EXPECT_EQ(blamed_for(batch(by + "Transfer-Encoding: chunked\r\n",
+                             "0\r\nX-Forwarded-For: 192.0.2.9\r\n\r\n")),
+            "192.0.2.7");
+}
+
+TEST_F(http_listener_test, names_a_proxy_only_for_a_call_of_its_own) {
+  options.trusted_proxies = "127.0.0.1";
+  EXPECT_EQ(blamed_for(batch("", "")), "127.0.0.1");
+  for (auto lines : {"X-Forwarded-For: nobody\r\n",
+                     "X-Forwarded-For: 192.0.2.1\r\nX : a\r\n"})
+    EXPECT_EQ(blamed_for(batch(lines, "")), "an unknown client of 127.0.0.1");
+}
+
+TEST_F(http_listener_test, believes_no_stranger_who_names_a_client) {
+  options.trusted_proxies = "10.0.0.0/8";
+  EXPECT_EQ(blamed_for(batch("X-Forwarded-For: 192.0.2.7\r\n", "")),
+            "127.0.0.1");
 }

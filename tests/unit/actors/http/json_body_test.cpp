@@ -2,7 +2,6 @@
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>
-#include <nlohmann/json.hpp>
 
 #include <string>
 
@@ -21,8 +20,7 @@ std::string repeated(std::string_view x, std::size_t n) {
 /// Reads one field `a` of `body` and returns the fault, or nothing.
 template <class F>
 std::string fault_of(std::string_view body, F read) {
-  nlohmann::json storage;
-  auto fields = json_fields::of(body, storage);
+  json_fields fields{body};
   read(fields);
   return fields.error().text;
 }
@@ -46,11 +44,9 @@ void read_bytes(json_fields& x) {
 } // namespace
 
 TEST(json_body_test, reads_fields_of_every_kind) {
-  nlohmann::json storage;
-  auto x = json_fields::of(
+  json_fields x{
     R"({"t":"text","n":7,"f":1,"g":2,"l":["a"," ","b",null],"p":"AQI=",)"
-    R"("o":{"i":-3}})",
-    storage);
+    R"("o":{"i":-3}})"};
   EXPECT_EQ(x.text("t", 10), "text");
   EXPECT_EQ(x.number("n", 0, 255), 7);
   EXPECT_TRUE(x.flag("f"));
@@ -63,17 +59,13 @@ TEST(json_body_test, reads_fields_of_every_kind) {
 }
 
 TEST(json_body_test, takes_names_of_fields_without_regard_to_case) {
-  nlohmann::json storage;
-  auto x
-    = json_fields::of(R"({"UID":"a","Uid":"b","CHANNEL_Id":"c"})", storage);
+  json_fields x{R"({"UID":"a","Uid":"b","CHANNEL_Id":"c"})"};
   EXPECT_EQ(x.name("uid"), "b");
   EXPECT_EQ(x.name("channel_id"), "c");
 }
 
 TEST(json_body_test, takes_null_for_absent) {
-  nlohmann::json storage;
-  auto x = json_fields::of(R"({"a":null,"b":1,"B":null,"l":null,"o":null})",
-                           storage);
+  json_fields x{R"({"a":null,"b":1,"B":null,"l":null,"o":null})"};
   EXPECT_EQ(x.name("a"), "");
   EXPECT_EQ(x.number("a", 1, 2), 0);
   EXPECT_EQ(x.number("b", 0, 2), 1);
@@ -108,8 +100,7 @@ TEST(json_body_test, was_refused_for_a_field_that_nobody_reads) {
 }
 
 TEST(json_body_test, takes_what_is_no_character_for_a_replacement) {
-  nlohmann::json storage;
-  auto x = json_fields::of("{\"a\":\"x\\ud83d\",\"b\":\"\xff\"}", storage);
+  json_fields x{"{\"a\":\"x\\ud83d\",\"b\":\"\xff\"}"};
   EXPECT_EQ(x.name("a"), "x\xef\xbf\xbd");
   EXPECT_EQ(x.name("b"), "\xef\xbf\xbd");
 }
@@ -126,8 +117,8 @@ TEST(json_body_test, passes_over_what_is_nested_deeply) {
 }
 
 TEST(json_body_test, refuses_too_many_values) {
-  EXPECT_TRUE(parse_json("[" + repeated("1,", 249'998) + "1]"));
-  EXPECT_FALSE(parse_json("[" + repeated("1,", 249'999) + "1]"));
+  EXPECT_TRUE(json_fields{"[" + repeated("1,", 249'998) + "1]"}.good());
+  EXPECT_FALSE(json_fields{"[" + repeated("1,", 249'999) + "1]"}.good());
 }
 
 TEST(json_body_test, refuses_numbers_that_are_none_or_out_of_range) {
@@ -170,8 +161,7 @@ TEST(json_body_test, refuses_bytes_that_are_not_base64) {
 }
 
 TEST(json_body_test, keeps_the_first_fault) {
-  nlohmann::json storage;
-  auto x = json_fields::of(R"({"a":"x","b":"y"})", storage);
+  json_fields x{R"({"a":"x","b":"y"})"};
   x.number("a", 0, 1);
   x.number("b", 0, 1);
   EXPECT_EQ(x.error().text, "field a must be a whole number");

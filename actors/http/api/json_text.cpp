@@ -1,0 +1,42 @@
+#include "actors/http/api/json_text.hpp"
+
+#include "messages/wire/base64.hpp"
+#include "messages/wire/json_text.hpp"
+
+namespace jindou::actors::http {
+
+std::string json_text(std::string_view text) {
+  std::string out;
+  wire::append_json_string(out, text);
+  return out;
+}
+
+json_object& json_object::text(std::string_view name, std::string_view value) {
+  json(name, "");
+  wire::append_json_string(out_, value);
+  return *this;
+}
+
+json_object& json_object::number(std::string_view name, std::uint64_t value) {
+  return json(name, std::to_string(value));
+}
+
+json_object& json_object::base64(std::string_view name,
+                                 std::string_view bytes) {
+  json(name, "\"");
+  out_.append(wire::base64_encode(as_bytes(bytes))).append("\"");
+  return *this;
+}
+
+json_object& json_object::json(std::string_view name, std::string_view value) {
+  out_ += out_.size() > 1 ? ",\"" : "\"";
+  out_.append(name).append("\":").append(value);
+  return *this;
+}
+
+std::string json_object::end() {
+  out_ += '}';
+  return std::move(out_);
+}
+
+} // namespace jindou::actors::http
