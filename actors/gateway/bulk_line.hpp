@@ -15,11 +15,11 @@ namespace jindou::actors {
 /// they send waits in their sockets and not in front of the SENDs of others.
 /// They take turns, each with all it has: long batches cost less than a few
 /// SENDs of everybody. While nobody else sends there is nobody to protect, and
-/// they have more room.
+/// their window is wide.
 template <class Session>
 class bulk_line {
 public:
-  /// A session goes on when there is room for so many SENDs.
+  /// A session goes on when so many SENDs fit into the window.
   static constexpr std::size_t batch = 16;
 
   /// SENDs that may be under way together.
@@ -27,6 +27,17 @@ public:
     std::size_t beside_others = 0;
     std::size_t alone = 0;
   };
+
+  /// The bounds of one of `threads` lines. Beside others floods have a 64th of
+  /// the node's window, 32 by default: fewer cost them much and spare others
+  /// nothing, more are felt (docs/performance.md).
+  static bounds bounds_of(std::size_t node_window, std::size_t bulk_window,
+                          std::size_t threads) {
+    auto part
+      = [threads](std::size_t n) { return (n + threads - 1) / threads; };
+    auto narrow = std::max(node_window / 64, 2 * batch);
+    return {part(std::min(narrow, bulk_window)), part(node_window)};
+  }
 
   explicit bulk_line(bounds x) {
     change(x);
@@ -37,13 +48,7 @@ public:
   /// `n` SENDs are answered. True: somebody waits and may go on now.
   bool give(std::size_t n) {
     under_way_ -= n;
-    return waiting_ > 0 && has_room();
-  }
-
-  /// Whether nobody has had anything under way for some sweeps: a flood has
-  /// nothing between two turns, too.
-  bool is_idle() const {
-    return sweeps_at_rest_ >= 4;
+    return waiting_ > 0 && fits_batch();
   }
 
   // -- io thread --------------------------------------------------------------
@@ -54,20 +59,14 @@ public:
     alone_ = std::max(x.alone, x.beside_others);
   }
 
-  /// A few times a second.
-  void sweep() {
-    sweeps_at_rest_ = under_way_ > 0 ? 0 : sweeps_at_rest_ + 1;
-  }
-
   /// Whether nobody waits.
   bool empty() const {
     return waiting_ == 0;
   }
 
-  /// Whether others send by now, who are to be protected. Returns whether they
-  /// did before.
-  bool protect_others(bool there) {
-    return has_others_.exchange(there);
+  /// Whether others send by now, who are to be protected.
+  void protect_others(bool there) {
+    has_others_ = there;
   }
 
   /// Returns how many of `wanted` SENDs may be handed over; 0: wait. `my_turn`:
@@ -82,26 +81,25 @@ public:
   void take(std::size_t n) {
     under_way_ += n;
     taken_[turn_] += n;
-    sweeps_at_rest_ = 0;
   }
 
   /// Puts a session behind all others that wait and have as `little` to send,
-  /// or as much. False: there is room by now, it need not wait.
+  /// or as much. False: a batch fits by now, it need not wait.
   bool wait(Session who, bool little = false) {
     auto& line = lines_[little ? 1 : 0];
     line.push_back(std::move(who));
-    if (++waiting_ > 1 || !has_room()) // looked at last: answers come
+    if (++waiting_ > 1 || !fits_batch()) // looked at last: answers come
       return true;
     line.pop_back();
     waiting_ = 0;
     return false;
   }
 
-  /// Returns whose turn it is, if there is room for it. Who has little to send
+  /// Returns whose turn it is, if a batch fits. Who has little to send
   /// would wait long behind floods, which have much at every turn: both kinds
   /// get as many SENDs, and within a kind goes who waits longest.
   std::optional<Session> next() {
-    if (empty() || !has_room())
+    if (empty() || !fits_batch())
       return {};
     if (lines_[0].empty() || lines_[1].empty())
       taken_ = {};
@@ -130,7 +128,7 @@ private:
     return n - std::min(n, under_way_.load());
   }
 
-  bool has_room() const {
+  bool fits_batch() const {
     return free() >= std::min(batch, most());
   }
 
@@ -139,7 +137,6 @@ private:
   std::atomic<bool> has_others_{false};
   std::atomic<std::size_t> under_way_{0};
   std::atomic<std::size_t> waiting_{0};
-  std::atomic<std::size_t> sweeps_at_rest_{0};
 
   // io thread only; [1]: of those with little to send
   std::array<std::deque<Session>, 2> lines_;

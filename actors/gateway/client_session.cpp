@@ -2,7 +2,6 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
-#include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
 #include "messages/wire/reason.hpp"
 
@@ -46,8 +45,6 @@ client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
 }
 
 client_session::~client_session() {
-  if (unanswered_ > 0)
-    loop_->state().window.leave();
   loop_->answered_in_bulk(in_bulk_);
 }
 
@@ -118,14 +115,7 @@ void client_session::answered(std::size_t n) {
       continue;
     return before;
   };
-  auto asked_us = asked_us_.load(); // the next SEND may come at any moment
-  auto before = take(unanswered_);
-  if (before > 0 && before <= n) {
-    loop_->state().window.leave();
-    if (asked_us > 0)
-      loop_->state().others_wait.note(steady_us() - asked_us,
-                                      loop_->bulk().is_idle());
-  }
+  take(unanswered_);
   loop_->answered_in_bulk(std::min(take(in_bulk_), n));
   if (!has_waited_enough())
     return;
@@ -235,17 +225,13 @@ void client_session::deliver(inbox::batch x) {
 /// Notes SENDs that are about to be handed over, before anybody can answer.
 void client_session::count_sends(std::size_t n) {
   pace_.note(n, last_input_ms_);
-  auto first = unanswered_.fetch_add(n) == 0;
-  if (first)
-    loop_->state().window.enter();
-  auto guarded = false;
+  unanswered_ += n;
   if (bulk_) {
     loop_->bulk().take(n);
     in_bulk_ += n;
   } else if (!pace_.is_often(last_input_ms_)) {
-    guarded = loop_->protect_others();
+    loop_->protect_others();
   }
-  asked_us_ = first && n == 1 && guarded ? steady_us() : 0;
 }
 
 void client_session::deliver(user_batch x) {

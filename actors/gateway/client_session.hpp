@@ -73,11 +73,8 @@ public:
   /// Does what the port was asked for and writes what waits.
   void flush();
 
-  /// The same, but behind others if there is much of it.
-  void flush_in_turn();
-
-  /// Reads, since its turn in the line of the late has come.
-  void read_late();
+  /// Reads from the socket that it has waited for.
+  void read_now();
 
   /// Hands over more, since its turn among those with many SENDs has come.
   void go_on_in_bulk();
@@ -152,10 +149,6 @@ private:
   void arm_read();
   void on_readable();
   void hear_end();
-  bool is_busy() const;
-  bool sends_many() const {
-    return unanswered_ > 1; // does not wait for its SENDACKs
-  }
   void on_bytes(std::span<std::byte> bytes);
   void on_request(byte_span bytes);
   void renew_deadline();
@@ -239,7 +232,6 @@ private:
   phase phase_ = phase::greeting;
   const door_kind kind_;
   bool read_armed_ = false;
-  bool reads_much_ = false; // there was more than a little last time
   bool bulk_ = false;       // sends all the time, or too fast
   bool asked_user_ = false; // who hears of the end, then
   bool in_line_ = false;    // waits for its turn among those
@@ -252,9 +244,6 @@ private:
 
   // any thread
   std::atomic<std::size_t> unanswered_{0};
-  /// When it came, `steady_us`, if it is a single SEND that is to be protected
-  /// from those in bulk; else 0.
-  std::atomic<std::int64_t> asked_us_{0};
   /// Those of them that count in the bulk line of the io thread.
   std::atomic<std::size_t> in_bulk_{0};
   /// The io thread goes on when so few SENDs are unanswered; -1: it does not

@@ -22,7 +22,7 @@ constexpr std::size_t greeting_bytes_max = 64 << 10;
 /// White space that may come before it; every read looks at all of it.
 constexpr std::size_t blanks_max = 1 << 10;
 
-/// Whose last read was larger is read behind the others.
+/// Who has no more to hand over does not wait behind all floods.
 constexpr std::size_t little_bytes = 1 << 10;
 
 /// More at once, and not for one message, says that the client sends faster
@@ -62,21 +62,14 @@ void client_session::arm_read() {
   read_armed_ = true;
   socket_->async_wait(asio::socket_base::wait_read,
                       [x = self()](const boost::system::error_code& ec) {
-                        if (!ec && x->is_busy())
-                          return x->loop_->put_off(x, io_loop::late::read);
-                        x->read_armed_ = false;
-                        if (!ec)
-                          x->on_readable();
+                        if (!ec && x->phase_ == phase::securing)
+                          x->loop_->put_off(x);
+                        else if (!ec)
+                          x->read_now();
                       });
 }
 
-/// Whether it is likely to bring much work. So is who is not logged in, since a
-/// handshake of TLS costs more than many messages.
-bool client_session::is_busy() const {
-  return phase_ != phase::open || reads_much_ || sends_many();
-}
-
-void client_session::read_late() {
+void client_session::read_now() {
   read_armed_ = false;
   on_readable();
 }
@@ -98,7 +91,6 @@ void client_session::on_readable() {
     return hear_end();
   if (ec)
     return shut();
-  reads_much_ = n > little_bytes;
   read_us_ = steady_us();
   last_input_ms_ = read_us_ / 1'000;
   loop_->stats().add(counter::socket_reads);
@@ -302,8 +294,7 @@ void client_session::on_connect(const wire::connect_frame& f,
 /// place in a window do not wait for one.
 void client_session::pump(bool my_turn) {
   while (phase_ == phase::open && !in_line_) {
-    auto& windows = loop_->state().window;
-    auto window = bulk_ ? windows.most() : windows.share();
+    auto window = loop_->state().session_window.load();
     auto own = window - std::min(window, unanswered_.load());
     auto room
       = bulk_ ? loop_->bulk().admits(own, std::exchange(my_turn, false)) : own;

@@ -121,8 +121,9 @@ std::string gateway::wss_address() const {
 
 void gateway::change_limits(const gateway_limits& x) {
   state_->gate.change(x.connections_max, x.connections_per_ip_max);
-  state_->window.change(x.node_window, x.session_window);
-  state_->bulk_max = x.bulk_window; // seen at the next sweep
+  state_->session_window = x.session_window;
+  state_->node_window = x.node_window; // these two from the next sweep on
+  state_->bulk_window = x.bulk_window;
   state_->recv_bytes_max = x.recv_bytes_max;
 }
 

@@ -23,10 +23,9 @@ namespace {
 constexpr std::int64_t sweeps_per_idle_time = 8;
 constexpr std::int64_t sweeps_per_ping_time = 4;
 
-/// So much is done in turn while somebody waits in the line of the late: what
-/// is ready now, then those who wait. Neither can starve the other.
-constexpr std::size_t prompt_handlers = 32;
-constexpr std::chrono::microseconds late_time{200};
+/// Steps of TLS handshakes between two looks at all sockets. One costs as much
+/// as hundreds of SENDs; a connection takes two, and a round accepts one.
+constexpr int handshakes_per_round = 2;
 
 /// So much of a uid that was refused, or of what is no address, is in the log.
 constexpr std::size_t named_bytes = 64;
@@ -40,7 +39,7 @@ io_loop::io_loop(std::shared_ptr<gateway_state> state)
     : state_(std::move(state)),
       read_buffer_(std::make_unique<std::array<std::byte, 64 << 10>>()),
       bulk_({}) {
-  make_room();
+  size_bulk_window();
 }
 
 io_loop::~io_loop() = default;
@@ -50,7 +49,8 @@ void io_loop::start() {
   arm_timer();
   thread_ = std::thread{[this] {
     pthread_setname_np(pthread_self(), "jindou-gateway");
-    run();
+    context_.run();
+    bulk_.clear(); // its sessions keep this loop
   }};
 }
 
@@ -125,30 +125,20 @@ void io_loop::report_later(client_session_ptr x) {
 
 // -- io thread ----------------------------------------------------------------
 
-/// Runs handlers until there is nothing to wait for any more.
-void io_loop::run() {
-  context_.run(); // comes back as soon as somebody is put off
-  while (!late_.empty()) {
-    context_.restart();
-    for (std::size_t i = 0; i < prompt_handlers && context_.poll_one() > 0; ++i)
-      continue;
-    late_.serve(late_time, std::chrono::steady_clock::now,
-                [](client_session& x, late what) {
-                  what == late::read ? x.read_late() : x.flush();
-                });
-    if (late_.empty()) {
-      context_.restart();
-      context_.run();
-    }
-  }
-  bulk_.clear(); // its sessions keep this loop
+void io_loop::put_off(client_session_ptr x) {
+  stats().add(counter::turns_put_off);
+  if (handshakes_.empty())
+    asio::post(context_, [this] { shake_hands(); });
+  handshakes_.push_back(std::move(x));
 }
 
-void io_loop::put_off(client_session_ptr x, late what) {
-  stats().add(counter::turns_put_off);
-  if (late_.empty())
-    context_.stop(); // `run` takes turns from now on
-  late_.put(std::move(x), what);
+void io_loop::shake_hands() {
+  for (auto i = 0; i < handshakes_per_round && !handshakes_.empty(); ++i) {
+    handshakes_.front()->read_now();
+    handshakes_.pop_front();
+  }
+  if (!handshakes_.empty())
+    asio::post(context_, [this] { shake_hands(); });
 }
 
 void io_loop::complain(const std::string& remote_address, std::string_view what,
@@ -196,7 +186,7 @@ void io_loop::flush() {
   guard.unlock();
   admit_bulk();         // in front of those who have just been answered
   for (auto& x : dirty) // only our own sessions name this port
-    static_cast<client_session&>(*x).flush_in_turn();
+    static_cast<client_session&>(*x).flush();
 }
 
 bool io_loop::wait_in_bulk(client_session_ptr x, bool little) {
@@ -205,21 +195,14 @@ bool io_loop::wait_in_bulk(client_session_ptr x, bool little) {
   return waits;
 }
 
-bool io_loop::protect_others() {
+void io_loop::protect_others() {
   state_->others_sent_ms.store(now_ms(), std::memory_order_relaxed);
-  return bulk_.protect_others(true);
+  bulk_.protect_others(true);
 }
 
-/// Floods of this thread have its part of the windows.
-void io_loop::make_room() {
-  auto part
-    = [n = options().io_threads](std::size_t all) { return (all + n - 1) / n; };
-  bulk_.sweep();
-  state_->others_wait.learn();
-  auto beside_others
-    = bulk_room_.steer(state_->others_wait.seen(), !bulk_.empty(),
-                       {part(bulk_room::least), part(state_->bulk_max)});
-  bulk_.change({beside_others, part(state_->window.all())});
+void io_loop::size_bulk_window() {
+  bulk_.change(bulk_line<client_session_ptr>::bounds_of(
+    state_->node_window, state_->bulk_window, options().io_threads));
 }
 
 void io_loop::admit_bulk() {
@@ -242,7 +225,7 @@ void io_loop::sweep() {
   sweep_watched(now);
   sweep_share(now);
   bulk_.protect_others(now - state_->others_sent_ms <= others_stay_ms);
-  make_room();
+  size_bulk_window();
   admit_bulk();
   report_again();
 }

@@ -1,12 +1,8 @@
 #pragma once
 
-#include "actors/gateway/answer_times.hpp"
 #include "actors/gateway/bulk_line.hpp"
-#include "actors/gateway/bulk_room.hpp"
 #include "actors/gateway/connection_gate.hpp"
-#include "actors/gateway/fair_window.hpp"
 #include "actors/gateway/gateway_options.hpp"
-#include "actors/gateway/late_line.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/net/address_list.hpp"
 #include "actors/net/tls_context.hpp"
@@ -22,6 +18,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -49,8 +46,9 @@ struct gateway_state {
       : options(std::move(x)),
         gate(options.bounds.connections_max,
              options.bounds.connections_per_ip_max),
-        window(options.bounds.node_window, options.bounds.session_window),
-        bulk_max(options.bounds.bulk_window),
+        session_window(options.bounds.session_window),
+        node_window(options.bounds.node_window),
+        bulk_window(options.bounds.bulk_window),
         recv_bytes_max(options.bounds.recv_bytes_max) {
     // nop
   }
@@ -73,13 +71,13 @@ struct gateway_state {
 
   const gateway_options options;
   connection_gate gate;
-  fair_window window;
-  std::atomic<std::size_t> bulk_max; // of `bulk_room`
+  std::atomic<std::size_t> session_window;
+  std::atomic<std::size_t> node_window;
+  std::atomic<std::size_t> bulk_window;
   std::atomic<std::size_t> recv_bytes_max;
   std::atomic<connection_id> last_id{0};
   /// When somebody last sent who does so now and then. Steady clock.
   std::atomic<std::int64_t> others_sent_ms{-1'000'000};
-  answer_times others_wait;
   /// Whom a new connection of `peer` counts for: the client, of whom we hear
   /// later if it comes through a proxy.
   connection_gate::origin
@@ -189,28 +187,25 @@ public:
   /// Drops a session whose socket is closed.
   void forget(client_session& x);
 
-  using late = late_line<client_session_ptr>::work;
-
   /// What the sessions of this thread that send much share.
   bulk_line<client_session_ptr>& bulk() {
     return bulk_;
   }
 
-  /// Has `x` go on when there is room for it. `little`: that is what it has to
-  /// send. False: there is room by now.
+  /// Has `x` go on when its turn comes. `little`: that is what it has to send.
+  /// False: it need not wait.
   bool wait_in_bulk(client_session_ptr x, bool little);
 
-  /// Somebody sent who does so now and then: floods have less room for a while,
-  /// at once on this thread and from the next sweep on others. Returns whether
-  /// they had less before.
-  bool protect_others();
+  /// Somebody sent who does so now and then: floods have the narrow window for
+  /// a while, at once on this thread and from the next sweep on others.
+  void protect_others();
 
-  /// Serves `x` behind the others that are ready: `read_late` or `flush`.
-  void put_off(client_session_ptr x, late what);
+  /// Has `x` go on with its TLS handshake behind the sockets that are ready.
+  void put_off(client_session_ptr x);
 
 private:
-  void run();
-  void make_room();
+  void shake_hands();
+  void size_bulk_window();
   void admit_bulk();
   void flush();
   void arm_timer();
@@ -233,8 +228,7 @@ private:
   std::vector<boost::asio::const_buffer> gather_;
   std::vector<client_session_ptr> sessions_;
   std::vector<client_session_ptr> watched_;
-  late_line<client_session_ptr> late_;
-  bulk_room bulk_room_;
+  std::deque<client_session_ptr> handshakes_;
   bulk_line<client_session_ptr> bulk_;
   std::size_t cursor_ = 0; // next of `sessions_` to sweep
   log_limits<std::pair<std::string_view, errc>> complaints_{1'000};

@@ -78,21 +78,16 @@ TEST(bulk_line_test, has_nobody_with_little_to_send_wait_for_all_floods) {
   EXPECT_NEAR(static_cast<double>(bots), static_cast<double>(floods), 32);
 }
 
-TEST(bulk_line_test, does_not_take_the_time_between_two_turns_for_peace) {
-  line x{{16, 16}};
-  auto sweep = [&x](int n) {
-    while (n-- > 0)
-      x.sweep();
-  };
-  sweep(4);
-  EXPECT_TRUE(x.is_idle());
-  x.take(16);
-  x.give(16);
-  EXPECT_FALSE(x.is_idle());
-  sweep(3);
-  EXPECT_FALSE(x.is_idle());
-  sweep(1);
-  EXPECT_TRUE(x.is_idle());
+TEST(bulk_line_test, leaves_floods_a_64th_of_the_window_beside_others) {
+  EXPECT_EQ(line::bounds_of(2'000, 1'000, 1).alone, 2'000U);
+  EXPECT_EQ(line::bounds_of(2'000, 1'000, 1).beside_others, 32U);
+  EXPECT_EQ(line::bounds_of(6'400, 1'000, 1).beside_others, 100U);
+  EXPECT_EQ(line::bounds_of(6'400, 20, 1).beside_others, 20U);
+}
+
+TEST(bulk_line_test, leaves_no_thread_without_a_part_of_the_windows) {
+  EXPECT_EQ(line::bounds_of(2'000, 1, 4).alone, 500U);
+  EXPECT_EQ(line::bounds_of(2'000, 1, 4).beside_others, 1U);
 }
 
 TEST(bulk_line_test, lets_nobody_wait_while_there_is_room) {
