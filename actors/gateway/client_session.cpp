@@ -1,312 +1,373 @@
 #include "actors/gateway/client_session.hpp"
 
 #include "actors/session/frame_encoder.hpp"
-#include "actors/session/login_rules.hpp"
+#include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
-#include "messages/wire/reason.hpp"
 
 #include <algorithm>
 #include <utility>
 
+namespace asio = boost::asio;
+
 namespace jindou::actors {
-
-namespace {
-
-/// The answer to a SEND that reached nobody.
-wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
-                               wire::reason why) {
-  wire::sendack_frame ack;
-  ack.flags = f.flags;
-  ack.message_id = static_cast<std::int64_t>(id);
-  ack.client_seq = f.client_seq;
-  ack.reason = static_cast<std::uint8_t>(why);
-  return ack;
-}
-
-} // namespace
 
 client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
                                io_loop::socket_type socket,
-                               const boost::asio::ip::tcp::endpoint& peer,
-                               door_kind kind)
-    : id_(id),
-      loop_(std::move(loop)),
+                               const asio::ip::tcp::endpoint& peer,
+                               listener_kind kind)
+    : session_port(std::move(loop), id),
       socket_(std::move(socket)),
-      address_(plain_address(peer.address())),
-      counted_(loop_->state().origin_of(address_)),
-      kind_(kind),
-      unacked_(loop_->options().unacked_max,
-               loop_->options().outbox_bytes_max / 2) {
-  transport_.websocket = kind.websocket;
-  transport_.remote_address
-    = address_.to_string() + ':' + std::to_string(peer.port());
-  if (kind.websocket)
-    websocket_ = std::make_unique<websocket_state>();
+      link_{byte_stream{socket_->native_handle()}, {}, {}, {}} {
+  handshake_ = std::make_unique<client_handshake>(*loop_, link_, peer, kind);
 }
 
-client_session::~client_session() {
-  loop_->answered_in_bulk(in_bulk_);
+void client_session::start() {
+  boost::system::error_code ec; // a socket that is gone shows at its first read
+  socket_->set_option(asio::ip::tcp::no_delay{true}, ec);
+  loop_->watch(self());
+  follow(handshake_->start());
 }
 
-// -- the port -----------------------------------------------------------------
+// -- reading ------------------------------------------------------------------
 
-std::shared_ptr<const session_identity> client_session::identity() const {
-  return has_identity_.load(std::memory_order_acquire) ? identity_ : nullptr;
-}
-
-void client_session::establish(session_identity who) {
-  std::lock_guard guard{mx_};
-  if (has_identity_)
+/// Waits without a buffer.
+void client_session::arm_read() {
+  if (heard_end_ || phase_ == phase::closed || std::exchange(read_armed_, true))
     return;
-  identity_ = std::make_shared<const session_identity>(std::move(who));
-  has_identity_.store(true, std::memory_order_release);
+  socket_->async_wait(asio::socket_base::wait_read, [x = self()](auto ec) {
+    if (!ec)
+      x->is_securing() ? x->loop_->put_off(x) : x->read_now();
+  });
 }
 
-void client_session::welcome(shared_bytes connack) {
-  std::unique_lock guard{mx_};
-  if (ending_)
+void client_session::on_readable() {
+  auto ending = phase_ >= phase::closing;
+  if (phase_ == phase::closed || (!loop_->reading() && !ending))
     return;
-  outbox_.open(std::move(connack));
-  wishes_.established = true;
-  tell(std::move(guard));
+  if (is_securing())
+    return follow(handshake_->take({}));
+  std::span buffer{loop_->read_buffer()};
+  auto x = ending ? link_.stream.read_raw(buffer) : link_.stream.read(buffer);
+  if (x.what != byte_stream::verdict::done)
+    return on_no_bytes(x.what);
+  read_us_ = steady_us();
+  last_input_ms_ = read_us_ / 1'000;
+  loop_->stats().add(counter::socket_reads);
+  loop_->stats().add(counter::bytes_in, x.bytes);
+  if (ending)
+    return arm_read(); // only to see the end
+  if (handshake_)
+    return follow(handshake_->take(buffer.first(x.bytes)));
+  auto reaction = link_.input.add(buffer.first(x.bytes), last_input_ms_);
+  bulk_
+    = phase_ == phase::open
+      && (pace_.is_often(last_input_ms_) || link_.input.is_backlog(version_));
+  pump();
+  react(std::move(reaction));
 }
 
-void client_session::refuse(errc why, shared_bytes connack) {
-  std::unique_lock guard{mx_};
-  if (has_identity_)
-    return; // it was accepted, which stands
-  wishes_.refused = why;
-  say_last(std::move(guard), std::move(connack), std::chrono::milliseconds{0});
+void client_session::on_no_bytes(byte_stream::verdict why) {
+  read_blocked_ |= why == byte_stream::verdict::again_write;
+  if (why == byte_stream::verdict::again
+      || why == byte_stream::verdict::again_write)
+    return read_blocked_ ? arm_write() : arm_read();
+  heard_end_ = why == byte_stream::verdict::closed;
+  if (heard_end_ && (phase_ == phase::open || phase_ == phase::closing))
+    return wind_up(); // it may still listen
+  if (auto* tls = link_.stream.tls(); tls != nullptr && tls->violated())
+    note_violation(tls->asked_again() ? "a second TLS handshake"
+                                      : "no TLS record");
+  shut();
 }
 
-void client_session::complain(errc why) {
-  std::lock_guard guard{mx_};
-  wishes_.complaint = why;
-}
-
-session::pushed client_session::append(shared_bytes frames) {
-  std::unique_lock guard{mx_};
-  if (ending_)
-    return pushed::closed;
-  // Who misses something is closed: it comes back and reads the history.
-  auto crowded = loop_->state().crowded();
-  auto most = crowded ? limits::crowded_outbox_bytes
-                      : loop_->options().outbox_bytes_max;
-  auto verdict = outbox::verdict::full;
-  if (!crowded || frames.size() <= most)
-    verdict = outbox_.push(std::move(frames), most);
-  switch (verdict) {
-  case outbox::verdict::queued:
-    return pushed::queued;
-  case outbox::verdict::wake:
-    return pushed::wake;
-  case outbox::verdict::full:
+void client_session::follow(client_handshake::step x) {
+  switch (x.next) {
+  case client_handshake::step::action::close:
+    return shut();
+  case client_handshake::step::action::write:
+    return arm_write();
+  case client_handshake::step::action::read:
+    arm_read();
     break;
-  }
-  if (!said_last_) // else it must get to know that it is kicked
-    overflow(std::move(guard));
-  return pushed::full;
-}
-
-void client_session::answered(std::size_t n) {
-  auto take = [n](std::atomic<std::size_t>& from) { // returns what was there
-    auto before = from.load();
-    while (!from.compare_exchange_weak(before, before - std::min(before, n)))
-      continue;
-    return before;
-  };
-  take(unanswered_);
-  loop_->answered_in_bulk(std::min(take(in_bulk_), n));
-  if (!has_waited_enough())
-    return;
-  tell(std::unique_lock{mx_});
-}
-
-bool client_session::has_waited_enough() const {
-  auto goal = waits_for_.load();
-  return goal >= 0 && static_cast<std::int64_t>(unanswered_.load()) <= goal;
-}
-
-void client_session::close(wire::reason why, std::string_view text,
-                           std::chrono::milliseconds linger) {
-  shared_bytes frame;
-  if (auto who = identity(); who && why != wire::reason::unknown) {
-    wire::disconnect_frame f;
-    f.reason = static_cast<std::uint8_t>(why);
-    f.reason_text = text;
-    frame = encoded_frame(*who, transport_.websocket, f);
-  }
-  say_last(std::unique_lock{mx_}, std::move(frame), linger);
-}
-
-void client_session::remember(unacked_recv x) {
-  auto crowded = loop_->state().crowded();
-  std::unique_lock guard{mx_};
-  auto forgotten = ending_ ? 0 : unacked_.remember(std::move(x));
-  if (crowded)
-    forgotten += unacked_.forget_beyond(limits::crowded_outbox_bytes);
-  guard.unlock();
-  if (forgotten > 0)
-    loop_->stats().add(counter::recvs_forgotten, forgotten);
-}
-
-std::optional<unacked_recv> client_session::acknowledge(message_id id) {
-  loop_->options().traces->acked(id_, {&id, 1});
-  std::lock_guard guard{mx_};
-  return unacked_.take(id);
-}
-
-void client_session::acknowledge_all(const std::vector<message_id>& ids) {
-  loop_->stats().add(counter::recvacks, ids.size());
-  loop_->options().traces->acked(id_, ids);
-  std::lock_guard guard{mx_};
-  for (auto id : ids)
-    unacked_.acknowledge(id);
-}
-
-std::vector<unacked_recv> client_session::take_due(std::int64_t before_ms,
-                                                   std::int64_t now_ms,
-                                                   unsigned attempts_max) {
-  std::lock_guard guard{mx_};
-  if (loop_->state().crowded())
-    loop_->stats().add(counter::recvs_forgotten,
-                       unacked_.forget_beyond(limits::crowded_outbox_bytes));
-  if (outbox_.weight() > 0) // it may still wait there: it would come twice
-    return {};
-  return unacked_.take_due(before_ms, now_ms, attempts_max);
-}
-
-session_load client_session::load() const {
-  std::lock_guard guard{mx_};
-  return {outbox_.weight(), unacked_.size(), unanswered_};
-}
-
-/// Has the io thread look at what was asked for.
-void client_session::tell(guard_type guard) {
-  auto news = outbox_.mark();
-  guard.unlock();
-  if (news)
-    loop_->wake({shared_from_this()});
-}
-
-/// More waits than the bound allows: the client reads too slowly, or not at
-/// all.
-void client_session::overflow(guard_type guard) {
-  ending_ = true;
-  wishes_.overflow = true;
-  tell(std::move(guard));
-}
-
-/// Appends the last words, beyond any bound, and asks for the end. Who is
-/// logged in is served until it comes; asked again, it comes earlier at most.
-void client_session::say_last(guard_type guard, shared_bytes frames,
-                              std::chrono::milliseconds linger) {
-  if (ending_)
-    return;
-  ending_ = !has_identity_ || linger.count() == 0;
-  if (!has_identity_) { // nothing may come before a CONNACK
-    outbox_.drop_waiting();
-    outbox_.open({});
-  }
-  if (!std::exchange(said_last_, true))
-    outbox_.push_last(std::move(frames));
-  wishes_.close_after = std::min(wishes_.close_after.value_or(linger), linger);
-  tell(std::move(guard));
-}
-
-// -- deliveries ---------------------------------------------------------------
-
-void client_session::deliver(inbox::batch x) {
-  if (x.sends > 0)
-    count_sends(x.sends);
-  deliver({uid_, shared_from_this(), std::move(x.bytes), std::move(x.events)});
-}
-
-/// Notes SENDs that are about to be handed over, before anybody can answer.
-void client_session::count_sends(std::size_t n) {
-  pace_.note(n, last_input_ms_);
-  unanswered_ += n;
-  if (bulk_) {
-    loop_->bulk().take(n);
-    in_bulk_ += n;
-  } else if (!pace_.is_often(last_input_ms_)) {
-    loop_->protect_others();
-  }
-}
-
-void client_session::deliver(user_batch x) {
-  auto places = static_cast<std::int64_t>(x.events.size());
-  auto answer = [](user_batch& batch, errc outcome) {
-    if (outcome != errc::none) // else the user answers
-      static_cast<client_session&>(*batch.from).on_failure(batch, outcome);
-  };
-  loop_->options().traces->read(id_, x, read_us_);
-  loop_->options().deliver(
-    std::make_shared<user_delivery>(std::move(x), places, answer));
-}
-
-void client_session::report_closed() {
-  deliver({uid_, shared_from_this(), {}, {session_closed{}}});
-}
-
-/// Nobody has taken the batch: answers for the user. Any thread.
-void client_session::on_failure(const user_batch& x, errc outcome) {
-  auto& first = x.events.front();
-  if (std::holds_alternative<session_closed>(first))
-    loop_->report_later(
-      std::static_pointer_cast<client_session>(shared_from_this()));
-  else if (std::holds_alternative<connect_request>(first))
-    refuse_login(outcome);
-  else
-    answer_all(x, outcome);
-}
-
-void client_session::answer_all(const user_batch& x, errc outcome) {
-  auto why = wire::reason_of(outcome);
-  auto& traces = *loop_->options().traces;
-  auto who = identity();
-  auto ws = transport_.websocket;
-  auto request = [&](std::uint32_t number) {
-    return who->json_rpc ? take_request(number) : std::string{};
-  };
-  byte_vector out;
-  std::size_t sends = 0;
-  std::size_t subs = 0;
-  for (auto& e : x.events) {
-    if (auto* f = std::get_if<wire::send_frame>(&e)) {
-      auto id = loop_->options().next_message_id();
-      auto ack = sendack_of(*f, id, why);
-      traces.refused(id_, f->client_seq, id, outcome);
-      append_frame(*who, ws, ack, out, request(f->client_seq));
-      ++sends;
-    } else if (auto* sub = std::get_if<sub_request>(&e)) {
-      append_frame(*who, ws, answer_to(sub->frame, why), out,
-                   request(sub->number));
-      ++subs;
-    } else if (auto* recvack = std::get_if<wire::recvack_frame>(&e)) {
-      acknowledge_all({static_cast<message_id>(recvack->message_id)});
-    } else if (std::holds_alternative<wire::ping_frame>(e)) {
-      append_frame(*who, ws, wire::pong_frame{}, out, request(0));
+  case client_handshake::step::action::log_in:
+    handshake_ = nullptr;
+    phase_ = phase::connecting;
+    deadline_ms_ = steady_ms() + loop_->options().connect_timeout.count();
+    loop_->stats().add(counter::frames_in);
+    if (!ask_login(std::move(x.greeting))) {
+      note_violation("no uid");
+      return shut();
     }
   }
-  if (!out.empty())
-    send(shared_bytes{std::move(out)}, shared_from_this());
-  loop_->stats().add(counter::sends_refused, sends);
-  answered(sends + subs);
+  react(std::move(x.reaction));
 }
 
-void client_session::refuse_login(errc why) {
-  loop_->stats().add(counter::logins_refused);
-  if (refused_in_silence(why, json_ != nullptr))
-    return refuse(why, {});
-  wire::connack_frame f;
-  f.has_server_version = client_version_ > 3;
-  f.server_version = std::min(client_version_, wire::latest_version);
-  f.reason = static_cast<std::uint8_t>(wire::reason_of(why));
-  f.node_id = loop_->options().node;
-  auto ws = transport_.websocket;
-  refuse(why, json_ ? encoded_text(take_request(0), ws, f)
-                    : encoded_frame(f.server_version, ws, f));
+/// Comes behind the requests of the same read, which count even if it closes.
+void client_session::react(client_input::reaction x) {
+  note_violation(x.violation);
+  if (x.reply.empty() || said_close_ || phase_ > phase::closing)
+    return;
+  said_close_ = x.closes;
+  say(std::move(x.reply));
+  if (x.closes)
+    begin_close();
+}
+
+/// Hands over what can be cut, as far as the windows allow; frames that do not
+/// count there do not wait. The socket is not read while a window is full.
+void client_session::pump(bool my_turn) {
+  constexpr std::size_t little_bytes = 1 << 10; // a few SENDs
+  while (phase_ == phase::open && !in_line_) {
+    auto window = loop_->state().session_window.load();
+    auto own = window - std::min(window, window_.size());
+    auto n = bulk_ ? loop_->bulk().admits(own, my_turn) : own;
+    my_turn = false;
+    auto x = link_.input.cut(version_, n, requests_left(), last_input_ms_);
+    auto more = x.cut.more;
+    auto stuck = more && x.cut.events.empty() && x.cut.acks.empty();
+    if (!pass_on(std::move(x)))
+      return wind_up();
+    if (stuck && n == 0 && own > 0) // only its turn is missing
+      in_line_
+        = loop_->wait_in_bulk(self(), link_.input.size() <= little_bytes);
+    else if ((stuck || window_.size() >= window)
+             && window_.wait_for(window / 2))
+      return; // half of it opens at once, so that batches stay long
+    else if (!more)
+      return arm_read();
+  }
+}
+
+/// Answers texts that are no request itself. False: the connection ends.
+bool client_session::pass_on(client_input::batch x) {
+  if (!x.refused.empty()) {
+    byte_vector out;
+    for (auto& why : x.refused)
+      append_refusal(why, link_.transport.websocket, out);
+    loop_->stats().add(counter::json_texts_refused, x.refused.size());
+    loop_->complain(link_.transport.remote_address, "no JSON-RPC request");
+    say(std::move(out));
+    if (phase_ == phase::closed)
+      return false;
+  }
+  if (auto n = x.cut.sends; n > 0) {
+    pace_.note(n, last_input_ms_);
+    window_.add(n, bulk_);
+    if (bulk_)
+      loop_->bulk().take(n);
+    else if (!pace_.is_often(last_input_ms_))
+      loop_->protect_others();
+  }
+  loop_->stats().add(counter::frames_in, x.cut.frames);
+  note_violation(x.violation);
+  auto goes_on = x.cut.verdict == errc::none;
+  hand_over(std::move(x), read_us_);
+  return goes_on;
+}
+
+void client_session::note_violation(std::string_view what) {
+  if (!what.empty())
+    loop_->complain(counter::protocol_errors, link_.transport, what);
+}
+
+// -- writing ------------------------------------------------------------------
+
+void client_session::flush() {
+  if (phase_ == phase::closed)
+    return;
+  auto asked = take(link_.stream.queue());
+  if (asked.established && phase_ == phase::connecting) {
+    phase_ = phase::open;
+    version_ = identity()->version;
+    last_input_ms_ = steady_ms();
+  }
+  if (asked.overflow)
+    drop_backlog();
+  if (asked.close_after && phase_ < phase::open)
+    return begin_close(*asked.close_after);
+  if (asked.close_after && phase_ == phase::open)
+    leave(*asked.close_after);
+  write();
+  if (!asked.established && !window_.has_waited_enough())
+    return;
+  window_.stop_waiting();
+  phase_ == phase::closing ? end_now() : pump();
+}
+
+/// Writes bytes of the io thread itself behind those that it has taken.
+void client_session::say(byte_vector bytes) {
+  if (shared_bytes block{std::move(bytes)}; block.size() > 0 && bypass(block))
+    link_.stream.queue().push_back(std::move(block));
+  write();
+}
+
+void client_session::write() {
+  if (phase_ == phase::closed || (write_armed_ && link_.stream.has_unwritten()))
+    return;
+  auto x = link_.stream.write();
+  loop_->stats().add(counter::socket_flushes, x.writes);
+  if (x.bytes > 0) {
+    last_output_ms_ = steady_ms();
+    loop_->stats().add(counter::bytes_out, x.bytes);
+    written(x.bytes, x.blocks);
+  }
+  if (x.what != byte_stream::verdict::done)
+    return x.what == byte_stream::verdict::again_write ? arm_write() : shut();
+  if (x.bytes > 0)
+    loop_->options().traces->note(inspection::happening::written, id());
+  if (phase_ == phase::closing && steady_ms() >= deadline_ms_)
+    finish();
+}
+
+void client_session::arm_write() {
+  if (std::exchange(write_armed_, true))
+    return;
+  socket_->async_wait(asio::socket_base::wait_write, [x = self()](auto) {
+    x->write_armed_ = false;
+    if (x->is_securing())
+      return x->follow(x->handshake_->take({}));
+    x->write();
+    if (std::exchange(x->read_blocked_, false))
+      x->arm_read();
+  });
+}
+
+// -- the end ------------------------------------------------------------------
+
+/// `serve_on`: what others append meanwhile is still taken.
+void client_session::begin_close(std::chrono::milliseconds linger,
+                                 bool serve_on) {
+  if (phase_ >= phase::closing)
+    return;
+  begin_end(serve_on, said_close_);
+  handshake_ = nullptr;
+  phase_ = phase::closing;
+  deadline_ms_ = steady_ms() + linger.count();
+  loop_->watch(self());
+  arm_read();
+  write();
+}
+
+/// Its time is measured: until it is over the client is served as before.
+void client_session::leave(std::chrono::milliseconds linger) {
+  if (linger.count() == 0)
+    return begin_close();
+  auto end = steady_ms() + linger.count();
+  deadline_ms_ = leaving_ ? std::min(deadline_ms_, end) : end;
+  if (!std::exchange(leaving_, true))
+    loop_->watch(self());
+}
+
+/// The client has ended, broke the protocol or its time is over: what it is
+/// owed for the frames before is still written.
+void client_session::wind_up() {
+  begin_close(loop_->options().close_grace, true);
+  if (phase_ != phase::closed && !window_.wait_for(0))
+    end_now();
+}
+
+void client_session::end_now() {
+  take_last(link_.stream.queue());
+  deadline_ms_ = std::min(deadline_ms_, steady_ms());
+  write();
+}
+
+/// Closes on a reader that is too slow. No DISCONNECT: clients take that for
+/// final, but come back after a plain close and fetch what they have missed.
+void client_session::drop_backlog() {
+  loop_->options().traces->note(inspection::happening::too_slow, id());
+  loop_->complain(counter::slow_readers_closed, link_.transport,
+                  "it reads too slowly");
+  auto dropped = link_.stream.drop_unwritten();
+  written(dropped.bytes, dropped.blocks);
+  begin_close();
+}
+
+/// All words are said: shuts our side and gives the client time to read them
+/// and to do the same. A close at once would destroy what it has not read if
+/// bytes of the client have not been read either.
+void client_session::finish() {
+  if (link_.input.is_upgraded() && !std::exchange(said_close_, true)) {
+    byte_vector out;
+    auto code = loop_->reading() ? websocket::close_normal
+                                 : websocket::close_going_away;
+    websocket::append_close(code, out);
+    return say(std::move(out)); // comes back here
+  }
+  link_.stream.end();
+  if (heard_end_)
+    return shut();
+  phase_ = phase::draining;
+  deadline_ms_ = steady_ms() + loop_->options().close_grace.count();
+}
+
+void client_session::shut() {
+  if (phase_ == phase::closed)
+    return;
+  auto keep = self();
+  if (is_securing())
+    loop_->stats().add(counter::tls_handshakes_failed);
+  phase_ = phase::closed;
+  handshake_ = nullptr;
+  link_.stream = byte_stream{-1};
+  link_.input = {};
+  socket_.reset();
+  loop_->stats().add(counter::connections_closed);
+  loop_->forget(*this);
+  on_closed();
+  loop_->state().gate.leave(link_.counted); // last: `gateway::join` waits
+}
+
+// -- time limits --------------------------------------------------------------
+
+bool client_session::sweep(std::int64_t now_ms) {
+  auto grace = loop_->options().close_grace.count();
+  auto over = now_ms >= deadline_ms_;
+  if (phase_ == phase::open) {
+    leaving_&& over ? wind_up() : sweep_open(now_ms);
+    return leaving_ && phase_ == phase::open;
+  }
+  if (handshake_) {
+    sweep_handshake(now_ms);
+  } else if (over && phase_ == phase::connecting && !identity()) {
+    deadline_ms_ = now_ms + grace; // says it once
+    refuse_login(errc::unknown);
+  } else if (now_ms >= deadline_ms_ + (phase_ == phase::draining ? 0 : grace)) {
+    shut(); // its user failed before the CONNACK, or it does not read or end
+  } else if (over && phase_ == phase::closing) {
+    end_now();
+  }
+  return phase_ != phase::closed;
+}
+
+/// Has a last look at the socket: a node that is short of processor time comes
+/// late itself, and what has arrived counts.
+void client_session::sweep_handshake(std::int64_t now_ms) {
+  if (now_ms < handshake_->deadline_ms())
+    return;
+  auto before = handshake_->reached();
+  on_readable();
+  if (handshake_ && handshake_->reached() == before)
+    time_out("it did not log in in time");
+}
+
+void client_session::sweep_open(std::int64_t now_ms) {
+  if (!window_.is_waiting() && !in_line_
+      && now_ms - last_input_ms_ > loop_->options().conn_idle_time.count())
+    return time_out("it fell silent");
+  auto quiet_ms = loop_->options().ws_ping_time.count();
+  if (link_.transport.websocket && quiet_ms > 0
+      && now_ms - last_output_ms_ >= quiet_ms
+      && !link_.stream.has_unwritten()) {
+    byte_vector ping; // or a proxy in between takes the connection for dead
+    websocket::append_control(websocket::opcode::ping, {}, ping);
+    say(std::move(ping));
+  }
+}
+
+void client_session::time_out(std::string_view why) {
+  loop_->complain(counter::connections_timed_out, link_.transport, why);
+  shut();
 }
 
 } // namespace jindou::actors

@@ -67,7 +67,7 @@ std::string gateway::open_all() {
   return wrong;
 }
 
-std::string gateway::open(door_kind kind, const std::string& address) {
+std::string gateway::open(listener_kind kind, const std::string& address) {
   if (address.empty())
     return {};
   listeners_.push_back(std::make_shared<listener>(loops_, kind));
@@ -96,7 +96,7 @@ std::string gateway::reload_certificates() {
   return {};
 }
 
-std::string gateway::address_of(door_kind kind) const {
+std::string gateway::address_of(listener_kind kind) const {
   for (auto& x : listeners_)
     if (x->kind() == kind)
       return x->address();

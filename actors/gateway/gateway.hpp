@@ -12,7 +12,7 @@
 
 namespace jindou::actors {
 
-struct door_kind;
+struct listener_kind;
 class io_loop;
 class listener;
 struct gateway_state;
@@ -63,8 +63,8 @@ public:
 private:
   std::string read_proxies();
   std::string open_all();
-  std::string open(door_kind kind, const std::string& address);
-  std::string address_of(door_kind kind) const;
+  std::string open(listener_kind kind, const std::string& address);
+  std::string address_of(listener_kind kind) const;
   bool has_tls() const;
 
   std::shared_ptr<gateway_state> state_;

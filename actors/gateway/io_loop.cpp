@@ -23,9 +23,9 @@ namespace {
 constexpr std::int64_t sweeps_per_idle_time = 8;
 constexpr std::int64_t sweeps_per_ping_time = 4;
 
-/// Steps of TLS handshakes between two looks at all sockets. One costs as much
-/// as hundreds of SENDs; a connection takes two, and a round accepts one.
-constexpr int handshakes_per_round = 2;
+/// For TLS handshakes between two looks at all sockets: a signature costs as
+/// much as hundreds of SENDs, and clients come back by the thousand.
+constexpr std::int64_t handshakes_us = 500;
 
 /// So much of a uid that was refused, or of what is no address, is in the log.
 constexpr std::size_t named_bytes = 64;
@@ -63,7 +63,7 @@ void io_loop::stop() {
   });
   thread_.join();
   std::vector<session_ptr> dirty;
-  std::vector<client_session_ptr> unreported;
+  std::vector<std::shared_ptr<session_port>> unreported;
   std::lock_guard guard{mx_};
   stopped_ = true;
   dirty.swap(dirty_);
@@ -88,11 +88,11 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
 }
 
 void io_loop::adopt(socket_type socket, const asio::ip::tcp::endpoint& peer,
-                    door_kind kind) {
+                    listener_kind kind) {
   auto x = std::make_shared<client_session>(
     shared_from_this(), ++state_->last_id, std::move(socket), peer, kind);
   asio::post(context_, [this, x] {
-    x->place = sessions_.size();
+    x->index = sessions_.size();
     sessions_.push_back(x);
     x->start();
   });
@@ -115,7 +115,7 @@ void io_loop::answered_in_bulk(std::size_t n) {
     wake({});
 }
 
-void io_loop::report_later(client_session_ptr x) {
+void io_loop::report_later(std::shared_ptr<session_port> x) {
   std::lock_guard guard{mx_};
   if (stopped_)
     return;
@@ -133,17 +133,18 @@ void io_loop::put_off(client_session_ptr x) {
 }
 
 void io_loop::shake_hands() {
-  for (auto i = 0; i < handshakes_per_round && !handshakes_.empty(); ++i) {
+  auto end_us = steady_us() + handshakes_us;
+  do {
     handshakes_.front()->read_now();
     handshakes_.pop_front();
-  }
+  } while (!handshakes_.empty() && steady_us() < end_us);
   if (!handshakes_.empty())
     asio::post(context_, [this] { shake_hands(); });
 }
 
 void io_loop::complain(const std::string& remote_address, std::string_view what,
                        errc why, std::string_view uid) {
-  auto others = complaints_.admit({what, why}, now_ms());
+  auto others = complaints_.admit({what, why}, steady_ms());
   if (!others)
     return;
   std::string reason;
@@ -158,15 +159,11 @@ void io_loop::complain(const std::string& remote_address, std::string_view what,
 
 void io_loop::note_unreadable(const std::string& proxy,
                               std::string_view forwarded) {
-  if (auto others = complaints_.admit({"forwarded", errc::none}, now_ms()))
+  if (auto others = complaints_.admit({"forwarded", errc::none}, steady_ms()))
     log().info(
       "[forwarded-unreadable] {} names its client by '{}', which is no "
       "address ({} others since the last line)",
       proxy, forwarded.substr(0, named_bytes), *others);
-}
-
-std::int64_t io_loop::now_ms() {
-  return steady_ms();
 }
 
 void io_loop::watch(client_session_ptr x) {
@@ -174,8 +171,8 @@ void io_loop::watch(client_session_ptr x) {
 }
 
 void io_loop::forget(client_session& x) {
-  std::swap(sessions_[x.place], sessions_.back());
-  sessions_[x.place]->place = x.place;
+  std::swap(sessions_[x.index], sessions_.back());
+  sessions_[x.index]->index = x.index;
   sessions_.pop_back(); // its caller keeps it alive
 }
 
@@ -196,7 +193,7 @@ bool io_loop::wait_in_bulk(client_session_ptr x, bool little) {
 }
 
 void io_loop::protect_others() {
-  state_->others_sent_ms.store(now_ms(), std::memory_order_relaxed);
+  state_->others_sent_ms.store(steady_ms(), std::memory_order_relaxed);
   bulk_.protect_others(true);
 }
 
@@ -221,7 +218,7 @@ void io_loop::arm_timer() {
 }
 
 void io_loop::sweep() {
-  auto now = now_ms();
+  auto now = steady_ms();
   sweep_watched(now);
   sweep_share(now);
   bulk_.protect_others(now - state_->others_sent_ms <= others_stay_ms);
@@ -268,9 +265,7 @@ void io_loop::report_again() {
 void io_loop::end_all() {
   timer_.cancel();
   while (!sessions_.empty())
-    client_session_ptr {
-      sessions_.back()
-      } -> abort();
+    sessions_.back()->shut();
   watched_.clear();
 }
 

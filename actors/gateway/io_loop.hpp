@@ -30,14 +30,15 @@
 namespace jindou::actors {
 
 class client_session;
+class session_port;
 using client_session_ptr = std::shared_ptr<client_session>;
 
 /// What the clients of an address speak below their frames.
-struct door_kind {
+struct listener_kind {
   bool websocket = false;
   bool tls = false;
 
-  friend bool operator==(const door_kind&, const door_kind&) = default;
+  friend bool operator==(const listener_kind&, const listener_kind&) = default;
 };
 
 /// What all io threads share.
@@ -119,10 +120,9 @@ public:
 
   void wake(std::vector<session_ptr> dirty) override;
 
-  /// Takes over an accepted socket of this context. Its place at the gate is
-  /// taken.
+  /// Takes over an accepted socket of this context. The gate has counted it.
   void adopt(socket_type socket, const boost::asio::ip::tcp::endpoint& peer,
-             door_kind kind);
+             listener_kind kind);
 
   /// Reads no more.
   void stop_reading();
@@ -136,7 +136,7 @@ public:
 
   /// Tells the user of `x` that its socket is gone, again and again until that
   /// is taken.
-  void report_later(client_session_ptr x);
+  void report_later(std::shared_ptr<session_port> x);
 
   boost::asio::io_context& context() {
     return context_;
@@ -161,10 +161,6 @@ public:
     return *read_buffer_;
   }
 
-  std::vector<boost::asio::const_buffer>& gather() {
-    return gather_;
-  }
-
   bool reading() const {
     return reading_;
   }
@@ -174,12 +170,16 @@ public:
   void complain(const std::string& remote_address, std::string_view what,
                 errc why = errc::none, std::string_view uid = {});
 
+  /// The same, and counts it.
+  void complain(counter as, const session_transport& of,
+                std::string_view what) {
+    stats().add(as);
+    complain(of.remote_address, what);
+  }
+
   /// Says in the log that a proxy names a client by what is no address, if that
   /// was not said of late.
   void note_unreadable(const std::string& proxy, std::string_view forwarded);
-
-  /// Steady clock.
-  static std::int64_t now_ms();
 
   /// Has `x` swept at every tick until it says that it needs no such care.
   void watch(client_session_ptr x);
@@ -225,7 +225,6 @@ private:
 
   // io thread only
   std::unique_ptr<std::array<std::byte, 64 << 10>> read_buffer_;
-  std::vector<boost::asio::const_buffer> gather_;
   std::vector<client_session_ptr> sessions_;
   std::vector<client_session_ptr> watched_;
   std::deque<client_session_ptr> handshakes_;
@@ -236,7 +235,7 @@ private:
 
   std::mutex mx_;
   std::vector<session_ptr> dirty_;
-  std::vector<client_session_ptr> unreported_;
+  std::vector<std::shared_ptr<session_port>> unreported_;
   bool posted_ = false;
   bool stopped_ = false;
 };

@@ -57,7 +57,8 @@ result<tcp::endpoint, std::string> parse_address(std::string_view text) {
   return tcp::endpoint{address, port};
 }
 
-listener::listener(std::vector<std::shared_ptr<io_loop>> loops, door_kind kind)
+listener::listener(std::vector<std::shared_ptr<io_loop>> loops,
+                   listener_kind kind)
     : loops_(std::move(loops)),
       kind_(kind),
       acceptor_(loops_.front()->context()),

@@ -23,7 +23,7 @@ parse_address(std::string_view text);
 /// them out to all.
 class listener : public std::enable_shared_from_this<listener> {
 public:
-  listener(std::vector<std::shared_ptr<io_loop>> loops, door_kind kind);
+  listener(std::vector<std::shared_ptr<io_loop>> loops, listener_kind kind);
 
   /// Binds. Returns what is wrong, empty if nothing.
   std::string open(std::string_view address);
@@ -35,7 +35,7 @@ public:
   /// thread.
   void stop();
 
-  door_kind kind() const {
+  listener_kind kind() const {
     return kind_;
   }
 
@@ -50,7 +50,7 @@ private:
 
   std::vector<std::shared_ptr<io_loop>> loops_;
   std::size_t next_ = 0;
-  const door_kind kind_;
+  const listener_kind kind_;
   bool paused_ = false; // the last try failed
   boost::asio::ip::tcp::acceptor acceptor_;
   boost::asio::steady_timer timer_;

@@ -118,6 +118,15 @@ handshake read_handshake(std::string_view input) {
   return res;
 }
 
+bool has_parameter(std::string_view target, std::string_view name) {
+  for (auto at = target.find('?'); at < target.size(); at = target.find('&')) {
+    target.remove_prefix(at + 1);
+    if (target.substr(0, target.find_first_of("=&")) == name)
+      return true;
+  }
+  return false;
+}
+
 std::string accept_key(std::string_view key) {
   std::string text{key};
   text += "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"; // fixed by RFC 6455

@@ -34,6 +34,9 @@ struct handshake {
 /// Reads the request at the start of `input`.
 handshake read_handshake(std::string_view input);
 
+/// Whether the query of a target has a parameter that is spelled `name`.
+bool has_parameter(std::string_view target, std::string_view name);
+
 /// Returns the answer to a `Sec-WebSocket-Key`.
 std::string accept_key(std::string_view key);
 

@@ -93,7 +93,7 @@ struct exception {
 const std::vector<exception> exceptions{
   {"actors/session/session_table.hpp", "std::mutex",
    "one table per node, written by users and read by pushers, in shards"},
-  {"actors/gateway/client_session.hpp", "std::mutex",
+  {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",
    "io threads count connections together"},

@@ -1,0 +1,190 @@
+#include "actors/gateway/client_handshake.hpp"
+
+#include "actors/net/forwarded_client.hpp"
+#include "actors/net/proxy_header.hpp"
+#include "actors/net/websocket_handshake.hpp"
+#include "actors/steady_ms.hpp"
+#include "messages/counter.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace asio = boost::asio;
+
+namespace jindou::actors {
+
+client_handshake::client_handshake(io_loop& loop, client_link& link,
+                                   const asio::ip::tcp::endpoint& peer,
+                                   listener_kind kind)
+    : loop_(loop), link_(link), kind_(kind) {
+  come_from(peer.address(), peer.port());
+  link_.counted = loop_.state().origin_of(address_);
+  link_.transport.websocket = kind.websocket;
+}
+
+client_handshake::step client_handshake::start() {
+  if (link_.counted)
+    return begin_stream(); // through no proxy
+  enter(stage::proxy_header, loop_.options().hello_timeout);
+  return {};
+}
+
+client_handshake::step client_handshake::take(std::span<std::byte> bytes) {
+  if (stage_ == stage::tls)
+    return shake_hands();
+  if (stage_ == stage::connect)
+    return on_connect(bytes);
+  pending_.insert(pending_.end(), bytes.begin(), bytes.end());
+  return stage_ == stage::upgrade ? on_upgrade() : on_proxy_header();
+}
+
+void client_handshake::enter(stage next, std::chrono::milliseconds time) {
+  stage_ = next;
+  deadline_ms_ = steady_ms() + time.count();
+}
+
+/// Bytes that are no such header belong to the client.
+client_handshake::step client_handshake::on_proxy_header() {
+  using header = proxy_header::verdict;
+  auto& state = loop_.state();
+  auto x = read_proxy_header(pending_);
+  if (x.what == header::more)
+    return {};
+  if (x.what == header::broken)
+    return break_off("a broken PROXY header");
+  if (x.what == header::none && state.header_required.contains(address_))
+    return break_off("no PROXY header");
+  boost::system::error_code ec;
+  if (auto who = asio::ip::make_address(x.address, ec); !ec)
+    come_from(who, x.port);
+  // The request of a WebSocket may still say who is behind a proxy.
+  auto known = !kind_.websocket || !state.proxies.contains(address_);
+  if (known && !count())
+    return {step::action::close};
+  pending_.erase(pending_.begin(),
+                 pending_.begin() + static_cast<std::ptrdiff_t>(x.taken));
+  return begin_stream();
+}
+
+client_handshake::step client_handshake::begin_stream() {
+  if (!kind_.tls)
+    return begin_frames();
+  enter(stage::tls, loop_.options().tls_handshake_timeout);
+  // A copy: the stream would keep the capacity of the header for good.
+  link_.stream.secure(loop_.state().tls(), pending_);
+  pending_.clear();
+  return shake_hands();
+}
+
+client_handshake::step client_handshake::shake_hands() {
+  auto& tls = *link_.stream.tls();
+  switch (tls.shake_hands()) {
+  case tls_stream::verdict::done:
+    loop_.stats().add(counter::tls_handshakes);
+    return begin_frames();
+  case tls_stream::verdict::again:
+    return {};
+  case tls_stream::verdict::again_write:
+    return {step::action::write};
+  default:
+    if (tls.violated())
+      loop_.complain(link_.transport.remote_address, "no TLS handshake");
+    return {step::action::close};
+  }
+}
+
+client_handshake::step client_handshake::begin_frames() {
+  enter(kind_.websocket ? stage::upgrade : stage::connect,
+        loop_.options().hello_timeout);
+  auto early = std::exchange(pending_, {});
+  return early.empty() ? step{} : take(early);
+}
+
+client_handshake::step client_handshake::on_upgrade() {
+  auto x = websocket::read_handshake(as_text(pending_));
+  if (x.what == websocket::handshake::verdict::more)
+    return {};
+  if (!link_.counted && !count_forwarded(x.forwarded, x.forwarded_port))
+    return {step::action::close};
+  auto request = std::exchange(pending_, {});
+  step res;
+  if (x.what == websocket::handshake::verdict::refused) {
+    res.reaction.closes = true;
+    res.reaction.violation
+      = violation_at_start(request, "no WebSocket request");
+  } else {
+    // The CONNECT has its time from here, since the upgrade took its own on a
+    // slow way, but both together no more than a login may take.
+    auto& options = loop_.options();
+    auto latest = deadline_ms_
+                  + (options.connect_timeout - options.hello_timeout).count();
+    enter(stage::connect, options.hello_timeout);
+    deadline_ms_ = std::min(deadline_ms_, latest);
+    is_demo_ = websocket::has_parameter(x.target, "demo");
+    link_.input.upgrade();
+    res = on_connect(std::span{request}.subspan(x.taken));
+  }
+  auto response = as_bytes(x.response);
+  auto& reply = res.reaction.reply;
+  reply.insert(reply.begin(), response.begin(), response.end());
+  return res;
+}
+
+/// Any violation before the CONNECT closes the connection without a word.
+client_handshake::step
+client_handshake::on_connect(std::span<std::byte> bytes) {
+  auto& options = loop_.options();
+  step res;
+  res.reaction = link_.input.add(bytes, steady_ms());
+  res.greeting = link_.input.cut_connect(
+    options.json_rpc || (options.demo_json_rpc && is_demo_));
+  if (!res.greeting.violation.empty())
+    return break_off(res.greeting.violation);
+  if (res.greeting.connect)
+    res.next = step::action::log_in;
+  return res;
+}
+
+client_handshake::step client_handshake::break_off(std::string_view violation) {
+  loop_.complain(counter::protocol_errors, link_.transport, violation);
+  return {step::action::close};
+}
+
+// -- who it is ----------------------------------------------------------------
+
+/// A proxy says, in the request of a WebSocket, who is behind it. False: that
+/// address has too many connections.
+bool client_handshake::count_forwarded(std::string_view forwarded,
+                                       std::uint16_t port) {
+  using heard = forwarded_client::verdict;
+  auto x = read_forwarded(forwarded, loop_.state().proxies);
+  if (x.what == heard::unreadable) {
+    loop_.note_unreadable(link_.transport.remote_address, x.element);
+    return true; // counts for no address: all behind the proxy would be one
+  }
+  if (x.what == heard::found)
+    come_from(x.address, x.port != 0 ? x.port : port);
+  return count();
+}
+
+void client_handshake::come_from(const asio::ip::address& who,
+                                 std::uint16_t port) {
+  address_ = plain_address(who);
+  link_.transport.remote_address
+    = address_.to_string() + ':' + std::to_string(port);
+}
+
+/// Counts the connection for the address that is known by now. False: that one
+/// has too many.
+bool client_handshake::count() {
+  if (loop_.state().gate.move(link_.counted, address_)) {
+    link_.counted = address_;
+    return true;
+  }
+  loop_.complain(counter::connections_refused, link_.transport,
+                 "too many connections");
+  return false;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,138 @@
+#include "actors/gateway/client_input.hpp"
+
+#include "actors/net/proxy_header.hpp"
+#include "messages/limits.hpp"
+
+#include <optional>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Bytes that may wait before a CONNECT is complete.
+constexpr std::size_t greeting_bytes_max = 64 << 10;
+
+/// White space that may come before it; every read looks at all of it.
+constexpr std::size_t blanks_max = 1 << 10;
+
+/// More at once, and not for one message, is a backlog: some thirty SENDs of
+/// the usual size.
+constexpr std::size_t bulk_bytes = 8 << 10;
+
+/// Texts without sense in a row: what sends more is no client, and each of them
+/// costs more than it does the sender.
+constexpr std::size_t refused_in_a_row_max = 100;
+
+constexpr std::string_view idle_flood = "PINGs without end";
+
+} // namespace
+
+std::string_view violation_at_start(byte_span bytes, std::string_view usual) {
+  auto x = read_proxy_header(bytes).what;
+  return x == proxy_header::verdict::found || x == proxy_header::verdict::broken
+           ? "a PROXY header of no trusted proxy"
+           : usual;
+}
+
+client_input::reaction client_input::add(std::span<std::byte> bytes,
+                                         std::int64_t now_ms) {
+  auto res = websocket_ ? unwrap(bytes, now_ms) : reaction{};
+  if (!bytes.empty())
+    inbox_.add(bytes);
+  long_read_ = bytes.size() > bulk_bytes;
+  return res;
+}
+
+/// Leaves of `bytes` what their messages hold. Of the pings of one read the
+/// last is answered, which RFC 6455 allows.
+client_input::reaction client_input::unwrap(std::span<std::byte>& bytes,
+                                            std::int64_t now_ms) {
+  using event = websocket::reader::event;
+  using websocket::opcode;
+  reaction res;
+  auto last = event::more;
+  std::size_t written = 0;
+  std::size_t pings = 0;
+  for (auto rest = bytes; !rest.empty() && !res.closes;) {
+    auto x = websocket_->read(rest, bytes.data() + written);
+    rest = rest.subspan(x.taken);
+    written += x.written;
+    last = x.what;
+    res.closes = last == event::close || last == event::broken;
+    if (last != event::ping)
+      continue;
+    res.reply.clear();
+    websocket::append_control(opcode::pong, websocket_->control(), res.reply);
+    ++pings;
+  }
+  if (last == event::close) {
+    websocket::append_control(opcode::close, websocket_->control(), res.reply);
+  } else if (last == event::broken || is_idle_flood(pings, now_ms)) {
+    websocket::append_close(websocket::close_protocol_error, res.reply);
+    res.violation = last == event::broken ? "no WebSocket frame" : idle_flood;
+    res.closes = true;
+  }
+  bytes = bytes.first(written);
+  return res;
+}
+
+client_input::greeting client_input::cut_connect(bool may_be_json) {
+  greeting res;
+  auto json = may_be_json ? wire::jsonrpc::speaks_json(inbox_.waiting())
+                          : std::optional{false};
+  if (!json) {
+    res.violation = size() > blanks_max ? "no CONNECT" : "";
+  } else if (*json) {
+    if (!json_)
+      json_ = std::make_unique<json_inbox>();
+    res = {json_->cut_connect(inbox_.waiting()), true, {}};
+    inbox_.drop(res.taken);
+    if (res.verdict != errc::none)
+      res.violation = "no connect request";
+  } else if (auto x = inbox_.cut_connect(); x.verdict == errc::none) {
+    res.connect = x.connect;
+    res.bytes = std::move(x.bytes);
+  } else {
+    res.violation = violation_at_start(inbox_.waiting(), "no CONNECT");
+  }
+  if (!res.connect && res.violation.empty() && size() > greeting_bytes_max)
+    res.violation = "CONNECT too large";
+  return res;
+}
+
+client_input::batch client_input::cut(std::uint8_t version,
+                                      std::size_t sends_max,
+                                      std::size_t others_max,
+                                      std::int64_t now_ms) {
+  batch res;
+  if (json_) {
+    res = {json_->cut(inbox_.waiting(), sends_max, others_max), {}};
+    inbox_.drop(res.taken);
+    auto sense = !res.cut.events.empty() || !res.cut.acks.empty();
+    refused_in_a_row_ = sense ? 0 : refused_in_a_row_ + res.refused.size();
+    if (refused_in_a_row_ > refused_in_a_row_max)
+      res.cut.verdict = errc::malformed;
+  } else {
+    res.cut = inbox_.cut(version, sends_max);
+  }
+  auto& verdict = res.cut.verdict;
+  if (verdict == errc::none && is_idle_flood(res.cut.idle, now_ms)) {
+    verdict = errc::malformed;
+    res.violation = idle_flood;
+  } else if (verdict != errc::none && verdict != errc::stopping) {
+    res.violation = "no frame";
+  }
+  return res;
+}
+
+bool client_input::is_backlog(std::uint8_t version) const {
+  return long_read_ && (json_ || !inbox_.holds_one(version));
+}
+
+/// Counts frames that ask for nothing. True: more than any client sends.
+bool client_input::is_idle_flood(std::size_t n, std::int64_t now_ms) {
+  return n > 0 && idle_frames_.add(n, now_ms) > limits::idle_frames_max;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,376 @@
+#include "actors/gateway/session_port.hpp"
+
+#include "actors/session/frame_encoder.hpp"
+#include "actors/session/login_rules.hpp"
+#include "messages/counter.hpp"
+#include "messages/wire/reason.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Bytes that may wait for a client that has not logged in.
+constexpr std::size_t stranger_bytes_max = 16 << 10;
+
+/// The answer to a SEND that reached nobody.
+wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
+                               wire::reason why) {
+  wire::sendack_frame ack;
+  ack.flags = f.flags;
+  ack.message_id = static_cast<std::int64_t>(id);
+  ack.client_seq = f.client_seq;
+  ack.reason = static_cast<std::uint8_t>(why);
+  return ack;
+}
+
+} // namespace
+
+session_port::session_port(std::shared_ptr<io_loop> loop, connection_id id)
+    : loop_(std::move(loop)),
+      id_(id),
+      unacked_(loop_->options().unacked_max,
+               loop_->options().outbox_bytes_max / 2) {
+  // nop
+}
+
+session_port::~session_port() {
+  loop_->answered_in_bulk(window_.answer(window_.size()));
+}
+
+// -- any thread ---------------------------------------------------------------
+
+std::shared_ptr<const session_identity> session_port::identity() const {
+  return has_identity_.load(std::memory_order_acquire) ? identity_ : nullptr;
+}
+
+void session_port::establish(session_identity who) {
+  std::lock_guard guard{mx_};
+  if (has_identity_)
+    return;
+  identity_ = std::make_shared<const session_identity>(std::move(who));
+  has_identity_.store(true, std::memory_order_release);
+}
+
+void session_port::welcome(shared_bytes connack) {
+  std::unique_lock guard{mx_};
+  if (ending_)
+    return;
+  outbox_.open(std::move(connack));
+  wishes_.established = true;
+  tell(std::move(guard));
+}
+
+void session_port::refuse(errc why, shared_bytes connack) {
+  std::unique_lock guard{mx_};
+  if (has_identity_)
+    return; // it was accepted, which stands
+  wishes_.refused = why;
+  say_last(std::move(guard), std::move(connack), std::chrono::milliseconds{0});
+}
+
+void session_port::complain(errc why) {
+  std::lock_guard guard{mx_};
+  wishes_.complaint = why;
+}
+
+session::pushed session_port::append(shared_bytes frames) {
+  std::unique_lock guard{mx_};
+  if (ending_)
+    return pushed::closed;
+  // Who misses something is closed: it comes back and reads the history.
+  auto crowded = loop_->state().crowded();
+  auto most = crowded ? limits::crowded_outbox_bytes
+                      : loop_->options().outbox_bytes_max;
+  auto verdict = outbox::verdict::full;
+  if (!crowded || frames.size() <= most)
+    verdict = outbox_.push(std::move(frames), most);
+  switch (verdict) {
+  case outbox::verdict::queued:
+    return pushed::queued;
+  case outbox::verdict::wake:
+    return pushed::wake;
+  case outbox::verdict::full:
+    break;
+  }
+  if (!said_last_) // else it must get to know that it is kicked
+    overflow(std::move(guard));
+  return pushed::full;
+}
+
+void session_port::answered(std::size_t n) {
+  loop_->answered_in_bulk(window_.answer(n));
+  if (window_.has_waited_enough())
+    tell(std::unique_lock{mx_});
+}
+
+std::string session_port::take_request(std::uint32_t number) {
+  std::lock_guard guard{mx_};
+  return requests_ ? requests_->take(number) : std::string{};
+}
+
+void session_port::close(wire::reason why, std::string_view text,
+                         std::chrono::milliseconds linger) {
+  shared_bytes frame;
+  if (auto who = identity(); who && why != wire::reason::unknown) {
+    wire::disconnect_frame f;
+    f.reason = static_cast<std::uint8_t>(why);
+    f.reason_text = text;
+    frame = encoded_frame(*who, transport().websocket, f);
+  }
+  say_last(std::unique_lock{mx_}, std::move(frame), linger);
+}
+
+void session_port::remember(unacked_recv x) {
+  auto crowded = loop_->state().crowded();
+  std::unique_lock guard{mx_};
+  auto forgotten = ending_ ? 0 : unacked_.remember(std::move(x));
+  if (crowded)
+    forgotten += unacked_.forget_beyond(limits::crowded_outbox_bytes);
+  guard.unlock();
+  if (forgotten > 0)
+    loop_->stats().add(counter::recvs_forgotten, forgotten);
+}
+
+std::optional<unacked_recv> session_port::acknowledge(message_id id) {
+  loop_->options().traces->acked(id_, {&id, 1});
+  std::lock_guard guard{mx_};
+  return unacked_.take(id);
+}
+
+void session_port::acknowledge_all(const std::vector<message_id>& ids) {
+  loop_->stats().add(counter::recvacks, ids.size());
+  loop_->options().traces->acked(id_, ids);
+  std::lock_guard guard{mx_};
+  for (auto id : ids)
+    unacked_.acknowledge(id);
+}
+
+std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
+                                                 std::int64_t now_ms,
+                                                 unsigned attempts_max) {
+  std::lock_guard guard{mx_};
+  if (loop_->state().crowded())
+    loop_->stats().add(counter::recvs_forgotten,
+                       unacked_.forget_beyond(limits::crowded_outbox_bytes));
+  if (outbox_.weight() > 0) // it may still wait there: it would come twice
+    return {};
+  return unacked_.take_due(before_ms, now_ms, attempts_max);
+}
+
+session_load session_port::load() const {
+  std::lock_guard guard{mx_};
+  return {outbox_.weight(), unacked_.size(), window_.size()};
+}
+
+/// Has the io thread look at what was asked for.
+void session_port::tell(guard_type guard) {
+  auto news = outbox_.mark();
+  guard.unlock();
+  if (news)
+    loop_->wake({shared_from_this()});
+}
+
+/// More waits than the bound allows: the client reads too slowly, or not at
+/// all.
+void session_port::overflow(guard_type guard) {
+  ending_ = true;
+  wishes_.overflow = true;
+  tell(std::move(guard));
+}
+
+/// Appends the last words, beyond any bound, and asks for the end. Who is
+/// logged in is served until it comes; asked again, it comes earlier at most.
+void session_port::say_last(guard_type guard, shared_bytes frames,
+                            std::chrono::milliseconds linger) {
+  if (ending_)
+    return;
+  ending_ = !has_identity_ || linger.count() == 0;
+  if (!has_identity_) { // nothing may come before a CONNACK
+    outbox_.drop_waiting();
+    outbox_.open({});
+  }
+  if (!std::exchange(said_last_, true))
+    outbox_.push_last(std::move(frames));
+  wishes_.close_after = std::min(wishes_.close_after.value_or(linger), linger);
+  tell(std::move(guard));
+}
+
+// -- to the client ------------------------------------------------------------
+
+session_port::wishes session_port::take(std::vector<shared_bytes>& to) {
+  std::unique_lock guard{mx_};
+  outbox_.take(to);
+  auto res = std::exchange(wishes_, {});
+  if (res.overflow)
+    outbox_.drop_waiting(); // what was to follow a CONNACK
+  guard.unlock();
+  if (res.refused != errc::none)
+    loop_->complain(transport().remote_address, "its login", res.refused, uid_);
+  if (res.complaint != errc::none)
+    loop_->complain(transport().remote_address, "a SEND", res.complaint, uid_);
+  return res;
+}
+
+void session_port::take_last(std::vector<shared_bytes>& to) {
+  std::lock_guard guard{mx_};
+  ending_ = true;
+  outbox_.take(to);
+}
+
+bool session_port::bypass(const shared_bytes& block) {
+  std::unique_lock guard{mx_};
+  auto most = loop_->options().outbox_bytes_max;
+  if (!has_identity_)
+    most = std::min(most, stranger_bytes_max);
+  auto too_much = outbox_.weight() + block.size() > most;
+  if (too_much && said_last_)
+    return false; // it must get to know that it is kicked
+  outbox_.bypass(block);
+  if (too_much && !ending_) // it pings and never reads
+    overflow(std::move(guard));
+  return true;
+}
+
+void session_port::written(std::size_t bytes, std::size_t blocks) {
+  std::lock_guard guard{mx_};
+  outbox_.written(bytes, blocks);
+}
+
+void session_port::begin_end(bool serve_on, bool drop_waiting) {
+  std::lock_guard guard{mx_};
+  ending_ = !serve_on || wishes_.overflow;
+  if (drop_waiting)
+    outbox_.drop_waiting();
+}
+
+void session_port::on_closed() {
+  std::unique_lock guard{mx_};
+  ending_ = true;
+  outbox_ = {};
+  unacked_ = unacked{};
+  guard.unlock();
+  if (has_identity_)
+    loop_->options().traces->note(inspection::happening::closed, id_, uid_);
+  if (asked_user_)
+    report_closed();
+}
+
+// -- to the user --------------------------------------------------------------
+
+bool session_port::ask_login(client_input::greeting x) {
+  client_version_ = x.connect->version;
+  uid_ = x.connect->uid;
+  if (x.json_rpc) {
+    std::lock_guard guard{mx_};
+    requests_ = std::make_unique<open_requests>();
+    requests_->add({0, std::move(x.id)});
+  }
+  auto verdict = judge_login(*x.connect);
+  asked_user_ = verdict == login_verdict::ask;
+  connect_request request{*x.connect, x.json_rpc};
+  if (asked_user_)
+    deliver({uid_, shared_from_this(), std::move(x.bytes), {request}});
+  else if (verdict == login_verdict::refuse)
+    refuse_login(errc::auth_failed);
+  return verdict != login_verdict::close;
+}
+
+std::size_t session_port::requests_left() const {
+  if (!requests_)
+    return 0;
+  std::lock_guard guard{mx_};
+  return requests_->room();
+}
+
+void session_port::hand_over(client_input::batch x, std::int64_t read_us) {
+  if (!x.requests.empty()) {
+    std::lock_guard guard{mx_};
+    for (auto& request : x.requests)
+      requests_->add(std::move(request));
+  }
+  if (!x.cut.acks.empty())
+    acknowledge_all(x.cut.acks);
+  if (!x.cut.events.empty())
+    deliver({uid_, shared_from_this(), std::move(x.cut.bytes),
+             std::move(x.cut.events)},
+            read_us);
+}
+
+void session_port::deliver(user_batch x, std::int64_t read_us) {
+  auto events = static_cast<std::int64_t>(x.events.size());
+  auto answer = [](user_batch& batch, errc outcome) {
+    if (outcome != errc::none) // else the user answers
+      static_cast<session_port&>(*batch.from).on_failure(batch, outcome);
+  };
+  loop_->options().traces->read(id_, x, read_us);
+  loop_->options().deliver(
+    std::make_shared<user_delivery>(std::move(x), events, answer));
+}
+
+void session_port::report_closed() {
+  deliver({uid_, shared_from_this(), {}, {session_closed{}}});
+}
+
+/// Nobody has taken the batch: answers for the user. Any thread.
+void session_port::on_failure(const user_batch& x, errc outcome) {
+  auto& first = x.events.front();
+  if (std::holds_alternative<session_closed>(first))
+    loop_->report_later(shared_from_this());
+  else if (std::holds_alternative<connect_request>(first))
+    refuse_login(outcome);
+  else
+    answer_all(x, outcome);
+}
+
+void session_port::answer_all(const user_batch& x, errc outcome) {
+  auto why = wire::reason_of(outcome);
+  auto& traces = *loop_->options().traces;
+  auto who = identity();
+  auto ws = transport().websocket;
+  auto request = [&](std::uint32_t number) {
+    return who->json_rpc ? take_request(number) : std::string{};
+  };
+  byte_vector out;
+  std::size_t sends = 0;
+  std::size_t subs = 0;
+  for (auto& e : x.events) {
+    if (auto* f = std::get_if<wire::send_frame>(&e)) {
+      auto id = loop_->options().next_message_id();
+      auto ack = sendack_of(*f, id, why);
+      traces.refused(id_, f->client_seq, id, outcome);
+      append_frame(*who, ws, ack, out, request(f->client_seq));
+      ++sends;
+    } else if (auto* sub = std::get_if<sub_request>(&e)) {
+      append_frame(*who, ws, answer_to(sub->frame, why), out,
+                   request(sub->number));
+      ++subs;
+    } else if (auto* recvack = std::get_if<wire::recvack_frame>(&e)) {
+      acknowledge_all({static_cast<message_id>(recvack->message_id)});
+    } else if (std::holds_alternative<wire::ping_frame>(e)) {
+      append_frame(*who, ws, wire::pong_frame{}, out, request(0));
+    }
+  }
+  if (!out.empty())
+    send(shared_bytes{std::move(out)}, shared_from_this());
+  loop_->stats().add(counter::sends_refused, sends);
+  answered(sends + subs);
+}
+
+void session_port::refuse_login(errc why) {
+  loop_->stats().add(counter::logins_refused);
+  if (refused_in_silence(why, requests_ != nullptr))
+    return refuse(why, {});
+  wire::connack_frame f;
+  f.has_server_version = client_version_ > 3;
+  f.server_version = std::min(client_version_, wire::latest_version);
+  f.reason = static_cast<std::uint8_t>(wire::reason_of(why));
+  f.node_id = loop_->options().node;
+  auto ws = transport().websocket;
+  refuse(why, requests_ ? encoded_text(take_request(0), ws, f)
+                        : encoded_frame(f.server_version, ws, f));
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,78 @@
+#include "actors/net/byte_stream.hpp"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <string>
+#include <sys/socket.h>
+#include <unistd.h>
+
+namespace jindou::actors {
+namespace {
+
+struct byte_stream_test : testing::Test {
+  using verdict = byte_stream::verdict;
+
+  byte_stream_test() {
+    EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
+    ours = byte_stream{ends[0]};
+    peer = byte_stream{ends[1]};
+  }
+
+  ~byte_stream_test() override {
+    ::close(ends[0]);
+    ::close(ends[1]);
+  }
+
+  std::string queue(std::size_t n, char c) {
+    ours.queue().emplace_back(byte_vector(n, static_cast<std::byte>(c)));
+    return std::string(n, c);
+  }
+
+  std::string write_and_hear_all() {
+    std::string res;
+    for (;;) {
+      blocks += ours.write().blocks;
+      auto x = peer.read(buffer);
+      if (x.what != verdict::done)
+        return res;
+      res += as_text(byte_span{buffer}.first(x.bytes));
+    }
+  }
+
+  int ends[2] = {-1, -1};
+  byte_stream ours{-1};
+  byte_stream peer{-1};
+  std::array<std::byte, 50'000> buffer{};
+  std::size_t blocks = 0;
+};
+
+TEST_F(byte_stream_test, goes_on_where_a_full_socket_has_stopped_it) {
+  std::string all;
+  for (std::size_t i = 1; i <= 500; ++i)
+    all += queue(i * 17, static_cast<char>('a' + i % 26));
+  EXPECT_TRUE(write_and_hear_all() == all);
+  EXPECT_EQ(blocks, 500U);
+  EXPECT_TRUE(ours.queue().empty());
+}
+
+TEST_F(byte_stream_test, drops_no_block_that_is_half_on_the_wire) {
+  auto first = queue(8 << 20, 'a');
+  queue(3, 'b');
+  ASSERT_EQ(ours.write().what, verdict::again_write);
+  auto dropped = ours.drop_unwritten();
+  EXPECT_EQ(dropped.bytes, 3U);
+  EXPECT_EQ(dropped.blocks, 1U);
+  EXPECT_TRUE(write_and_hear_all() == first);
+}
+
+TEST_F(byte_stream_test, tells_silence_from_the_end) {
+  EXPECT_EQ(peer.read(buffer).what, verdict::again);
+  ours.end();
+  EXPECT_EQ(peer.read(buffer).what, verdict::closed);
+  queue(1, 'a');
+  EXPECT_EQ(ours.write().what, verdict::broken) << "and no SIGPIPE";
+}
+
+} // namespace
+} // namespace jindou::actors
