@@ -24,14 +24,14 @@ public:
   /// Goes by other bounds from now on; who is in stays.
   void change(std::size_t connections_max, std::size_t per_address_max);
 
-  /// Takes a place. False: one of the bounds is reached.
+  /// Counts a connection. False: one of the bounds is reached.
   bool enter(const origin& from);
 
   /// Counts a connection for another address. False: the bound of that one is
   /// reached; nothing changes.
   bool move(const origin& from, const origin& to);
 
-  /// Gives a place back.
+  /// Counts it no more.
   void leave(const origin& from);
 
   std::size_t count() const;

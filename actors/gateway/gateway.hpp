@@ -17,7 +17,7 @@ class io_loop;
 class listener;
 struct gateway_state;
 
-/// The door for clients: io threads and the addresses they listen on. Made,
+/// Where clients connect: io threads and the addresses they listen on. Made,
 /// started and stopped by one thread, the node's.
 class gateway {
 public:
@@ -46,7 +46,7 @@ public:
   /// Open connections.
   std::size_t connection_count() const;
 
-  /// Closes the doors; connections go on.
+  /// Closes the listeners; connections go on.
   void stop_accepting();
 
   /// Reads no more from any client; what they are owed is still written.

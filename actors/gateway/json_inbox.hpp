@@ -29,8 +29,8 @@ public:
   /// CONNECT and PINGs that may be unanswered.
   static constexpr std::size_t others_max = 64;
 
-  /// Places that are free for requests without a number.
-  std::size_t room() const {
+  /// How many more requests without a number may be open.
+  std::size_t others_left() const {
     return others_max - others_.size();
   }
 
@@ -95,7 +95,7 @@ private:
   std::uint32_t next_number();
 
   wire::jsonrpc::scanner scanner_;
-  /// A SEND or SUB for which there was no room. What came behind it waits, too.
+  /// A SEND or SUB that was beyond the window. What came behind it waits, too.
   std::optional<wire::jsonrpc::request> held_;
   std::uint32_t last_number_ = 0;
 };

@@ -282,7 +282,7 @@ std::size_t session_port::requests_left() const {
   if (!requests_)
     return 0;
   std::lock_guard guard{mx_};
-  return requests_->room();
+  return requests_->others_left();
 }
 
 void session_port::hand_over(client_input::batch x, std::int64_t read_us) {

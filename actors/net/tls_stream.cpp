@@ -28,9 +28,9 @@ int tls_stream::on_write(BIO* bio, const char* from, int size) {
 int tls_stream::on_read(BIO* bio, char* to, int size) {
   auto* end = static_cast<wire_end*>(BIO_get_data(bio));
   BIO_clear_retry_flags(bio);
-  auto room = static_cast<std::size_t>(size);
+  auto wanted = static_cast<std::size_t>(size);
   if (auto left = end->early.size() - end->early_at; left > 0) {
-    auto n = std::min(left, room);
+    auto n = std::min(left, wanted);
     std::memcpy(to, end->early.data() + end->early_at, n);
     end->early_at += n;
     if (n == left)
@@ -39,7 +39,7 @@ int tls_stream::on_read(BIO* bio, char* to, int size) {
       end->early_at = 0;
     return static_cast<int>(n);
   }
-  auto n = ::recv(end->socket, to, room, MSG_DONTWAIT);
+  auto n = ::recv(end->socket, to, wanted, MSG_DONTWAIT);
   if (n < 0 && (errno == EAGAIN || errno == EINTR))
     BIO_set_retry_read(bio);
   end->ended = n == 0 && size > 0;

@@ -37,7 +37,7 @@ constexpr std::size_t head_size(std::size_t payload) {
   return payload < 126 ? 2 : payload <= 0xffff ? 4 : head_bytes_max;
 }
 
-/// Writes the head of a whole unmasked message to `to`, which has room for
+/// Writes the head of a whole unmasked message to `to`, which has space for
 /// `head_size(payload)` bytes.
 void write_head(opcode op, std::size_t payload, std::byte* to);
 

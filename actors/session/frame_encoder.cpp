@@ -12,7 +12,7 @@ namespace jindou::actors {
 
 namespace {
 
-/// Head room that fits nearly all frames, so that they are moved only if they
+/// Headroom that fits nearly all frames, so that they are moved only if they
 /// are shorter than 126 or longer than 65,535 bytes.
 constexpr std::size_t usual_head = 4;
 

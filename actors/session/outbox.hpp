@@ -22,7 +22,7 @@ public:
   };
 
   /// Adds a block of whole frames. Before `open` it waits behind what comes
-  /// with that. While nothing waits, one block of any size has room.
+  /// with that. While nothing waits, one block of any size fits.
   verdict push(shared_bytes frames, std::size_t weight_max);
 
   /// Adds a block beyond the bound: the last words of a connection.

@@ -25,7 +25,7 @@ bool session_table::remove(const session_ptr& x) {
   auto who = x->identity();
   if (!who)
     return false;
-  place at{who->uid, hash_of(who->uid)};
+  hashed_uid at{who->uid, hash_of(who->uid)};
   auto& where = shard_of(at);
   std::lock_guard guard{where.mx};
   auto user = where.users.find(at);
@@ -39,7 +39,7 @@ bool session_table::remove(const session_ptr& x) {
 
 void session_table::append_sessions(std::string_view uid,
                                     std::vector<session_ptr>& out) const {
-  place at{uid, hash_of(uid)};
+  hashed_uid at{uid, hash_of(uid)};
   auto& where = shard_of(at);
   std::lock_guard guard{where.mx};
   if (auto user = where.users.find(at); user != where.users.end())
@@ -47,7 +47,7 @@ void session_table::append_sessions(std::string_view uid,
 }
 
 bool session_table::contains(std::string_view uid) const {
-  place at{uid, hash_of(uid)};
+  hashed_uid at{uid, hash_of(uid)};
   auto& where = shard_of(at);
   std::lock_guard guard{where.mx};
   return where.users.find(at) != where.users.end();
@@ -87,12 +87,12 @@ void session_table::for_each(
 }
 
 /// The map uses the low bits of the hash, the choice of the shard the high.
-const session_table::shard& session_table::shard_of(const place& x) const {
+const session_table::shard& session_table::shard_of(const hashed_uid& x) const {
   static_assert(shard_count == 64 && sizeof(std::size_t) == 8);
   return shards_[x.hash >> 58];
 }
 
-session_table::shard& session_table::shard_of(const place& x) {
+session_table::shard& session_table::shard_of(const hashed_uid& x) {
   return const_cast<shard&>(std::as_const(*this).shard_of(x));
 }
 

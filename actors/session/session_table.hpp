@@ -47,7 +47,7 @@ private:
   static constexpr std::size_t shard_count = 64;
 
   /// A uid and its hash, computed once per call.
-  struct place {
+  struct hashed_uid {
     std::string_view uid;
     std::size_t hash = 0;
   };
@@ -59,7 +59,7 @@ private:
     std::size_t operator()(std::string_view uid) const {
       return hash_of(uid);
     }
-    std::size_t operator()(const place& x) const {
+    std::size_t operator()(const hashed_uid& x) const {
       return x.hash;
     }
   };
@@ -69,10 +69,10 @@ private:
     bool operator()(std::string_view x, std::string_view y) const {
       return x == y;
     }
-    bool operator()(std::string_view x, const place& y) const {
+    bool operator()(std::string_view x, const hashed_uid& y) const {
       return x == y.uid;
     }
-    bool operator()(const place& x, std::string_view y) const {
+    bool operator()(const hashed_uid& x, std::string_view y) const {
       return x.uid == y;
     }
   };
@@ -85,8 +85,8 @@ private:
     std::size_t session_count = 0;
   };
 
-  const shard& shard_of(const place& x) const;
-  shard& shard_of(const place& x);
+  const shard& shard_of(const hashed_uid& x) const;
+  shard& shard_of(const hashed_uid& x);
 
   std::array<shard, shard_count> shards_;
 };

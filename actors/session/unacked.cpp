@@ -9,7 +9,7 @@ namespace {
 
 constexpr message_id nothing = 0;
 
-/// Free places at the front that are worth moving the rest for.
+/// Free cells at the front that are worth moving the rest for.
 constexpr std::size_t slack = 16;
 
 } // namespace
@@ -29,7 +29,7 @@ std::size_t unacked::remember(unacked_recv x) {
 std::size_t unacked::forget_beyond(std::size_t bytes_max) {
   std::size_t forgotten = 0;
   for (; count_ > 1 && (count_ > max_ || bytes_ > bytes_max); ++forgotten) {
-    release(head_); // never a free place
+    release(head_); // never a free cell
     trim();
   }
   return forgotten;
@@ -76,7 +76,7 @@ std::vector<unacked_recv> unacked::take_due(std::int64_t before_ms,
   return due;
 }
 
-/// The nearest RECV in front of a place.
+/// The nearest RECV in front of a cell.
 const unacked_recv* unacked::before(std::size_t at) const {
   while (at > head_ && ids_[at - 1] == nothing)
     --at;
@@ -90,7 +90,7 @@ const unacked_recv* unacked::behind(std::size_t at) const {
   return at < ids_.size() ? &recvs_[at] : nullptr;
 }
 
-/// Frees a place, and with the last RECV of a run the bytes of its block.
+/// Frees a cell, and with the last RECV of a run the bytes of its block.
 unacked_recv unacked::release(std::size_t at) {
   auto gone = std::exchange(recvs_[at], {});
   ids_[at] = nothing;
@@ -108,7 +108,7 @@ unacked_recv unacked::release(std::size_t at) {
   return gone;
 }
 
-/// Keeps `head_` at the oldest RECV and the free places fewer than the rest.
+/// Keeps `head_` at the oldest RECV and the free cells fewer than the rest.
 void unacked::trim() {
   if (count_ == 0) {
     ids_.clear();

@@ -61,7 +61,7 @@ private:
   void trim();
 
   // Two lists side by side, so that a search walks over ids alone. 0 marks a
-  // place that is free; everything before `head_` is.
+  // cell that is free; everything before `head_` is.
   std::vector<message_id> ids_;
   std::vector<unacked_recv> recvs_;
   std::size_t head_ = 0;

@@ -46,7 +46,7 @@ TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
   options.outbox_bytes_max = 1 << 20;
   options.close_grace = 10s; // the client reads on in time
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
   auto block = large_recv();
   std::size_t pushed = 0;
@@ -74,11 +74,11 @@ TEST_F(gateway_backlog_test, bounds_what_waits_for_all_clients_together) {
   options.close_grace = 30ms;
   options.outbox_bytes_max = 64 << 20;
   start();
-  test_client deaf{door->tcp_address()};
+  test_client deaf{server->tcp_address()};
   auto slow = log_in_deaf(deaf);
   auto block = large_recv();
   ASSERT_NO_FATAL_FAILURE(back_up(slow));
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("quick");
   auto quick = session_of("quick");
   auto all = actors::recv_memory::make(1'000'001);
@@ -99,7 +99,7 @@ TEST_F(gateway_backlog_test, bounds_what_waits_for_all_clients_together) {
 TEST_F(gateway_backlog_test, pushes_nothing_again_that_still_waits) {
   options.outbox_bytes_max = 64 << 20;
   start();
-  test_client deaf{door->tcp_address()};
+  test_client deaf{server->tcp_address()};
   auto slow = log_in_deaf(deaf);
   slow->remember({7, {}, 1'000, 0, 0});
   while (slow->take_due(1'000, 2'000, 5).empty())
@@ -117,7 +117,7 @@ TEST_F(gateway_backlog_test,
       x->answer(errc::busy);
   };
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   auto session = session_of("wukong");
   session->remember({7, {}, 1'000, 0, 0});
@@ -134,7 +134,7 @@ TEST_F(gateway_backlog_test, a_kicked_slow_reader_gets_its_last_words) {
   options.outbox_bytes_max = 64 << 20; // more than all sockets take
   options.close_grace = 10s;
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
   auto block = large_recv();
   ASSERT_NO_FATAL_FAILURE(back_up(from));
@@ -156,7 +156,7 @@ TEST_F(gateway_backlog_test, cuts_off_a_reader_that_never_reads) {
   options.outbox_bytes_max = 1 << 20;
   options.close_grace = 30ms;
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
   shared_bytes block{byte_vector(100'000)};
   while (from->send(block, from) != session::pushed::closed)
@@ -167,7 +167,7 @@ TEST_F(gateway_backlog_test, cuts_off_a_reader_that_never_reads) {
 TEST_F(gateway_backlog_test, resumes_writing_when_the_client_reads_on) {
   options.outbox_bytes_max = 64 << 20;
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
   constexpr std::uint32_t n = 300; // 30 MB: more than both sockets hold
   std::string payload(100'000, 'x');

@@ -89,8 +89,8 @@ class beside_a_flood_test : public gateway_bulk_test {
 protected:
   void SetUp() override {
     gateway_bulk_test::SetUp();
-    flooder = std::make_unique<test_client>(door->tcp_address());
-    other = std::make_unique<test_client>(door->tcp_address());
+    flooder = std::make_unique<test_client>(server->tcp_address());
+    other = std::make_unique<test_client>(server->tcp_address());
     flooder->login("flooder");
     other->login("other");
     flood(*flooder, 60);
@@ -119,8 +119,8 @@ TEST_F(beside_a_flood_test, holds_back_a_flood_and_nobody_else) {
 TEST_F(gateway_bulk_test, lets_a_flood_go_when_there_is_nobody_to_protect) {
   auto bounds = options.bounds;
   bounds.node_window = 100;
-  door->change_limits(bounds);
-  test_client one{door->tcp_address()};
+  server->change_limits(bounds);
+  test_client one{server->tcp_address()};
   one.login("one");
   flood(one, 60); // its first SEND is that of one who sends now and then
   see_waits(1);
@@ -130,9 +130,9 @@ TEST_F(gateway_bulk_test, lets_a_flood_go_when_there_is_nobody_to_protect) {
 TEST_F(gateway_bulk_test, takes_for_a_flood_who_sends_all_the_time) {
   auto bounds = options.bounds;
   bounds.node_window = 100; // room enough for who is none
-  door->change_limits(bounds);
-  test_client one{door->tcp_address()};
-  test_client other{door->tcp_address()};
+  server->change_limits(bounds);
+  test_client one{server->tcp_address()};
+  test_client other{server->tcp_address()};
   one.login("one");
   other.login("other");
   // A few small SENDs at a time, and each time five more than there is room for
@@ -153,8 +153,8 @@ TEST_F(gateway_bulk_test, takes_for_a_flood_who_sends_all_the_time) {
 }
 
 TEST_F(gateway_bulk_test, lets_floods_take_turns) {
-  test_client one{door->tcp_address()};
-  test_client two{door->tcp_address()};
+  test_client one{server->tcp_address()};
+  test_client two{server->tcp_address()};
   one.login("one");
   two.login("two");
   flood(one, 60);
@@ -172,8 +172,8 @@ TEST_F(gateway_bulk_test, lets_floods_take_turns) {
 }
 
 TEST_F(gateway_bulk_test, gives_the_room_of_a_session_that_is_gone_to_others) {
-  auto gone = std::make_unique<test_client>(door->tcp_address());
-  test_client two{door->tcp_address()};
+  auto gone = std::make_unique<test_client>(server->tcp_address());
+  test_client two{server->tcp_address()};
   gone->login("gone");
   two.login("two");
   flood(*gone, 60);
@@ -183,7 +183,7 @@ TEST_F(gateway_bulk_test, gives_the_room_of_a_session_that_is_gone_to_others) {
   auto session = session_of("gone");
   session->close(wire::reason::connect_kick, "", std::chrono::milliseconds{0});
   gone.reset();
-  poll_until([&] { return door->connection_count() == 1; });
+  poll_until([&] { return server->connection_count() == 1; });
   session->answered(20); // the log knows nothing of sockets
   wait_until([&] { return sends_of("two") == 21; });
   EXPECT_EQ(sends_now_of("gone"), 21U);
@@ -192,7 +192,7 @@ TEST_F(gateway_bulk_test, gives_the_room_of_a_session_that_is_gone_to_others) {
 TEST_F(beside_a_flood_test, goes_by_another_bound_when_told_to) {
   auto bounds = options.bounds;
   bounds.bulk_window = 30;
-  door->change_limits(bounds);        // seen at the next sweep
+  server->change_limits(bounds);      // seen at the next sweep
   session_of("flooder")->answered(6); // 14 are left: room for a batch by now
   wait_until([&] { return sends_of("flooder") == 37; });
 }

@@ -235,12 +235,12 @@ gateway_fixture::gateway_fixture() {
 }
 
 gateway_fixture::~gateway_fixture() {
-  door.reset();
+  server.reset();
 }
 
 void gateway_fixture::start() {
-  door = std::make_unique<actors::gateway>(options);
-  ASSERT_EQ(door->start(), "");
+  server = std::make_unique<actors::gateway>(options);
+  ASSERT_EQ(server->start(), "");
 }
 
 namespace {

@@ -116,7 +116,7 @@ protected:
 
   actors::gateway_options options;
   actors::session_table table;
-  std::unique_ptr<actors::gateway> door;
+  std::unique_ptr<actors::gateway> server;
 
 private:
   void deliver(user_delivery_ptr x);

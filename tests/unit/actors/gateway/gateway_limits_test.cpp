@@ -59,9 +59,9 @@ bool is_end(const user_delivery_ptr& x) {
 TEST_F(gateway_limits_test, closes_who_says_nothing) {
   options.hello_timeout = 60ms;
   start();
-  test_client tcp{door->tcp_address()};
+  test_client tcp{server->tcp_address()};
   EXPECT_GE(life_of(tcp), 50ms);
-  test_client ws{door->ws_address()};
+  test_client ws{server->ws_address()};
   ws.send(as_bytes("GET / HT"));
   EXPECT_GE(life_of(ws), 50ms);
   EXPECT_TRUE(batches.empty());
@@ -71,7 +71,7 @@ TEST_F(gateway_limits_test, gives_the_connect_its_time_after_a_slow_upgrade) {
   options.hello_timeout = 500ms;
   start();
   auto begin = clock_type::now();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   while (clock_type::now() < begin + 300ms)
     std::this_thread::yield();
   client.upgrade();
@@ -82,7 +82,7 @@ TEST_F(gateway_limits_test, gives_an_upgrade_no_more_time_than_a_login_has) {
   options.hello_timeout = 1h;
   options.connect_timeout = 60ms;
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   EXPECT_GE(life_of(client), 50ms);
 }
@@ -91,7 +91,7 @@ TEST_F(gateway_limits_test, closes_on_a_login_that_is_not_judged_in_time) {
   options.connect_timeout = 60ms;
   start();
   on_batch = [](const user_delivery_ptr& x) { x->answer(errc::none); };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto begin = clock_type::now();
   client.send(connect_of("wukong"));
   EXPECT_EQ(client.read_all(), ""); // a CONNACK would be final
@@ -123,12 +123,12 @@ TEST_F(gateway_limits_test, takes_what_came_in_time_though_it_looks_late) {
     }
     answer(x);
   };
-  test_client busy_one{door->tcp_address()};
+  test_client busy_one{server->tcp_address()};
   busy_one.login("busy");
   // More than the io thread hears of at once.
   std::vector<std::unique_ptr<test_client>> clients;
   for (int i = 0; i < 300; ++i)
-    clients.push_back(std::make_unique<test_client>(door->tcp_address()));
+    clients.push_back(std::make_unique<test_client>(server->tcp_address()));
   while (count(counter::connections_accepted) < 301)
     std::this_thread::yield();
   busy_one.send(wire::ping_frame{});
@@ -151,7 +151,7 @@ TEST_F(gateway_limits_test, takes_what_came_in_time_though_it_looks_late) {
 
 TEST_F(gateway_limits_test, ends_who_pings_without_end_behind_its_answers) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("u");
   auto pings = bytes_of(wire::ping_frame{});
   pings.resize(limits::idle_frames_max, pings.front());
@@ -171,7 +171,7 @@ TEST_F(gateway_limits_test, ends_who_pings_without_end_behind_its_answers) {
 
 TEST_F(gateway_limits_test, ends_who_pings_without_end_over_websocket) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("u");
   byte_vector pings;
@@ -186,8 +186,8 @@ TEST_F(gateway_limits_test, ends_who_pings_without_end_over_websocket) {
 TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
   options.conn_idle_time = 200ms;
   start();
-  test_client idle{door->tcp_address()};
-  test_client busy{door->ws_address()};
+  test_client idle{server->tcp_address()};
+  test_client busy{server->ws_address()};
   busy.upgrade();
   busy.login("busy");
   auto start = clock_type::now();
@@ -212,25 +212,25 @@ TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
 TEST_F(gateway_limits_test, closes_connections_beyond_the_bound_at_once) {
   options.bounds.connections_max = 2;
   start();
-  test_client one{door->tcp_address()};
-  test_client two{door->ws_address()};
+  test_client one{server->tcp_address()};
+  test_client two{server->ws_address()};
   one.login("one");
   two.upgrade();
-  test_client three{door->tcp_address()};
+  test_client three{server->tcp_address()};
   EXPECT_EQ(three.read_all(), "");
   EXPECT_EQ(count(counter::connections_refused), 1u);
   one.close();
   wait_until([this] { return closed_count == 1; });
-  test_client four{door->tcp_address()};
+  test_client four{server->tcp_address()};
   four.login("four");
 }
 
 TEST_F(gateway_limits_test, counts_connections_by_address) {
   options.bounds.connections_per_ip_max = 1;
   start();
-  test_client one{door->tcp_address()};
+  test_client one{server->tcp_address()};
   one.login("one");
-  test_client two{door->tcp_address()};
+  test_client two{server->tcp_address()};
   EXPECT_EQ(two.read_all(), "");
   EXPECT_EQ(count(counter::connections_refused), 1u);
 }
@@ -247,7 +247,7 @@ TEST_F(gateway_limits_test, hands_over_no_more_sends_than_the_window_allows) {
     std::lock_guard guard{mx};
     held.push_back(x);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   byte_vector bytes;
   for (std::uint32_t i = 1; i <= 10; ++i)
@@ -273,7 +273,7 @@ TEST_F(gateway_limits_test, reads_nothing_while_the_window_is_full) {
       return answer(x);
     x->answer(errc::none); // answered later
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(bytes_of(send_of(1)) + bytes_of(send_of(2)));
   wait_until([&] { return sends_seen() == 1; });
@@ -295,7 +295,8 @@ TEST_F(gateway_limits_test, answers_sends_that_no_user_takes) {
     x->answer(errc::busy);
   };
   for (auto websocket : {false, true}) {
-    test_client client{websocket ? door->ws_address() : door->tcp_address()};
+    test_client client{websocket ? server->ws_address()
+                                 : server->tcp_address()};
     if (websocket)
       client.upgrade();
     client.login("wukong");
@@ -326,7 +327,7 @@ TEST_F(gateway_limits_test, answers_what_a_dying_user_drops) {
     if (is_login(x) || is_end(x))
       return answer(x);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(send_of(5));
   wait_until([&] { return sends_seen() == 1; });
@@ -347,12 +348,12 @@ TEST_F(gateway_limits_test, reports_an_end_until_it_is_taken) {
       return x->answer(errc::busy);
     answer(x);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.close();
   wait_until([this] { return closed_count == 5; });
   EXPECT_EQ(table.session_count(), 0u);
-  EXPECT_TRUE(door->join(5s));
+  EXPECT_TRUE(server->join(5s));
   EXPECT_EQ(tries, 5);
 }
 
@@ -361,7 +362,8 @@ TEST_F(gateway_limits_test, reports_an_end_until_it_is_taken) {
 TEST_F(gateway_limits_test, says_disconnect_and_closes_after_the_linger) {
   start();
   for (auto websocket : {false, true}) {
-    test_client client{websocket ? door->ws_address() : door->tcp_address()};
+    test_client client{websocket ? server->ws_address()
+                                 : server->tcp_address()};
     if (websocket)
       client.upgrade();
     client.login("wukong");
@@ -383,7 +385,7 @@ TEST_F(gateway_limits_test, says_disconnect_and_closes_after_the_linger) {
 
 TEST_F(gateway_limits_test, serves_a_kicked_client_until_its_end_comes) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   auto from = session_of("wukong");
   from->close(wire::reason::connect_kick, "login in other device", 1h);
@@ -395,10 +397,10 @@ TEST_F(gateway_limits_test, serves_a_kicked_client_until_its_end_comes) {
   ASSERT_TRUE(f) << "it was deaf";
   EXPECT_EQ(std::get<wire::sendack_frame>(*f).client_seq, 7u);
   EXPECT_EQ(closed_count, 0u);
-  door->close_all(wire::reason::unknown, "", 0ms); // the node stops
+  server->close_all(wire::reason::unknown, "", 0ms); // the node stops
   EXPECT_EQ(client.read_all(), "");
   client.close();
-  EXPECT_TRUE(door->join(5s));
+  EXPECT_TRUE(server->join(5s));
 }
 
 TEST_F(gateway_limits_test, answers_what_a_kicked_client_had_sent_in_time) {
@@ -408,7 +410,7 @@ TEST_F(gateway_limits_test, answers_what_a_kicked_client_had_sent_in_time) {
     if (sends_in(x) == 0) // SENDs are answered later
       answer(x);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(send_of(7));
   wait_until([this] { return sends_seen() == 1; });
@@ -431,7 +433,7 @@ TEST_F(gateway_limits_test, answers_what_a_kicked_client_had_sent_in_time) {
 
 TEST_F(gateway_limits_test, closes_silently_without_a_reason) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   session_of("wukong")->close(wire::reason::unknown, "", 0ms);
   EXPECT_EQ(client.read_all(), "");
@@ -440,16 +442,16 @@ TEST_F(gateway_limits_test, closes_silently_without_a_reason) {
 TEST_F(gateway_limits_test, ends_in_order) {
   options.io_threads = 2;
   start();
-  test_client tcp{door->tcp_address()};
-  test_client ws{door->ws_address()};
+  test_client tcp{server->tcp_address()};
+  test_client ws{server->ws_address()};
   tcp.login("tcp");
   ws.upgrade();
   ws.login("ws");
-  auto address = door->tcp_address();
-  door->stop_accepting();
+  auto address = server->tcp_address();
+  server->stop_accepting();
   EXPECT_ANY_THROW(test_client{address});
-  door->stop_reading();
-  door->close_all(wire::reason::system_error, "the node stops", 0ms);
+  server->stop_reading();
+  server->close_all(wire::reason::system_error, "the node stops", 0ms);
   for (auto* client : {&tcp, &ws}) {
     auto f = client->read();
     ASSERT_TRUE(f);
@@ -457,20 +459,20 @@ TEST_F(gateway_limits_test, ends_in_order) {
     EXPECT_FALSE(client->read());
     client->close();
   }
-  EXPECT_TRUE(door->join(5s));
+  EXPECT_TRUE(server->join(5s));
   EXPECT_EQ(closed_count, 2u);
 }
 
 TEST_F(gateway_limits_test,
        cuts_off_at_the_deadline_and_outlives_its_sessions) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   auto from = session_of("wukong");
-  EXPECT_FALSE(door->join(20ms));
+  EXPECT_FALSE(server->join(20ms));
   EXPECT_EQ(client.read_all(), "");
   EXPECT_EQ(closed_count, 1u);
-  door.reset();
+  server.reset();
   EXPECT_EQ(from->send(shared_bytes{byte_vector(1)}, from),
             session::pushed::closed);
   from->answered(1);
@@ -480,7 +482,7 @@ TEST_F(gateway_limits_test,
 TEST_F(gateway_limits_test, says_why_it_cannot_listen) {
   start();
   actors::gateway_options second = options;
-  second.tcp_addr = door->tcp_address();
+  second.tcp_addr = server->tcp_address();
   auto wrong = actors::gateway{second}.start();
   EXPECT_NE(wrong.find(second.tcp_addr), std::string::npos) << wrong;
   EXPECT_NE(wrong.find("in use"), std::string::npos) << wrong;

@@ -28,7 +28,7 @@ protected:
       else
         answer(x);
     };
-    test_client client{door->tcp_address()};
+    test_client client{server->tcp_address()};
     client.login("wukong");
     say_last_words(client);
     wait_until([&] { return batches.size() == 2; });
@@ -44,7 +44,7 @@ protected:
 
 TEST_F(gateway_test, logs_in_and_answers) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(send_of(7));
   auto f = client.read();
@@ -54,7 +54,7 @@ TEST_F(gateway_test, logs_in_and_answers) {
   f = client.read();
   ASSERT_TRUE(f);
   EXPECT_TRUE(std::holds_alternative<wire::pong_frame>(*f));
-  EXPECT_EQ(door->connection_count(), 1u);
+  EXPECT_EQ(server->connection_count(), 1u);
   client.close();
   wait_until([this] { return closed_count == 1; });
   EXPECT_EQ(table.session_count(), 0u);
@@ -62,7 +62,7 @@ TEST_F(gateway_test, logs_in_and_answers) {
 
 TEST_F(gateway_test, reads_a_login_and_a_send_byte_by_byte) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   auto bytes = bytes_of(connect_of("wukong")) + bytes_of(send_of(3));
   for (auto b : bytes)
     client.send({&b, 1});
@@ -83,7 +83,7 @@ TEST_F(gateway_test, keeps_what_comes_before_the_connack) {
     else
       pending = x;
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.send(bytes_of(connect_of("wukong")) + bytes_of(send_of(1)));
   client.send(bytes_of(send_of(2)));
   wait_until([&] { return batches.size() == 1; });
@@ -109,7 +109,7 @@ TEST_F(gateway_test, puts_the_connack_before_earlier_pushes) {
     }
     answer(x);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong"); // expects the CONNACK first
   auto f = client.read();
   ASSERT_TRUE(f);
@@ -118,7 +118,7 @@ TEST_F(gateway_test, puts_the_connack_before_earlier_pushes) {
 
 TEST_F(gateway_test, makes_one_batch_of_the_frames_of_one_read) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   byte_vector bytes;
   for (std::uint32_t i = 1; i <= 20; ++i)
@@ -137,7 +137,7 @@ TEST_F(gateway_test, makes_one_batch_of_the_frames_of_one_read) {
 
 TEST_F(gateway_test, drops_frames_that_nobody_acts_on) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(bytes_of(wire::disconnect_frame{}) + bytes_of(connect_of("x"))
               + bytes_of(wire::pong_frame{}) + bytes_of(send_of(1)));
@@ -155,7 +155,7 @@ TEST_F(gateway_test, answers_a_refused_login_before_it_closes) {
       x->content.from->refuse(errc::banned, actors::encoded_frame(5, false, f));
     x->answer(errc::none);
   };
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.send(bytes_of(connect_of("wukong")) + bytes_of(send_of(1)));
   auto f = client.read();
   ASSERT_TRUE(f);
@@ -175,7 +175,7 @@ TEST_F(gateway_test, closes_on_a_login_that_no_user_takes) {
   };
   for (auto passing : {errc::busy, errc::lost, errc::stopping}) {
     why = passing;
-    test_client client{door->tcp_address()};
+    test_client client{server->tcp_address()};
     client.send(connect_of("wukong"));
     EXPECT_EQ(client.read_all(), "") << "a CONNACK would be final";
   }
@@ -185,7 +185,7 @@ TEST_F(gateway_test, closes_on_a_login_that_no_user_takes) {
 TEST_F(gateway_test, closes_without_a_word_where_the_original_does) {
   start();
   auto wordless = [this](byte_span bytes) {
-    test_client client{door->tcp_address()};
+    test_client client{server->tcp_address()};
     client.send(bytes);
     return client.read_all();
   };
@@ -198,7 +198,7 @@ TEST_F(gateway_test, closes_without_a_word_where_the_original_does) {
 
 TEST_F(gateway_test, closes_who_sends_blanks_instead_of_a_login) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.send(as_bytes(std::string(1'000, ' ')));
   client.send(as_bytes("\n\t "));
   client.send(as_bytes(std::string(2'000, ' ')));
@@ -210,7 +210,7 @@ TEST_F(gateway_test, refuses_the_device_of_the_system) {
   start();
   auto f = connect_of("wukong");
   f.device_id = "____device";
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.send(f);
   auto answer = client.read();
   ASSERT_TRUE(answer);
@@ -224,7 +224,7 @@ TEST_F(gateway_test, refuses_the_device_of_the_system) {
 
 TEST_F(gateway_test, handles_the_frames_before_a_broken_one) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   client.send(bytes_of(send_of(1)) + byte_vector{std::byte{0xf0}});
   auto f = client.read();
@@ -255,7 +255,7 @@ TEST_F(gateway_test, answered_nothing_if_the_end_came_behind_a_broken_frame) {
 
 TEST_F(gateway_test, closes_at_the_header_of_a_frame_that_is_too_long) {
   start();
-  test_client client{door->tcp_address()};
+  test_client client{server->tcp_address()};
   client.login("wukong");
   // SEND of 1,048,577 bytes
   client.send(byte_vector{std::byte{0x30}, std::byte{0x81}, std::byte{0x80},

@@ -218,7 +218,7 @@ TEST(open_requests_test, gives_each_id_back_once) {
   x.add({1, "one"});
   x.add({2, "two"});
   x.add({0, "ping"});
-  EXPECT_EQ(x.room(), open_requests::others_max - 2);
+  EXPECT_EQ(x.others_left(), open_requests::others_max - 2);
   EXPECT_EQ(x.take(2), "two");
   EXPECT_EQ(x.take(2), "");
   EXPECT_EQ(x.take(0), "connect");

@@ -78,7 +78,7 @@ using json_session_test = gateway_fixture;
 
 TEST_F(json_session_test, answers_requests_with_their_ids) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   client.say_raw(send_request("x").dump() + ping_request("y").dump()
                  + send_request("z").dump());
@@ -96,7 +96,7 @@ TEST_F(json_session_test, answers_requests_with_their_ids) {
 
 TEST_F(json_session_test, answers_subscriptions_with_their_ids) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   client.say_raw(sub_request_of("a", "subscribe").dump()
                  + ping_request("b").dump()
@@ -117,7 +117,7 @@ TEST_F(json_session_test, answers_subscriptions_with_their_ids) {
 
 TEST_F(json_session_test, reads_texts_byte_by_byte) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   auto text
     = " \r\n" + connect_request_of("wukong").dump() + send_request("x").dump();
   for (auto c : text)
@@ -128,7 +128,7 @@ TEST_F(json_session_test, reads_texts_byte_by_byte) {
 
 TEST_F(json_session_test, writes_one_text_per_websocket_message) {
   start();
-  json_client client{door->ws_address()};
+  json_client client{server->ws_address()};
   client.upgrade();
   client.websocket = true;
   client.enter("wukong");
@@ -149,7 +149,7 @@ TEST_F(json_session_test, writes_one_text_per_websocket_message) {
 
 TEST_F(json_session_test, stays_open_after_faulty_texts) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   client.say_raw(R"({"id":"1","method":"dance","params":{}} nonsense {"a":})");
   EXPECT_EQ(client.hear()["error"]["message"],
@@ -163,11 +163,11 @@ TEST_F(json_session_test, stays_open_after_faulty_texts) {
 
 TEST_F(json_session_test, keeps_the_choice_of_the_first_data) {
   start();
-  test_client binary{door->tcp_address()};
+  test_client binary{server->tcp_address()};
   binary.login("binary");
   binary.send(as_bytes(send_request("x").dump()));
   EXPECT_TRUE(binary.read()); // a brace is a PING with flags
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("text");
   client.send(bytes_of(send_of(1)));
   EXPECT_TRUE(client.hear().contains("error"));
@@ -181,7 +181,8 @@ TEST_F(json_session_test, answers_a_refused_login_with_an_error) {
     x->answer(login ? errc::busy : errc::none);
   };
   for (auto websocket : {false, true}) {
-    json_client client{websocket ? door->ws_address() : door->tcp_address()};
+    json_client client{websocket ? server->ws_address()
+                                 : server->tcp_address()};
     if (websocket)
       client.upgrade();
     client.websocket = websocket;
@@ -206,7 +207,7 @@ TEST_F(json_session_test, answers_for_a_user_that_takes_nothing) {
     else
       answer(x);
   };
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   client.say_raw(ping_request("p").dump() + send_request("s").dump());
   EXPECT_EQ(client.hear()["id"], "p");
@@ -218,7 +219,7 @@ TEST_F(json_session_test, answers_for_a_user_that_takes_nothing) {
 TEST_F(json_session_test, closes_without_a_word_before_the_login) {
   start();
   auto wordless = [this](const std::string& text) {
-    test_client client{door->tcp_address()};
+    test_client client{server->tcp_address()};
     client.send(as_bytes(text));
     return client.read_all();
   };
@@ -231,7 +232,7 @@ TEST_F(json_session_test, closes_without_a_word_before_the_login) {
 
 TEST_F(json_session_test, tells_of_a_disconnect_and_obeys_one) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   session_of("wukong")->close(wire::reason::connect_kick, "elsewhere",
                               std::chrono::milliseconds{0});
@@ -241,7 +242,7 @@ TEST_F(json_session_test, tells_of_a_disconnect_and_obeys_one) {
   EXPECT_EQ(heard["params"]["reason"], "elsewhere");
   EXPECT_EQ(client.read_all(), "");
 
-  json_client other{door->tcp_address()};
+  json_client other{server->tcp_address()};
   other.enter("bajie");
   other.say_raw(
     send_request("s").dump()
@@ -252,7 +253,7 @@ TEST_F(json_session_test, tells_of_a_disconnect_and_obeys_one) {
 
 TEST_F(json_session_test, closes_who_sends_nothing_but_faulty_texts) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   std::string faults;
   for (auto i = 0; i < 90; ++i)
@@ -274,7 +275,7 @@ TEST_F(json_session_test, closes_who_sends_nothing_but_faulty_texts) {
 
 TEST_F(json_session_test, closes_at_a_text_without_end) {
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   client.say_raw('{' + std::string(wire::jsonrpc::text_bytes_max, ' '));
   EXPECT_EQ(client.hear()["error"]["message"], "jsonrpc: text too long");
@@ -291,7 +292,7 @@ TEST_F(json_session_test, honours_the_window) {
     std::lock_guard guard{mx};
     pending.push_back(x);
   };
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.enter("wukong");
   std::string text;
   for (auto i = 1; i <= 9; ++i)
@@ -318,7 +319,7 @@ TEST_F(json_session_test, stays_on_for_the_demo_page) {
   options.demo_json_rpc = true;
   start();
   for (std::string target : {"/", "/demo", "/?demos", "/chat?a=b&demo"}) {
-    json_client client{door->ws_address()};
+    json_client client{server->ws_address()};
     client.upgrade({}, target);
     client.websocket = true;
     client.say(connect_request_of("wukong"));
@@ -329,9 +330,9 @@ TEST_F(json_session_test, stays_on_for_the_demo_page) {
 TEST_F(json_session_test, can_be_switched_off) {
   options.json_rpc = false;
   start();
-  json_client client{door->tcp_address()};
+  json_client client{server->tcp_address()};
   client.say(connect_request_of("wukong"));
   EXPECT_EQ(client.read_all(), "");
-  test_client binary{door->tcp_address()};
+  test_client binary{server->tcp_address()};
   binary.login("wukong");
 }

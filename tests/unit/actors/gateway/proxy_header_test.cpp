@@ -134,7 +134,7 @@ const std::string line_of_1{"PROXY TCP4 1.2.3.4 5.6.7.8 4711 5100\r\n"};
 
 TEST_F(proxied_login_test, drops_the_header_and_keeps_the_address) {
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   client.send(as_bytes(tcp4.substr(0, 20)));
   client.send(as_bytes(tcp4.substr(20)));
   client.login("wukong");
@@ -143,7 +143,7 @@ TEST_F(proxied_login_test, drops_the_header_and_keeps_the_address) {
 
 TEST_F(proxied_login_test, takes_header_and_login_in_one_piece) {
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   auto login = test::bytes_of(test::connect_of("wukong"));
   client.send(as_bytes(line_of_1 + std::string{as_text(login)}));
   EXPECT_TRUE(client.read());
@@ -152,11 +152,11 @@ TEST_F(proxied_login_test, takes_header_and_login_in_one_piece) {
 
 TEST_F(proxied_login_test, takes_the_header_before_json_and_websocket) {
   start();
-  test::test_client json{door->tcp_address()};
+  test::test_client json{server->tcp_address()};
   json.send(as_bytes(
     line_of_1 + R"({"id":"1","method":"connect","params":{"uid":"u"}})"));
   EXPECT_NE(json.read_text().find("result"), std::string::npos);
-  test::test_client ws{door->ws_address()};
+  test::test_client ws{server->ws_address()};
   ws.send(as_bytes(line_of_1));
   ws.upgrade();
   ws.login("wukong");
@@ -167,14 +167,14 @@ TEST_F(proxied_login_test, takes_the_header_before_json_and_websocket) {
 
 TEST_F(proxied_login_test, needs_no_header) {
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   client.login("wukong");
   EXPECT_TRUE(address_of_first().starts_with("127.0.0.1:"));
 }
 
 TEST_F(proxied_login_test, closes_after_a_broken_header) {
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   client.send(as_bytes("PROXY nonsense\r\n"));
   EXPECT_EQ(client.read_all(), "");
   EXPECT_TRUE(batches.empty());
@@ -184,12 +184,12 @@ TEST_F(proxied_login_test, believes_no_other_address) {
   options.trusted_proxies = "10.0.0.0/8";
   start();
   for (auto& header : {line_of_1, tcp4}) {
-    test::test_client client{door->tcp_address()};
+    test::test_client client{server->tcp_address()};
     client.send(as_bytes(header));
     client.send(test::connect_of("wukong"));
     EXPECT_EQ(client.read_all(), "");
   }
-  test::test_client ws{door->ws_address()};
+  test::test_client ws{server->ws_address()};
   ws.upgrade("X-Forwarded-For: 9.8.7.6\r\n");
   ws.login("wukong");
   EXPECT_TRUE(address_of_first().starts_with("127.0.0.1:"));
@@ -198,7 +198,7 @@ TEST_F(proxied_login_test, believes_no_other_address) {
 TEST_F(proxied_login_test, closes_a_proxy_that_never_says_who_it_is) {
   options.hello_timeout = std::chrono::milliseconds{50};
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   client.send(as_bytes(line_of_1.substr(0, 10)));
   EXPECT_EQ(client.read_all(), "");
 }
@@ -206,13 +206,13 @@ TEST_F(proxied_login_test, closes_a_proxy_that_never_says_who_it_is) {
 TEST_F(proxied_login_test, counts_the_client_and_not_its_proxy) {
   options.bounds.connections_per_ip_max = 1;
   start();
-  test::test_client one{door->tcp_address()};
+  test::test_client one{server->tcp_address()};
   one.send(as_bytes(line_of_1));
   one.login("one");
-  test::test_client two{door->tcp_address()};
+  test::test_client two{server->tcp_address()};
   two.send(as_bytes("PROXY TCP4 1.2.3.5 5.6.7.8 4711 5100\r\n"));
   two.login("two");
-  test::test_client three{door->tcp_address()};
+  test::test_client three{server->tcp_address()};
   three.send(as_bytes(line_of_1));
   three.send(test::connect_of("three"));
   EXPECT_EQ(three.read_all(), "");
@@ -222,7 +222,7 @@ TEST_F(proxied_login_test, counts_the_client_and_not_its_proxy) {
 TEST_F(proxied_login_test, takes_the_health_checks_of_a_balancer) {
   options.proxy_header_required = "127.0.0.1";
   start();
-  test::test_client client{door->tcp_address()};
+  test::test_client client{server->tcp_address()};
   client.send(as_bytes(signature + std::string{"\x20\0\0\0", 4}));
   client.login("wukong");
   EXPECT_TRUE(address_of_first().starts_with("127.0.0.1:"));
@@ -232,14 +232,14 @@ TEST_F(proxied_login_test, closes_on_a_balancer_without_its_header) {
   options.trusted_proxies = "";
   options.proxy_header_required = "127.0.0.0/8";
   start();
-  test::test_client named{door->tcp_address()};
+  test::test_client named{server->tcp_address()};
   named.send(as_bytes(line_of_1));
   named.login("wukong");
   EXPECT_EQ(address_of_first(), "1.2.3.4:4711");
-  test::test_client silent{door->tcp_address()};
+  test::test_client silent{server->tcp_address()};
   silent.send(test::connect_of("wukong"));
   EXPECT_EQ(silent.read_all(), "");
-  test::test_client ws{door->ws_address()};
+  test::test_client ws{server->ws_address()};
   ws.send(as_bytes("GET / HTTP/1.1\r\nHost: h\r\n"
                    "X-Forwarded-For: 6.6.6.6\r\n\r\n"));
   EXPECT_EQ(ws.read_all(), "");
@@ -253,7 +253,7 @@ TEST_F(proxied_login_test, counted_a_storm_of_clients_for_their_proxy) {
   std::vector<std::unique_ptr<test::test_client>> clients;
   for (std::size_t i = 0; i < 20; ++i)
     clients.push_back(std::make_unique<test::test_client>(
-      i % 2 == 0 ? door->tcp_address() : door->ws_address()));
+      i % 2 == 0 ? server->tcp_address() : server->ws_address()));
   for (std::size_t i = 0; i < 20; ++i) {
     auto address = "1.2.3." + std::to_string(i);
     if (i % 2 == 0)

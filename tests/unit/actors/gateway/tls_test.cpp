@@ -75,7 +75,7 @@ protected:
 TEST_F(tls_test, speaks_1_2_and_1_3) {
   start();
   for (auto version : {TLS1_2_VERSION, TLS1_3_VERSION}) {
-    tls_client client{door->tls_address(), {version}};
+    tls_client client{server->tls_address(), {version}};
     ASSERT_TRUE(client.secured());
     EXPECT_EQ(client.version(), version);
     EXPECT_EQ(client.server_name(), "first");
@@ -88,10 +88,10 @@ TEST_F(tls_test, speaks_1_2_and_1_3) {
 TEST_F(tls_test, refuses_older_versions) {
   start();
   for (auto version : {TLS1_VERSION, TLS1_1_VERSION}) {
-    tls_client client{door->tls_address(), {version}};
+    tls_client client{server->tls_address(), {version}};
     EXPECT_FALSE(client.secured());
   }
-  test_client clear{door->tls_address()};
+  test_client clear{server->tls_address()};
   clear.send(bytes_of(connect_of("wukong")));
   clear.read_all(); // perhaps an alert, then the end
   EXPECT_TRUE(batches.empty());
@@ -100,12 +100,12 @@ TEST_F(tls_test, refuses_older_versions) {
 
 TEST_F(tls_test, does_not_renegotiate_but_updates_keys) {
   start();
-  tls_client old{door->tls_address(), {TLS1_2_VERSION}};
+  tls_client old{server->tls_address(), {TLS1_2_VERSION}};
   login(old, "old");
   EXPECT_FALSE(old.renew_keys());
   wait_until([this] { return closed_count == 1; });
   EXPECT_EQ(count(counter::protocol_errors), 1u);
-  tls_client fresh{door->tls_address(), {TLS1_3_VERSION}};
+  tls_client fresh{server->tls_address(), {TLS1_3_VERSION}};
   login(fresh, "fresh");
   EXPECT_TRUE(fresh.renew_keys());
   expect_answers(fresh, 1);
@@ -113,7 +113,7 @@ TEST_F(tls_test, does_not_renegotiate_but_updates_keys) {
 
 TEST_F(tls_test, carries_large_blocks_both_ways) {
   start();
-  tls_client client{door->tls_address()};
+  tls_client client{server->tls_address()};
   login(client, "wukong");
   std::string payload(300'000, 'p');
   client.send(bytes_of(send_of(1, payload)));
@@ -127,7 +127,7 @@ TEST_F(tls_test, writes_small_records_to_who_asks_for_them) {
   start();
   tls_client::rules small;
   small.record_size = TLSEXT_max_fragment_length_512;
-  tls_client client{door->tls_address(), small};
+  tls_client client{server->tls_address(), small};
   login(client, "wukong");
   expect_pushes(client, std::string(100'000, 'p'), 30);
 }
@@ -135,7 +135,7 @@ TEST_F(tls_test, writes_small_records_to_who_asks_for_them) {
 TEST_F(tls_test, closes_on_a_slow_reader_between_two_frames) {
   options.outbox_bytes_max = 1 << 20;
   start();
-  tls_client client{door->tls_address()};
+  tls_client client{server->tls_address()};
   login(client, "wukong");
   wire::recv_frame recv;
   std::string payload(50'000, 'p');
@@ -156,14 +156,14 @@ TEST_F(tls_test, closes_on_a_slow_reader_between_two_frames) {
 
 TEST_F(tls_test, carries_websocket_and_json) {
   start();
-  tls_client ws{door->wss_address()};
+  tls_client ws{server->wss_address()};
   ASSERT_TRUE(ws.secured());
   ws.send(as_bytes("GET / HTTP/1.1\r\nHost: h\r\nUpgrade: websocket\r\n"
                    "Connection: Upgrade\r\nSec-WebSocket-Version: 12\r\n"
                    "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"));
   EXPECT_TRUE(ws.read_all().starts_with("HTTP/1.1 426 "));
   EXPECT_TRUE(ws.ended_in_order());
-  tls_client json{door->tls_address()};
+  tls_client json{server->tls_address()};
   json.send(as_bytes(R"({"id":"1","method":"connect","params":{"uid":" "}})"));
   EXPECT_EQ(json.read_all(), "");
 }
@@ -172,7 +172,7 @@ TEST_F(tls_test, closes_who_does_not_shake_hands_in_time) {
   options.tls_handshake_timeout = 50ms;
   options.hello_timeout = 1h;
   start();
-  test_client client{door->tls_address()};
+  test_client client{server->tls_address()};
   client.send(byte_vector{std::byte{0x16}, std::byte{0x03}});
   EXPECT_EQ(client.read_all(), "");
   EXPECT_EQ(count(counter::tls_handshakes_failed), 1u);
@@ -181,7 +181,7 @@ TEST_F(tls_test, closes_who_does_not_shake_hands_in_time) {
 TEST_F(tls_test, closes_who_says_nothing_after_the_handshake) {
   options.hello_timeout = 50ms;
   start();
-  tls_client client{door->tls_address()};
+  tls_client client{server->tls_address()};
   ASSERT_TRUE(client.secured());
   EXPECT_EQ(client.read_all(), "");
 }
@@ -190,7 +190,7 @@ TEST_F(tls_test, takes_a_proxy_header_before_the_handshake) {
   options.trusted_proxies = "127.0.0.1";
   start();
   tls_client client{
-    door->tls_address(), {}, "PROXY TCP4 1.2.3.4 5.6.7.8 4711 5100\r\n"};
+    server->tls_address(), {}, "PROXY TCP4 1.2.3.4 5.6.7.8 4711 5100\r\n"};
   ASSERT_TRUE(client.secured());
   login(client, "wukong");
   std::lock_guard guard{mx};
@@ -201,7 +201,7 @@ TEST_F(tls_test, takes_a_proxy_header_before_the_handshake) {
 TEST_F(tls_test, hears_of_clients_behind_a_proxy_that_speaks_tls) {
   options.trusted_proxies = "127.0.0.1";
   start();
-  tls_client ws{door->wss_address()};
+  tls_client ws{server->wss_address()};
   ws.send(as_bytes("GET / HTTP/1.1\r\nHost: h\r\nUpgrade: websocket\r\n"
                    "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
                    "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
@@ -219,11 +219,11 @@ TEST_F(tls_test, hears_of_clients_behind_a_proxy_that_speaks_tls) {
 
 TEST_F(tls_test, takes_a_new_certificate_and_keeps_connections) {
   start();
-  tls_client before{door->tls_address()};
+  tls_client before{server->tls_address()};
   login(before, "before");
   certify("second");
-  EXPECT_EQ(door->reload_certificates(), "");
-  tls_client after{door->tls_address()};
+  EXPECT_EQ(server->reload_certificates(), "");
+  tls_client after{server->tls_address()};
   EXPECT_EQ(after.server_name(), "second");
   EXPECT_EQ(before.server_name(), "first");
   expect_answers(before, 1);
@@ -232,10 +232,10 @@ TEST_F(tls_test, takes_a_new_certificate_and_keeps_connections) {
 TEST_F(tls_test, keeps_the_old_certificate_when_the_new_one_is_bad) {
   start();
   write(options.tls_cert_file, "nonsense");
-  auto wrong = door->reload_certificates();
+  auto wrong = server->reload_certificates();
   EXPECT_TRUE(wrong.starts_with("certificate file '" + options.tls_cert_file))
     << wrong;
-  tls_client client{door->tls_address()};
+  tls_client client{server->tls_address()};
   EXPECT_EQ(client.server_name(), "first");
 }
 
@@ -261,6 +261,6 @@ TEST_F(tls_test, says_what_is_wrong_with_its_files) {
 TEST_F(tls_test, starts_with_a_certificate_that_is_over) {
   certify("over", -1); // the clock of the server may be the wrong one
   start();
-  tls_client client{door->tls_address()};
+  tls_client client{server->tls_address()};
   EXPECT_EQ(client.server_name(), "over");
 }

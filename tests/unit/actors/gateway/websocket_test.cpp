@@ -111,7 +111,7 @@ TEST(websocket_handshake_test, names_the_protocol_that_it_asks_for) {
 TEST_F(websocket_test, logs_in_and_answers_one_frame_per_message) {
   options.trusted_proxies = "127.0.0.1";
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade("X-Forwarded-For: 9.8.7.6\r\nX-Real-Port: 5\r\n");
   client.login("wukong"); // reads with the check
   client.send_message(0x82, bytes_of(send_of(1)) + bytes_of(send_of(2)));
@@ -129,10 +129,10 @@ TEST_F(websocket_test, names_a_refused_client_and_not_its_proxy) {
   options.bounds.connections_per_ip_max = 1;
   caught_lines lines;
   start();
-  test_client first{door->ws_address()};
+  test_client first{server->ws_address()};
   first.upgrade("X-Forwarded-For: [2001:db8::1]:7\r\n");
   for (auto& more : {std::string{}, usual}) {
-    test_client client{door->ws_address()};
+    test_client client{server->ws_address()};
     client.send(as_bytes(request(more + "X-Forwarded-For: 2001:db8::"
                                  + (more.empty() ? "2" : "1") + "\r\n")));
     client.read_all();
@@ -141,7 +141,7 @@ TEST_F(websocket_test, names_a_refused_client_and_not_its_proxy) {
             std::string::npos);
   EXPECT_NE(lines.wait_for("too many connections").find(" 2001:db8::1:0 "),
             std::string::npos);
-  door.reset(); // says no more
+  server.reset(); // says no more
 }
 
 TEST_F(websocket_test, says_what_a_proxy_forwards_that_is_no_address) {
@@ -151,19 +151,19 @@ TEST_F(websocket_test, says_what_a_proxy_forwards_that_is_no_address) {
   start();
   std::vector<std::unique_ptr<test_client>> clients;
   for (auto i = 0; i < 5; ++i) { // strangers to each other, for all we know
-    clients.push_back(std::make_unique<test_client>(door->ws_address()));
+    clients.push_back(std::make_unique<test_client>(server->ws_address()));
     clients.back()->upgrade("X-Forwarded-For: 1.2.3.4, unknown\r\n");
     clients.back()->login("wukong");
   }
   EXPECT_NE(lines.wait_for("[forwarded-unreadable] 127.0.0.1:")
               .find(" names its client by 'unknown', "),
             std::string::npos);
-  door.reset(); // says no more
+  server.reset(); // says no more
 }
 
 TEST_F(websocket_test, joins_fragments_and_parts_of_frames) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("wukong");
   auto bytes = byte_vector{bytes_of(send_of(1))};
@@ -183,7 +183,7 @@ TEST_F(websocket_test, joins_fragments_and_parts_of_frames) {
 
 TEST_F(websocket_test, takes_frames_that_follow_the_request_at_once) {
   start();
-  test_client plain{door->ws_address()};
+  test_client plain{server->ws_address()};
   auto f = bytes_of(connect_of("wukong"));
   auto text = request(usual);
   byte_vector message{std::byte{0x82}, static_cast<std::byte>(0x80 | f.size())};
@@ -196,7 +196,7 @@ TEST_F(websocket_test, takes_frames_that_follow_the_request_at_once) {
 
 TEST_F(websocket_test, answers_a_close_and_closes) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("wukong");
   client.send_message(0x88, as_bytes(std::string{"\x03\xe8 bye", 6}));
@@ -211,7 +211,7 @@ TEST_F(websocket_test, answers_a_close_and_closes) {
 TEST_F(websocket_test, echoed_close_codes_that_stand_on_no_wire) {
   start();
   for (auto* code : {"\x03\xed", "\x03\xee", "\x03\xf7", "\x01\x01"}) {
-    test_client client{door->ws_address()};
+    test_client client{server->ws_address()};
     client.upgrade();
     client.login("wukong");
     client.send_message(0x88, as_bytes(code)); // 1005, 1006, 1015, 257
@@ -224,11 +224,11 @@ TEST_F(websocket_test, echoed_close_codes_that_stand_on_no_wire) {
 
 TEST_F(websocket_test, says_when_the_node_goes_away) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("wukong");
-  door->stop_reading();
-  door->close_all(wire::reason::unknown, {}, 0ms);
+  server->stop_reading();
+  server->close_all(wire::reason::unknown, {}, 0ms);
   auto [first, payload] = client.read_message();
   EXPECT_EQ(first, 0x88u);
   EXPECT_EQ(payload, "\x03\xe9");
@@ -239,7 +239,7 @@ TEST_F(websocket_test, pings_who_is_quiet_so_that_proxies_keep_it) {
   options.ws_ping_time = 20ms;
   options.sweep_interval = 5ms;
   start();
-  test_client quiet{door->ws_address()};
+  test_client quiet{server->ws_address()};
   quiet.upgrade();
   quiet.login("quiet");
   for (auto i = 0; i < 3; ++i) {
@@ -248,7 +248,7 @@ TEST_F(websocket_test, pings_who_is_quiet_so_that_proxies_keep_it) {
     EXPECT_EQ(payload, "");
     quiet.send_message(0x8a, {});
   }
-  test_client plain{door->tcp_address()};
+  test_client plain{server->tcp_address()};
   plain.login("plain");
   quiet.read_message(); // another one: time has passed for both
   quiet.read_message();
@@ -260,7 +260,7 @@ TEST_F(websocket_test, pings_who_is_quiet_so_that_proxies_keep_it) {
 
 TEST_F(websocket_test, closes_with_1002_after_what_came_before) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("wukong");
   client.send_message(0x82, bytes_of(send_of(1)));
@@ -274,7 +274,7 @@ TEST_F(websocket_test, closes_with_1002_after_what_came_before) {
 
 TEST_F(websocket_test, answers_a_bad_request_and_closes) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.send(as_bytes("GET / HTTP/1.1\r\nHost: h\r\n\r\n"));
   EXPECT_TRUE(client.read_all().starts_with("HTTP/1.1 400 "));
   EXPECT_TRUE(batches.empty());
@@ -282,7 +282,7 @@ TEST_F(websocket_test, answers_a_bad_request_and_closes) {
 
 TEST_F(websocket_test, answers_the_last_ping_of_a_read) {
   start();
-  test_client client{door->ws_address()};
+  test_client client{server->ws_address()};
   client.upgrade();
   client.login("wukong");
   byte_vector pings;
