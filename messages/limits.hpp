@@ -38,15 +38,10 @@ constexpr std::size_t frames_per_batch_max = 100;
 /// Unanswered SENDs and SUBs of one session; beyond it the socket is not read.
 constexpr std::size_t session_window = 64;
 
-/// Unanswered SENDs that all sessions of a node share while many send: each
-/// may have its part of them, and never fewer than `session_window_min`.
+/// Unanswered SENDs of all sessions that send all the time or faster than they
+/// are served: while nobody else sends, and the most beside others
+/// (actors/gateway/README.md).
 constexpr std::size_t node_window = 2'000;
-constexpr std::size_t session_window_min = 4;
-
-/// Of the SENDs of all sessions that send all the time or faster than they are
-/// served, at most so many are under way together: what more of them waited
-/// here would be in front of everybody's. They are fewer when the others wait
-/// for them, and `node_window` while nobody else sends.
 constexpr std::size_t bulk_window = 1'000;
 
 /// PINGs, and frames that ask for nothing, of one session in one second.

@@ -50,7 +50,7 @@ constexpr std::array<counter_info, counters> infos{{
   {"jindou_recvs_forgotten_total",
    "RECVs without RECVACK that had no room any more."},
   {"jindou_turns_put_off_total",
-   "Reads and writes of busy connections that waited for those of others."},
+   "Steps of TLS handshakes that waited for other connections."},
   {"jindou_bulk_waits_total",
    "Times a connection that sends very much waited for its turn."},
   {"jindou_user_queue_full_total", "Batches refused by a full user queue."},
