@@ -27,9 +27,17 @@ using group_id = std::uint32_t;
 /// Number of a node, 1 to 1023 (10 bits of a message_id).
 using node_id = std::uint32_t;
 
-/// Number of a client connection, counted per node and never repeated within
-/// one run of the process.
+/// Number of a client connection, unique in a cluster and over restarts. Too
+/// large for a double. 0 = none.
 using connection_id = std::uint64_t;
+
+/// Returns the id of the `count`th connection since start `boot` of a node.
+/// Shape: node 10 bits, boot 18, count 36; the last two wrap.
+constexpr connection_id connection_id_of(node_id node, std::uint64_t boot,
+                                         std::uint64_t count) {
+  return std::uint64_t{node} << 54 | (boot & 0x3'ffff) << 36
+         | (count & 0xf'ffff'ffff);
+}
 
 /// Kinds of channel as they stand on the wire. Never renumber.
 namespace channel_type {

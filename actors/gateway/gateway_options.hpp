@@ -10,6 +10,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -19,7 +20,7 @@ namespace jindou::actors {
 struct gateway_limits {
   std::size_t connections_max = 100'000;
   std::size_t connections_per_ip_max = 100'000;
-  /// Unanswered SENDs of one session, and of all.
+  /// Unanswered SENDs of one session, and of all floods.
   std::size_t session_window = limits::session_window;
   std::size_t node_window = limits::node_window;
   /// Of those of all sessions that send all the time or faster than they are
@@ -81,8 +82,9 @@ struct gateway_options {
   /// How long a client has to read the last words and close its side.
   std::chrono::milliseconds close_grace{1'000};
 
-  /// For the CONNACK of a refused login.
+  /// This node and how often it has started, for the ids of connections.
   node_id node = 1;
+  std::uint64_t boot = 0;
 
   /// Takes a batch to its user; must not block. Required.
   std::function<void(user_delivery_ptr)> deliver;

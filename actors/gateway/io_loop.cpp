@@ -89,8 +89,10 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
 
 void io_loop::adopt(socket_type socket, const asio::ip::tcp::endpoint& peer,
                     listener_kind kind) {
-  auto x = std::make_shared<client_session>(
-    shared_from_this(), ++state_->last_id, std::move(socket), peer, kind);
+  auto id
+    = connection_id_of(options().node, options().boot, ++state_->accepted);
+  auto x = std::make_shared<client_session>(shared_from_this(), id,
+                                            std::move(socket), peer, kind);
   asio::post(context_, [this, x] {
     x->index = sessions_.size();
     sessions_.push_back(x);

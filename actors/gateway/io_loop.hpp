@@ -76,7 +76,7 @@ struct gateway_state {
   std::atomic<std::size_t> node_window;
   std::atomic<std::size_t> bulk_window;
   std::atomic<std::size_t> recv_bytes_max;
-  std::atomic<connection_id> last_id{0};
+  std::atomic<std::uint64_t> accepted{0}; // connections
   /// When somebody last sent who does so now and then. Steady clock.
   std::atomic<std::int64_t> others_sent_ms{-1'000'000};
   /// Whom a new connection of `peer` counts for: the client, of whom we hear

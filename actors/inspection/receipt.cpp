@@ -82,7 +82,7 @@ void receipt::read(const trace& x, const receipt_question& what,
 }
 
 void receipt::read_push(const trace& x, message_id id) {
-  if (!holds(x.words.subspan(1, x.words[0] & 0xffff'ffff), id))
+  if (!holds(x.words.subspan(1, x.words[0] & 0xffff), id))
     return;
   push_trace in{x};
   pushed = true;

@@ -18,6 +18,10 @@ constexpr std::size_t names_max = 600;
 
 constexpr trace_word http_bit = trace_word{1} << 63;
 
+/// The first byte of a connection id is the same in a whole node. A record of
+/// pushes has it once, in its head, and what became of each push in its stead.
+constexpr trace_word below_first_byte = (trace_word{1} << 56) - 1;
+
 std::string_view clipped(std::string_view name) {
   return name.substr(0, traced_name_bytes);
 }
@@ -212,15 +216,17 @@ void traces::pushed(const push_content& x, std::span<const push_to> to,
     return;
   auto now = steady_us();
   auto n = ids_of(x);
+  auto first_byte = to.empty() ? 0 : to.front().to >> 56;
   auto write = [&](std::span<const push_to> part) {
-    memory_.put(happening::pushed, now, 1 + n + part.size(),
-                [&](trace_word* at) {
-                  *at++ = short_time(now - since_us) << 32 | n;
-                  write_ids(at, x, n);
-                  at += n;
-                  for (auto& one : part)
-                    *at++ = one.to | static_cast<trace_word>(one.how) << 56;
-                });
+    memory_.put(
+      happening::pushed, now, 1 + n + part.size(), [&](trace_word* at) {
+        *at++ = short_time(now - since_us) << 32 | first_byte << 16 | n;
+        write_ids(at, x, n);
+        at += n;
+        for (auto& one : part)
+          *at++ = (one.to & below_first_byte)
+                  | static_cast<trace_word>(one.how) << 56;
+      });
   };
   if (to.empty())
     write(to);
@@ -349,10 +355,11 @@ answers_trace::answers_trace(const trace& x) {
 
 push_trace::push_trace(const trace& x)
     : since_us(x.at_us - static_cast<std::int64_t>(x.words[0] >> 32)),
-      ids(x.words.subspan(1, x.words[0] & 0xffff'ffff)) {
-  constexpr auto id_bits = (trace_word{1} << 56) - 1;
+      ids(x.words.subspan(1, x.words[0] & 0xffff)) {
+  auto first_byte = x.words[0] >> 16 << 56;
   for (auto one : x.words.subspan(1 + ids.size()))
-    to.push_back({one & id_bits, static_cast<traces::push>(one >> 56)});
+    to.push_back({first_byte | (one & below_first_byte),
+                  static_cast<traces::push>(one >> 56)});
 }
 
 session_trace::session_trace(const trace& x)

@@ -19,7 +19,8 @@ namespace jindou::actors::inspection {
 constexpr std::size_t traced_name_bytes = 120;
 
 /// Names one SEND until it has its message id: connection and client seq, or
-/// what came over HTTP by its client message number.
+/// what came over HTTP by its client message number. Of the connection it has
+/// the last 31 bits: it can be compared with one, but names none.
 using trip_id = std::uint64_t;
 trip_id trip_of(connection_id from, std::uint32_t client_seq);
 trip_id trip_over_http(std::string_view client_msg_no);

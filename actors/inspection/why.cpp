@@ -48,7 +48,8 @@ cause queue_of(const passage& x) {
 }
 
 bool is_own(const handover& x, const why_facts& of) {
-  return of.way && !of.way->over_http && of.way->trip >> 32 == x.to;
+  return of.way && !of.way->over_http
+         && of.way->trip >> 32 == trip_of(x.to, 0) >> 32;
 }
 
 bool is_command(const why_facts& x) {

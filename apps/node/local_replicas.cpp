@@ -183,6 +183,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
     return store_fault(store_options.dir, store.error());
   std::unique_ptr<local_replicas> x{new local_replicas};
   x->node_ = report->node_id;
+  x->boot_ = report->boot_id;
   x->last_log_time_ = newest_log_time(*report);
   x->restored_at_ = report->restored_at;
   x->report_ = report;

@@ -48,6 +48,11 @@ public:
     return node_;
   }
 
+  /// How often the store has been started.
+  std::uint64_t boot() const {
+    return boot_;
+  }
+
   /// log_time of the newest entry of any group, milliseconds.
   std::int64_t last_log_time() const {
     return last_log_time_;
@@ -124,6 +129,7 @@ private:
   std::unique_ptr<backup_runner> backups_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
+  std::uint64_t boot_ = 0;
   std::int64_t last_log_time_ = 0;
   std::uint64_t restored_at_ = 0;
   std::uint32_t groups_ = 0;

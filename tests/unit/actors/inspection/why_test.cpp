@@ -183,6 +183,21 @@ TEST_F(why_test, tells_a_lost_connection_from_a_slow_reader) {
   EXPECT_EQ(why(), "slow reader");
 }
 
+TEST_F(why_test, follows_connections_whose_ids_need_all_bits) {
+  auto theirs = connection_id_of(1'023, 77, 0xf'0000'0005);
+  auto own = theirs + 1;
+  sender = std::make_shared<recording_session>(own, io);
+  uid = "u1";
+  open = {own, theirs};
+  accept(1, "n", id);
+  push(id, {{theirs, traces::push::too_slow}});
+  auto x = facts();
+  ASSERT_EQ(x.at->links.size(), 2U);
+  EXPECT_EQ(cause_at(x.at->links[0], x), cause::sent_by_itself);
+  EXPECT_EQ(x.at->links[1].to, theirs);
+  EXPECT_EQ(cause_at(x.at->links[1], x), cause::slow_reader);
+}
+
 TEST_F(why_test, waits_for_no_recvack_of_what_is_not_kept) {
   flags.no_persist = true;
   accept(1, "n", id);
