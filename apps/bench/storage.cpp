@@ -54,8 +54,10 @@ private:
     }
     storage::store_options x;
     x.dir = options_.data_dir;
-    x.data_groups = groups;
-    x.reserve_bytes = 0;
+    option_values chosen;
+    chosen.cluster.groups = groups;
+    chosen.storage.reserve_bytes = chosen.storage.free_bytes_min = 0;
+    x.config.replace(chosen);
     storage::start_report start;
     auto opened = storage::log_store::open(x, start);
     if (!opened) {

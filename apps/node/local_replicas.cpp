@@ -36,15 +36,8 @@ constexpr auto probe_interval = 500ms;
 
 storage::store_options store_options_of(const shared_options& config) {
   storage::store_options x;
+  x.config = config;
   x.dir = config->node.data_dir;
-  x.cache_kib = config->storage.cache_kib;
-  x.checkpoint_pages
-    = static_cast<std::uint32_t>(config->storage.checkpoint_bytes / 8'192);
-  x.node_id = config->node.id;
-  x.cluster_id = config->cluster.id;
-  x.data_groups = config->cluster.groups;
-  x.free_min = config->storage.free_bytes_min;
-  x.reserve_bytes = config->storage.reserve_bytes;
   return x;
 }
 
@@ -144,19 +137,12 @@ applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
                    std::shared_ptr<slot_versions> versions, metrics_ptr stats) {
   storage::applier_options x;
+  x.config = config;
   x.state.path = config->node.data_dir + "/store.db";
-  x.state.dedupe.records_max = config->storage.dedupe_records;
-  x.state.dedupe.age_s_max = static_cast<std::uint32_t>(
-    std::chrono::duration_cast<std::chrono::seconds>(config->storage.dedupe_age)
-      .count());
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
   x.versions = std::move(versions);
   x.counters = std::move(stats);
-  x.cut_age = std::chrono::duration_cast<std::chrono::milliseconds>(
-    config->storage.cut_age);
-  x.fold_age = std::chrono::duration_cast<std::chrono::milliseconds>(
-    config->storage.fold_age);
   x.fatal = store_failed;
   return x;
 }
@@ -196,8 +182,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.store = std::make_shared<storage::log_store>(*std::move(store));
   writer.counters = stats;
   writer.fatal = store_failed;
-  writer.linger = config->storage.linger;
-  writer.space = {store_options.free_min, store_options.reserve_bytes};
+  writer.config = config;
   writer.probe = probe_interval;
   x->health_ = writer.health;
   auto desk = writer.copies;
@@ -205,8 +190,8 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
                                                          std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
   x->backups_ = std::make_unique<backup_runner>(
-    store_options.dir, store_options.free_min, x->writer_, std::move(desk),
-    [of = x.get()] { return of->damage(); });
+    store_options.dir, config->storage.free_bytes_min, x->writer_,
+    std::move(desk), [of = x.get()] { return of->damage(); });
   auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;

@@ -62,7 +62,9 @@ struct log_store::inner {
         vote(db, "UPDATE replica SET term = ?, vote = ? WHERE rep = ?"),
         clean(db, "UPDATE store_meta SET value = ? WHERE name = 'clean_pos'"),
         forget(db, "DELETE FROM quarantine WHERE no <= ?"),
-        plan(x.checkpoint_pages, x.long_log_pages) {
+        plan(static_cast<std::uint32_t>(x.config->storage.checkpoint_bytes
+                                        / 8'192),
+             x.long_log_pages) {
     // nop
   }
 

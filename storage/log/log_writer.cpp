@@ -35,7 +35,8 @@ void log_writer_state::start(log_writer_options options) {
       options_.fatal({fault::threw, 0, 0, "exception in the log writer"});
     return caf::exit_reason::unhandled_exception;
   });
-  space_ = disk_space{options_.space};
+  auto& chosen = options_.config->storage;
+  space_ = disk_space{{chosen.free_bytes_min, chosen.reserve_bytes}};
   probe();
 }
 
@@ -143,9 +144,9 @@ std::string log_writer_state::on_status() const {
 void log_writer_state::wake() {
   if (std::exchange(awake_, true))
     return;
-  if (options_.linger.count() > 0)
-    self_->delayed_send(log_writer_actor{self_}, options_.linger,
-                        atom::flush::value);
+  if (options_.config->storage.linger.count() > 0)
+    self_->delayed_send(log_writer_actor{self_},
+                        options_.config->storage.linger, atom::flush::value);
   else
     self_->send(log_writer_actor{self_}, atom::flush::value);
 }

@@ -2,6 +2,7 @@
 
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 #include "storage/copies/copy_queue.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/log/disk_space.hpp"
@@ -28,9 +29,7 @@ struct log_writer_options {
   /// Called once when the disk failed or a handler threw, and nothing may be
   /// answered any more; the node ends the process in it.
   std::function<void(const error&)> fatal;
-  /// Wait before a flush to gather more.
-  std::chrono::nanoseconds linger{0};
-  space_limits space{};
+  shared_options config{};
   /// How often the free space is measured; 0 = never.
   std::chrono::milliseconds probe{0};
   /// Replaces the measurement, for tests.

@@ -118,7 +118,7 @@ void log_writer_state::look_at_space() {
   auto stuck = held_up_ == fault::full && works_wait();
   space_.measured(*free, options_.store->reserved(), stuck);
   if (!stuck && space_.owed() > 0 && space_.has_space_for_reserve())
-    options_.store->reserve(options_.space.reserve);
+    options_.store->reserve(options_.config->storage.reserve_bytes);
   show_space();
 }
 

@@ -36,12 +36,13 @@ result<std::vector<row_put>> identity_rows(const store_options& x) {
   auto uuid = random_name();
   if (!uuid)
     return uuid.error();
-  auto cluster = x.cluster_id.empty() ? random_name() : x.cluster_id;
+  auto cluster
+    = x.config->cluster.id.empty() ? random_name() : x.config->cluster.id;
   if (!cluster)
     return cluster.error();
   return std::vector<row_put>{
     meta_row("data_uuid", *uuid), meta_row("cluster_id", *cluster),
-    meta_row("node_id", std::int64_t{x.node_id == 0 ? 1 : x.node_id}),
+    meta_row("node_id", std::int64_t{x.config->node.id}),
     meta_row("boot_id", std::int64_t{1}),
     meta_row("clean_pos", std::int64_t{0})};
 }
@@ -69,8 +70,8 @@ result<void> make_store(connection& db, const store_options& x) {
   auto rows = identity_rows(x);
   if (!rows)
     return rows.error();
-  for (group_id group = 0; group <= x.data_groups; ++group)
-    add_replica(*rows, group, x.node_id == 0 ? 1 : x.node_id);
+  for (group_id group = 0; group <= x.config->cluster.groups; ++group)
+    add_replica(*rows, group, x.config->node.id);
   row_writer writer{db};
   for (auto& row : *rows)
     if (auto done = writer.put(row); !done)
@@ -222,10 +223,10 @@ result<void> count_boot(connection& db, start_report& report) {
 }
 
 result<void> check_identity(const store_options& x, const start_report& found) {
-  if (x.node_id != 0 && x.node_id != found.node_id)
+  if (x.config->node.id != found.node_id)
     return error{fault::foreign, 0, 0,
                  "the store belongs to node " + std::to_string(found.node_id)};
-  if (!x.cluster_id.empty() && x.cluster_id != found.cluster_id)
+  if (!x.config->cluster.id.empty() && x.config->cluster.id != found.cluster_id)
     return error{fault::foreign, 0, 0,
                  "the store belongs to cluster " + found.cluster_id};
   return {};
@@ -247,8 +248,9 @@ result<void> check_space(const data_folder& folder, const store_options& x) {
   auto free = folder.free_bytes();
   if (!free)
     return free.error();
-  auto wanted = x.free_min + x.reserve_bytes;
-  if (x.free_min == 0 || *free >= wanted)
+  auto wanted
+    = x.config->storage.free_bytes_min + x.config->storage.reserve_bytes;
+  if (x.config->storage.free_bytes_min == 0 || *free >= wanted)
     return {};
   return error{fault::full, 0, 0,
                std::to_string(*free >> 20) + " MiB are free, a new store wants "
@@ -268,12 +270,6 @@ result<std::string> random_name() {
 std::string validate(const store_options& x) {
   if (x.dir.empty())
     return "the data directory has no name";
-  if (x.node_id > 1'023)
-    return "node.id must be 1 to 1023";
-  if (x.data_groups < 1 || x.data_groups > limits::slots)
-    return "cluster.groups must be 1 to 1024";
-  if (x.checkpoint_pages < 16)
-    return "a checkpoint needs at least 16 pages";
   return {};
 }
 
@@ -283,7 +279,7 @@ result<connection> open_store(const std::string& path, const store_options& x,
   auto db = connection::open({.path = path,
                               .vfs = x.vfs,
                               .create = is_new,
-                              .cache_kib = x.cache_kib,
+                              .cache_kib = x.config->storage.cache_kib,
                               .busy_timeout = start_patience});
   if (!db && !is_new && db.error().what == fault::gone)
     return gone(path, x.sign);
@@ -364,9 +360,11 @@ result<connection> start_store(data_folder& folder, const store_options& x,
 
 bool make_reserve(data_folder& folder, const store_options& x) {
   auto free = folder.free_bytes();
-  disk_space space{{x.free_min, x.reserve_bytes}};
+  disk_space space{
+    {x.config->storage.free_bytes_min, x.config->storage.reserve_bytes}};
   space.measured(free ? *free : 0, folder.reserved());
-  return space.has_space_for_reserve() && folder.reserve(x.reserve_bytes);
+  return space.has_space_for_reserve()
+         && folder.reserve(x.config->storage.reserve_bytes);
 }
 
 } // namespace jindou::storage

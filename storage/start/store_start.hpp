@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/options.hpp"
 #include "storage/sqlite.hpp"
 
 #include <cstdint>
@@ -9,31 +10,18 @@ namespace jindou::storage {
 
 /// Everything that a store wants to be told.
 struct store_options {
+  shared_options config;
   /// The data directory; made if missing.
   std::string dir;
   /// Name of a registered VFS; empty = the system's.
   std::string vfs;
-  /// Cache of the writing connection.
-  std::uint32_t cache_kib = 65'536;
   std::uint32_t reader_cache_kib = 8'192;
-  /// Pages in the write-ahead log that make a checkpoint due: 1 MiB.
-  std::uint32_t checkpoint_pages = 128;
   /// Pages at which a checkpoint waits for the readers that keep the log from
   /// beginning anew: 64 MiB. Then at twice as many, and so on.
   std::uint32_t long_log_pages = 8'192;
-  /// Disk space held back for bad days; 0 = none.
-  std::uint64_t reserve_bytes = 256 << 20;
-  /// No new store is made with less than this free; 0 = no bound.
-  std::uint64_t free_min = 0;
   /// Pages of 8 KiB that the store may grow to, as if the disk were full then;
   /// 0 = no bound but the disk.
   std::uint32_t pages_max = 0;
-  /// 0 = what the store says; 1 in a new one.
-  jindou::node_id node_id = 0;
-  /// Empty = what the store says; random in a new one.
-  std::string cluster_id;
-  /// Groups beside the control group in a new store.
-  std::uint32_t data_groups = 32;
   /// The file which says that the store was made before, so that it is not made
   /// again when it is gone; empty = there is none. `start_store` finds it.
   std::string sign = {};

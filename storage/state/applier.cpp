@@ -32,10 +32,6 @@ std::string validate(const applier_options& x) {
     return "report, groups, versions, counters, writer and fatal are needed";
   if (x.readers.empty())
     return "at least one reader is needed";
-  if (x.cut_age.count() < 1 || x.fold_age < x.cut_age)
-    return "cut_age is at least 1 ms, fold_age at least cut_age";
-  if (x.state.dedupe.records_max == 0)
-    return "the duplicate window holds at least one record";
   return {};
 }
 
@@ -73,6 +69,10 @@ void applier_state::start(applier_options options) {
       options_.fatal({fault::threw, 0, 0, "exception in the applier"});
     return caf::exit_reason::unhandled_exception;
   });
+  auto& chosen = options_.config->storage;
+  options_.state.dedupe
+    = {chosen.dedupe_records,
+       static_cast<std::uint32_t>(whole_ms(chosen.dedupe_age) / 1'000)};
   auto opened = state_store::open(options_.state, *options_.report);
   options_.report.reset();
   if (!opened) {
@@ -84,8 +84,8 @@ void applier_state::start(applier_options options) {
     by_group_.emplace(x->group(), replicas_.size());
     replicas_.push_back({x, {}, false});
   }
-  cuts_ = cut_scheduler{replicas_.size(), options_.cut_age};
-  folds_ = fold_scheduler{replicas_.size(), options_.fold_age};
+  cuts_ = cut_scheduler{replicas_.size(), chosen.cut_age};
+  folds_ = fold_scheduler{replicas_.size(), chosen.fold_age};
   plan_tick();
 }
 
@@ -301,7 +301,7 @@ void applier_state::load_next() {
 void applier_state::plan_tick() {
   auto now = self_->clock().now();
   // A fold that is due may wait for a cut; looking now and then is enough.
-  auto soon = now + options_.cut_age / 64;
+  auto soon = now + options_.config->storage.cut_age / 64;
   std::optional<clock_type::time_point> at;
   if (next_to_load_ < replicas_.size())
     at = now;

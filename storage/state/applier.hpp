@@ -2,6 +2,7 @@
 
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/state/cut_scheduler.hpp"
 #include "storage/state/state_store.hpp"
@@ -23,6 +24,8 @@ namespace jindou::storage {
 using group_map = std::array<group_id, limits::slots>;
 
 struct applier_options {
+  shared_options config;
+  /// Its duplicate window is that of `config`.
   state_options state;
   /// What the start of the store found; only read when the applier starts.
   std::shared_ptr<const start_report> report;
@@ -31,16 +34,12 @@ struct applier_options {
   metrics_ptr counters;
   log_writer_actor writer;
   std::vector<reader_actor> readers;
-  /// Age of a change that a cut should write.
-  std::chrono::milliseconds cut_age{500};
-  /// How long the journal of a replica grows before a fold.
-  std::chrono::milliseconds fold_age{30'000};
   /// Called once when the disk failed or a handler threw, and nothing may be
   /// answered any more; the node ends the process in it.
   std::function<void(const error&)> fatal;
 };
 
-/// Says what is missing or out of its bounds; empty = nothing.
+/// Says what is missing; empty = nothing.
 std::string validate(const applier_options& x);
 
 /// Memory of the APPLIER: the applied state of its groups.

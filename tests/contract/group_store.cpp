@@ -1,6 +1,7 @@
 #include "tests/contract/group_store.hpp"
 
 #include "storage/sqlite.hpp"
+#include "tests/support/edit_options.hpp"
 
 #include <set>
 #include <tuple>
@@ -13,11 +14,12 @@ store_options small_store(const std::string& dir, const std::string& vfs) {
   store_options res;
   res.dir = dir;
   res.vfs = vfs;
-  res.reserve_bytes = 0;
-  res.cache_kib = 1'024;
-  res.data_groups = group_life::groups;
+  test::edit(res.config)->storage.reserve_bytes = 0;
+  test::edit(res.config)->storage.free_bytes_min = 0;
+  test::edit(res.config)->storage.cache_kib = 1'024;
+  test::edit(res.config)->cluster.groups = group_life::groups;
   // So that crashes meet checkpoints, too, of both kinds.
-  res.checkpoint_pages = 16;
+  test::edit(res.config)->storage.checkpoint_bytes = 128 << 10;
   res.long_log_pages = 64;
   return res;
 }

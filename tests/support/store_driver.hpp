@@ -3,6 +3,7 @@
 #include "messages/command.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/log_store.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>
@@ -20,8 +21,9 @@ class store_driver {
 public:
   explicit store_driver(const std::string& dir) {
     options.dir = dir;
-    options.reserve_bytes = 0;
-    options.cache_kib = 1'024;
+    test::edit(options.config)->storage.reserve_bytes = 0;
+    test::edit(options.config)->storage.free_bytes_min = 0;
+    test::edit(options.config)->storage.cache_kib = 1'024;
   }
 
   /// Opens the store; what was acknowledged is forgotten.

@@ -3,6 +3,7 @@
 #include "storage/log/log_store.hpp"
 #include "storage/state/apply.hpp"
 #include "storage/state/state_store.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/memory_tables.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -25,9 +26,10 @@ public:
 
   explicit twin_driver(storage::dedupe_limits limits = {}) {
     options.dir = folder.path();
-    options.reserve_bytes = 0;
-    options.cache_kib = 1'024;
-    options.data_groups = 1;
+    test::edit(options.config)->storage.reserve_bytes = 0;
+    test::edit(options.config)->storage.free_bytes_min = 0;
+    test::edit(options.config)->storage.cache_kib = 1'024;
+    test::edit(options.config)->cluster.groups = 1;
     tables.dedupe = limits;
     tables.salt = 7;
     tables.cache_kib = 1'024;

@@ -4,6 +4,7 @@
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "storage/state/applier.hpp"
+#include "tests/support/edit_options.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
@@ -67,8 +68,9 @@ small_node::store_options_of(const std::string& folder) const {
   storage::store_options x;
   x.dir = folder;
   x.vfs = disk_.vfs;
-  x.reserve_bytes = 0;
-  x.data_groups = data_groups;
+  test::edit(x.config)->storage.reserve_bytes = 0;
+  test::edit(x.config)->storage.free_bytes_min = 0;
+  test::edit(x.config)->cluster.groups = data_groups;
   return x;
 }
 
@@ -93,7 +95,8 @@ void small_node::spawn_all(const std::string& folder) {
   store_ = store;
   writer_ = system_->spawn<caf::detached>(
     storage::log_writer,
-    storage::log_writer_options{std::move(store), metrics_, fatal});
+    storage::log_writer_options{std::move(store), metrics_, fatal,
+                                store_options_of(folder).config});
   auto reader = storage::reader::open(store_options_of(folder));
   if (!reader)
     return fatal(reader.error());
@@ -116,8 +119,9 @@ void small_node::spawn_applier(const std::string& folder) {
   applying.counters = metrics_;
   applying.writer = writer_;
   applying.readers = readers_;
-  applying.cut_age = std::chrono::milliseconds{20};
-  applying.fold_age = std::chrono::milliseconds{100};
+  test::edit(applying.config)->storage.cut_age = std::chrono::milliseconds{20};
+  test::edit(applying.config)->storage.fold_age
+    = std::chrono::milliseconds{100};
   applying.fatal = [this](const storage::error& why) { on_disk_failed(why); };
   applier_ = system_->spawn<caf::detached>(storage::applier, applying);
 }

@@ -2,6 +2,7 @@
 
 #include "storage/state/applier.hpp"
 #include "tests/support/actor_fixture.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -25,7 +26,7 @@ protected:
   static constexpr group_id group = 1;
 
   applier_world() {
-    driver.options.data_groups = 1;
+    test::edit(driver.options.config)->cluster.groups = 1;
     driver.open();
     writer = sys.spawn(writer_part, this);
     reader = sys.spawn(reader_part, this);

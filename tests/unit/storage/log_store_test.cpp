@@ -1,6 +1,7 @@
 #include "messages/limits.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/sqlite.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -76,12 +77,12 @@ TEST_F(log_store_test, refuses_another_node_or_cluster_than_its_own) {
   ASSERT_TRUE(drv.store->close());
   auto options = drv.options;
   start_report report;
-  options.node_id = 2;
+  test::edit(options.config)->node.id = 2;
   auto other = log_store::open(options, report);
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().what, fault::foreign);
-  options.node_id = 1;
-  options.cluster_id = "another";
+  test::edit(options.config)->node.id = 1;
+  test::edit(options.config)->cluster.id = "another";
   other = log_store::open(options, report);
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().what, fault::foreign);
@@ -89,7 +90,7 @@ TEST_F(log_store_test, refuses_another_node_or_cluster_than_its_own) {
 
 TEST_F(log_store_test, holds_a_reserve_of_disk_space) {
   ASSERT_TRUE(drv.store->close());
-  drv.options.reserve_bytes = 1 << 20;
+  test::edit(drv.options.config)->storage.reserve_bytes = 1 << 20;
   drv.open();
   EXPECT_TRUE(drv.report.reserved);
   EXPECT_EQ(std::filesystem::file_size(folder / "reserve"), 1U << 20);
@@ -236,7 +237,7 @@ TEST_F(log_store_test, keeps_the_newest_thousand_quarantined_events) {
 
 TEST_F(log_store_test, moves_the_log_only_when_it_is_long_enough) {
   ASSERT_TRUE(drv.store->close());
-  drv.options.checkpoint_pages = 16;
+  test::edit(drv.options.config)->storage.checkpoint_bytes = 128 << 10;
   drv.open();
   ASSERT_TRUE(drv.flush({drv.append(1, {"a"})}));
   auto done = drv.store->checkpoint_if_due();
@@ -255,7 +256,7 @@ TEST_F(log_store_test, moves_the_log_only_when_it_is_long_enough) {
 
 TEST_F(log_store_test, gives_back_a_log_that_a_reader_made_long) {
   ASSERT_TRUE(drv.store->close());
-  drv.options.checkpoint_pages = 16;
+  test::edit(drv.options.config)->storage.checkpoint_bytes = 128 << 10;
   drv.options.long_log_pages = 64;
   drv.open();
   auto wal = folder / "store.db-wal";

@@ -2,6 +2,7 @@
 #include "messages/limits.hpp"
 #include "storage/log/log_writer.hpp"
 #include "tests/support/actor_fixture.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -74,8 +75,8 @@ protected:
     options.store = store;
     options.counters = counters;
     options.fatal = [this](const error& x) { failures.push_back(x.what); };
-    options.space
-      = {.free_min = 100 << 20, .reserve = drv.options.reserve_bytes};
+    options.config.replace(*drv.options.config);
+    test::edit(options.config)->storage.free_bytes_min = 100 << 20;
     options.probe = probe;
     options.free_bytes
       = [this] { return throws ? throw std::bad_alloc{} : free; };
@@ -422,7 +423,7 @@ TEST_F(log_writer_test, frees_the_reserve_when_a_write_finds_no_space) {
   stop();
   probe = 500ms;
   drv.options.pages_max = 60;
-  drv.options.reserve_bytes = 1 << 20;
+  test::edit(drv.options.config)->storage.reserve_bytes = 1 << 20;
   start();
   auto reserve = folder / "reserve";
   EXPECT_EQ(std::filesystem::file_size(reserve), 1U << 20);
@@ -500,7 +501,7 @@ TEST_F(log_writer_test, blamed_the_disk_for_what_a_handler_threw) {
 
 TEST_F(log_writer_test, checkpoints_between_flushes) {
   stop();
-  drv.options.checkpoint_pages = 16;
+  test::edit(drv.options.config)->storage.checkpoint_bytes = 128 << 10;
   start();
   self->send(aut, order({drv.append(1, {std::string(300'000, 'x')})}));
   settle();

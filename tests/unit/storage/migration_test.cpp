@@ -1,5 +1,6 @@
 #include "storage/log/log_store.hpp"
 #include "storage/schema.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -20,8 +21,9 @@ public:
   explicit former_store(const std::string& name) : name_(name) {
     options.dir = folder_.path();
     options.vfs = disk.vfs();
-    options.reserve_bytes = 0;
-    options.cache_kib = 1'024;
+    test::edit(options.config)->storage.reserve_bytes = 0;
+    test::edit(options.config)->storage.free_bytes_min = 0;
+    test::edit(options.config)->storage.cache_kib = 1'024;
     put("store.db", test::file_kind::main);
     put("store.db-wal", test::file_kind::wal);
   }

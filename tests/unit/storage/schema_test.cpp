@@ -1,5 +1,6 @@
 #include "storage/log/log_store.hpp"
 #include "storage/schema.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -75,6 +76,7 @@ TEST_F(schema_test, describes_every_table_as_it_is) {
 
 TEST_F(schema_test, gives_the_golden_store_the_tables_of_a_new_one) {
   make(golden("schema-1.sql"));
+  test::edit(drv.options.config)->node.id = 5;
   drv.open();
   drv.store.reset();
   auto list = "SELECT group_concat(replace(replace(sql, ' ', ''), char(10), "
@@ -96,6 +98,7 @@ TEST_F(schema_test, gives_the_golden_store_the_tables_of_a_new_one) {
 
 TEST_F(schema_test, opens_the_golden_store_of_schema_1) {
   make(golden("schema-1.sql"));
+  test::edit(drv.options.config)->node.id = 5;
   drv.open();
   EXPECT_FALSE(drv.report.created);
   EXPECT_EQ(drv.report.node_id, 5U);

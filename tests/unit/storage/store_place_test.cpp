@@ -1,6 +1,7 @@
 #include "storage/log/log_store.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/data_folder.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -94,7 +95,7 @@ TEST_F(store_place_test,
 }
 
 TEST_F(store_place_test, does_not_take_its_own_reserve_for_a_sign) {
-  drv.options.reserve_bytes = 1 << 20;
+  test::edit(drv.options.config)->storage.reserve_bytes = 1 << 20;
   leave_a_store();
   lose_the_store();
   expect_lost("store.made");
