@@ -134,14 +134,12 @@ actors::http::node_functions node::impl::node_functions_of() {
 
 actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
+  x.config = config_;
   auto api = configs::parse_address(config_->http.addr); // checked by configs
   auto monitor = configs::parse_address(config_->monitor.addr);
   std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
-  x.body_bytes_max = config_->http.body_bytes_max;
-  x.trusted_proxies = config_->gateway.trusted_proxies;
-  x.conversations_max = config_->conversation.user_max_count;
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.

@@ -88,7 +88,7 @@ waiting<errc> drop_answered(http_call& call, const std::string& uid,
 /// Finds the conversations that are asked for, the newest first.
 waiting<result<std::vector<listed_conversation>>>
 find_conversations(http_call& call, const conversation_sync_request& by) {
-  auto most = call.options.conversations_max;
+  auto most = call.options.config->conversation.user_max_count;
   auto needed = conversations_needed(by, most);
   newest_conversations all{by, by.only_unread ? 0 : needed};
   for (conversation_pages pages{call, by.uid};;) {

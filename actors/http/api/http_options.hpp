@@ -81,8 +81,6 @@ struct node_functions {
 
 /// Everything the HTTP side of a node is told.
 struct http_options : server_options {
-  /// Conversations that one user is told of.
-  std::size_t conversations_max = 1'000;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.

@@ -147,7 +147,7 @@ waiting<bool> http_connection::wait_for_request() {
 waiting<bool> http_connection::serve_one() {
   parser_.emplace();
   parser_->header_limit(limits::http_header_bytes_max);
-  parser_->body_limit(shared_.options.body_bytes_max);
+  parser_->body_limit(shared_.options.config->http.body_bytes_max);
   watch(shared_.options.times.header);
   auto ec = co_await read_head();
   if (ec)

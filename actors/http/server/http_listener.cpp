@@ -52,7 +52,7 @@ public:
 
   std::string open() {
     const auto& o = shared_.options;
-    auto proxies = address_list::parse(o.trusted_proxies);
+    auto proxies = address_list::parse(o.config->gateway.trusted_proxies);
     if (!proxies)
       return "trusted-proxies: " + proxies.error();
     shared_.proxies = *std::move(proxies);

@@ -2,6 +2,7 @@
 
 #include "messages/limits.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 #include "messages/result.hpp"
 
 #include <chrono>
@@ -33,15 +34,13 @@ struct time_limits {
 
 /// Where a server listens, and its bounds.
 struct server_options {
+  shared_options config;
   std::string api_address = "127.0.0.1";
   /// 0 = any free port.
-  std::uint16_t api_port = 5001;
+  std::uint16_t api_port = 0;
   std::string monitor_address = "127.0.0.1";
-  std::uint16_t monitor_port = 5300;
+  std::uint16_t monitor_port = 0;
   std::size_t connections_max = 1'024;
-  std::size_t body_bytes_max = limits::http_body_bytes_max;
-  /// Whose `X-Forwarded-For` is believed, as `address_list` reads them.
-  std::string trusted_proxies;
   time_limits times;
   metrics_ptr counters;
 };

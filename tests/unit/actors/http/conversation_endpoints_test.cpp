@@ -1,5 +1,6 @@
 // Lists of conversations, out of any number that a user has.
 
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
@@ -80,7 +81,7 @@ private:
 } // namespace
 
 TEST_F(conversation_endpoints_test, lists_the_chats_with_the_newest_messages) {
-  options.conversations_max = 3;
+  jindou::test::edit(options.config)->conversation.user_max_count = 3;
   for (int i = 2'000; i > 1'000; --i)
     has("g" + std::to_string(i), {"a"});
   EXPECT_EQ(ids(sync()), (names{"g1001", "g1002", "g1003"}));
@@ -92,7 +93,7 @@ TEST_F(conversation_endpoints_test, lists_the_chats_with_the_newest_messages) {
 
 TEST_F(conversation_endpoints_test,
        listed_chats_with_nothing_unread_as_unread) {
-  options.conversations_max = 2;
+  jindou::test::edit(options.config)->conversation.user_max_count = 2;
   has("old", {"a"});
   has("read", {"a", "a"}, 2);
   for (int i = 100; i < 900; ++i)

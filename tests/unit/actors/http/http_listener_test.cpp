@@ -1,4 +1,5 @@
 #include "tests/support/caught_lines.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
 #include <chrono>
@@ -137,14 +138,14 @@ TEST_F(http_listener_test, answers_expect_continue_before_the_body) {
 }
 
 TEST_F(http_listener_test, refuses_a_body_beyond_the_limit) {
-  options.body_bytes_max = 1000;
+  jindou::test::edit(options.config)->http.body_bytes_max = 1000;
   auto got = post("/route/batch", std::string(1001, ' '));
   EXPECT_EQ(got.status, 413u);
   EXPECT_EQ(post("/route/batch", "[]" + std::string(998, ' ')).status, 200u);
 }
 
 TEST_F(http_listener_test, refuses_a_chunked_body_beyond_the_limit) {
-  options.body_bytes_max = 1000;
+  jindou::test::edit(options.config)->http.body_bytes_max = 1000;
   auto chunk = "3e9\r\n" + std::string(1001, ' ') + "\r\n0\r\n\r\n";
   EXPECT_EQ(raw(batch("Transfer-Encoding: chunked\r\n", chunk)).status, 413u);
 }
@@ -183,7 +184,7 @@ TEST_F(http_listener_test, overlooks_the_body_of_a_get) {
 }
 
 TEST_F(http_listener_test, broke_the_pipe_of_a_large_upload_it_refused) {
-  options.body_bytes_max = 20 << 20;
+  jindou::test::edit(options.config)->http.body_bytes_max = 20 << 20;
   const std::string largest(20 << 20, 'x');
   auto answer_to = [this](const std::string& token, const std::string& body) {
     raw_client client{api()};
@@ -343,7 +344,8 @@ TEST_F(http_listener_test, refuses_a_chunk_header_without_end) {
 }
 
 TEST_F(http_listener_test, named_the_proxy_for_the_refusal_of_its_client) {
-  options.trusted_proxies = "127.0.0.1, 10.0.0.0/8";
+  jindou::test::edit(options.config)->gateway.trusted_proxies
+    = "127.0.0.1, 10.0.0.0/8";
   std::string by = "X-Forwarded-For: 192.0.2.1\r\n"
                    "x-forwarded-for: 192.0.2.7:4711, 10.0.0.2\r\n";
   EXPECT_EQ(blamed_for(text("POST", "/channel", "", by)), "192.0.2.7");
@@ -355,7 +357,7 @@ TEST_F(http_listener_test, named_the_proxy_for_the_refusal_of_its_client) {
 }
 
 TEST_F(http_listener_test, names_a_proxy_only_for_a_call_of_its_own) {
-  options.trusted_proxies = "127.0.0.1";
+  jindou::test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
   EXPECT_EQ(blamed_for(batch("", "")), "127.0.0.1");
   for (auto lines : {"X-Forwarded-For: nobody\r\n",
                      "X-Forwarded-For: 192.0.2.1\r\nX : a\r\n"})
@@ -363,7 +365,7 @@ TEST_F(http_listener_test, names_a_proxy_only_for_a_call_of_its_own) {
 }
 
 TEST_F(http_listener_test, believes_no_stranger_who_names_a_client) {
-  options.trusted_proxies = "10.0.0.0/8";
+  jindou::test::edit(options.config)->gateway.trusted_proxies = "10.0.0.0/8";
   EXPECT_EQ(blamed_for(batch("X-Forwarded-For: 192.0.2.7\r\n", "")),
             "127.0.0.1");
 }
