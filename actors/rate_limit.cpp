@@ -61,14 +61,12 @@ bool token_bucket::full(const rate& limit, std::int64_t now_ms) const {
   return filled(limit, now_ms) == 0;
 }
 
-rate_table::rate_table(rate limit, std::size_t names_max)
-    : limit_(limit), names_max_(names_max) {
+rate_table::rate_table(std::size_t names_max) : names_max_(names_max) {
   // nop
 }
 
-std::size_t rate_table::take(std::string_view name, std::size_t n,
-                             std::int64_t now_ms) {
-  auto limit = limit_.get();
+std::size_t rate_table::take(const rate& limit, std::string_view name,
+                             std::size_t n, std::int64_t now_ms) {
   if (!limit.limited())
     return n;
   std::lock_guard guard{mx_};

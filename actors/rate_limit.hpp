@@ -3,7 +3,6 @@
 #include "actors/salted_hash.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <mutex>
@@ -29,26 +28,6 @@ struct rate {
   }
 
   friend bool operator==(const rate&, const rate&) = default;
-};
-
-/// A rate that an operator changes while others go by it. Any thread.
-class live_rate {
-public:
-  explicit live_rate(rate x = {}) : value_(x) {
-    // nop
-  }
-
-  rate get() const {
-    return value_.load(std::memory_order_relaxed);
-  }
-
-  void set(rate x) {
-    value_.store(x, std::memory_order_relaxed);
-  }
-
-private:
-  std::atomic<rate> value_;
-  static_assert(std::atomic<rate>::is_always_lock_free);
 };
 
 /// A token bucket; pure, told the time. Starts full. When it meets another rate
@@ -82,20 +61,11 @@ private:
 /// full the newcomers share one bucket. Any thread.
 class rate_table {
 public:
-  rate_table(rate limit, std::size_t names_max);
+  explicit rate_table(std::size_t names_max);
 
   /// Takes up to `n` tokens of `name`. Returns how many there were.
-  std::size_t take(std::string_view name, std::size_t n, std::int64_t now_ms);
-
-  /// Says whether `take` refuses anything at all.
-  bool limited() const {
-    return limit_.get().limited();
-  }
-
-  /// Goes by another rate from now on.
-  void change(rate limit) {
-    limit_.set(limit);
-  }
+  std::size_t take(const rate& limit, std::string_view name, std::size_t n,
+                   std::int64_t now_ms);
 
   std::size_t size() const;
 
@@ -103,7 +73,6 @@ private:
   token_bucket& bucket_of(std::string_view name, const rate& limit,
                           std::int64_t now_ms);
 
-  live_rate limit_;
   const std::size_t names_max_;
   mutable std::mutex mx_;
   std::unordered_map<std::string, token_bucket, salted_hash, std::equal_to<>>

@@ -251,7 +251,7 @@ propose_fun channel_state::proposer() {
 void channel_state::note_if_made_up() {
   self_->lease()->passing
     = chan_no_ == 0 && lists_.flags() == 0
-      && bucket_.full(services_->send_rate->get(), services_->steady_ms());
+      && bucket_.full(services_->send_rate(), services_->steady_ms());
 }
 
 void channel_state::begin_history(const channel_delivery_ptr& x) {

@@ -14,8 +14,8 @@ namespace jindou::actors {
 
 void channel_services::build_chains() {
   auto make = [this](event_type event) {
-    auto res = std::make_shared<handler_chain<distribution>>(event, *stats,
-                                                             handler_time_max);
+    auto res = std::make_shared<handler_chain<distribution>>(
+      event, *stats, config->scheduler.handler_time);
     res->add("rates", &channel_state::check_rate)
       .add("view", &channel_state::check_view)
       .add("permission", &channel_state::check_permission)
@@ -58,7 +58,7 @@ void channel_state::advance(std::unique_ptr<distribution> x) {
 step channel_state::check_rate(distribution& x) {
   auto& self = *x.self;
   auto& services = *self.services_;
-  auto limit = services.send_rate->get();
+  auto limit = services.send_rate();
   // HTTP is trusted; what runs once more after a fault has paid.
   if (!limit.limited() || !x.batch().from || x.failed)
     return step::next();
@@ -92,7 +92,7 @@ step channel_state::check_permission(distribution& x) {
     if (lists == nullptr)
       return self.reader_.ask_person(person, x.from_uid);
     permission::person_facts facts{
-      key.type, self.services_->allow_list_off,
+      key.type, self.services_->config->auth.whitelist_off_of_person,
       self.lists_.subscribers().contains(x.from_uid)};
     if (auto e = permission::of_person(*lists, facts); e != errc::none)
       return step::stop(e);
@@ -112,7 +112,8 @@ bool channel_state::makes_conversations() const {
     return key_.type != data && key_.type != live;
   return (last_seq_ == 0 || (opener_ && opener_->refused()))
          && (key_.type == customer_service
-             || (key_.type == person && services_->allow_list_off));
+             || (key_.type == person
+                 && services_->config->auth.whitelist_off_of_person));
 }
 
 /// Has them stored first: what is acknowledged can be found by who missed it.

@@ -10,6 +10,7 @@
 #include "messages/cluster.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -24,6 +25,7 @@ struct distribution;
 /// What all channels of a node share. Everything that a CHANNEL needs of other
 /// rooms comes through here.
 struct channel_services {
+  shared_options config;
   slot_map_ptr slots;
   metrics_ptr stats;
   std::shared_ptr<id_generator> ids;
@@ -31,11 +33,6 @@ struct channel_services {
   std::function<std::int64_t()> now_ms;
   /// Milliseconds that never step: for rates, deadlines and intervals.
   std::function<std::int64_t()> steady_ms;
-  /// Persons need no allow list to write to each other.
-  bool allow_list_off = true;
-  /// SENDs of all clients to one channel. Never null.
-  std::shared_ptr<const live_rate> send_rate = std::make_shared<live_rate>();
-  std::chrono::nanoseconds handler_time_max = limits::handler_time_max;
   /// Says whether a uid is a system account.
   std::function<bool(std::string_view)> is_system;
   /// Hands a part of a fan-out to the pusher pool.
@@ -63,6 +60,12 @@ struct channel_services {
 
   group_of_user groups() const {
     return [this](auto uid) { return slots->group_of_hash(hash_of_user(uid)); };
+  }
+
+  /// SENDs of all clients to one channel.
+  rate send_rate() const {
+    auto& x = config->rates;
+    return {x.channel_per_second, x.channel_burst};
   }
 
   /// Builds the chains and single handlers of the pool in `stats`.

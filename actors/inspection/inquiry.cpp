@@ -64,8 +64,9 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
       traces_(of_.traces->look()),
       number_(number_in(message_)) {
   facts_.now_us = now_.steady_us;
-  facts_.retry_interval = of_.retry_interval;
-  facts_.retry_max = of_.retry_max;
+  facts_.retry_interval
+    = std::chrono::milliseconds{whole_ms(of_.config->message_retry.interval)};
+  facts_.retry_max = of_.config->message_retry.max_count;
 }
 
 // -- the way back from the store ----------------------------------------------

@@ -9,6 +9,7 @@
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -49,9 +50,7 @@ struct node_parts {
   std::shared_ptr<pusher_pool> pushers;
   metrics_ptr stats;
   traces_ptr traces = no_traces();
-  /// When RECVs are written again, and how often.
-  std::chrono::milliseconds retry_interval{0};
-  unsigned retry_max = 0;
+  shared_options config;
   /// Read what is applied, past the queue of the channel.
   std::function<void(fetch_channel_ptr)> fetch_channel;
   std::function<void(history_request_ptr)> fetch_history;

@@ -45,8 +45,9 @@ void device_sessions::end(const end_sessions& which, bool is_visitor) {
 void device_sessions::push_again(const user_services& services) {
   auto now = services.steady_ms();
   for (auto& to : all_)
-    for (auto& x : to->take_due(now - services.retry_interval.count(), now,
-                                services.retry_max)) {
+    for (auto& x :
+         to->take_due(now - whole_ms(services.config->message_retry.interval),
+                      now, services.config->message_retry.max_count)) {
       services.stats->add(counter::recvs_resent);
       services.traces->resent(to->id(), x.id, x.attempts);
       to->send(std::move(x.frame), to);

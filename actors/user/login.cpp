@@ -37,15 +37,16 @@ errc authenticate(const user_services& services,
                   session_identity& who) {
   using device_policy::same_secret;
   who.level = device_level::slave;
-  if (frame.uid == services.manager_uid) {
+  if (frame.uid == services.config->http.manager_uid) {
     if (!services.manager_token.empty()
         && !same_secret(frame.token, services.manager_token))
       return errc::auth_failed;
-  } else if (services.token_auth_on && services.is_visitor(frame.uid)) {
+  } else if (services.config->auth.token_auth_on
+             && services.is_visitor(frame.uid)) {
     // The flag is what he says: a token of any device binds him.
     if (!view.tokens.empty() && !holds_one(view.tokens, frame.token))
       return errc::auth_failed;
-  } else if (services.token_auth_on) {
+  } else if (services.config->auth.token_auth_on) {
     if (frame.token.empty() || !view.asked_device
         || !same_secret(frame.token, view.asked_device->token))
       return errc::auth_failed;

@@ -275,7 +275,7 @@ void user_state::close_session(const user_delivery& from) {
   // Nobody is left to serve. A uid that a stranger made up must not stay, but
   // who comes back finds the rate as it was.
   if (sessions_.empty()
-      && bucket_.full(services_->send_rate->get(), services_->steady_ms()))
+      && bucket_.full(services_->send_rate(), services_->steady_ms()))
     self_->send(user_actor{self_}, atom::idle::value);
 }
 

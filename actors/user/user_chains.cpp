@@ -12,19 +12,22 @@
 namespace jindou::actors {
 
 bool user_services::is_visitor(std::string_view uid) const {
-  return visitors_on && device_policy::is_visitor(uid, visitors_suffix);
+  return config->auth.visitors_on
+         && device_policy::is_visitor(uid, config->auth.visitors_suffix);
 }
 
 void user_services::build_chains() {
   connect = std::make_shared<handler_chain<login>>(
-    handler_chain<login>{event_type::connect, *stats, handler_time_max}
+    handler_chain<login>{event_type::connect, *stats,
+                         config->scheduler.handler_time}
       .add("view", &user_state::fetch_login_view)
       .add("authenticate", &user_state::authenticate_login)
       .add("keys", &user_state::agree_on_keys)
       .add("conflicts", &user_state::settle_conflicts)
       .add("establish", &user_state::establish));
   on_send = std::make_shared<handler_chain<sending>>(
-    handler_chain<sending>{event_type::on_send, *stats, handler_time_max}
+    handler_chain<sending>{event_type::on_send, *stats,
+                           config->scheduler.handler_time}
       .add("permission", &user_state::check_send_ban)
       .add("rates", &user_state::check_rates)
       .add("decrypt", &user_state::decrypt)
@@ -66,7 +69,7 @@ step user_state::authenticate_login(login& x) {
 }
 
 step user_state::agree_on_keys(login& x) {
-  if (x.self->services_->disable_encryption || x.who.json_rpc)
+  if (x.self->services_->config->auth.disable_encryption || x.who.json_rpc)
     return step::next();
   auto keys = wire::agree(x.request->frame.client_key);
   if (!keys)
@@ -228,16 +231,17 @@ step user_state::check_send_ban(sending& x) {
 /// How many of `n` messages the limits let pass; that of the address first: who
 /// shares it shares what is left.
 std::size_t user_state::admitted(const session_ptr& from, std::size_t n) {
-  auto limit = services_->send_rate->get();
-  auto by_address = services_->address_rates->limited();
-  if (!limit.limited() && !by_address)
+  auto limit = services_->send_rate();
+  auto& rates = services_->config->rates;
+  rate by_address{rates.ip_per_second, rates.ip_burst};
+  if (!limit.limited() && !by_address.limited())
     return n;
   auto now = services_->steady_ms();
   auto allowed = n;
-  if (by_address) {
+  if (by_address.limited()) {
     std::string_view address = from->transport().remote_address;
     allowed = services_->address_rates->take(
-      address.substr(0, address.rfind(':')), allowed, now);
+      by_address, address.substr(0, address.rfind(':')), allowed, now);
   }
   allowed = bucket_.take(limit, allowed, now);
   services_->stats->add(counter::sends_rate_limited, n - allowed);

@@ -9,8 +9,8 @@
 #include "messages/cluster.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics.hpp"
+#include "messages/options.hpp"
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -26,6 +26,7 @@ struct sending;
 /// What all users of a node share. Everything that a USER needs of other rooms
 /// comes through here.
 struct user_services {
+  shared_options config;
   slot_map_ptr slots;
   metrics_ptr stats;
   std::shared_ptr<id_generator> ids;
@@ -35,23 +36,10 @@ struct user_services {
   /// Milliseconds that never step: for rates, deadlines and intervals.
   std::function<std::int64_t()> steady_ms;
   node_id node = 1;
-  bool token_auth_on = true;
-  bool disable_encryption = false;
-  std::string manager_uid{well_known::manager_uid};
   std::string manager_token;
-  /// SENDs of one user, and of all users behind one address. Never null.
-  std::shared_ptr<const live_rate> send_rate = std::make_shared<live_rate>();
+  /// SENDs of all users behind one address. Never null.
   std::shared_ptr<rate_table> address_rates
-    = std::make_shared<rate_table>(rate{}, limits::rated_addresses_max);
-  std::chrono::nanoseconds handler_time_max = limits::handler_time_max;
-  std::string visitors_suffix = "___vstr";
-  /// Off: a uid with that ending is one as all others.
-  bool visitors_on = true;
-  /// A RECV that stays unacknowledged for so long is pushed again, so often.
-  std::chrono::milliseconds retry_interval{60'000};
-  unsigned retry_max = 5;
-  /// Data channels that one session may be subscribed to.
-  std::size_t subscriptions_max = limits::subscriptions_max;
+    = std::make_shared<rate_table>(limits::rated_addresses_max);
   /// Hands a batch of submits or a subscription to its channel.
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Drops a retired user from its directory.
@@ -77,6 +65,12 @@ struct user_services {
 
   /// Says whether `uid` is a visitor, who may log in without a token.
   bool is_visitor(std::string_view uid) const;
+
+  /// SENDs of one user.
+  rate send_rate() const {
+    auto& x = config->rates;
+    return {x.user_per_second, x.user_burst};
+  }
 
   /// Builds the chains and single handlers of the pool in `stats`.
   void build_chains();

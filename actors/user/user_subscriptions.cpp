@@ -61,7 +61,8 @@ void user_state::subscribe(const user_delivery_ptr& from,
   // Only data channels keep sessions; of others a client hears whether it gets
   // their messages anyway.
   if (verdict == errc::none && f.channel_type == channel_type::data)
-    verdict = subscriptions_.hand_on(what, services_->subscriptions_max);
+    verdict = subscriptions_.hand_on(
+      what, services_->config->gateway.subscriptions_max);
   if (verdict != errc::none)
     return answer_sub(*services_, *from, x, began, verdict);
   // The channel itself writes the SUBACK, so that it stands in front of the

@@ -122,8 +122,7 @@ public:
     services_->sessions = std::make_shared<actors::session_table>();
     services_->now_ms = [] { return now_ns() / 1'000'000; };
     services_->steady_ms = services_->now_ms;
-    services_->token_auth_on = false;
-    services_->disable_encryption = true;
+    services_->config.replace(whole_node_options({}));
     services_->submit = accept;
     services_->forget = [this](std::string_view uid, const lease* who) {
       users_->forget(uid, who);

@@ -81,8 +81,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.pushers = pushers_;
   x.stats = stats_;
   x.traces = traces_;
-  x.retry_interval = ms(config_->message_retry.interval);
-  x.retry_max = config_->message_retry.max_count;
+  x.config = config_;
   auto calls = node_functions_of();
   x.fetch_channel = calls.fetch_channel;
   x.fetch_history = calls.fetch_history;

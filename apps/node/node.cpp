@@ -97,14 +97,12 @@ result<void, start_error> node::impl::open_store() {
 
 actors::channel_services node::impl::channel_services_of() {
   actors::channel_services x;
+  x.config = config_;
   x.slots = replicas_->slots();
   x.stats = stats_;
   x.ids = ids_;
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
-  x.allow_list_off = config_->auth.whitelist_off_of_person;
-  x.send_rate = channel_rate_;
-  x.handler_time_max = config_->scheduler.handler_time;
   x.traces = traces_;
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
@@ -119,6 +117,7 @@ actors::channel_services node::impl::channel_services_of() {
 
 actors::user_services node::impl::user_services_of() {
   actors::user_services x;
+  x.config = config_;
   x.slots = replicas_->slots();
   x.stats = stats_;
   x.ids = ids_;
@@ -126,18 +125,7 @@ actors::user_services node::impl::user_services_of() {
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();
-  x.token_auth_on = config_->auth.token_auth_on;
-  x.disable_encryption = config_->auth.disable_encryption;
-  x.manager_uid = config_->http.manager_uid;
   x.manager_token = token_;
-  x.visitors_on = config_->auth.visitors_on;
-  x.visitors_suffix = config_->auth.visitors_suffix;
-  x.send_rate = user_rate_;
-  x.address_rates = address_rates_;
-  x.handler_time_max = config_->scheduler.handler_time;
-  x.retry_interval = ms(config_->message_retry.interval);
-  x.retry_max = config_->message_retry.max_count;
-  x.subscriptions_max = config_->gateway.subscriptions_max;
   x.traces = traces_;
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
   x.forget = [this](std::string_view uid, const lease* who) {
@@ -149,7 +137,6 @@ actors::user_services node::impl::user_services_of() {
 }
 
 void node::impl::build_pools() {
-  take_over_rates();
   ids_ = std::make_shared<actors::id_generator>(replicas_->node(),
                                                 replicas_->last_log_time());
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,

@@ -9,7 +9,6 @@
 #include "actors/inspection/shell_port.hpp"
 #include "actors/inspection/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
-#include "actors/rate_limit.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/banner.hpp"
@@ -58,7 +57,6 @@ private:
   void build_pools();
   void read_system_accounts();
   void reload_certificates();
-  void take_over_rates();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
   result<void, start_error> open_listeners();
@@ -96,13 +94,6 @@ private:
   std::shared_ptr<actors::id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();
-  std::shared_ptr<actors::live_rate> user_rate_
-    = std::make_shared<actors::live_rate>();
-  std::shared_ptr<actors::live_rate> channel_rate_
-    = std::make_shared<actors::live_rate>();
-  std::shared_ptr<actors::rate_table> address_rates_
-    = std::make_shared<actors::rate_table>(actors::rate{},
-                                           limits::rated_addresses_max);
   /// Shared with channels, which may still run when this lets go.
   std::shared_ptr<actors::pusher_pool> pushers_;
   std::shared_ptr<actors::system_accounts> accounts_

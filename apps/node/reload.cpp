@@ -22,17 +22,8 @@ void node::impl::reload(const configs::options& fresh) {
   }
   config_.replace(configs::taken_over(*config_, fresh));
   configs::change_levels(config_->log, config_->log_levels);
-  take_over_rates();
   gateway_->change_limits(gateway_limits_of());
   reload_certificates();
-}
-
-/// At the start as well.
-void node::impl::take_over_rates() {
-  auto& rates = config_->rates;
-  user_rate_->set({rates.user_per_second, rates.user_burst});
-  channel_rate_->set({rates.channel_per_second, rates.channel_burst});
-  address_rates_->change({rates.ip_per_second, rates.ip_burst});
 }
 
 actors::gateway_limits node::impl::gateway_limits_of() const {

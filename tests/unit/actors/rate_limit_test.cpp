@@ -68,26 +68,28 @@ TEST(rate_limit_test, owes_no_more_than_the_depth_of_a_stricter_rate) {
 }
 
 TEST(rate_limit_test, goes_by_another_rate_while_names_stay) {
-  rate_table table{{0, 0}, 10};
-  EXPECT_FALSE(table.limited());
-  EXPECT_EQ(table.take("a", 100, start), 100u);
-  table.change({2, 2});
-  EXPECT_TRUE(table.limited());
-  EXPECT_EQ(table.take("a", 100, start), 2u);
-  table.change({});
-  EXPECT_EQ(table.take("a", 100, start), 100u);
+  rate_table table{10};
+  rate limit;
+  EXPECT_FALSE(limit.limited());
+  EXPECT_EQ(table.take(limit, "a", 100, start), 100u);
+  limit = {2, 2};
+  EXPECT_TRUE(limit.limited());
+  EXPECT_EQ(table.take(limit, "a", 100, start), 2u);
+  limit = {};
+  EXPECT_EQ(table.take(limit, "a", 100, start), 100u);
 }
 
 TEST(rate_limit_test, keeps_names_apart_and_their_number_bounded) {
-  rate_table table{{1, 1}, 2};
-  EXPECT_EQ(table.take("a", 1, start), 1u);
-  EXPECT_EQ(table.take("a", 1, start), 0u);
-  EXPECT_EQ(table.take("b", 1, start), 1u);
+  rate_table table{2};
+  rate limit{1, 1};
+  EXPECT_EQ(table.take(limit, "a", 1, start), 1u);
+  EXPECT_EQ(table.take(limit, "a", 1, start), 0u);
+  EXPECT_EQ(table.take(limit, "b", 1, start), 1u);
   // Nobody has a full bucket: newcomers share one.
-  EXPECT_EQ(table.take("c", 1, start), 1u);
-  EXPECT_EQ(table.take("d", 1, start), 0u);
+  EXPECT_EQ(table.take(limit, "c", 1, start), 1u);
+  EXPECT_EQ(table.take(limit, "d", 1, start), 0u);
   EXPECT_EQ(table.size(), 2u);
   // After a second all are full and may be forgotten.
-  EXPECT_EQ(table.take("e", 1, start + 1'000), 1u);
+  EXPECT_EQ(table.take(limit, "e", 1, start + 1'000), 1u);
   EXPECT_EQ(table.size(), 1u);
 }

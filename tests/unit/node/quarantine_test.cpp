@@ -51,8 +51,7 @@ protected:
     services_->sessions = std::make_shared<session_table>();
     services_->now_ms = [] { return std::int64_t{1}; };
     services_->steady_ms = services_->now_ms;
-    services_->token_auth_on = false;
-    services_->disable_encryption = true;
+    services_->config.replace(options_);
     services_->forget = [](std::string_view, const lease*) {};
     services_->quarantine = replicas_->quarantine();
     services_->build_chains();

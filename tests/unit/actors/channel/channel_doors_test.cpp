@@ -2,6 +2,7 @@
 // message is sent with, and data channels can be closed.
 
 #include "messages/hash.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 using namespace jindou;
@@ -57,7 +58,7 @@ TEST_F(channel_doors_test, led_past_a_deny_list_by_another_type) {
 }
 
 TEST_F(channel_doors_test, asks_an_allow_list_that_has_somebody_on_it) {
-  shared->allow_list_off = false;
+  test::edit(shared->config)->auth.whitelist_off_of_person = false;
   auto others = std::vector(ways_to_ben.begin() + 1, ways_to_ben.end() - 1);
   for (auto& key : others) {
     SCOPED_TRACE(std::to_string(key.type) + " " + key.id);
@@ -71,7 +72,7 @@ TEST_F(channel_doors_test, asks_an_allow_list_that_has_somebody_on_it) {
 }
 
 TEST_F(channel_doors_test, lets_staff_of_a_channel_past_the_allow_list) {
-  shared->allow_list_off = false;
+  test::edit(shared->config)->auth.whitelist_off_of_person = false;
   say_of_mal({.allows_some = true});
   channel_key key{channel_type::customer_service, "ben|shop"};
   group(key, {"mal"});

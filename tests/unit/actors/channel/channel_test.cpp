@@ -1,5 +1,6 @@
 #include "messages/counter.hpp"
 #include "messages/wire/codec.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <map>
@@ -295,7 +296,8 @@ TEST_F(channel_test, finds_the_bad_message_of_a_batch_and_stores_the_others) {
 
 TEST_F(channel_test, takes_no_second_token_for_what_it_tries_again) {
   refuse_poisoned_messages();
-  shared->send_rate = std::make_shared<live_rate>(rate{1, 3});
+  test::edit(shared->config)->rates.channel_per_second = 1;
+  test::edit(shared->config)->rates.channel_burst = 3;
   group(g, {"a"});
   auto session = std::make_shared<test::recording_session>(1, io);
   auto bad = send("a", g, {message("1"), message("poison"), message("2")},
@@ -327,8 +329,29 @@ TEST_F(channel_test, passes_a_batch_whose_handler_fails_only_once) {
   EXPECT_TRUE(set_aside.empty());
 }
 
+TEST_F(channel_test, takes_over_rates_while_it_lives) {
+  group(g, {"a"});
+  auto s = std::make_shared<test::recording_session>(1, io);
+  auto passed_of_three = [&] {
+    now += 3'000; // fills the bucket
+    auto res = 0;
+    for (auto i = 0; i < 3; ++i) {
+      auto x = settled(
+        send("a", g, {message("x")}, false, event_type::distribute, s));
+      res += x->items[0].verdict == errc::none ? 1 : 0;
+    }
+    return res;
+  };
+  EXPECT_EQ(passed_of_three(), 3);
+  test::edit(shared->config)->rates.channel_per_second = 1;
+  EXPECT_EQ(passed_of_three(), 1);
+  test::edit(shared->config)->rates.channel_burst = 2;
+  EXPECT_EQ(passed_of_three(), 2);
+}
+
 TEST_F(channel_test, answers_rate_limited_beyond_the_rate_of_its_clients) {
-  shared->send_rate = std::make_shared<live_rate>(rate{1, 2});
+  test::edit(shared->config)->rates.channel_per_second = 1;
+  test::edit(shared->config)->rates.channel_burst = 2;
   group(g, {"a"});
   auto s = std::make_shared<test::recording_session>(1, io);
   auto batch_from_client = [&] {

@@ -2,6 +2,7 @@
 // every type of channel, as sentences.
 
 #include "messages/hash.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <deque>
@@ -187,7 +188,7 @@ TEST_F(channel_types_test, person_channels_obey_their_own_record_only) {
 }
 
 TEST_F(channel_types_test, person_channels_need_the_allow_list_when_it_is_on) {
-  shared->allow_list_off = false;
+  test::edit(shared->config)->auth.whitelist_off_of_person = false;
   channel_key ab{channel_type::person, person_channel_id("a", "b")};
   EXPECT_EQ(verdict("a", ab), errc::not_allowed);
   script->persons[{"b", "a"}].allowed = true;
@@ -482,7 +483,7 @@ TEST_F(channel_types_test, no_message_makes_a_conversation_that_a_list_makes) {
   one("a", to_system);
   EXPECT_EQ(conversations(), std::multiset<std::string>{"a"});
   script->proposals.clear();
-  shared->allow_list_off = false;
+  test::edit(shared->config)->auth.whitelist_off_of_person = false;
   channel_key ab{channel_type::person, person_channel_id("a", "b")};
   script->persons[{"b", "a"}].allowed = true;
   EXPECT_EQ(verdict("a", ab), errc::none);

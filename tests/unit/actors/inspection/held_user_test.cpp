@@ -1,4 +1,5 @@
 #include "actors/inspection/hold.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 namespace jindou::test {
@@ -8,7 +9,7 @@ using namespace std::chrono_literals;
 
 struct held_user_test : user_fixture {
   held_user_test() {
-    services->disable_encryption = true;
+    test::edit(services->config)->auth.disable_encryption = true;
     know("u", "t");
     s = log_in("u", "t");
     inspection::hold(*lease(), 60s);

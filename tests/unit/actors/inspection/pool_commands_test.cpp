@@ -1,4 +1,5 @@
 #include "actors/inspection/pool_commands.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 #include <algorithm>
@@ -12,7 +13,7 @@ class pool_commands_test : public test::user_fixture {
 protected:
   pool_commands_test() {
     answer_submits = false;
-    services->disable_encryption = true;
+    test::edit(services->config)->auth.disable_encryption = true;
     parts.users = users;
     parts.sessions = services->sessions;
     parts.ask_status

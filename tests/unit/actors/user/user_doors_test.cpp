@@ -1,6 +1,7 @@
 // Doors that a user keeps shut: visitors with a token, and ends that hold for
 // the sessions that are there.
 
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 using namespace jindou;
@@ -41,7 +42,7 @@ TEST_F(user_doors_test, let_strangers_in_as_a_visitor_with_a_token) {
 }
 
 TEST_F(user_doors_test, asks_visitors_like_others_if_there_are_to_be_none) {
-  services->visitors_on = false;
+  test::edit(services->config)->auth.visitors_on = false;
   EXPECT_EQ(reason(*log_in(visitor, "")), 2);
   know(visitor, "t");
   EXPECT_EQ(reason(*log_in(visitor, "t")), 1);
@@ -70,7 +71,7 @@ TEST_F(user_doors_test, ends_a_visitor_whatever_flag_he_has_named) {
 }
 
 TEST_F(user_doors_test, took_messages_of_the_banned_until_their_next_login) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   script->users["u"].channel_flags = command::channel_flags::ban;

@@ -1,6 +1,7 @@
 // Several sessions of one uid: who ends whom, and what is pushed again.
 
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 #include <stdexcept>
@@ -93,7 +94,7 @@ TEST_F(user_sessions_test, a_slave_does_not_end_a_master_of_another_device) {
 }
 
 TEST_F(user_sessions_test, without_tokens_everybody_is_a_slave) {
-  services->token_auth_on = false;
+  test::edit(services->config)->auth.token_auth_on = false;
   know("u", "t", device_level::master);
   auto one = log_in("u", "", "d1");
   auto two = log_in("u", "", "d2");
@@ -155,8 +156,8 @@ TEST_F(user_sessions_test, a_user_without_sessions_leaves_at_once) {
 }
 
 TEST_F(user_sessions_test, a_user_that_comes_back_finds_its_rate_as_it_was) {
-  services->disable_encryption = true;
-  services->send_rate = std::make_shared<live_rate>(rate{1, 0});
+  test::edit(services->config)->auth.disable_encryption = true;
+  test::edit(services->config)->rates.user_per_second = 1;
   know("u", "t");
   for (int i = 0; i < 2; ++i) {
     auto s = log_in("u", "t");
@@ -219,8 +220,9 @@ TEST_F(user_sessions_test, logins_that_wait_are_bounded) {
 }
 
 TEST_F(user_sessions_test, pushes_again_what_is_due_with_the_first_bytes) {
-  services->retry_interval = std::chrono::seconds{7};
-  services->retry_max = 3;
+  test::edit(services->config)->message_retry.interval
+    = std::chrono::seconds{7};
+  test::edit(services->config)->message_retry.max_count = 3;
   know("u", "t");
   auto s = log_in("u", "t");
   auto other = log_in("u", "t", "e");

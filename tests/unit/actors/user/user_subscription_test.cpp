@@ -1,4 +1,5 @@
 #include "messages/limits.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 using namespace jindou;
@@ -17,7 +18,7 @@ const subscription& asked(const channel_delivery_ptr& x) {
 class user_subscription_test : public test::user_fixture {
 protected:
   user_subscription_test() {
-    services->disable_encryption = true;
+    test::edit(services->config)->auth.disable_encryption = true;
     know("u", "t");
     session = log_in("u", "t");
   }
@@ -102,7 +103,7 @@ TEST_F(user_subscription_test, refuses_what_is_no_subscription) {
 }
 
 TEST_F(user_subscription_test, bounds_the_channels_of_a_session) {
-  services->subscriptions_max = 2;
+  test::edit(services->config)->gateway.subscriptions_max = 2;
   ask({sub("a"), sub("b"), sub("c"), sub("a")});
   EXPECT_EQ(sub_reasons(*session), (reasons{1, 1, 22, 1}));
   ask({unsub("a"), sub("c")});
@@ -117,7 +118,7 @@ TEST_F(user_subscription_test, bounds_the_channels_of_a_session) {
 }
 
 TEST_F(user_subscription_test, a_sub_pays_like_a_send) {
-  services->send_rate = std::make_shared<live_rate>(rate{1, 0});
+  test::edit(services->config)->rates.user_per_second = 1;
   ask({sub("c1", channel_type::group), sub("c2", channel_type::group)});
   EXPECT_EQ(submitted_to.size(), 1u);
   std::vector<int> got;
@@ -132,7 +133,7 @@ TEST_F(user_subscription_test, a_sub_pays_like_a_send) {
 }
 
 TEST_F(user_subscription_test, counts_no_channel_that_keeps_no_session) {
-  services->subscriptions_max = 1;
+  test::edit(services->config)->gateway.subscriptions_max = 1;
   for (int i = 0; i < 5; ++i)
     ask({sub("g", channel_type::group), unsub("g", channel_type::group)});
   EXPECT_EQ(sub_reasons(*session), reasons(10, 1));

@@ -1,4 +1,5 @@
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 #include <map>
@@ -117,7 +118,7 @@ TEST_F(user_test, answers_a_forged_message_with_9_and_takes_the_others) {
 }
 
 TEST_F(user_test, submits_the_stream_that_a_message_names) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t", "d", 4);
   auto named = plain_send("v", "part", 1);
@@ -135,7 +136,7 @@ TEST_F(user_test, submits_the_stream_that_a_message_names) {
 }
 
 TEST_F(user_test, splits_a_read_by_channel_and_keeps_the_order_inside) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   deliver("u", s,
@@ -147,7 +148,7 @@ TEST_F(user_test, splits_a_read_by_channel_and_keeps_the_order_inside) {
 }
 
 TEST_F(user_test, submits_what_one_turn_brings_of_a_session_as_one) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   outcomes.clear();
@@ -167,7 +168,7 @@ TEST_F(user_test, submits_what_one_turn_brings_of_a_session_as_one) {
 }
 
 TEST_F(user_test, answers_pings_that_follow_each_other_as_one_block) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   auto before = s->appends;
@@ -179,7 +180,7 @@ TEST_F(user_test, answers_pings_that_follow_each_other_as_one_block) {
 }
 
 TEST_F(user_test, hands_on_large_messages_in_several_batches) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   auto large = std::string(100'000, 'x');
@@ -206,7 +207,7 @@ TEST_F(user_test, hands_on_large_messages_in_several_batches) {
 }
 
 TEST_F(user_test, keeps_the_order_of_sessions_and_of_other_events_in_a_turn) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   auto other = log_in("u", "t", "e");
@@ -236,7 +237,7 @@ TEST_F(user_test, keeps_the_order_of_sessions_and_of_other_events_in_a_turn) {
 }
 
 TEST_F(user_test, answers_the_whole_turn_when_it_dies_in_front_of_its_view) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   outcomes.clear();
@@ -251,7 +252,7 @@ TEST_F(user_test, answers_the_whole_turn_when_it_dies_in_front_of_its_view) {
 }
 
 TEST_F(user_test, writes_a_sendack_again_that_found_no_room) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   s->failures = 1;
@@ -264,7 +265,7 @@ TEST_F(user_test, writes_a_sendack_again_that_found_no_room) {
 }
 
 TEST_F(user_test, sets_aside_the_message_that_fails_twice_and_no_other) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   auto chain
     = std::make_shared<handler_chain<sending>>(event_type::on_send, *stats);
   chain->add("permission", &user_state::check_send_ban)
@@ -295,7 +296,7 @@ TEST_F(user_test, sets_aside_the_message_that_fails_twice_and_no_other) {
 }
 
 TEST_F(user_test, answers_everything_once_when_a_submit_fails_half_way) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   int calls = 0;
@@ -317,8 +318,8 @@ TEST_F(user_test, answers_everything_once_when_a_submit_fails_half_way) {
 }
 
 TEST_F(user_test, answers_22_to_what_passes_the_rate_of_a_user) {
-  services->disable_encryption = true;
-  services->send_rate = std::make_shared<live_rate>(rate{2, 0});
+  test::edit(services->config)->auth.disable_encryption = true;
+  test::edit(services->config)->rates.user_per_second = 2;
   know("u", "t");
   auto s = log_in("u", "t");
   deliver("u", s,
@@ -338,8 +339,8 @@ TEST_F(user_test, answers_22_to_what_passes_the_rate_of_a_user) {
 TEST_F(user_test, goes_by_steady_time_when_the_wall_clock_steps_back) {
   std::int64_t steady = 1'000;
   services->steady_ms = [&] { return steady; };
-  services->disable_encryption = true;
-  services->send_rate = std::make_shared<live_rate>(rate{1, 0});
+  test::edit(services->config)->auth.disable_encryption = true;
+  test::edit(services->config)->rates.user_per_second = 1;
   know("u", "t");
   auto s = log_in("u", "t");
   deliver("u", s, {plain_send("a", "1", 1)});
@@ -367,9 +368,34 @@ TEST_F(user_test, answers_a_client_whose_clock_is_anything) {
   EXPECT_EQ(reason(*s), 1);
 }
 
+TEST_F(user_test, takes_over_rates_while_it_is_logged_in) {
+  auto& config = services->config;
+  test::edit(config)->auth.disable_encryption = true;
+  know("u", "t");
+  auto s = log_in("u", "t");
+  auto refused_of_five = [&] {
+    now += 60'000; // fills every bucket
+    auto before = stats->value(counter::sends_rate_limited);
+    for (std::uint32_t i = 1; i <= 5; ++i)
+      deliver("u", s, {plain_send("a", "x", i)});
+    settle();
+    return stats->value(counter::sends_rate_limited) - before;
+  };
+  EXPECT_EQ(refused_of_five(), 0u);
+  test::edit(config)->rates.user_per_second = 4;
+  EXPECT_EQ(refused_of_five(), 1u);
+  test::edit(config)->rates.user_burst = 3;
+  EXPECT_EQ(refused_of_five(), 2u);
+  test::edit(config)->rates.ip_per_second = 2;
+  EXPECT_EQ(refused_of_five(), 3u);
+  test::edit(config)->rates.ip_burst = 1;
+  EXPECT_EQ(refused_of_five(), 4u);
+}
+
 TEST_F(user_test, shares_the_rate_of_an_address_among_its_users) {
-  services->disable_encryption = true;
-  services->address_rates = std::make_shared<rate_table>(rate{1, 1}, 10);
+  test::edit(services->config)->auth.disable_encryption = true;
+  test::edit(services->config)->rates.ip_per_second = 1;
+  test::edit(services->config)->rates.ip_burst = 1;
   know("u", "t");
   know("v", "t");
   auto first = log_in("u", "t");
@@ -382,7 +408,7 @@ TEST_F(user_test, shares_the_rate_of_an_address_among_its_users) {
 }
 
 TEST_F(user_test, obeys_a_send_ban_as_soon_as_it_is_applied) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   deliver("u", s, {plain_send("a", "1", 1)});
@@ -398,7 +424,7 @@ TEST_F(user_test, obeys_a_send_ban_as_soon_as_it_is_applied) {
 }
 
 TEST_F(user_test, answers_15_when_its_own_record_cannot_be_read) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   script->read_error = errc::unavailable;
@@ -410,7 +436,7 @@ TEST_F(user_test, answers_15_when_its_own_record_cannot_be_read) {
 }
 
 TEST_F(user_test, answers_15_in_time_when_its_own_record_does_not_come) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");
   auto other = log_in("u", "t", "pad");
@@ -473,7 +499,7 @@ TEST_F(user_test, writes_a_token_and_ends_the_sessions_of_a_master) {
 }
 
 TEST_F(user_test, stays_while_it_has_a_session_or_an_unanswered_send) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   answer_submits = false;
   know("u", "t");
   auto s = log_in("u", "t");
@@ -496,7 +522,7 @@ TEST_F(user_test, stays_while_it_has_a_session_or_an_unanswered_send) {
 }
 
 TEST_F(user_test, tells_the_client_even_when_the_user_has_been_killed) {
-  services->disable_encryption = true;
+  test::edit(services->config)->auth.disable_encryption = true;
   answer_submits = false;
   know("u", "t");
   auto s = log_in("u", "t");
