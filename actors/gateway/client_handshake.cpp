@@ -26,7 +26,7 @@ client_handshake::client_handshake(io_loop& loop, client_link& link,
 client_handshake::step client_handshake::start() {
   if (link_.counted)
     return begin_stream(); // through no proxy
-  enter(stage::proxy_header, loop_.options().hello_timeout);
+  enter(stage::proxy_header, loop_.config().first_frame_time);
   return {};
 }
 
@@ -39,9 +39,9 @@ client_handshake::step client_handshake::take(std::span<std::byte> bytes) {
   return stage_ == stage::upgrade ? on_upgrade() : on_proxy_header();
 }
 
-void client_handshake::enter(stage next, std::chrono::milliseconds time) {
+void client_handshake::enter(stage next, std::chrono::nanoseconds time) {
   stage_ = next;
-  deadline_ms_ = steady_ms() + time.count();
+  deadline_ms_ = steady_ms() + whole_ms(time);
 }
 
 /// Bytes that are no such header belong to the client.
@@ -70,7 +70,7 @@ client_handshake::step client_handshake::on_proxy_header() {
 client_handshake::step client_handshake::begin_stream() {
   if (!kind_.tls)
     return begin_frames();
-  enter(stage::tls, loop_.options().tls_handshake_timeout);
+  enter(stage::tls, loop_.config().tls_handshake_time);
   // A copy: the stream would keep the capacity of the header for good.
   link_.stream.secure(loop_.state().tls(), pending_);
   pending_.clear();
@@ -96,7 +96,7 @@ client_handshake::step client_handshake::shake_hands() {
 
 client_handshake::step client_handshake::begin_frames() {
   enter(kind_.websocket ? stage::upgrade : stage::connect,
-        loop_.options().hello_timeout);
+        loop_.config().first_frame_time);
   auto early = std::exchange(pending_, {});
   return early.empty() ? step{} : take(early);
 }
@@ -116,10 +116,10 @@ client_handshake::step client_handshake::on_upgrade() {
   } else {
     // The CONNECT has its time from here, since the upgrade took its own on a
     // slow way, but both together no more than a login may take.
-    auto& options = loop_.options();
+    auto& chosen = loop_.config();
     auto latest = deadline_ms_
-                  + (options.connect_timeout - options.hello_timeout).count();
-    enter(stage::connect, options.hello_timeout);
+                  + whole_ms(chosen.connect_timeout - chosen.first_frame_time);
+    enter(stage::connect, chosen.first_frame_time);
     deadline_ms_ = std::min(deadline_ms_, latest);
     is_demo_ = websocket::has_parameter(x.target, "demo");
     link_.input.upgrade();
@@ -137,8 +137,9 @@ client_handshake::on_connect(std::span<std::byte> bytes) {
   auto& options = loop_.options();
   step res;
   res.reaction = link_.input.add(bytes, steady_ms());
-  res.greeting = link_.input.cut_connect(
-    options.json_rpc || (options.demo_json_rpc && is_demo_));
+  res.greeting
+    = link_.input.cut_connect(!options.config->gateway.disable_json_rpc
+                              || (options.config->demo.on && is_demo_));
   if (!res.greeting.violation.empty())
     return break_off(res.greeting.violation);
   if (res.greeting.connect)

@@ -58,7 +58,7 @@ public:
   }
 
 private:
-  void enter(stage next, std::chrono::milliseconds time);
+  void enter(stage next, std::chrono::nanoseconds time);
   step on_proxy_header();
   step begin_stream();
   step shake_hands();

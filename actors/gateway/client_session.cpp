@@ -92,7 +92,7 @@ void client_session::follow(client_handshake::step x) {
   case client_handshake::step::action::log_in:
     handshake_ = nullptr;
     phase_ = phase::connecting;
-    deadline_ms_ = steady_ms() + loop_->options().connect_timeout.count();
+    deadline_ms_ = steady_ms() + whole_ms(loop_->config().connect_timeout);
     loop_->stats().add(counter::frames_in);
     if (!ask_login(std::move(x.greeting))) {
       note_violation("no uid");
@@ -118,7 +118,7 @@ void client_session::react(client_input::reaction x) {
 void client_session::pump(bool my_turn) {
   constexpr std::size_t little_bytes = 1 << 10; // a few SENDs
   while (phase_ == phase::open && !in_line_) {
-    auto window = loop_->state().session_window.load();
+    auto window = loop_->config().session_window;
     auto own = window - std::min(window, window_.size());
     auto n = bulk_ ? loop_->bulk().admits(own, my_turn) : own;
     my_turn = false;
@@ -353,9 +353,9 @@ void client_session::sweep_handshake(std::int64_t now_ms) {
 
 void client_session::sweep_open(std::int64_t now_ms) {
   if (!window_.is_waiting() && !in_line_
-      && now_ms - last_input_ms_ > loop_->options().conn_idle_time.count())
+      && now_ms - last_input_ms_ > whole_ms(loop_->config().conn_idle_time))
     return time_out("it fell silent");
-  auto quiet_ms = loop_->options().ws_ping_time.count();
+  auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
   if (link_.transport.websocket && quiet_ms > 0
       && now_ms - last_output_ms_ >= quiet_ms
       && !link_.stream.has_unwritten()) {

@@ -1,23 +1,19 @@
 #include "actors/gateway/connection_gate.hpp"
 
+#include <algorithm>
+#include <utility>
+
 namespace jindou::actors {
 
-connection_gate::connection_gate(std::size_t connections_max,
-                                 std::size_t per_address_max)
-    : connections_max_(connections_max), per_address_max_(per_address_max) {
+connection_gate::connection_gate(shared_options config, std::size_t files_max)
+    : config_(std::move(config)), files_max_(files_max) {
   // nop
-}
-
-void connection_gate::change(std::size_t connections_max,
-                             std::size_t per_address_max) {
-  std::lock_guard guard{mx_};
-  connections_max_ = connections_max;
-  per_address_max_ = per_address_max;
 }
 
 bool connection_gate::enter(const origin& from) {
   std::lock_guard guard{mx_};
-  if (count_ >= connections_max_ || !enter_address(from))
+  if (count_ >= std::min(config_->gateway.connections_max, files_max_)
+      || !enter_address(from))
     return false;
   ++count_;
   return true;
@@ -44,14 +40,12 @@ void connection_gate::leave(const origin& from) {
 bool connection_gate::enter_address(const origin& from) {
   if (!from)
     return true;
-  auto at = by_address_.try_emplace(*from, 0).first;
-  if (at->second < per_address_max_) {
-    ++at->second;
-    return true;
-  }
-  if (at->second == 0)
-    by_address_.erase(at);
-  return false;
+  auto most = config_->gateway.connections_per_ip_max; // 0: no bound
+  auto& open = by_address_[*from];
+  if (most != 0 && open >= most)
+    return false;
+  ++open;
+  return true;
 }
 
 void connection_gate::leave_address(const origin& from) {

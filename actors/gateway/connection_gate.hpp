@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/options.hpp"
+
 #include <boost/asio/ip/address.hpp>
 
 #include <chrono>
@@ -12,17 +14,14 @@
 namespace jindou::actors {
 
 /// Counts the connections of this node, all and by address, and keeps them
-/// within their bounds.
+/// within their bounds. Who is in stays when these are lowered.
 class connection_gate {
 public:
   /// The address that a connection counts for; nobody's as long as only the
   /// proxy of its client is known.
   using origin = std::optional<boost::asio::ip::address>;
 
-  connection_gate(std::size_t connections_max, std::size_t per_address_max);
-
-  /// Goes by other bounds from now on; who is in stays.
-  void change(std::size_t connections_max, std::size_t per_address_max);
+  connection_gate(shared_options config, std::size_t files_max);
 
   /// Counts a connection. False: one of the bounds is reached.
   bool enter(const origin& from);
@@ -57,8 +56,8 @@ private:
   std::map<boost::asio::ip::address, std::size_t> by_address_;
   std::size_t count_ = 0;
   std::size_t owed_ = 0;
-  std::size_t connections_max_;
-  std::size_t per_address_max_;
+  shared_options config_;
+  std::size_t files_max_;
 };
 
 } // namespace jindou::actors

@@ -20,14 +20,14 @@ gateway::~gateway() {
 
 std::string gateway::start() {
   auto& options = state_->options;
-  if (auto wrong = validate(options); !wrong.empty())
-    return wrong;
+  if (!options.deliver || !options.next_message_id || !options.stats)
+    return "deliver, next_message_id and stats must be given";
   if (auto wrong = read_proxies(); !wrong.empty())
     return wrong;
   if (has_tls())
     if (auto wrong = reload_certificates(); !wrong.empty())
       return wrong;
-  for (std::size_t i = 0; i < options.io_threads; ++i)
+  for (std::size_t i = 0; i < state_->config().io_threads; ++i)
     loops_.push_back(std::make_shared<io_loop>(state_));
   if (auto wrong = open_all(); !wrong.empty()) {
     listeners_.clear();
@@ -42,11 +42,11 @@ std::string gateway::start() {
 }
 
 std::string gateway::read_proxies() {
-  auto& options = state_->options;
-  auto trusted = address_list::parse(options.trusted_proxies);
+  auto& chosen = state_->config();
+  auto trusted = address_list::parse(chosen.trusted_proxies);
   if (!trusted)
     return "trusted-proxies: " + trusted.error();
-  auto header_required = address_list::parse(options.proxy_header_required);
+  auto header_required = address_list::parse(chosen.proxy_header_required);
   if (!header_required)
     return "proxy-header-required: " + header_required.error();
   state_->proxies = *std::move(trusted);
@@ -56,14 +56,14 @@ std::string gateway::read_proxies() {
 }
 
 std::string gateway::open_all() {
-  auto& options = state_->options;
-  auto wrong = open({false, false}, options.tcp_addr);
+  auto& chosen = state_->config();
+  auto wrong = open({false, false}, chosen.tcp_addr);
   if (wrong.empty())
-    wrong = open({true, false}, options.ws_addr);
+    wrong = open({true, false}, chosen.ws_addr);
   if (wrong.empty())
-    wrong = open({false, true}, options.tls_addr);
+    wrong = open({false, true}, chosen.tls_addr);
   if (wrong.empty())
-    wrong = open({true, true}, options.wss_addr);
+    wrong = open({true, true}, chosen.wss_addr);
   return wrong;
 }
 
@@ -75,23 +75,24 @@ std::string gateway::open(listener_kind kind, const std::string& address) {
 }
 
 bool gateway::has_tls() const {
-  return !state_->options.tls_addr.empty() || !state_->options.wss_addr.empty();
+  return !state_->config().tls_addr.empty()
+         || !state_->config().wss_addr.empty();
 }
 
 std::string gateway::reload_certificates() {
   if (!has_tls())
     return {};
-  auto& options = state_->options;
-  auto fresh = load_tls(options.tls_cert_file, options.tls_key_file);
+  auto& chosen = state_->config();
+  auto fresh = load_tls(chosen.tls_cert_file, chosen.tls_key_file);
   if (!fresh)
     return fresh.error();
   auto validity = validity_of(**fresh);
   if (validity.over)
     log().warn("[gateway-certificate-over] certificate '{}' ended on {}",
-               options.tls_cert_file, validity.until);
+               chosen.tls_cert_file, validity.until);
   else
     log().info("[gateway-certificate] certificate '{}' is good until {}",
-               options.tls_cert_file, validity.until);
+               chosen.tls_cert_file, validity.until);
   state_->use(*std::move(fresh));
   return {};
 }
@@ -117,14 +118,6 @@ std::string gateway::tls_address() const {
 
 std::string gateway::wss_address() const {
   return address_of({true, true});
-}
-
-void gateway::change_limits(const gateway_limits& x) {
-  state_->gate.change(x.connections_max, x.connections_per_ip_max);
-  state_->session_window = x.session_window;
-  state_->node_window = x.node_window; // these two from the next sweep on
-  state_->bulk_window = x.bulk_window;
-  state_->recv_bytes_max = x.recv_bytes_max;
 }
 
 std::size_t gateway::connection_count() const {

@@ -201,7 +201,7 @@ void io_loop::protect_others() {
 
 void io_loop::size_bulk_window() {
   bulk_.change(bulk_line<client_session_ptr>::bounds_of(
-    state_->node_window, state_->bulk_window, options().io_threads));
+    config().node_window, config().bulk_window, config().io_threads));
 }
 
 void io_loop::admit_bulk() {
@@ -238,8 +238,8 @@ void io_loop::sweep_watched(std::int64_t now) {
 
 /// The part of all sessions whose turn it is.
 void io_loop::sweep_share(std::int64_t now) {
-  auto round = options().conn_idle_time.count() / sweeps_per_idle_time;
-  if (auto ping = options().ws_ping_time.count(); ping > 0)
+  auto round = whole_ms(config().conn_idle_time) / sweeps_per_idle_time;
+  if (auto ping = whole_ms(config().ws_ping_time); ping > 0)
     round = std::min(round, ping / sweeps_per_ping_time);
   auto step = options().sweep_interval.count();
   auto n = sessions_.size();

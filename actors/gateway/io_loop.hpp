@@ -44,19 +44,18 @@ struct listener_kind {
 /// What all io threads share.
 struct gateway_state {
   explicit gateway_state(gateway_options x)
-      : options(std::move(x)),
-        gate(options.bounds.connections_max,
-             options.bounds.connections_per_ip_max),
-        session_window(options.bounds.session_window),
-        node_window(options.bounds.node_window),
-        bulk_window(options.bounds.bulk_window),
-        recv_bytes_max(options.bounds.recv_bytes_max) {
+      : options(std::move(x)), gate(options.config, options.files_max) {
     // nop
   }
 
   /// Whether more waits for all clients than may.
   bool crowded() const {
-    return recv_memory::bytes() > recv_bytes_max;
+    return recv_memory::bytes() > config().recv_bytes_max;
+  }
+
+  /// Section [gateway] as it is in force now.
+  const option_sections::gateway& config() const {
+    return options.config->gateway;
   }
 
   /// What TLS connections begin with from now on.
@@ -72,10 +71,6 @@ struct gateway_state {
 
   const gateway_options options;
   connection_gate gate;
-  std::atomic<std::size_t> session_window;
-  std::atomic<std::size_t> node_window;
-  std::atomic<std::size_t> bulk_window;
-  std::atomic<std::size_t> recv_bytes_max;
   std::atomic<std::uint64_t> accepted{0}; // connections
   /// When somebody last sent who does so now and then. Steady clock.
   std::atomic<std::int64_t> others_sent_ms{-1'000'000};
@@ -148,6 +143,10 @@ public:
 
   const gateway_options& options() const {
     return state_->options;
+  }
+
+  const option_sections::gateway& config() const {
+    return state_->config();
   }
 
   metrics& stats() {

@@ -32,7 +32,7 @@ session_port::session_port(std::shared_ptr<io_loop> loop, connection_id id)
     : loop_(std::move(loop)),
       id_(id),
       unacked_(loop_->options().unacked_max,
-               loop_->options().outbox_bytes_max / 2) {
+               loop_->config().outbox_bytes_max / 2) {
   // nop
 }
 
@@ -82,8 +82,8 @@ session::pushed session_port::append(shared_bytes frames) {
     return pushed::closed;
   // Who misses something is closed: it comes back and reads the history.
   auto crowded = loop_->state().crowded();
-  auto most = crowded ? limits::crowded_outbox_bytes
-                      : loop_->options().outbox_bytes_max;
+  auto most
+    = crowded ? limits::crowded_outbox_bytes : loop_->config().outbox_bytes_max;
   auto verdict = outbox::verdict::full;
   if (!crowded || frames.size() <= most)
     verdict = outbox_.push(std::move(frames), most);
@@ -222,7 +222,7 @@ void session_port::take_last(std::vector<shared_bytes>& to) {
 
 bool session_port::bypass(const shared_bytes& block) {
   std::unique_lock guard{mx_};
-  auto most = loop_->options().outbox_bytes_max;
+  auto most = loop_->config().outbox_bytes_max;
   if (!has_identity_)
     most = std::min(most, stranger_bytes_max);
   auto too_much = outbox_.weight() + block.size() > most;

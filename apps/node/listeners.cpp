@@ -1,6 +1,7 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
 #include "apps/node/node_impl.hpp"
+#include "apps/node/open_files.hpp"
 #include "apps/node/told_address.hpp"
 #include "storage/store_health.hpp"
 
@@ -10,26 +11,9 @@
 namespace jindou::app {
 
 actors::gateway_options node::impl::gateway_options_of() {
-  auto& from = config_->gateway;
   actors::gateway_options x;
-  x.tcp_addr = from.tcp_addr;
-  x.ws_addr = from.ws_addr;
-  x.tls_addr = from.tls_addr;
-  x.wss_addr = from.wss_addr;
-  x.tls_cert_file = from.tls_cert_file;
-  x.tls_key_file = from.tls_key_file;
-  x.tls_handshake_timeout = ms(from.tls_handshake_time);
-  x.trusted_proxies = from.trusted_proxies;
-  x.proxy_header_required = from.proxy_header_required;
-  x.json_rpc = !from.disable_json_rpc;
-  x.demo_json_rpc = config_->demo.on;
-  x.conn_idle_time = ms(from.conn_idle_time);
-  x.ws_ping_time = ms(from.ws_ping_time);
-  x.hello_timeout = ms(from.first_frame_time);
-  x.connect_timeout = ms(from.connect_timeout);
-  x.io_threads = from.io_threads;
-  x.outbox_bytes_max = from.outbox_bytes_max;
-  x.bounds = gateway_limits_of();
+  x.config = config_;
+  x.files_max = client_files(open_files_);
   x.node = replicas_->node();
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };

@@ -56,12 +56,10 @@ private:
   result<void, start_error> open_store();
   void build_pools();
   void read_system_accounts();
-  void reload_certificates();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
-  actors::gateway_limits gateway_limits_of() const;
   void open_shell_port();
   result<actors::inspection::secrets, start_error> shell_secrets() const;
   actors::inspection::node_parts node_parts_of();

@@ -1,6 +1,7 @@
 #include "actors/session/recv_memory.hpp"
 #include "messages/counter.hpp"
 #include "messages/wire/reason.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -43,7 +44,7 @@ protected:
 } // namespace
 
 TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
-  options.outbox_bytes_max = 1 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 1 << 20;
   options.close_grace = 10s; // the client reads on in time
   start();
   test_client client{server->tcp_address()};
@@ -70,9 +71,9 @@ TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
 }
 
 TEST_F(gateway_backlog_test, bounds_what_waits_for_all_clients_together) {
-  options.bounds.recv_bytes_max = 1'000'000;
+  test::edit(options.config)->gateway.recv_bytes_max = 1'000'000;
   options.close_grace = 30ms;
-  options.outbox_bytes_max = 64 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 64 << 20;
   start();
   test_client deaf{server->tcp_address()};
   auto slow = log_in_deaf(deaf);
@@ -97,7 +98,7 @@ TEST_F(gateway_backlog_test, bounds_what_waits_for_all_clients_together) {
 }
 
 TEST_F(gateway_backlog_test, pushes_nothing_again_that_still_waits) {
-  options.outbox_bytes_max = 64 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 64 << 20;
   start();
   test_client deaf{server->tcp_address()};
   auto slow = log_in_deaf(deaf);
@@ -131,7 +132,8 @@ TEST_F(gateway_backlog_test,
 }
 
 TEST_F(gateway_backlog_test, a_kicked_slow_reader_gets_its_last_words) {
-  options.outbox_bytes_max = 64 << 20; // more than all sockets take
+  test::edit(options.config)->gateway.outbox_bytes_max
+    = 64 << 20; // more than all sockets take
   options.close_grace = 10s;
   start();
   test_client client{server->tcp_address()};
@@ -153,7 +155,7 @@ TEST_F(gateway_backlog_test, a_kicked_slow_reader_gets_its_last_words) {
 }
 
 TEST_F(gateway_backlog_test, cuts_off_a_reader_that_never_reads) {
-  options.outbox_bytes_max = 1 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 1 << 20;
   options.close_grace = 30ms;
   start();
   test_client client{server->tcp_address()};
@@ -165,7 +167,7 @@ TEST_F(gateway_backlog_test, cuts_off_a_reader_that_never_reads) {
 }
 
 TEST_F(gateway_backlog_test, resumes_writing_when_the_client_reads_on) {
-  options.outbox_bytes_max = 64 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 64 << 20;
   start();
   test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);

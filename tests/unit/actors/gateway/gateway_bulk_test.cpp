@@ -1,4 +1,5 @@
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -19,10 +20,10 @@ namespace {
 class gateway_bulk_test : public gateway_fixture {
 protected:
   void SetUp() override {
-    options.bounds.bulk_window = 20;
+    test::edit(options.config)->gateway.bulk_window = 20;
     // Floods have no more while nobody else sends, so that nothing here is a
     // matter of time.
-    options.bounds.node_window = 20;
+    test::edit(options.config)->gateway.node_window = 20;
     start();
     on_batch = [this](const user_delivery_ptr& x) {
       auto& first = x->content.events.front();
@@ -117,9 +118,7 @@ TEST_F(beside_a_flood_test, holds_back_a_flood_and_nobody_else) {
 }
 
 TEST_F(gateway_bulk_test, lets_a_flood_go_when_there_is_nobody_to_protect) {
-  auto bounds = options.bounds;
-  bounds.node_window = 100;
-  server->change_limits(bounds);
+  test::edit(options.config)->gateway.node_window = 100;
   test_client one{server->tcp_address()};
   one.login("one");
   flood(one, 60); // its first SEND is that of one who sends now and then
@@ -128,9 +127,8 @@ TEST_F(gateway_bulk_test, lets_a_flood_go_when_there_is_nobody_to_protect) {
 }
 
 TEST_F(gateway_bulk_test, takes_for_a_flood_who_sends_all_the_time) {
-  auto bounds = options.bounds;
-  bounds.node_window = 100; // room enough for who is none
-  server->change_limits(bounds);
+  test::edit(options.config)->gateway.node_window
+    = 100; // room enough for who is none
   test_client one{server->tcp_address()};
   test_client other{server->tcp_address()};
   one.login("one");
@@ -190,9 +188,8 @@ TEST_F(gateway_bulk_test, gives_the_room_of_a_session_that_is_gone_to_others) {
 }
 
 TEST_F(beside_a_flood_test, goes_by_another_bound_when_told_to) {
-  auto bounds = options.bounds;
-  bounds.bulk_window = 30;
-  server->change_limits(bounds);      // seen at the next sweep
+  test::edit(options.config)->gateway.bulk_window
+    = 30;                             // seen at the next sweep
   session_of("flooder")->answered(6); // 14 are left: room for a batch by now
   wait_until([&] { return sends_of("flooder") == 37; });
 }

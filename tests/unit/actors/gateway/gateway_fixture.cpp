@@ -1,6 +1,7 @@
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include "actors/net/websocket_framing.hpp"
+#include "tests/support/edit_options.hpp"
 
 #include <arpa/inet.h>
 #include <array>
@@ -226,8 +227,8 @@ byte_vector operator+(byte_vector x, const byte_vector& y) {
 
 gateway_fixture::gateway_fixture() {
   on_batch = [this](const user_delivery_ptr& x) { answer(x); };
-  options.tcp_addr = "127.0.0.1:0";
-  options.ws_addr = "ws://127.0.0.1:0";
+  test::edit(options.config)->gateway.tcp_addr = "127.0.0.1:0";
+  test::edit(options.config)->gateway.ws_addr = "ws://127.0.0.1:0";
   options.sweep_interval = std::chrono::milliseconds{10};
   options.stats = std::make_shared<metrics>();
   options.next_message_id = [] { return message_id{4'711}; };

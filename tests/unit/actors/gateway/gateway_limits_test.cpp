@@ -1,5 +1,6 @@
 #include "messages/counter.hpp"
 #include "messages/wire/reason.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -57,7 +58,7 @@ bool is_end(const user_delivery_ptr& x) {
 // -- time ---------------------------------------------------------------------
 
 TEST_F(gateway_limits_test, closes_who_says_nothing) {
-  options.hello_timeout = 60ms;
+  test::edit(options.config)->gateway.first_frame_time = 60ms;
   start();
   test_client tcp{server->tcp_address()};
   EXPECT_GE(life_of(tcp), 50ms);
@@ -68,7 +69,7 @@ TEST_F(gateway_limits_test, closes_who_says_nothing) {
 }
 
 TEST_F(gateway_limits_test, gives_the_connect_its_time_after_a_slow_upgrade) {
-  options.hello_timeout = 500ms;
+  test::edit(options.config)->gateway.first_frame_time = 500ms;
   start();
   auto begin = clock_type::now();
   test_client client{server->ws_address()};
@@ -79,8 +80,8 @@ TEST_F(gateway_limits_test, gives_the_connect_its_time_after_a_slow_upgrade) {
 }
 
 TEST_F(gateway_limits_test, gives_an_upgrade_no_more_time_than_a_login_has) {
-  options.hello_timeout = 1h;
-  options.connect_timeout = 60ms;
+  test::edit(options.config)->gateway.first_frame_time = 1h;
+  test::edit(options.config)->gateway.connect_timeout = 60ms;
   start();
   test_client client{server->ws_address()};
   client.upgrade();
@@ -88,7 +89,7 @@ TEST_F(gateway_limits_test, gives_an_upgrade_no_more_time_than_a_login_has) {
 }
 
 TEST_F(gateway_limits_test, closes_on_a_login_that_is_not_judged_in_time) {
-  options.connect_timeout = 60ms;
+  test::edit(options.config)->gateway.connect_timeout = 60ms;
   start();
   on_batch = [](const user_delivery_ptr& x) { x->answer(errc::none); };
   test_client client{server->tcp_address()};
@@ -111,13 +112,14 @@ TEST_F(gateway_limits_test, closes_on_a_login_that_is_not_judged_in_time) {
 }
 
 TEST_F(gateway_limits_test, takes_what_came_in_time_though_it_looks_late) {
-  options.hello_timeout = 2s;
+  test::edit(options.config)->gateway.first_frame_time = 2s;
   start();
   std::atomic<bool> busy{false};
   on_batch = [&](const user_delivery_ptr& x) {
     if (std::holds_alternative<wire::send_frame>(x->content.events.front())) {
       busy = true; // the io thread has no time for anybody
-      auto end = clock_type::now() + options.hello_timeout + 100ms;
+      auto end
+        = clock_type::now() + options.config->gateway.first_frame_time + 100ms;
       while (clock_type::now() < end)
         std::this_thread::yield();
     }
@@ -184,7 +186,7 @@ TEST_F(gateway_limits_test, ends_who_pings_without_end_over_websocket) {
 }
 
 TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
-  options.conn_idle_time = 200ms;
+  test::edit(options.config)->gateway.conn_idle_time = 200ms;
   start();
   test_client idle{server->tcp_address()};
   test_client busy{server->ws_address()};
@@ -210,7 +212,7 @@ TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
 // -- connections --------------------------------------------------------------
 
 TEST_F(gateway_limits_test, closes_connections_beyond_the_bound_at_once) {
-  options.bounds.connections_max = 2;
+  test::edit(options.config)->gateway.connections_max = 2;
   start();
   test_client one{server->tcp_address()};
   test_client two{server->ws_address()};
@@ -226,7 +228,7 @@ TEST_F(gateway_limits_test, closes_connections_beyond_the_bound_at_once) {
 }
 
 TEST_F(gateway_limits_test, counts_connections_by_address) {
-  options.bounds.connections_per_ip_max = 1;
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   start();
   test_client one{server->tcp_address()};
   one.login("one");
@@ -238,7 +240,7 @@ TEST_F(gateway_limits_test, counts_connections_by_address) {
 // -- window -------------------------------------------------------------------
 
 TEST_F(gateway_limits_test, hands_over_no_more_sends_than_the_window_allows) {
-  options.bounds.session_window = 4;
+  test::edit(options.config)->gateway.session_window = 4;
   start();
   std::vector<user_delivery_ptr> held; // under mx, as batches are
   on_batch = [&](const user_delivery_ptr& x) {
@@ -266,7 +268,7 @@ TEST_F(gateway_limits_test, hands_over_no_more_sends_than_the_window_allows) {
 }
 
 TEST_F(gateway_limits_test, reads_nothing_while_the_window_is_full) {
-  options.bounds.session_window = 1;
+  test::edit(options.config)->gateway.session_window = 1;
   start();
   on_batch = [&](const user_delivery_ptr& x) {
     if (is_login(x))
@@ -440,7 +442,7 @@ TEST_F(gateway_limits_test, closes_silently_without_a_reason) {
 }
 
 TEST_F(gateway_limits_test, ends_in_order) {
-  options.io_threads = 2;
+  test::edit(options.config)->gateway.io_threads = 2;
   start();
   test_client tcp{server->tcp_address()};
   test_client ws{server->ws_address()};
@@ -482,16 +484,18 @@ TEST_F(gateway_limits_test,
 TEST_F(gateway_limits_test, says_why_it_cannot_listen) {
   start();
   actors::gateway_options second = options;
-  second.tcp_addr = server->tcp_address();
+  second.config = shared_options{*options.config};
+  test::edit(second.config)->gateway.tcp_addr = server->tcp_address();
   auto wrong = actors::gateway{second}.start();
-  EXPECT_NE(wrong.find(second.tcp_addr), std::string::npos) << wrong;
+  EXPECT_NE(wrong.find(second.config->gateway.tcp_addr), std::string::npos)
+    << wrong;
   EXPECT_NE(wrong.find("in use"), std::string::npos) << wrong;
   for (auto text : {"5100", "localhost:1", "127.0.0.1:x", "127.0.0.1:65536"}) {
-    second.tcp_addr = text;
+    test::edit(second.config)->gateway.tcp_addr = text;
     EXPECT_NE(actors::gateway{second}.start(), "") << text;
   }
-  second.tcp_addr = "";
-  second.bounds.session_window = 0;
+  test::edit(second.config)->gateway.tcp_addr = "";
+  second.stats = nullptr;
   EXPECT_EQ(actors::gateway{second}.start(),
-            "session-window must be from 1 to 10000");
+            "deliver, next_message_id and stats must be given");
 }

@@ -1,4 +1,5 @@
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -283,7 +284,7 @@ TEST_F(json_session_test, closes_at_a_text_without_end) {
 }
 
 TEST_F(json_session_test, honours_the_window) {
-  options.bounds.session_window = 4;
+  test::edit(options.config)->gateway.session_window = 4;
   start();
   std::vector<user_delivery_ptr> pending;
   on_batch = [&](const user_delivery_ptr& x) {
@@ -315,8 +316,8 @@ TEST_F(json_session_test, honours_the_window) {
 }
 
 TEST_F(json_session_test, stays_on_for_the_demo_page) {
-  options.json_rpc = false;
-  options.demo_json_rpc = true;
+  test::edit(options.config)->gateway.disable_json_rpc = true;
+  test::edit(options.config)->demo.on = true;
   start();
   for (std::string target : {"/", "/demo", "/?demos", "/chat?a=b&demo"}) {
     json_client client{server->ws_address()};
@@ -328,7 +329,7 @@ TEST_F(json_session_test, stays_on_for_the_demo_page) {
 }
 
 TEST_F(json_session_test, can_be_switched_off) {
-  options.json_rpc = false;
+  test::edit(options.config)->gateway.disable_json_rpc = true;
   start();
   json_client client{server->tcp_address()};
   client.say(connect_request_of("wukong"));

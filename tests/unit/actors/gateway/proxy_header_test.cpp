@@ -1,5 +1,6 @@
 #include "actors/net/proxy_header.hpp"
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -119,7 +120,8 @@ namespace {
 class proxied_login_test : public test::gateway_fixture {
 protected:
   proxied_login_test() {
-    options.trusted_proxies = "10.0.0.0/8, 127.0.0.1";
+    test::edit(options.config)->gateway.trusted_proxies
+      = "10.0.0.0/8, 127.0.0.1";
   }
 
   std::string address_of_first() {
@@ -181,7 +183,7 @@ TEST_F(proxied_login_test, closes_after_a_broken_header) {
 }
 
 TEST_F(proxied_login_test, believes_no_other_address) {
-  options.trusted_proxies = "10.0.0.0/8";
+  test::edit(options.config)->gateway.trusted_proxies = "10.0.0.0/8";
   start();
   for (auto& header : {line_of_1, tcp4}) {
     test::test_client client{server->tcp_address()};
@@ -196,7 +198,8 @@ TEST_F(proxied_login_test, believes_no_other_address) {
 }
 
 TEST_F(proxied_login_test, closes_a_proxy_that_never_says_who_it_is) {
-  options.hello_timeout = std::chrono::milliseconds{50};
+  test::edit(options.config)->gateway.first_frame_time
+    = std::chrono::milliseconds{50};
   start();
   test::test_client client{server->tcp_address()};
   client.send(as_bytes(line_of_1.substr(0, 10)));
@@ -204,7 +207,7 @@ TEST_F(proxied_login_test, closes_a_proxy_that_never_says_who_it_is) {
 }
 
 TEST_F(proxied_login_test, counts_the_client_and_not_its_proxy) {
-  options.bounds.connections_per_ip_max = 1;
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   start();
   test::test_client one{server->tcp_address()};
   one.send(as_bytes(line_of_1));
@@ -220,7 +223,7 @@ TEST_F(proxied_login_test, counts_the_client_and_not_its_proxy) {
 }
 
 TEST_F(proxied_login_test, takes_the_health_checks_of_a_balancer) {
-  options.proxy_header_required = "127.0.0.1";
+  test::edit(options.config)->gateway.proxy_header_required = "127.0.0.1";
   start();
   test::test_client client{server->tcp_address()};
   client.send(as_bytes(signature + std::string{"\x20\0\0\0", 4}));
@@ -229,8 +232,8 @@ TEST_F(proxied_login_test, takes_the_health_checks_of_a_balancer) {
 }
 
 TEST_F(proxied_login_test, closes_on_a_balancer_without_its_header) {
-  options.trusted_proxies = "";
-  options.proxy_header_required = "127.0.0.0/8";
+  test::edit(options.config)->gateway.trusted_proxies = "";
+  test::edit(options.config)->gateway.proxy_header_required = "127.0.0.0/8";
   start();
   test::test_client named{server->tcp_address()};
   named.send(as_bytes(line_of_1));
@@ -247,7 +250,7 @@ TEST_F(proxied_login_test, closes_on_a_balancer_without_its_header) {
 }
 
 TEST_F(proxied_login_test, counted_a_storm_of_clients_for_their_proxy) {
-  options.bounds.connections_per_ip_max = 1;
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   start();
   // All are there before the first one says who it is.
   std::vector<std::unique_ptr<test::test_client>> clients;
@@ -267,11 +270,12 @@ TEST_F(proxied_login_test, counted_a_storm_of_clients_for_their_proxy) {
 }
 
 TEST_F(proxied_login_test, says_which_entry_of_the_list_is_wrong) {
-  options.trusted_proxies = "10.0.0.0/8, lb.example.org";
+  test::edit(options.config)->gateway.trusted_proxies
+    = "10.0.0.0/8, lb.example.org";
   EXPECT_EQ(actors::gateway{options}.start(),
             "trusted-proxies: 'lb.example.org' is no address and no network");
-  options.trusted_proxies = "";
-  options.proxy_header_required = "10.0.0.300";
+  test::edit(options.config)->gateway.trusted_proxies = "";
+  test::edit(options.config)->gateway.proxy_header_required = "10.0.0.300";
   EXPECT_EQ(actors::gateway{options}.start(),
             "proxy-header-required: '10.0.0.300' is no address and no network");
 }

@@ -1,4 +1,5 @@
 #include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 #include "tests/unit/actors/gateway/tls_client.hpp"
@@ -18,15 +19,16 @@ namespace {
 class tls_test : public gateway_fixture {
 protected:
   tls_test() {
-    options.tls_addr = "127.0.0.1:0";
-    options.wss_addr = "wss://127.0.0.1:0";
-    options.tls_cert_file = folder / "cert.pem";
-    options.tls_key_file = folder / "key.pem";
+    test::edit(options.config)->gateway.tls_addr = "127.0.0.1:0";
+    test::edit(options.config)->gateway.wss_addr = "wss://127.0.0.1:0";
+    test::edit(options.config)->gateway.tls_cert_file = folder / "cert.pem";
+    test::edit(options.config)->gateway.tls_key_file = folder / "key.pem";
     certify("first");
   }
 
   void certify(const std::string& name, int days = 1) {
-    write_certificate(options.tls_cert_file, options.tls_key_file, name, days);
+    write_certificate(options.config->gateway.tls_cert_file,
+                      options.config->gateway.tls_key_file, name, days);
   }
 
   void write(const std::string& path, const std::string& text) {
@@ -133,7 +135,7 @@ TEST_F(tls_test, writes_small_records_to_who_asks_for_them) {
 }
 
 TEST_F(tls_test, closes_on_a_slow_reader_between_two_frames) {
-  options.outbox_bytes_max = 1 << 20;
+  test::edit(options.config)->gateway.outbox_bytes_max = 1 << 20;
   start();
   tls_client client{server->tls_address()};
   login(client, "wukong");
@@ -169,8 +171,8 @@ TEST_F(tls_test, carries_websocket_and_json) {
 }
 
 TEST_F(tls_test, closes_who_does_not_shake_hands_in_time) {
-  options.tls_handshake_timeout = 50ms;
-  options.hello_timeout = 1h;
+  test::edit(options.config)->gateway.tls_handshake_time = 50ms;
+  test::edit(options.config)->gateway.first_frame_time = 1h;
   start();
   test_client client{server->tls_address()};
   client.send(byte_vector{std::byte{0x16}, std::byte{0x03}});
@@ -179,7 +181,7 @@ TEST_F(tls_test, closes_who_does_not_shake_hands_in_time) {
 }
 
 TEST_F(tls_test, closes_who_says_nothing_after_the_handshake) {
-  options.hello_timeout = 50ms;
+  test::edit(options.config)->gateway.first_frame_time = 50ms;
   start();
   tls_client client{server->tls_address()};
   ASSERT_TRUE(client.secured());
@@ -187,7 +189,7 @@ TEST_F(tls_test, closes_who_says_nothing_after_the_handshake) {
 }
 
 TEST_F(tls_test, takes_a_proxy_header_before_the_handshake) {
-  options.trusted_proxies = "127.0.0.1";
+  test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
   start();
   tls_client client{
     server->tls_address(), {}, "PROXY TCP4 1.2.3.4 5.6.7.8 4711 5100\r\n"};
@@ -199,7 +201,7 @@ TEST_F(tls_test, takes_a_proxy_header_before_the_handshake) {
 }
 
 TEST_F(tls_test, hears_of_clients_behind_a_proxy_that_speaks_tls) {
-  options.trusted_proxies = "127.0.0.1";
+  test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
   start();
   tls_client ws{server->wss_address()};
   ws.send(as_bytes("GET / HTTP/1.1\r\nHost: h\r\nUpgrade: websocket\r\n"
@@ -231,30 +233,36 @@ TEST_F(tls_test, takes_a_new_certificate_and_keeps_connections) {
 
 TEST_F(tls_test, keeps_the_old_certificate_when_the_new_one_is_bad) {
   start();
-  write(options.tls_cert_file, "nonsense");
+  write(options.config->gateway.tls_cert_file, "nonsense");
   auto wrong = server->reload_certificates();
-  EXPECT_TRUE(wrong.starts_with("certificate file '" + options.tls_cert_file))
+  EXPECT_TRUE(wrong.starts_with("certificate file '"
+                                + options.config->gateway.tls_cert_file))
     << wrong;
   tls_client client{server->tls_address()};
   EXPECT_EQ(client.server_name(), "first");
 }
 
 TEST_F(tls_test, says_what_is_wrong_with_its_files) {
-  auto right = options;
-  options.tls_cert_file = "";
+  auto right = *options.config;
+  test::edit(options.config)->gateway.tls_cert_file = "";
   EXPECT_EQ(fault(), "certificate file is not given");
-  options = right;
-  options.tls_key_file = folder / "none.pem";
-  EXPECT_EQ(fault(), "key file '" + options.tls_key_file + "' cannot be read");
-  options = right;
-  options.tls_key_file = folder / "other.pem";
-  write_certificate(folder / "other-cert.pem", options.tls_key_file, "other");
-  EXPECT_TRUE(fault().starts_with("key file '" + options.tls_key_file))
+  options.config.replace(right);
+  test::edit(options.config)->gateway.tls_key_file = folder / "none.pem";
+  EXPECT_EQ(fault(), "key file '" + options.config->gateway.tls_key_file
+                       + "' cannot be read");
+  options.config.replace(right);
+  test::edit(options.config)->gateway.tls_key_file = folder / "other.pem";
+  write_certificate(folder / "other-cert.pem",
+                    options.config->gateway.tls_key_file, "other");
+  EXPECT_TRUE(
+    fault().starts_with("key file '" + options.config->gateway.tls_key_file))
     << fault();
-  options = right;
-  write(options.tls_key_file, "nonsense");
-  EXPECT_TRUE(fault().starts_with("key file '" + options.tls_key_file));
-  options.tls_addr = options.wss_addr = "";
+  options.config.replace(right);
+  write(options.config->gateway.tls_key_file, "nonsense");
+  EXPECT_TRUE(
+    fault().starts_with("key file '" + options.config->gateway.tls_key_file));
+  test::edit(options.config)->gateway.tls_addr = "";
+  test::edit(options.config)->gateway.wss_addr = "";
   EXPECT_EQ(fault(), ""); // not used, not looked at
 }
 

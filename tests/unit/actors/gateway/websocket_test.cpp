@@ -1,5 +1,6 @@
 #include "actors/net/websocket_handshake.hpp"
 #include "tests/support/caught_lines.hpp"
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -109,7 +110,7 @@ TEST(websocket_handshake_test, names_the_protocol_that_it_asks_for) {
 // -- on a socket --------------------------------------------------------------
 
 TEST_F(websocket_test, logs_in_and_answers_one_frame_per_message) {
-  options.trusted_proxies = "127.0.0.1";
+  test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
   start();
   test_client client{server->ws_address()};
   client.upgrade("X-Forwarded-For: 9.8.7.6\r\nX-Real-Port: 5\r\n");
@@ -125,8 +126,8 @@ TEST_F(websocket_test, logs_in_and_answers_one_frame_per_message) {
 }
 
 TEST_F(websocket_test, names_a_refused_client_and_not_its_proxy) {
-  options.trusted_proxies = "127.0.0.1";
-  options.bounds.connections_per_ip_max = 1;
+  test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   caught_lines lines;
   start();
   test_client first{server->ws_address()};
@@ -145,8 +146,8 @@ TEST_F(websocket_test, names_a_refused_client_and_not_its_proxy) {
 }
 
 TEST_F(websocket_test, says_what_a_proxy_forwards_that_is_no_address) {
-  options.trusted_proxies = "127.0.0.1";
-  options.bounds.connections_per_ip_max = 1;
+  test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   caught_lines lines;
   start();
   std::vector<std::unique_ptr<test_client>> clients;
@@ -236,7 +237,7 @@ TEST_F(websocket_test, says_when_the_node_goes_away) {
 }
 
 TEST_F(websocket_test, pings_who_is_quiet_so_that_proxies_keep_it) {
-  options.ws_ping_time = 20ms;
+  test::edit(options.config)->gateway.ws_ping_time = 20ms;
   options.sweep_interval = 5ms;
   start();
   test_client quiet{server->ws_address()};
