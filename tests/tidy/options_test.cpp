@@ -11,8 +11,14 @@
 namespace jindou::tidy {
 namespace {
 
-/// Returns `section.member` of every option of the table.
-std::vector<std::string> members(const std::string& table) {
+std::string row_at(const std::string& table, std::ptrdiff_t position) {
+  auto at = static_cast<std::size_t>(position);
+  return table.substr(at, table.find("JINDOU_", at) - at);
+}
+
+/// Returns `section.member` of every option of the table whose row has `word`.
+std::vector<std::string> members(const std::string& table,
+                                 std::string_view word = "") {
   std::vector<std::string> found;
   const std::regex row{R"(\n *JINDOU_(?:SECTION\((\w+)|OPTION\(\S+ (\w+)))"};
   std::string section;
@@ -20,7 +26,7 @@ std::vector<std::string> members(const std::string& table) {
        ++i)
     if ((*i)[1].matched)
       section = (*i)[1];
-    else
+    else if (contains(row_at(table, i->position(2)), word))
       found.push_back(section + "." + (*i)[2].str());
   return found;
 }
@@ -89,6 +95,23 @@ TEST(options_test, reads_every_option_somewhere) {
     if (!is_read(member, text, is_unique(member, all)))
       unread.push_back(member);
   EXPECT_TRUE(unread.empty()) << joined(unread);
+}
+
+// The log says "takes over" of each of them, which a copy would make a lie.
+TEST(options_test, changes_every_live_option_in_a_test_called_takes_over) {
+  std::string tests;
+  for (auto& [path, text] : all_texts()) {
+    if (!starts_with(path, "tests/unit/")
+        || starts_with(path, "tests/unit/configs/"))
+      continue;
+    for (auto at = text.find(" takes_over_"); at != text.npos;
+         at = text.find(" takes_over_", at + 1))
+      tests += text.substr(at, text.find("\n}", at) - at);
+  }
+  auto live = members(text_of("messages/options.def"), " live)");
+  EXPECT_GE(live.size(), 17u);
+  for (auto& member : live)
+    EXPECT_TRUE(is_read(member, tests, false)) << member;
 }
 
 } // namespace

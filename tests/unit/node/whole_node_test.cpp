@@ -1,3 +1,4 @@
+#include "configs/logging.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/node/whole_node.hpp"
 
@@ -33,6 +34,28 @@ TEST_F(whole_node_test, tells_the_sweeper_how_long_a_handler_may_take) {
             1)
     << line;
   EXPECT_GE(ms, 3'000U);
+}
+
+TEST_F(whole_node_test, takes_over_the_levels_of_the_log) {
+  test::caught_lines lines;
+  whole_node node{options};
+  for (auto& room : configs::log_rooms())
+    spdlog::register_logger(std::make_shared<spdlog::logger>(room));
+  options.log.level = "off";
+  (*node).reload(options);
+  EXPECT_EQ(spdlog::get("node")->level(), spdlog::level::off);
+  options.log_levels.storage = "trace";
+  options.log_levels.cluster = "debug";
+  options.log_levels.actors = "warn";
+  options.log_levels.node = "error";
+  (*node).reload(options);
+  EXPECT_EQ(spdlog::get("storage")->level(), spdlog::level::trace);
+  EXPECT_EQ(spdlog::get("cluster")->level(), spdlog::level::debug);
+  EXPECT_EQ(spdlog::get("actors")->level(), spdlog::level::warn);
+  EXPECT_EQ(spdlog::get("node")->level(), spdlog::level::err);
+  EXPECT_EQ(lines.with("[option-changed]").size(), 5U);
+  for (auto& room : configs::log_rooms())
+    spdlog::drop(room);
 }
 
 TEST_F(whole_node_test, does_not_live_while_its_actors_are_stuck) {

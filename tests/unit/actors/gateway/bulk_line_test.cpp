@@ -119,7 +119,7 @@ TEST(bulk_line_test, lets_nobody_pass_those_who_wait) {
   EXPECT_EQ(x.admits(40), 24U);
 }
 
-TEST(bulk_line_test, goes_by_another_bound_when_told_to) {
+TEST(bulk_line_test, takes_over_another_bound) {
   line x{{16, 16}};
   x.take(16);
   EXPECT_TRUE(x.wait("a"));

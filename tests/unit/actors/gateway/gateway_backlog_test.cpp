@@ -70,11 +70,11 @@ TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
   EXPECT_EQ(count(counter::slow_readers_closed), 1u);
 }
 
-TEST_F(gateway_backlog_test, bounds_what_waits_for_all_clients_together) {
-  test::edit(options.config)->gateway.recv_bytes_max = 1'000'000;
+TEST_F(gateway_backlog_test, takes_over_a_bound_of_what_waits_for_all) {
   options.close_grace = 30ms;
   test::edit(options.config)->gateway.outbox_bytes_max = 64 << 20;
   start();
+  test::edit(options.config)->gateway.recv_bytes_max = 1'000'000;
   test_client deaf{server->tcp_address()};
   auto slow = log_in_deaf(deaf);
   auto block = large_recv();

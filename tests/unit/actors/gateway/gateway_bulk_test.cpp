@@ -117,7 +117,7 @@ TEST_F(beside_a_flood_test, holds_back_a_flood_and_nobody_else) {
   EXPECT_GE(count(counter::bulk_waits), 1U);
 }
 
-TEST_F(gateway_bulk_test, lets_a_flood_go_when_there_is_nobody_to_protect) {
+TEST_F(gateway_bulk_test, takes_over_the_window_of_a_flood_that_is_alone) {
   test::edit(options.config)->gateway.node_window = 100;
   test_client one{server->tcp_address()};
   one.login("one");
@@ -187,7 +187,7 @@ TEST_F(gateway_bulk_test, gives_the_room_of_a_session_that_is_gone_to_others) {
   EXPECT_EQ(sends_now_of("gone"), 21U);
 }
 
-TEST_F(beside_a_flood_test, goes_by_another_bound_when_told_to) {
+TEST_F(beside_a_flood_test, takes_over_another_bound) {
   test::edit(options.config)->gateway.bulk_window
     = 30;                             // seen at the next sweep
   session_of("flooder")->answered(6); // 14 are left: room for a batch by now

@@ -211,9 +211,9 @@ TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
 
 // -- connections --------------------------------------------------------------
 
-TEST_F(gateway_limits_test, closes_connections_beyond_the_bound_at_once) {
-  test::edit(options.config)->gateway.connections_max = 2;
+TEST_F(gateway_limits_test, takes_over_a_bound_and_closes_who_is_beyond_it) {
   start();
+  test::edit(options.config)->gateway.connections_max = 2;
   test_client one{server->tcp_address()};
   test_client two{server->ws_address()};
   one.login("one");
@@ -227,9 +227,9 @@ TEST_F(gateway_limits_test, closes_connections_beyond_the_bound_at_once) {
   four.login("four");
 }
 
-TEST_F(gateway_limits_test, counts_connections_by_address) {
-  test::edit(options.config)->gateway.connections_per_ip_max = 1;
+TEST_F(gateway_limits_test, takes_over_a_bound_of_connections_by_address) {
   start();
+  test::edit(options.config)->gateway.connections_per_ip_max = 1;
   test_client one{server->tcp_address()};
   one.login("one");
   test_client two{server->tcp_address()};
@@ -239,9 +239,9 @@ TEST_F(gateway_limits_test, counts_connections_by_address) {
 
 // -- window -------------------------------------------------------------------
 
-TEST_F(gateway_limits_test, hands_over_no_more_sends_than_the_window_allows) {
-  test::edit(options.config)->gateway.session_window = 4;
+TEST_F(gateway_limits_test, takes_over_a_window_and_hands_on_no_more_sends) {
   start();
+  test::edit(options.config)->gateway.session_window = 4;
   std::vector<user_delivery_ptr> held; // under mx, as batches are
   on_batch = [&](const user_delivery_ptr& x) {
     if (is_login(x) || is_end(x))
