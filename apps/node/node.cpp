@@ -2,6 +2,8 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
 #include "apps/node/start_deadline.hpp"
+#include "configs/logging.hpp"
+#include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <cstdio>
@@ -215,6 +217,25 @@ void node::impl::announce() const {
   std::fflush(stdout);
   spdlog::info("[node-ready] node {} took {:.0f} ms to start",
                replicas_->node(), x.start_ms);
+}
+
+void node::impl::reload(const configs::options& fresh) {
+  for (auto& x : configs::changes(*config_, fresh)) {
+    if (x.live)
+      spdlog::info("[option-changed] node takes over {} = {}, was {}", x.name,
+                   x.after, x.before);
+    else
+      spdlog::warn("[option-needs-restart] node keeps {} = {} until it is "
+                   "started again with {}",
+                   x.name, x.before, x.after);
+  }
+  config_.replace(configs::taken_over(*config_, fresh));
+  configs::change_levels(config_->log, config_->log_levels);
+  auto wrong = gateway_->reload_certificates();
+  if (wrong.empty())
+    spdlog::info("[node-reloaded] node has read its files again");
+  else
+    spdlog::error("[node-reload-failed] node keeps its certificate: {}", wrong);
 }
 
 // -- stop ---------------------------------------------------------------------

@@ -30,10 +30,9 @@ public:
   /// Says whether the actors went on since the last call. One caller.
   bool lives();
 
-  /// Takes over what may change while it runs: levels of the log, and
-  /// certificate and key of TLS, which are read again. What else differs is
-  /// logged and stays; so do certificates if the new ones are wrong. Not after
-  /// `stop`.
+  /// Takes over the `live` options, and reads certificate and key of TLS again.
+  /// What else differs is logged and stays; so do certificates if the new ones
+  /// are wrong. Not after `stop`.
   void reload(const configs::options& fresh);
 
   /// Takes a batch to its user as the gateway does, for sessions that live in
