@@ -180,7 +180,7 @@ storage::result<void> backup_runner::check_space(const std::string& dir) const {
 storage::result<void> backup_runner::copy(const std::string& dir) {
   auto order = std::make_shared<storage::copy_order>();
   order->path = storage::copy_store_path(dir);
-  if (!desk_->put(order))
+  if (!copies_->put(order))
     return storage::error{storage::fault::locked, 0, 0,
                           "another copy waits already"};
   caf::anon_send(writer_, atom::flush::value);

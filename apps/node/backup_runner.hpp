@@ -35,12 +35,12 @@ public:
   /// what is known to be damaged in the store; empty: nothing. Any thread.
   backup_runner(std::string data_dir, std::uint64_t free_min,
                 log_writer_actor writer,
-                std::shared_ptr<storage::copy_queue> desk,
+                std::shared_ptr<storage::copy_queue> copies,
                 std::function<std::string()> damage = {})
       : data_dir_(std::move(data_dir)),
         free_min_(free_min),
         writer_(std::move(writer)),
-        desk_(std::move(desk)),
+        copies_(std::move(copies)),
         damage_(std::move(damage)) {
     // nop
   }
@@ -71,7 +71,7 @@ private:
   std::string data_dir_;
   std::uint64_t free_min_;
   log_writer_actor writer_;
-  std::shared_ptr<storage::copy_queue> desk_;
+  std::shared_ptr<storage::copy_queue> copies_;
   std::function<std::string()> damage_;
   mutable std::mutex mutex_;
   backup_state state_;

@@ -185,13 +185,13 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.config = config;
   writer.probe = probe_interval;
   x->health_ = writer.health;
-  auto desk = writer.copies;
+  auto copies = writer.copies;
   x->writer_ = system.spawn<caf::detached + caf::hidden>(storage::log_writer,
                                                          std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, config->storage.free_bytes_min, x->writer_,
-    std::move(desk), [of = x.get()] { return of->damage(); });
+    std::move(copies), [of = x.get()] { return of->damage(); });
   auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;

@@ -12,12 +12,12 @@ namespace jindou::app {
 
 namespace {
 
-/// The test is the log writer: it finds the orders on the desk.
+/// The test is the log writer: it finds the orders in their queue.
 class backup_runner_test : public testing::Test {
 protected:
   storage::copy_order_ptr next_order() const {
     for (;;)
-      if (auto x = desk->take())
+      if (auto x = copies->take())
         return x;
       else
         std::this_thread::yield();
@@ -35,10 +35,10 @@ protected:
 
   test::caught_lines quiet;
   test::temp_folder folder;
-  std::shared_ptr<storage::copy_queue> desk
+  std::shared_ptr<storage::copy_queue> copies
     = std::make_shared<storage::copy_queue>();
   std::unique_ptr<backup_runner> runner = std::make_unique<backup_runner>(
-    folder.path(), 0, log_writer_actor{}, desk);
+    folder.path(), 0, log_writer_actor{}, copies);
 };
 
 } // namespace
