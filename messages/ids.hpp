@@ -71,7 +71,6 @@ enum class device_level : std::uint8_t { slave = 0, master = 1 };
 namespace well_known {
 constexpr std::string_view system_uid = "____system";
 constexpr std::string_view system_device = "____device";
-constexpr std::string_view manager_uid = "____manager";
 constexpr std::string_view command_suffix = "____cmd";
 constexpr std::string_view online_command_channel = "systemcmdonline";
 } // namespace well_known

@@ -5,7 +5,7 @@
 #include <cstdint>
 
 /// The bounds of the node in one place; what bounds one decoder alone stands in
-/// its file. Where an option overrides a bound, the value here is its default.
+/// its file. What an operator may choose stands in `messages/options.def`.
 namespace jindou::limits {
 
 // -- client protocol ----------------------------------------------------------
@@ -35,29 +35,15 @@ constexpr std::size_t name_bytes_max = 1'024;
 /// Frames of one read that travel in one batch.
 constexpr std::size_t frames_per_batch_max = 100;
 
-/// Unanswered SENDs and SUBs of one session; beyond it the socket is not read.
-constexpr std::size_t session_window = 64;
-
-/// Unanswered SENDs of all sessions that send all the time or faster than they
-/// are served: while nobody else sends, and the most beside others
-/// (actors/gateway/README.md).
-constexpr std::size_t node_window = 2'000;
-constexpr std::size_t bulk_window = 1'000;
-
 /// PINGs, and frames that ask for nothing, of one session in one second.
 /// Clients ping once a minute.
 constexpr std::size_t idle_frames_max = 1'000;
-
-/// Data channels that one session may be subscribed to.
-constexpr std::size_t subscriptions_max = 100;
 
 /// Bytes waiting to be written to one connection. A reader that stays slower
 /// is disconnected.
 constexpr std::size_t outbox_bytes_max = 4 << 20;
 
-/// Bytes of RECVs that wait for all connections together. Beyond it nobody may
-/// have more than `crowded_outbox_bytes` waiting.
-constexpr std::size_t recv_bytes_max = std::size_t{1} << 30;
+/// What may wait for one connection beyond `gateway.recv-bytes-max` for all.
 constexpr std::size_t crowded_outbox_bytes = 64 << 10;
 
 /// Unacknowledged RECVs remembered per session; the oldest is forgotten.
@@ -68,10 +54,6 @@ constexpr std::size_t resend_bytes_max = 256 << 10;
 
 // -- pools --------------------------------------------------------------------
 
-/// Events that wait for one user or one channel.
-constexpr std::int64_t user_queue_max = 1'000;
-constexpr std::int64_t channel_queue_max = 1'000;
-
 /// Batches that a user or a channel gathers in one turn before it works them
 /// off as one.
 constexpr std::size_t turn_batches_max = 50;
@@ -81,9 +63,6 @@ constexpr std::chrono::milliseconds handler_time_max{1'000};
 
 /// Addresses whose rate is kept apart.
 constexpr std::size_t rated_addresses_max = 100'000;
-
-/// Batches that wait for one pusher.
-constexpr std::int64_t pusher_queue_max = 1'000;
 
 /// How long a pusher goes on before others have their turn.
 constexpr std::chrono::milliseconds pusher_turn{2};
@@ -145,9 +124,6 @@ constexpr std::uint32_t quarantine_rows_max = 1'000;
 
 /// A request that has no answer by then is answered `errc::unknown`.
 constexpr std::chrono::seconds request_deadline{5};
-
-/// What is remembered of messages on their way, for the shell.
-constexpr std::size_t trace_bytes_max = 64 << 20;
 
 // -- http ---------------------------------------------------------------------
 

@@ -130,8 +130,9 @@ public:
     services_->quarantine
       = [this](const quarantine_row&) { ++findings_.refused; };
     services_->build_chains();
-    users_ = actors::make_user_directory(system_, limits::user_queue_max,
-                                         stats_, [this] { return services_; });
+    users_
+      = actors::make_user_directory(system_, services_->config->user.queue_max,
+                                    stats_, [this] { return services_; });
   }
 
   report run(std::string& fault) {
