@@ -18,7 +18,7 @@ std::string failed(std::string why) {
 
 } // namespace
 
-inspector_state::promise inspector_state::on_question(const desk& of,
+inspector_state::promise inspector_state::on_question(const dispatcher& of,
                                                       const std::string& text) {
   auto res = self_->make_response_promise<std::string>();
   if (open_.size() >= questions_max) {
@@ -62,8 +62,8 @@ void inspector_state::later(std::chrono::nanoseconds pause,
                       errand(std::move(what)));
 }
 
-inner_inspector_actor::behavior_type inspector(inspector_pointer self,
-                                               std::shared_ptr<const desk> of) {
+inner_inspector_actor::behavior_type
+inspector(inspector_pointer self, std::shared_ptr<const dispatcher> of) {
   self->set_default_handler(caf::drop); // strangers fill no log
   return {
     [self, of](const std::string& text) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/desk.hpp"
+#include "actors/inspection/dispatcher.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/replies_to.hpp>
@@ -68,7 +68,7 @@ public:
 
   using promise = caf::typed_response_promise<std::string>;
 
-  promise on_question(const desk& of, const std::string& text);
+  promise on_question(const dispatcher& of, const std::string& text);
 
 private:
   void answer(std::uint64_t number, std::string text);
@@ -80,8 +80,8 @@ private:
 };
 
 /// Creates the behavior of the INSPECTOR.
-inner_inspector_actor::behavior_type inspector(inspector_pointer self,
-                                               std::shared_ptr<const desk> of);
+inner_inspector_actor::behavior_type
+inspector(inspector_pointer self, std::shared_ptr<const dispatcher> of);
 
 /// Ends it.
 void end(const inner_inspector_actor& x);

@@ -60,7 +60,7 @@ std::string fault_of_files(const shell_port_options& x) {
 }
 
 result<std::unique_ptr<shell_port>, std::string>
-shell_port::open(const shell_port_options& options, desk commands) {
+shell_port::open(const shell_port_options& options, dispatcher commands) {
   auto x = std::make_unique<inner>();
   auto tls = !options.cert_file.empty();
   if (tls) {
@@ -73,7 +73,7 @@ shell_port::open(const shell_port_options& options, desk commands) {
   }
   x->system = std::make_unique<caf::actor_system>(x->config);
   x->inspector = x->system->spawn(
-    inspector, std::make_shared<const desk>(std::move(commands)));
+    inspector, std::make_shared<const dispatcher>(std::move(commands)));
   inspector_actor shown = x->inspector;
   auto* ip = options.ip.c_str();
   auto port = tls

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/desk.hpp"
+#include "actors/inspection/dispatcher.hpp"
 #include "messages/result.hpp"
 
 #include <cstdint>
@@ -31,7 +31,7 @@ class shell_port {
 public:
   /// Errors: why it cannot be opened, for people.
   static result<std::unique_ptr<shell_port>, std::string>
-  open(const shell_port_options& options, desk commands);
+  open(const shell_port_options& options, dispatcher commands);
 
   shell_port(const shell_port&) = delete;
 

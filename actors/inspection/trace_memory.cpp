@@ -24,7 +24,7 @@ trace_memory::trace_memory(std::size_t bytes_max)
 
 /// Takes a fresh chunk. At the bound the oldest full one goes; whoever looks at
 /// it keeps it, so nothing is written over.
-void trace_memory::turn_over(place& x) {
+void trace_memory::turn_over(cursor& x) {
   auto fresh = std::make_shared_for_overwrite<chunk>();
   chunk_ptr gone; // dies behind the lock
   std::lock_guard guard{mx_};

@@ -114,13 +114,13 @@ public:
 
 private:
   /// Where this thread writes, and for whom.
-  struct place {
+  struct cursor {
     std::uint64_t owner = 0;
     chunk_ptr to;
   };
 
-  static place& mine() {
-    thread_local place one;
+  static cursor& mine() {
+    thread_local cursor one;
     return one;
   }
 
@@ -138,7 +138,7 @@ private:
     return *x.to;
   }
 
-  void turn_over(place& x);
+  void turn_over(cursor& x);
 
   const std::size_t chunks_max_;
   /// Names this memory in the threads; never given again.

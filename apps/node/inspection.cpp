@@ -119,7 +119,8 @@ void node::impl::open_shell_port() {
   auto port = inspection::shell_port::open(
     {to->ip, to->port, config_->inspection.cert_file,
      config_->inspection.key_file, config_->inspection.ca_file},
-    inspection::desk{inspection::all_commands(node_parts_of()), *secrets});
+    inspection::dispatcher{inspection::all_commands(node_parts_of()),
+                           *secrets});
   if (!port)
     return closed(port.error());
   shells_ = *std::move(port);

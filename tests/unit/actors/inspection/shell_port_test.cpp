@@ -71,8 +71,9 @@ protected:
     late.name = "late";
     late.run = [this](const request&, const reply_ptr<table>& x) { held = x; };
     all.add(std::move(late));
-    auto got = shell_port::open({"127.0.0.1", 0, {}, {}, {}},
-                                desk{all, {"look-secret", "operate-secret"}});
+    auto got
+      = shell_port::open({"127.0.0.1", 0, {}, {}, {}},
+                         dispatcher{all, {"look-secret", "operate-secret"}});
     EXPECT_TRUE(got);
     aut = *std::move(got);
   }

@@ -25,9 +25,9 @@ struct turn {
 
 /// Takes questions and lets commands answer them: who may, whether the line is
 /// good, how much of the answer is shown. Knows no network and no clock.
-class desk {
+class dispatcher {
 public:
-  desk(registry commands, secrets keys);
+  dispatcher(registry commands, secrets keys);
 
   /// Answers exactly once, at once or later, from any thread.
   void ask(std::string_view question, const turn& now,

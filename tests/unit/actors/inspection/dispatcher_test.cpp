@@ -1,4 +1,4 @@
-#include "actors/inspection/desk.hpp"
+#include "actors/inspection/dispatcher.hpp"
 #include "actors/inspection/node_parts.hpp"
 
 #include <gtest/gtest.h>
@@ -10,9 +10,9 @@ namespace {
 
 using row = std::vector<std::string>;
 
-class desk_test : public testing::Test {
+class dispatcher_test : public testing::Test {
 protected:
-  desk_test() {
+  dispatcher_test() {
     node_parts parts;
     parts.version = "1.2.3";
     parts.node = 7;
@@ -44,7 +44,7 @@ protected:
   }
 
   table answer_to(const std::string& text) {
-    desk aut{commands, {"look-secret", "operate-secret"}};
+    dispatcher aut{commands, {"look-secret", "operate-secret"}};
     std::vector<std::string> answers;
     aut.ask(text, {}, make_reply<std::string>([&](result<std::string> x) {
               answers.push_back(*x);
@@ -65,7 +65,7 @@ protected:
   registry commands;
 };
 
-TEST_F(desk_test, answers_a_command_in_facts) {
+TEST_F(dispatcher_test, answers_a_command_in_facts) {
   auto got = ask("version");
   EXPECT_EQ(got.end, outcome::ok);
   ASSERT_EQ(got.facts.size(), 2U);
@@ -75,7 +75,7 @@ TEST_F(desk_test, answers_a_command_in_facts) {
   EXPECT_EQ(got.facts[1].is, kind::number);
 }
 
-TEST_F(desk_test, refuses_a_wrong_secret) {
+TEST_F(dispatcher_test, refuses_a_wrong_secret) {
   for (auto* secret : {"", "look-secreT", "look-secret "}) {
     auto got = ask("version", secret);
     EXPECT_EQ(got.end, outcome::refused);
@@ -83,8 +83,8 @@ TEST_F(desk_test, refuses_a_wrong_secret) {
   }
 }
 
-TEST_F(desk_test, refuses_everybody_while_it_has_no_secrets) {
-  desk aut{commands, {}};
+TEST_F(dispatcher_test, refuses_everybody_while_it_has_no_secrets) {
+  dispatcher aut{commands, {}};
   question x;
   x.line = "version";
   aut.ask(encode(x), {}, make_reply<std::string>([](result<std::string> got) {
@@ -92,7 +92,7 @@ TEST_F(desk_test, refuses_everybody_while_it_has_no_secrets) {
           }));
 }
 
-TEST_F(desk_test, lets_only_the_role_operate_give_orders) {
+TEST_F(dispatcher_test, lets_only_the_role_operate_give_orders) {
   int orders = 0;
   add("order", role::operate, [&](auto& x, auto& answer) {
     EXPECT_EQ(x.who, "somebody");
@@ -106,7 +106,7 @@ TEST_F(desk_test, lets_only_the_role_operate_give_orders) {
   EXPECT_EQ(orders, 1);
 }
 
-TEST_F(desk_test, names_the_cause_of_a_line_it_cannot_read) {
+TEST_F(dispatcher_test, names_the_cause_of_a_line_it_cannot_read) {
   EXPECT_EQ(ask("").end, outcome::usage);
   EXPECT_EQ(ask("versoin").notes.at(0),
             "there is no command 'versoin'; `help` names them all");
@@ -116,7 +116,7 @@ TEST_F(desk_test, names_the_cause_of_a_line_it_cannot_read) {
   EXPECT_EQ(ask("version --limit 0").end, outcome::usage);
 }
 
-TEST_F(desk_test, answers_what_is_no_question) {
+TEST_F(dispatcher_test, answers_what_is_no_question) {
   for (std::string text :
        {"", "{", "[]", "7", "{\"version\":1}", "\xff\xfe",
         "{\"version\":1,\"secret\":7,\"who\":\"\",\"line\":\"\"}"}) {
@@ -128,7 +128,7 @@ TEST_F(desk_test, answers_what_is_no_question) {
             outcome::usage);
 }
 
-TEST_F(desk_test, names_both_versions_to_a_shell_of_another_one) {
+TEST_F(dispatcher_test, names_both_versions_to_a_shell_of_another_one) {
   question x;
   x.version = 2;
   EXPECT_EQ(answer_to(encode(x)).notes.at(0),
@@ -136,14 +136,14 @@ TEST_F(desk_test, names_both_versions_to_a_shell_of_another_one) {
             "version 2");
 }
 
-TEST_F(desk_test, cuts_a_list_and_says_how_long_it_was) {
+TEST_F(dispatcher_test, cuts_a_list_and_says_how_long_it_was) {
   add_list();
   auto got = ask("list --limit 2");
   EXPECT_EQ(got.rows, (std::vector<row>{{"b", "9"}, {"a", "100"}}));
   EXPECT_EQ(got.total, 3U);
 }
 
-TEST_F(desk_test, sorts_numbers_from_the_largest_and_texts_from_a) {
+TEST_F(dispatcher_test, sorts_numbers_from_the_largest_and_texts_from_a) {
   add_list();
   auto by_queue = ask("list --sort queue");
   EXPECT_EQ(by_queue.rows,
@@ -153,7 +153,7 @@ TEST_F(desk_test, sorts_numbers_from_the_largest_and_texts_from_a) {
             "there is no column 'size' but key, queue");
 }
 
-TEST_F(desk_test, answers_for_a_command_that_throws_or_drops_its_reply) {
+TEST_F(dispatcher_test, answers_for_a_command_that_throws_or_drops_its_reply) {
   add("throws", role::look,
       [](auto&, auto&) { throw std::runtime_error{"no luck"}; });
   add("drops", role::look, [](auto&, auto&) {});
@@ -162,7 +162,7 @@ TEST_F(desk_test, answers_for_a_command_that_throws_or_drops_its_reply) {
   EXPECT_EQ(ask("drops").end, outcome::failed);
 }
 
-TEST_F(desk_test, shows_texts_of_users_that_are_no_text) {
+TEST_F(dispatcher_test, shows_texts_of_users_that_are_no_text) {
   add("bytes", role::look, [](auto&, auto& answer) {
     table res;
     res.columns = {{"key"}};
@@ -172,7 +172,7 @@ TEST_F(desk_test, shows_texts_of_users_that_are_no_text) {
   EXPECT_EQ(ask("bytes").rows.at(0), row{"\xef\xbf\xbd"});
 }
 
-TEST_F(desk_test, cuts_none_of_the_batches_that_were_asked_for) {
+TEST_F(dispatcher_test, cuts_none_of_the_batches_that_were_asked_for) {
   auto all = known_commands();
   auto* queue = all.find("queue");
   ASSERT_EQ(queue->options.at(0).name, "head");

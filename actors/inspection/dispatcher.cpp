@@ -1,4 +1,4 @@
-#include "actors/inspection/desk.hpp"
+#include "actors/inspection/dispatcher.hpp"
 
 #include "actors/log.hpp"
 
@@ -74,12 +74,12 @@ double number_of(const std::string& text) {
 
 } // namespace
 
-desk::desk(registry commands, secrets keys)
+dispatcher::dispatcher(registry commands, secrets keys)
     : commands_(std::move(commands)), keys_(std::move(keys)) {
   // nop
 }
 
-std::optional<role> desk::role_of(const std::string& secret) const {
+std::optional<role> dispatcher::role_of(const std::string& secret) const {
   if (same(secret, keys_.operate))
     return role::operate;
   if (same(secret, keys_.look))
@@ -87,8 +87,8 @@ std::optional<role> desk::role_of(const std::string& secret) const {
   return std::nullopt;
 }
 
-void desk::ask(std::string_view text, const turn& now,
-               const reply_ptr<std::string>& answer) const {
+void dispatcher::ask(std::string_view text, const turn& now,
+                     const reply_ptr<std::string>& answer) const {
   auto back = make_reply<table>([answer](result<table> x) {
     answer->answer(encode(
       x ? *x
@@ -109,8 +109,8 @@ void desk::ask(std::string_view text, const turn& now,
   run(*x, *as, now, back);
 }
 
-void desk::run(const question& x, role as, const turn& now,
-               const reply_ptr<table>& answer) const {
+void dispatcher::run(const question& x, role as, const turn& now,
+                     const reply_ptr<table>& answer) const {
   auto refuse = [&](outcome how, std::string why) {
     answer->answer(ended(how, std::move(why)));
   };
@@ -151,7 +151,7 @@ void desk::run(const question& x, role as, const turn& now,
   }
 }
 
-table desk::complete(const question& x) const {
+table dispatcher::complete(const question& x) const {
   table res;
   res.columns = {{"word"}};
   auto words = words_of(x.line);
