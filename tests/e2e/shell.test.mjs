@@ -149,6 +149,32 @@ test('quarantine is empty on a node where nothing failed', async () => {
   assert.equal(drop.code, 4);
 });
 
+// No input makes a handler throw, so the rows are put there as
+// tests/unit/node/quarantine_test.cpp finds them behind a fault.
+test('quarantine shows what was set aside without its bytes, and drops it',
+  async (t) => {
+    const hurt = await NodeProcess.start();
+    t.after(() => hurt.discard());
+    await hurt.stop();
+    execFileSync('sqlite3', [join(hurt.dataFolder, 'store.db'),
+      `INSERT INTO quarantine VALUES
+        (1, 1000, 'user ann', 10, 'poison', CAST('confidential' AS BLOB)),
+        (2, 2000, 'user ben', 10, 'poison', x'00')`]);
+    await hurt.run();
+    const left = async () =>
+      (await ask(hurt, 'quarantine ls')).rows.map((x) => x.actor);
+    assert.deepEqual(await left(), ['user ben', 'user ann']);
+    const one = await ask(hurt, 'quarantine show 1', 'look');
+    assert.deepEqual([one.actor, one.event, one.reason, one.size_bytes],
+      ['user ann', 'OnSend', 'poison', 12]);
+    assert.doesNotMatch(JSON.stringify(one), /confidential/);
+    await ask(hurt, 'quarantine drop 1');
+    await eventually(() => /quarantine drop 1/.test(hurt.output), 'the log');
+    await hurt.stop();
+    await hurt.run();
+    assert.deepEqual(await left(), ['user ben']);
+  });
+
 // -- the terminal ---------------------------------------------------------------
 
 test('a terminal has completion, hints, history and Ctrl-C', async () => {
