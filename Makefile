@@ -55,7 +55,7 @@ deb-test: ## installs, upgrades and removes it in a clean root, runs its unit
 format: ## clang-format over all sources
 	@scripts/format.sh
 
-lint: ## clang-tidy, ESLint and shellcheck over files that are new
+lint: ## clang-tidy, ESLint and shellcheck over new files; all compile alone
 	@scripts/lint.sh
 
 clean:

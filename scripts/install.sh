@@ -14,7 +14,7 @@ declare -A more_packages=(
   [peers]="mosquitto nats-server" # bench-peers.sh
   [profile]=valgrind              # instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
-  [lint]="clang-tidy-14 shellcheck" # lint.sh
+  [lint]="clang-tidy-22 shellcheck" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
 )

@@ -1,15 +1,17 @@
 #!/bin/bash
 # Checks the files that came after the first release: clang-tidy for C++, ESLint
 # for JavaScript, shellcheck for scripts. Older ones stay as they are, under new
-# names, too. A C++ source takes 15 to 25 s of a core, so those found good are
-# noted by their content in scripts/linted: commit it with them.
-# usage: scripts/lint.sh [seconds]   (then begins no more C++; newest come first)
+# names, too. A C++ source takes some 8 s of a core, so those found good are
+# noted by their content in scripts/linted: commit it with them. Of the older
+# sources it checks that each compiles alone, which batches do not show.
+# usage: scripts/lint.sh [--new]   (only the new files, for at most ten minutes)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 released=132d5bd
 noted=scripts/linted
-export seconds=${1:-86400}
+[ "${1:-}" = --new ] && seconds=600 || seconds=86400
+export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1} # as build.sh
 
 # What is there now and was not then, committed or not.
 new_files() {
@@ -20,14 +22,6 @@ new_files() {
   GIT_INDEX_FILE=$index git diff --cached --name-only --diff-filter=A \
     --find-renames -l0 "$released"
   rm -f "$index"
-}
-
-# Without a commit first, then from the last one back.
-newest_first() {
-  git log --format= --name-only "$released.." | awk '
-    past { if (!($0 in at)) at[$0] = FNR; next }
-    { print ($0 in at ? at[$0] : 0) "\t" $0 }' past=1 - past= "$1" |
-    sort -n | cut -f 2
 }
 
 # A header is looked at with its source; one without gets a turn of its own.
@@ -41,39 +35,52 @@ sources_of() {
     } }' "$1"
 }
 
-sum_of() {
-  cat .clang-tidy "$1" | git hash-object --stdin
+tidy() {
+  clang-tidy-22 -p build/lint --quiet --line-filter="$lines" "$1" 2>/dev/null
 }
 
-# Prints what is wrong; its sum if nothing is.
-tidy() {
+alone() {
+  clang-check-22 -p build/lint --extra-arg=-Wno-everything --extra-arg=-Wshadow "$1"
+}
+
+# Runs check $1 on file $3, unless list $2 says that it is good as it is.
+check_once() {
   local sum
-  sum=$(sum_of "$1")
-  if grep -qxF "$sum" "$noted"; then
-    return
-  elif [ "$(date +%s)" -ge "$deadline" ]; then
-    echo "not looked at: $1"
-  elif clang-tidy-14 -p build/dev --quiet --line-filter="$lines" \
-    --extra-arg-before=-Wno-unknown-warning-option "$1" 2>/dev/null; then
-    echo "$sum" >>"$noted"
-  else
-    echo "clang-tidy: $1 is not good"
-    return 1
+  sum=$(cat .clang-tidy "${3%.*}".[ch]pp | git hash-object --stdin)
+  if ! grep -qxF "$sum" "$2"; then
+    if [ "$(date +%s)" -ge "$deadline" ]; then
+      echo "$3: no time left; run make lint and commit $2" && return 1
+    fi
+    "$1" "$3" || { echo "$3: $1 failed" && return 1; }
+    echo "$sum" >>"$2"
   fi
+  echo "$sum" >>build/lint/good
+}
+
+# The same for the files on standard input; the list then knows only these.
+check_all() {
+  local code=0
+  touch "$2"
+  : >build/lint/good
+  xargs -r -d '\n' -n 1 -P "$(scripts/jobs.sh)" \
+    bash -c 'check_once "$@"' - "$1" "$2" || code=1
+  sort -u build/lint/good >"$2"
+  return "$code"
 }
 
 lint_cpp() {
-  touch "$noted"
   deadline=$(($(date +%s) + seconds))
   lines=$(sed 's/.*/{"name":"&"}/' "$1" | paste -sd, | sed 's/.*/[&]/')
-  export deadline lines noted
-  export -f tidy sum_of
-  cmake --preset dev >/dev/null # it compiles file by file
-  local code=0
-  sources_of "$1" | xargs -r -d '\n' -n 1 -P "$(scripts/jobs.sh)" \
-    bash -c "tidy \"\$0\"" || code=1
-  sort -u -o "$noted" "$noted"
-  return "$code"
+  export deadline lines
+  export -f tidy alone check_once
+  cmake --preset lint >/dev/null || return 1
+  sources_of "$1" | check_all tidy "$noted"
+}
+
+# Those that are not in list $1.
+check_older_sources() {
+  sed -n "s|^ *\"file\": \"$PWD/\([^\"]*\)\".*|\1|p" build/lint/compile_commands.json |
+    sort -u | grep -vxFf "$1" | check_all alone build/lint/alone
 }
 
 lint_js() {
@@ -99,13 +106,13 @@ main() {
   scripts/install.sh lint
   local files code=0
   files=$(mktemp)
-  new_files >"$files.all"
-  newest_first "$files.all" >"$files"
+  new_files >"$files"
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
   lint_cpp "$files" || code=1
-  rm -f "$files" "$files.all"
+  [ "${1:-}" = --new ] || check_older_sources "$files" || code=1
+  rm -f "$files"
   return "$code"
 }
 
-main
+main "$@"

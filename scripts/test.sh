@@ -31,9 +31,8 @@ stage_unit() {
   ctest --test-dir build -L unit -j "$(nproc)" --output-on-failure
 }
 
-# New scripts. clang-tidy takes 20 s for a C++ file: `make lint` has that time.
 stage_lint() {
-  scripts/lint.sh 0
+  scripts/lint.sh --new
 }
 
 build_asan() {
