@@ -23,6 +23,9 @@ const std::map<std::string, names> may_include{
   {"apps", {"messages", "configs", "storage", "cluster", "actors"}},
 };
 
+/// Folders that use others of their room and that none of these may use.
+const names top_folders{"actors/gateway/", "actors/http/api/"};
+
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
@@ -155,6 +158,9 @@ std::string room_fault(const std::string& path, const std::string& wanted) {
     return test_may_include(path, wanted)
              ? ""
              : "this test must not include " + target;
+  for (auto& top : top_folders)
+    if (target == room && starts_with(wanted, top) && !starts_with(path, top))
+      return "only apps may include " + top;
   if (target == room || may_include.at(room).count(target) != 0)
     return "";
   return room + " must not include " + target;
@@ -212,6 +218,13 @@ TEST(rooms_test, finds_a_room_that_visits_another) {
             "storage/x.cpp:2: storage must not include apps");
   EXPECT_EQ(only_fault("actors/x.cpp", "#include \"tests/support/x.hpp\""),
             "actors/x.cpp:2: actors must not include tests");
+}
+
+TEST(rooms_test, lets_nobody_but_the_programs_include_the_gateway) {
+  auto line = "#include \"actors/gateway/inbox.hpp\"";
+  EXPECT_NE(only_fault("actors/user/x.cpp", line), "");
+  EXPECT_EQ(only_fault("actors/gateway/x.cpp", line), "");
+  EXPECT_EQ(only_fault("apps/node/x.cpp", line), "");
 }
 
 TEST(rooms_test, allows_what_the_table_allows) {

@@ -143,8 +143,9 @@ bool is_check(const std::string& path) {
 }
 
 bool says(const word_rule& rule, const std::string& line) {
-  return contains(rule.where == place::code ? without_comment(line) : line,
-                  rule.word);
+  return contains(line, rule.word)
+         && (rule.where != place::code
+             || contains(without_comment(line), rule.word));
 }
 
 findings word_faults(const source& x, bool with_exceptions = true) {
