@@ -36,6 +36,7 @@ public:
   std::vector<T> take() {
     std::sort_heap(all_.begin(), all_.end(), comes_before);
     std::vector<T> res;
+    res.reserve(all_.size());
     for (auto& x : all_)
       res.push_back(std::move(x.second));
     all_.clear();

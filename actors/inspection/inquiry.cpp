@@ -247,6 +247,7 @@ std::vector<connection_id> inquiry::open_connections() const {
   std::vector<session_ptr> sessions;
   of_.sessions->append_sessions(uid_, sessions);
   std::vector<connection_id> res;
+  res.reserve(sessions.size());
   for (auto& x : sessions)
     res.push_back(x->id());
   return res;
@@ -273,12 +274,16 @@ void inquiry::explain(table& to, cause why) const {
   };
   auto& kept = facts_.kept;
   auto& way = facts_.way;
-  fact("from", kept ? kept->from_uid : way ? way->from_uid : std::string{});
-  fact("seq", std::to_string(kept ? kept->seq : way ? way->seq : 0));
-  fact("message_id", std::to_string(kept ? kept->id : way ? way->id : 0));
-  fact("number", kept  ? kept->client_msg_no
-                 : way ? way->client_msg_no
-                       : std::string{});
+  auto name = [&](const auto& message) {
+    fact("from", message.from_uid);
+    fact("seq", std::to_string(message.seq));
+    fact("message_id", std::to_string(message.id));
+    fact("number", message.client_msg_no);
+  };
+  if (kept)
+    name(*kept);
+  else if (way)
+    name(*way);
   if (way)
     fact("sent", std::to_string(now_.wall_ms_of(way->began_us)), kind::time);
   else if (kept)

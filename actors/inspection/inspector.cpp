@@ -63,7 +63,7 @@ void inspector_state::later(std::chrono::nanoseconds pause,
 }
 
 inner_inspector_actor::behavior_type
-inspector(inspector_pointer self, std::shared_ptr<const dispatcher> of) {
+inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
   self->set_default_handler(caf::drop); // strangers fill no log
   return {
     [self, of](const std::string& text) {

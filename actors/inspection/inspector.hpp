@@ -81,7 +81,7 @@ private:
 
 /// Creates the behavior of the INSPECTOR.
 inner_inspector_actor::behavior_type
-inspector(inspector_pointer self, std::shared_ptr<const dispatcher> of);
+inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
 
 /// Ends it.
 void end(const inner_inspector_actor& x);

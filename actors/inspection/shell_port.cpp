@@ -51,10 +51,11 @@ struct shell_port::inner {
 };
 
 std::string fault_of_files(const shell_port_options& x) {
-  if (auto tls = load_tls(x.cert_file, x.key_file); !tls)
+  auto tls = load_tls(x.cert_file, x.key_file);
+  if (!tls)
     return tls.error();
-  else if (SSL_CTX_load_verify_locations(tls->get(), x.ca_file.c_str(), nullptr)
-           != 1)
+  if (SSL_CTX_load_verify_locations(tls->get(), x.ca_file.c_str(), nullptr)
+      != 1)
     return "CA file '" + x.ca_file + "' cannot be used";
   return {};
 }

@@ -87,26 +87,36 @@ void tapped::note(const trace& x, std::string what, message_id id,
 }
 
 void tapped::read(const trace& x) {
-  if (x.what == happening::read) {
-    read_trace in{x};
-    if (!is_mine(in))
-      return;
-    note(x, in.over_http ? "read over HTTP" : "read", 0,
-         "from " + std::string{in.from_uid} + ", number "
-           + std::string{in.client_msg_no});
-    all_.back().channel = spell(channel_of(in));
-  } else if (x.what == happening::submitted || x.what == happening::proposed) {
-    auto submitted = x.what == happening::submitted;
-    for (auto trip : x.words.subspan(submitted ? 1 : 0))
-      if (trips_.contains(trip))
-        note(x, submitted ? "submitted to the channel" : "proposed to the log");
-  } else if (x.what == happening::answered) {
+  if (x.what == happening::read)
+    read_arrival(x);
+  else if (x.what == happening::submitted)
+    read_trips(x, 1, "submitted to the channel");
+  else if (x.what == happening::proposed)
+    read_trips(x, 0, "proposed to the log");
+  else if (x.what == happening::answered)
     read_answers(x);
-  } else if (x.what == happening::pushed || x.what == happening::push_full) {
+  else if (x.what == happening::pushed)
     read_push(x);
-  } else if (is_of_connection(x.what)) {
+  else if (x.what == happening::push_full)
+    read_full_push(x);
+  else if (is_of_connection(x.what))
     read_link(x);
-  }
+}
+
+void tapped::read_arrival(const trace& x) {
+  read_trace in{x};
+  if (!is_mine(in))
+    return;
+  note(x, in.over_http ? "read over HTTP" : "read", 0,
+       "from " + std::string{in.from_uid} + ", number "
+         + std::string{in.client_msg_no});
+  all_.back().channel = spell(channel_of(in));
+}
+
+void tapped::read_trips(const trace& x, std::size_t first, const char* what) {
+  for (auto trip : x.words.subspan(first))
+    if (trips_.contains(trip))
+      note(x, what);
 }
 
 void tapped::read_answers(const trace& x) {
@@ -117,13 +127,13 @@ void tapped::read_answers(const trace& x) {
                                      : std::string{to_string(one.verdict)});
 }
 
+void tapped::read_full_push(const trace& x) {
+  for (auto id : x.words)
+    if (ids_.contains(id))
+      note(x, "push queue full", id);
+}
+
 void tapped::read_push(const trace& x) {
-  if (x.what == happening::push_full) {
-    for (auto id : x.words)
-      if (ids_.contains(id))
-        note(x, "push queue full", id);
-    return;
-  }
   push_trace in{x};
   for (auto id : in.ids) {
     if (ids_.contains(id) && in.to.empty())
@@ -137,13 +147,15 @@ void tapped::read_push(const trace& x) {
 void tapped::read_link(const trace& x) {
   auto mine = links_.contains(x.words[0]);
   auto who = connection(x.words[0]);
+  auto of_message = [&](const char* what, message_id id) {
+    if (mine || ids_.contains(id))
+      note(x, what, id, who);
+  };
   if (x.what == happening::acked) {
     for (auto id : x.words.subspan(1))
-      if (mine || ids_.contains(id))
-        note(x, "acknowledged", id, who);
+      of_message("acknowledged", id);
   } else if (x.what == happening::resent) {
-    if (mine || ids_.contains(x.words[1]))
-      note(x, "written again", x.words[1], who);
+    of_message("written again", x.words[1]);
   } else if (mine) {
     note(x,
          x.what == happening::opened   ? "logged in"

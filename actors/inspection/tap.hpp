@@ -44,6 +44,9 @@ private:
   void know(const trace& x);
   void know_ids(const trace& x);
   void read(const trace& x);
+  void read_arrival(const trace& x);
+  void read_trips(const trace& x, std::size_t first, const char* what);
+  void read_full_push(const trace& x);
   void read_answers(const trace& x);
   void read_push(const trace& x);
   void read_link(const trace& x);

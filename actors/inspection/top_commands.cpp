@@ -49,17 +49,21 @@ std::optional<ranking> ranking_of(std::string_view column) {
 // -- sessions -----------------------------------------------------------------
 
 /// A session is no actor: what waits is on its way to or from a client.
+std::size_t weight_of(const session& s, const request& x) {
+  auto load = s.load();
+  if (x.sort == "unanswered")
+    return load.unanswered;
+  if (x.sort == "unacked")
+    return load.unacked;
+  return x.sort.empty() && x.command == "ps" ? 0 : load.outbox_bytes;
+}
+
 table sessions_by(const node_parts& of, const request& x) {
   first_few<std::tuple<double, connection_id>, session_ptr> best{x.limit};
   table res;
   of.sessions->for_each([&](const session_ptr& s) {
     ++res.total;
-    auto load = s->load();
-    auto value = x.sort == "unanswered"                ? load.unanswered
-                 : x.sort == "unacked"                 ? load.unacked
-                 : x.sort.empty() && x.command == "ps" ? 0
-                                                       : load.outbox_bytes;
-    std::tuple rank{-static_cast<double>(value), s->id()};
+    std::tuple rank{-static_cast<double>(weight_of(*s, x)), s->id()};
     if (best.wants(rank))
       best.add(rank, s);
   });

@@ -171,8 +171,8 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
           *++to = from != 0 ? inspection::trip_of(from, x.client_seq)
                             : trip_over_http(x.client_msg_no);
           *++to = x.message_id;
-          *++to = x.seq << 16 | (x.flags.no_persist ? 1u : 0u) << 8
-                  | (x.flags.sync_once ? 2u : 0u) << 8
+          *++to = x.seq << 16 | trace_word{x.flags.no_persist} << 8
+                  | trace_word{x.flags.sync_once} << 9
                   | static_cast<trace_word>(x.verdict);
         }
       });

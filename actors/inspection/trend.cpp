@@ -9,6 +9,7 @@ namespace {
 std::vector<timed_count>
 read_all(const std::vector<const handler_metric*>& from) {
   std::vector<timed_count> res;
+  res.reserve(from.size());
   for (auto* x : from)
     res.push_back({x->event(), x->handler(), x->unit(), x->events(),
                    x->errors(), x->late(), x->runs()});

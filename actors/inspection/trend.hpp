@@ -16,7 +16,7 @@ inline constexpr std::array every_pool{pool::user, pool::channel, pool::pusher};
 
 /// What one handler did, or one kind of event; see `handler_metric`.
 struct timed_count {
-  event_type event{};
+  event_type event = event_type::connect;
   std::string handler;
   double unit = 0;
   std::uint64_t events = 0;

@@ -159,10 +159,10 @@ int conversation::follow(std::string text, look how,
       std::fputs("\x1b[H\x1b[J", stdout);
     auto code = show(*said, how);
     how.headless = !said->next.empty();
-    if (!how.headless && (!watches || code == exit_code::usage))
-      return code;
     if (how.headless)
       text = said->next;
+    else if (!watches || code == exit_code::usage)
+      return code;
     wait_for(how.headless ? live_pause : pause);
   }
 }

@@ -35,7 +35,7 @@ std::string line_to_cursor(EditLine* edit) {
 }
 
 void show_choices(const std::vector<std::string>& all) {
-  std::size_t width = 0;
+  std::size_t width = 1;
   for (auto& x : all)
     width = std::max(width, x.size() + 2);
   auto per_line = std::max<std::size_t>(1, 80 / width);

@@ -17,7 +17,7 @@ std::string as_one_word(const std::string& word) {
     return word;
   std::string res = "\"";
   for (auto c : word)
-    res += c == '"' ? "\"'\"'\"" : std::string(1, c);
+    res += c == '"' ? R"("'"'")" : std::string(1, c);
   return res + "\"";
 }
 

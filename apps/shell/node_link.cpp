@@ -17,6 +17,7 @@
 #include <optional>
 #include <set>
 #include <thread>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -141,7 +142,7 @@ node_link::open(const address& at, const tls_files& files) {
     why = x->connect(at, tls);
     if (why.empty())
       return std::unique_ptr<node_link>{new node_link{std::move(x)}};
-    static_cast<void>(x.release()); // its end would wait for the peer
+    std::ignore = x.release(); // its end would wait for the peer
   }
   return where + ": " + why;
 }

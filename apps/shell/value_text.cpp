@@ -150,6 +150,7 @@ std::size_t width_of(const std::string& text) {
   std::mbstate_t state{};
   for (std::size_t i = 0; i < text.size();) {
     wchar_t c = 0;
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): the state is its own
     auto n = std::mbrtowc(&c, text.data() + i, text.size() - i, &state);
     if (n == 0 || n > text.size()) { // no character
       state = {};

@@ -12,7 +12,6 @@ namespace jindou::shell {
 
 namespace {
 
-using actors::inspection::column;
 using actors::inspection::kind;
 using actors::inspection::outcome;
 using actors::inspection::table;
@@ -51,7 +50,8 @@ std::string facts_of(const table& x) {
   return res;
 }
 
-std::string rows_of(const table& x, const look& how) {
+/// The head, then the rows.
+std::vector<std::vector<std::string>> cells_of(const table& x) {
   std::vector<std::vector<std::string>> all(1);
   for (auto& c : x.columns)
     all[0].push_back(upper(c.name));
@@ -60,6 +60,11 @@ std::string rows_of(const table& x, const look& how) {
     for (std::size_t i = 0; i < x.columns.size(); ++i)
       to.push_back(for_people(row[i], x.columns[i].is));
   }
+  return all;
+}
+
+std::string rows_of(const table& x, const look& how) {
+  auto all = cells_of(x);
   std::vector<std::size_t> widths(x.columns.size());
   for (auto& row : all)
     for (std::size_t i = 0; i < row.size(); ++i)
@@ -152,12 +157,14 @@ std::string csv_of(const table& x, bool headless) {
     return res;
   }
   std::vector<std::string> head;
+  head.reserve(x.columns.size());
   for (auto& c : x.columns)
     head.push_back(name_with_unit(c.name, c.is));
   if (!headless)
     append_csv(res, head);
   for (auto& row : x.rows) {
     std::vector<std::string> cells;
+    cells.reserve(x.columns.size());
     for (std::size_t i = 0; i < x.columns.size(); ++i)
       cells.push_back(for_programs(row[i], x.columns[i].is));
     append_csv(res, cells);
