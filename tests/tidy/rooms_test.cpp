@@ -34,6 +34,7 @@ const std::map<std::string, names> may_use{
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
   {"cluster", {"caf", "spdlog"}},
   {"cluster/raft", {}},
+  {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},
 };
 
@@ -56,7 +57,7 @@ const names pure_files{
   "actors/session/unacked",
   "actors/net/websocket_framing",
   "actors/net/websocket_handshake",
-  "actors/http/api/orders",
+  "actors/http/api/json_body",
   "actors/http/server/query",
   "actors/http/api/requests",
   "actors/push/recv_writer",
@@ -83,7 +84,6 @@ const names pure_files{
 const std::map<std::string, names> pure_may_use{
   {"actors/net/address_list", {"boost"}},                   // reads addresses
   {"actors/net/websocket_handshake", {"boost", "openssl"}}, // HTTP, SHA-1
-  {"actors/http/api/requests", {"nlohmann"}},
   {"actors/user/device_policy", {"openssl"}}, // compares in constant time
 };
 
