@@ -23,7 +23,7 @@ std::vector<std::pair<group_id, Command>>
 by_group(const Command& what, std::span<const std::string> uids,
          const group_of_user& group_of) {
   std::vector<std::pair<group_id, Command>> res;
-  std::map<group_id, std::size_t> open; // the command that still has room
+  std::map<group_id, std::size_t> open; // the command that is not full
   for (const auto& uid : uids) {
     auto group = group_of(uid);
     auto [i, fresh] = open.try_emplace(group, res.size());

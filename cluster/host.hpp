@@ -87,8 +87,8 @@ public:
   void tick();
 
   /// Hears whether the store takes anything new.
-  void room(bool there) {
-    room_ = there;
+  void disk_space(bool there) {
+    disk_space_ = there;
   }
 
   /// A replica is damaged: refuses whatever is for its group from now on.
@@ -130,7 +130,7 @@ public:
   }
 
   bool store_full() const {
-    return queue_.full() || !room_;
+    return queue_.full() || !disk_space_;
   }
 
   /// Entries that are in a log and not applied.
@@ -188,7 +188,7 @@ private:
   std::size_t ready_ = 0;
   std::size_t aside_ = 0;
   std::uint32_t ticks_to_retry_ = 0;
-  bool room_ = true;
+  bool disk_space_ = true;
   bool closed_ = false;
 };
 

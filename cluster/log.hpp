@@ -6,11 +6,11 @@ namespace jindou::cluster {
 
 /// Returns the logger of this room.
 inline spdlog::logger& log() {
-  static const auto room = [] {
+  static const auto logger = [] {
     auto named = spdlog::get("cluster");
     return named ? named : spdlog::default_logger();
   }();
-  return *room;
+  return *logger;
 }
 
 } // namespace jindou::cluster

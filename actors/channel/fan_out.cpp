@@ -71,7 +71,7 @@ void fan_out::push_in_pieces(push_batch all) {
       {all.content,
        std::make_shared<const std::vector<std::string>>(first, first + n),
        all.only, all.lane},
-      i == 0 ? 1 : 0); // who has room for some has it for all
+      i == 0 ? 1 : 0); // a queue that takes some takes all
   }
 }
 

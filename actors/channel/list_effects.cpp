@@ -66,7 +66,7 @@ void add_for(std::vector<group_commands>& to, const Command& what,
 /// Each of them has a conversation of its own with the owner of the list.
 void befriend(std::vector<group_commands>& to, const std::string& owner,
               const uid_list& uids, const group_of_user& group_of) {
-  std::map<group_id, std::size_t> open; // what still has room
+  std::map<group_id, std::size_t> open; // what is not full
   for (const auto& uid : uids) {
     if (uid == owner)
       continue;

@@ -78,18 +78,18 @@ protected:
 
 TEST_F(host_test, refuses_proposals_while_the_store_takes_nothing_new) {
   make_ready(aut);
-  aut.room(false);
+  aut.disk_space(false);
   EXPECT_TRUE(aut.store_full());
   propose(aut, proposal(1, 1, {"a"}));
   EXPECT_EQ(last_answer(aut), errc::unavailable);
   EXPECT_TRUE(writes.empty());
-  aut.room(true);
+  aut.disk_space(true);
   propose(aut, proposal(1, 2, {"a"}));
   EXPECT_EQ(settle(aut).size(), 1u);
 }
 
 TEST_F(host_test, becomes_ready_while_the_store_takes_nothing_new) {
-  aut.room(false);
+  aut.disk_space(false);
   make_ready(aut); // votes and the no-ops of a term are written
 }
 

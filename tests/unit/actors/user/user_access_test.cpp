@@ -7,7 +7,7 @@
 using namespace jindou;
 using namespace jindou::actors;
 
-class user_doors_test : public test::user_fixture {
+class user_access_test : public test::user_fixture {
 protected:
   /// Answers of an order to end sessions, which must be one.
   int end(const std::string& uid, std::optional<std::uint8_t> flag,
@@ -28,12 +28,12 @@ protected:
 
 // -- visitors -----------------------------------------------------------------
 
-TEST_F(user_doors_test, lets_a_visitor_in_without_a_token) {
+TEST_F(user_access_test, lets_a_visitor_in_without_a_token) {
   EXPECT_EQ(reason(*log_in(visitor, "")), 1);
   EXPECT_EQ(reason(*log_in(visitor, "any")), 1);
 }
 
-TEST_F(user_doors_test, let_strangers_in_as_a_visitor_with_a_token) {
+TEST_F(user_access_test, let_strangers_in_as_a_visitor_with_a_token) {
   script->users[visitor].tokens = {"t1", "t2"};
   for (auto* wrong : {"", "t", "t3"})
     EXPECT_EQ(reason(*log_in(visitor, wrong)), 2) << wrong;
@@ -41,7 +41,7 @@ TEST_F(user_doors_test, let_strangers_in_as_a_visitor_with_a_token) {
     EXPECT_EQ(reason(*log_in(visitor, right)), 1) << "whatever his flag";
 }
 
-TEST_F(user_doors_test, asks_visitors_like_others_if_there_are_to_be_none) {
+TEST_F(user_access_test, asks_visitors_like_others_if_there_are_to_be_none) {
   test::edit(services->config)->auth.visitors_on = false;
   EXPECT_EQ(reason(*log_in(visitor, "")), 2);
   know(visitor, "t");
@@ -50,7 +50,7 @@ TEST_F(user_doors_test, asks_visitors_like_others_if_there_are_to_be_none) {
 
 // -- ends ---------------------------------------------------------------------
 
-TEST_F(user_doors_test, ends_the_sessions_of_one_flag_or_all) {
+TEST_F(user_access_test, ends_the_sessions_of_one_flag_or_all) {
   know("u", "t");
   auto s = log_in("u", "t"); // at flag 0
   EXPECT_EQ(end("u", 1), 1);
@@ -64,13 +64,13 @@ TEST_F(user_doors_test, ends_the_sessions_of_one_flag_or_all) {
   EXPECT_EQ(end("nobody", std::nullopt), 1);
 }
 
-TEST_F(user_doors_test, ends_a_visitor_whatever_flag_he_has_named) {
+TEST_F(user_access_test, ends_a_visitor_whatever_flag_he_has_named) {
   auto s = log_in(visitor, "");
   EXPECT_EQ(end(visitor, 2), 1);
   EXPECT_EQ(s->closes.size(), 1U);
 }
 
-TEST_F(user_doors_test, took_messages_of_the_banned_until_their_next_login) {
+TEST_F(user_access_test, took_messages_of_the_banned_until_their_next_login) {
   test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");

@@ -16,7 +16,7 @@ using uids = std::vector<std::string>;
 
 } // namespace
 
-class channel_doors_test : public test::channel_fixture {
+class channel_access_test : public test::channel_fixture {
 protected:
   errc verdict(const std::string& from, const channel_key& to,
                bool over_http = false) {
@@ -41,7 +41,7 @@ protected:
   };
 };
 
-TEST_F(channel_doors_test, led_past_a_deny_list_by_another_type) {
+TEST_F(channel_access_test, led_past_a_deny_list_by_another_type) {
   script->channels[{channel_type::visitors, "ben"}].subscribers = {"mal"};
   for (auto way : ways_to_ben)
     for (auto& key : {way, channel_key{way.type, command_channel_id(way.id)}}) {
@@ -57,7 +57,7 @@ TEST_F(channel_doors_test, led_past_a_deny_list_by_another_type) {
     }
 }
 
-TEST_F(channel_doors_test, asks_an_allow_list_that_has_somebody_on_it) {
+TEST_F(channel_access_test, asks_an_allow_list_that_has_somebody_on_it) {
   test::edit(shared->config)->auth.whitelist_off_of_person = false;
   auto others = std::vector(ways_to_ben.begin() + 1, ways_to_ben.end() - 1);
   for (auto& key : others) {
@@ -71,7 +71,7 @@ TEST_F(channel_doors_test, asks_an_allow_list_that_has_somebody_on_it) {
   }
 }
 
-TEST_F(channel_doors_test, lets_staff_of_a_channel_past_the_allow_list) {
+TEST_F(channel_access_test, lets_staff_of_a_channel_past_the_allow_list) {
   test::edit(shared->config)->auth.whitelist_off_of_person = false;
   say_of_mal({.allows_some = true});
   channel_key key{channel_type::customer_service, "ben|shop"};
@@ -79,7 +79,7 @@ TEST_F(channel_doors_test, lets_staff_of_a_channel_past_the_allow_list) {
   EXPECT_EQ(verdict("mal", key), errc::none);
 }
 
-TEST_F(channel_doors_test, remembers_a_bounded_number_of_senders) {
+TEST_F(channel_access_test, remembers_a_bounded_number_of_senders) {
   channel_key key{channel_type::customer_service, "ben|shop"};
   for (int i = 0; i < 1'100; ++i)
     EXPECT_EQ(verdict("u" + std::to_string(i), key), errc::none);
@@ -92,7 +92,7 @@ TEST_F(channel_doors_test, remembers_a_bounded_number_of_senders) {
 
 // -- command channels ---------------------------------------------------------
 
-TEST_F(channel_doors_test, went_on_for_clients_under_the_name_of_commands) {
+TEST_F(channel_access_test, went_on_for_clients_under_the_name_of_commands) {
   channel_key commands{channel_type::group, command_channel_id(g.id)};
   group(g, {"m"});
   EXPECT_EQ(verdict("m", commands), errc::none);
@@ -108,7 +108,7 @@ TEST_F(channel_doors_test, went_on_for_clients_under_the_name_of_commands) {
 
 // -- data channels ------------------------------------------------------------
 
-TEST_F(channel_doors_test, told_strangers_what_a_closed_data_channel_says) {
+TEST_F(channel_access_test, told_strangers_what_a_closed_data_channel_says) {
   auto& x = script->channels[feed];
   x.subscribers = {"ann"};
   x.allowed = {"ann", "bob"};
@@ -122,7 +122,7 @@ TEST_F(channel_doors_test, told_strangers_what_a_closed_data_channel_says) {
   EXPECT_EQ(pushed_uids(), (uids{"ann", "bob"}));
 }
 
-TEST_F(channel_doors_test, closes_a_data_channel_on_those_who_listen) {
+TEST_F(channel_access_test, closes_a_data_channel_on_those_who_listen) {
   script->channels[feed].subscribers = {"ann"};
   subscribe("mal", 7, feed);
   subscribe("bob", 8, feed);
@@ -140,7 +140,7 @@ TEST_F(channel_doors_test, closes_a_data_channel_on_those_who_listen) {
   EXPECT_EQ(pushed_uids(), (uids{"ann", "bob"})) << "open to all again";
 }
 
-TEST_F(channel_doors_test, asks_the_lists_behind_a_data_channel_of_commands) {
+TEST_F(channel_access_test, asks_the_lists_behind_a_data_channel_of_commands) {
   channel_key commands{feed.type, command_channel_id(feed.id)};
   subscribe("mal", 7, commands);
   settle();
