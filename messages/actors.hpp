@@ -165,10 +165,22 @@ struct cut_work; // what the applier hands the log writer; see storage/
 } // namespace storage
 using cut_work_ptr = std::shared_ptr<const storage::cut_work>;
 
+/// The way into the log of a group, whoever leads it.
+using proposal_port = caf::typed_actor<
+  // Gives commands their places in the log; answered by `applied_ptr`.
+  caf::reacts_to<propose_ptr>>;
+
+/// The way to what a group has applied.
+using read_port = caf::typed_actor<
+  // Answers reads of the applied state.
+  caf::reacts_to<fetch_user_ptr>, caf::reacts_to<fetch_channel_ptr>,
+  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_conversations_ptr>,
+  caf::reacts_to<fetch_ends_ptr>, caf::reacts_to<fetch_members_ptr>,
+  // Resolves seqs to positions and lets a READER fetch the rows.
+  caf::reacts_to<history_request_ptr>>;
+
 /// Carries out what the raft cores of its groups want. Detached.
 using raft_host_actor = caf::typed_actor<
-  // Gives commands their places in the log; answered by `applied_ptr`.
-  caf::reacts_to<propose_ptr>,
   // Hears from the log writer what is durable.
   caf::reacts_to<flush_result_ptr>,
   // Hears from the applier how far it is.
@@ -177,8 +189,8 @@ using raft_host_actor = caf::typed_actor<
   caf::reacts_to<atom::flush>,
   // INTERNAL: logical time.
   caf::reacts_to<atom::tick>>
-  // Conforms to the STATUS protocol.
-  ::extend_with<status_actor>;
+  // Conforms to the STATUS protocol and is a `proposal_port`.
+  ::extend_with<status_actor>::extend_with<proposal_port>;
 
 /// The share of one raft host in the next flush.
 struct log_order {
@@ -209,18 +221,12 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<apply_order_ptr>,
   // Hears from the log writer that a cut is durable.
   caf::reacts_to<cut_work_ptr>,
-  // Answers reads of the applied state.
-  caf::reacts_to<fetch_user_ptr>, caf::reacts_to<fetch_channel_ptr>,
-  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_conversations_ptr>,
-  caf::reacts_to<fetch_ends_ptr>, caf::reacts_to<fetch_members_ptr>,
-  // Resolves seqs to positions and lets a READER fetch the rows.
-  caf::reacts_to<history_request_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
   // INTERNAL: looks which replica is due for a cut or a fold.
   caf::reacts_to<atom::tick>>
-  // Conforms to the STATUS protocol.
-  ::extend_with<status_actor>;
+  // Conforms to the STATUS protocol and is a `read_port`.
+  ::extend_with<status_actor>::extend_with<read_port>;
 
 /// Reads stored rows by position. Detached, a few of them.
 using reader_actor = caf::typed_actor<

@@ -13,8 +13,8 @@ namespace jindou {
 
 /// Who keeps one group here: whom to propose to and whom to ask.
 struct group_ports {
-  raft_host_actor host;
-  applier_actor applier;
+  proposal_port host;
+  read_port applier;
 };
 
 /// Where every key lives: slot -> group -> ports of this node. An immutable

@@ -11,10 +11,8 @@ namespace jindou::bench {
 
 namespace {
 
-applier_actor::behavior_type bare_applier(applier_actor::pointer, int) {
+read_port::behavior_type bare_applier(read_port::pointer, int) {
   return {
-    [](const apply_order_ptr&) {},
-    [](const cut_work_ptr&) {},
     [](const fetch_user_ptr& x) { x->answer->answer(user_view{}); },
     [](const fetch_channel_ptr& x) { x->answer->answer(channel_view{}); },
     [](const fetch_person_ptr& x) { x->answer->answer(person_view{}); },
@@ -22,9 +20,6 @@ applier_actor::behavior_type bare_applier(applier_actor::pointer, int) {
     [](const fetch_ends_ptr& x) { x->answer->answer(errc::lost); },
     [](const fetch_members_ptr& x) { x->answer->answer(errc::lost); },
     [](const history_request_ptr& x) { x->answer->answer(history{}); },
-    [](const search_own_ptr&) {},
-    [](atom::tick) {},
-    [](atom::status) { return std::string{"bare"}; },
   };
 }
 

@@ -72,8 +72,8 @@ inline void apply_proposal(replica_script& script, const propose& x) {
   caf::anon_send(x.from, applied_ptr{res});
 }
 
-inline raft_host_actor::behavior_type fake_host(raft_host_actor::pointer,
-                                                script_ptr script) {
+inline proposal_port::behavior_type fake_host(proposal_port::pointer,
+                                              script_ptr script) {
   return {
     [script](const propose_ptr& x) {
       script->proposals.push_back(x);
@@ -82,11 +82,6 @@ inline raft_host_actor::behavior_type fake_host(raft_host_actor::pointer,
       else
         apply_proposal(*script, *x);
     },
-    [](const flush_result_ptr&) {},
-    [](applied_to) {},
-    [](atom::flush) {},
-    [](atom::tick) {},
-    [](atom::status) { return std::string{"fake"}; },
   };
 }
 
@@ -100,11 +95,9 @@ void answer_read(replica_script& script, const reply_ptr<T>& to, const Map& map,
   to->answer(i == map.end() ? T{} : i->second);
 }
 
-inline applier_actor::behavior_type fake_applier(applier_actor::pointer,
-                                                 script_ptr script) {
+inline read_port::behavior_type fake_applier(read_port::pointer,
+                                             script_ptr script) {
   return {
-    [](const apply_order_ptr&) {},
-    [](const cut_work_ptr&) {},
     [script](const fetch_user_ptr& x) {
       if (script->hold_reads)
         return script->held_reads.push_back(x);
@@ -121,9 +114,6 @@ inline applier_actor::behavior_type fake_applier(applier_actor::pointer,
     [](const fetch_ends_ptr& x) { x->answer->answer(errc::lost); },
     [](const fetch_members_ptr& x) { x->answer->answer(errc::lost); },
     [](const history_request_ptr& x) { x->answer->answer(history{}); },
-    [](const search_own_ptr&) {},
-    [](atom::tick) {},
-    [](atom::status) { return std::string{"fake"}; },
   };
 }
 
