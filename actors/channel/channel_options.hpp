@@ -2,12 +2,12 @@
 
 #include "actors/by_group.hpp"
 #include "actors/handler_chain.hpp"
-#include "actors/id_generator.hpp"
 #include "actors/inspection/traces.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
+#include "messages/id_generator.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"

@@ -118,7 +118,7 @@ public:
     services_ = std::make_shared<actors::user_services>();
     services_->slots = make_bare_slots(system_);
     services_->stats = stats_;
-    services_->ids = std::make_shared<actors::id_generator>(1, 0);
+    services_->ids = std::make_shared<id_generator>(1, 0);
     services_->sessions = std::make_shared<actors::session_table>();
     services_->now_ms = [] { return now_ns() / 1'000'000; };
     services_->steady_ms = services_->now_ms;

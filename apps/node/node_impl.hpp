@@ -89,7 +89,7 @@ private:
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<local_replicas> replicas_;
-  std::shared_ptr<actors::id_generator> ids_;
+  std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();
   /// Shared with channels, which may still run when this lets go.

@@ -6,7 +6,7 @@
 #include <atomic>
 #include <cstdint>
 
-namespace jindou::actors {
+namespace jindou {
 
 /// Makes message ids: 41 bits of milliseconds since an epoch, 10 bits node, 12
 /// bits counter. Rises with every call whatever the clock does; one
@@ -54,4 +54,4 @@ private:
   std::atomic<std::uint64_t> last_;
 };
 
-} // namespace jindou::actors
+} // namespace jindou

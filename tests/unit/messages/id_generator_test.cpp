@@ -1,11 +1,11 @@
-#include "actors/id_generator.hpp"
+#include "messages/id_generator.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 using namespace jindou;
-using namespace jindou::actors;
+using namespace jindou;
 
 TEST(id_generator_test, puts_time_node_and_counter_where_v2_has_them) {
   id_generator aut{5, 0};
