@@ -46,6 +46,8 @@ struct applied_batch {
   std::vector<command::applied> results;
   /// When it was committed and durable. Steady clock; 0 = not known.
   std::int64_t committed_us = 0;
+  /// The entries as they stand in the log, one for each result.
+  std::shared_ptr<const apply_item[]> entries = {};
 };
 
 /// Asks the APPLIER to apply committed, durable entries of one group in order.

@@ -31,10 +31,10 @@ command::append_message record_of(const submit_batch& batch,
   return m;
 }
 
-/// Cuts record `i` of those that start at `first` out of `block`.
-shared_bytes cut(const mutable_block& block, std::uint32_t first,
+/// Cuts record `i` out of `block`.
+shared_bytes cut(const mutable_block& block,
                  const std::vector<std::uint32_t>& ends, std::size_t i) {
-  auto begin = i == 0 ? first : ends[i - 1];
+  auto begin = i == 0 ? 0 : ends[i - 1];
   return {block, block->data() + begin, ends[i] - begin};
 }
 
@@ -140,23 +140,21 @@ void distribution::refuse(errc why, const channel_services& services) {
   answer();
 }
 
-void distribution::settle(const applied_batch& x) {
+void distribution::settle(const applied_ptr& x) {
   done = true;
-  error = x.error;
-  if (error == errc::none)
-    results.assign(x.results.begin() + static_cast<std::ptrdiff_t>(first),
-                   x.results.begin()
-                     + static_cast<std::ptrdiff_t>(first + ends.size()));
+  applied = x;
+  if (x->error == errc::none)
+    results = std::span{x->results}.subspan(first, ends.size());
   if (from->answered())
     return;
-  batch().committed_us = x.committed_us;
+  batch().committed_us = x->committed_us;
   std::size_t i = 0;
   auto& items = batch().items;
   for (std::size_t n = 0; n < items.size(); ++n) {
     if (!is_stored[n])
       continue;
-    if (error != errc::none) {
-      items[n].verdict = error;
+    if (results.empty()) {
+      items[n].verdict = x->error;
       continue;
     }
     auto& res = results[i++];
@@ -178,15 +176,15 @@ std::shared_ptr<push_content> distribution::content(std::int64_t now_ms) const {
     if (!streams.empty())
       stream = streams[n];
     if (!is_stored[n]) {
-      push_record(*res, cut(live, 0, live_ends, passing++), 0,
+      push_record(*res, cut(live, live_ends, passing++), 0,
                   static_cast<std::uint64_t>(now_ms), origin, stream);
       continue;
     }
     auto i = stored++;
-    if (error != errc::none || results[i].error != errc::none
+    if (results.empty() || results[i].error != errc::none
         || results[i].duplicate)
       continue;
-    push_record(*res, cut(block, begin, ends, i), results[i].seq,
+    push_record(*res, applied->entries.get()[first + i].record, results[i].seq,
                 results[i].time, origin, stream);
   }
   return res->items.empty() ? nullptr : res;

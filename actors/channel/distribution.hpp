@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,7 +46,7 @@ struct distribution {
   void refuse(errc why, const channel_services& services);
 
   /// Takes what apply said of the proposal into the verdicts.
-  void settle(const applied_batch& x);
+  void settle(const applied_ptr& x);
 
   /// What is to be pushed, in the order of the sender; null if nothing is.
   std::shared_ptr<push_content> content(std::int64_t now_ms) const;
@@ -86,10 +87,11 @@ struct distribution {
   std::int64_t since_ms = 0;
   /// Applied, refused, or nothing to wait for.
   bool done = false;
-  errc error = errc::none;
   /// A handler threw once already.
   bool failed = false;
-  std::vector<command::applied> results;
+  /// The answer of the log, and this batch's share of it; none after an error.
+  applied_ptr applied;
+  std::span<const command::applied> results;
 };
 
 } // namespace jindou::actors

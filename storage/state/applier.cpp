@@ -183,6 +183,7 @@ void applier_state::answer(order_at& x) {
     batch->committed_us = since.count();
     auto first = x.results.begin() + origin.first;
     batch->results.assign(first, first + origin.count);
+    batch->entries = {x.order, x.order->items.data() + origin.first};
     if (origin.from)
       self_->send(origin.from, applied_ptr{std::move(batch)});
   }

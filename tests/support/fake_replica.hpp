@@ -54,9 +54,11 @@ inline void apply_proposal(replica_script& script, const propose& x) {
   auto res = std::make_shared<applied_batch>();
   res->request = x.request;
   res->error = script.refuse;
+  auto entries = std::make_shared<std::vector<apply_item>>();
   std::uint32_t begin = 0;
   for (auto end : x.ends) {
-    byte_span rec{x.block->data() + begin, end - begin};
+    // A copy, as if it had been at another node.
+    byte_vector rec(x.block->data() + begin, x.block->data() + end);
     begin = end;
     if (script.refuse != errc::none)
       continue;
@@ -68,7 +70,9 @@ inline void apply_proposal(replica_script& script, const propose& x) {
       one.seq = ++script.last_seq[one.chan_no];
     }
     res->results.push_back(one);
+    entries->push_back({shared_bytes{std::move(rec)}});
   }
+  res->entries = {entries, entries->data()};
   caf::anon_send(x.from, applied_ptr{res});
 }
 
