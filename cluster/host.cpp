@@ -1,6 +1,8 @@
 #include "cluster/host.hpp"
 
 #include "messages/assert.hpp"
+#include "messages/command.hpp"
+#include "messages/little_endian.hpp"
 #include "messages/log_time.hpp"
 #include "messages/record.hpp"
 
@@ -53,6 +55,18 @@ errc code_of(raft::refused why) {
   return errc::unavailable;
 }
 
+/// Gives a message its id, the first field of its body, unless it has brought
+/// one. Returns the time in the id given, or 0.
+std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
+                       std::uint64_t now) {
+  auto body = rec.subspan(record::head_bytes);
+  if (body.size() < sizeof(message_id) || load_le<message_id>(body.data()) != 0)
+    return 0;
+  auto id = ids.next(static_cast<std::int64_t>(now));
+  store_le(body.data(), id);
+  return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
+}
+
 } // namespace
 
 // -- life ---------------------------------------------------------------------
@@ -63,8 +77,9 @@ host::replica::replica(const raft::config& cfg, restored_group from)
     placed.push_back({group, x.entry.index, x.pos, 1});
 }
 
-host::host(host_limits limits, std::vector<restored_group> groups)
-    : limits_(limits), queue_(limits.flush) {
+host::host(host_limits limits, std::vector<restored_group> groups,
+           std::shared_ptr<id_generator> ids)
+    : limits_(limits), ids_(std::move(ids)), queue_(limits.flush) {
   replicas_.reserve(groups.size());
   for (auto& x : groups) {
     auto group = x.state.group;
@@ -166,6 +181,9 @@ void host::stamp(propose& what, replica& to, std::uint64_t now) {
     h.flags = built.flags;
     h.proposal = built.proposal;
     h.time = built.time == 0 ? now : built.time; // may have brought its own
+    // Ids may run ahead of the clock; the next start begins above `log_time`.
+    if (h.op == static_cast<std::uint8_t>(command::op::append_message))
+      h.log_time = std::max(h.log_time, stamp_id(rec, *ids_, now));
     ++h.index;
     record::stamp(rec, h);
     windows_.emplace_back(what.block, rec.data(), rec.size());

@@ -2,6 +2,7 @@
 
 #include "cluster/flush_queue.hpp"
 #include "cluster/raft/core.hpp"
+#include "messages/id_generator.hpp"
 #include "messages/limits.hpp"
 #include "messages/raft_host.hpp"
 #include "messages/store.hpp"
@@ -67,7 +68,9 @@ public:
     std::size_t refused = 0;
   };
 
-  host(host_limits limits, std::vector<restored_group> groups);
+  host(host_limits limits, std::vector<restored_group> groups,
+       std::shared_ptr<id_generator> ids
+       = std::make_shared<id_generator>(0, 0));
 
   // -- inputs -----------------------------------------------------------------
 
@@ -176,6 +179,7 @@ private:
   void hand_over_again();
 
   host_limits limits_;
+  std::shared_ptr<id_generator> ids_;
   std::vector<replica> replicas_;
   std::vector<std::uint32_t> place_of_; // group -> 1 + place in replicas_
   flush_queue queue_;

@@ -37,7 +37,7 @@ void raft_host_state::start(raft_host_options options) {
   options_ = std::move(options);
   for (auto& x : options_.groups)
     groups_.push_back(x.state.group);
-  host_.emplace(options_.limits, std::move(options_.groups));
+  host_.emplace(options_.limits, std::move(options_.groups), options_.ids);
   self_->set_exit_handler([this](const caf::exit_msg& m) { stop(m.reason); });
   self_->set_exception_handler([this](std::exception_ptr&) -> caf::error {
     options_.fatal("exception in the raft host");

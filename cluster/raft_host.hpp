@@ -42,6 +42,8 @@ struct raft_host_options {
   /// How long an ordered stop waits for what is on its way to the disk.
   std::uint32_t drain_ticks = 40;
   host_limits limits;
+  /// That of the node, started above the last log time of its store.
+  std::shared_ptr<id_generator> ids = std::make_shared<id_generator>(0, 0);
   std::function<std::uint64_t()> now = wall_clock_ms;
   /// Called when it cannot go on; the node ends the process in it, since
   /// without a host nothing is stored any more.

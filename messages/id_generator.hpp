@@ -10,7 +10,7 @@ namespace jindou {
 
 /// Makes message ids: 41 bits of milliseconds since an epoch, 10 bits node, 12
 /// bits counter. Rises with every call whatever the clock does; one
-/// per node, shared by all channels.
+/// per node, shared by its raft host and by who answers without the log.
 class id_generator {
 public:
   static constexpr std::int64_t epoch_ms = message_id_epoch_ms;

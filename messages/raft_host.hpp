@@ -26,7 +26,8 @@ using proposer_actor = caf::typed_actor<
 /// Asks for places in the log of one group, in this order and without foreign
 /// entries between them.
 /// Shape:  `ends[i]` is the end of record i in `block`; records have zero heads
-///         that the host stamps. Nobody else may touch the block any more.
+///         and zero message ids, which the host stamps. Nobody else may touch
+///         the block any more.
 /// Errors: the answer carries `busy`, `not_leader`, `unavailable`: never
 ///         entered the log; `unknown`: outcome not known.
 struct propose {

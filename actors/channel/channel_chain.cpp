@@ -212,7 +212,7 @@ step channel_state::post_process(distribution& x) {
     if (res.payload_differs)
       self.services_->stats->add(counter::sends_duplicate_other_payload);
   }
-  x.answer();
+  x.answer(*self.services_);
   auto content = x.pushed ? x.content(self.services_->now_ms()) : nullptr;
   if (content && x.receivers) {
     self.pushes_.flush(self.lists_);

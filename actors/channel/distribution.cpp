@@ -85,8 +85,8 @@ void distribution::build(const channel_services& services,
   is_stored.clear();
   is_stored.reserve(size);
   for (auto& item : b.items) {
-    item.message_id = services.next_id();
     auto stored = !item.flags.no_persist;
+    item.message_id = stored ? 0 : services.next_id();
     auto& to = stored ? block : live;
     item.verdict = command::encode(record_of(b, item, chan_no), *to);
     if (item.verdict != errc::none)
@@ -119,8 +119,15 @@ byte_vector distribution::frames_of_items() {
   return res;
 }
 
-void distribution::answer() {
-  if (event != nullptr && !from->answered()) {
+void distribution::answer(const channel_services& services) {
+  if (from->answered())
+    return;
+  for (std::size_t i = 0; i < size; ++i) {
+    auto& id = batch().items[i].message_id;
+    if (id == 0)
+      id = services.next_id();
+  }
+  if (event != nullptr) {
     auto faults = std::ranges::count_if(
       batch().items, [](auto& item) { return is_fault(item.verdict); });
     event->ended(from->arrived_ns(), steady_ns(), size,
@@ -132,12 +139,9 @@ void distribution::answer() {
 void distribution::refuse(errc why, const channel_services& services) {
   if (from->answered())
     return;
-  for (auto& item : batch().items) {
-    if (item.message_id == 0)
-      item.message_id = services.next_id();
+  for (auto& item : batch().items)
     item.verdict = why;
-  }
-  answer();
+  answer(services);
 }
 
 void distribution::settle(const applied_ptr& x) {

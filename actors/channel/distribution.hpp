@@ -36,13 +36,13 @@ struct distribution {
   /// Says whether anything of it is to be kept. Shape: not answered yet.
   bool has_stored_items();
 
-  /// Gives every message its id and builds the records: those to be stored at
-  /// the end of `shared`, the others in `live`.
+  /// Builds the records: those to be stored at the end of `shared`, where the
+  /// host gives them their ids, the others in `live`.
   void build(const channel_services& services, std::uint32_t chan_no,
              const mutable_block& shared);
 
   /// Answers the sender once, with the verdicts as they stand.
-  void answer();
+  void answer(const channel_services& services);
   void refuse(errc why, const channel_services& services);
 
   /// Takes what apply said of the proposal into the verdicts.

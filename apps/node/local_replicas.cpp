@@ -170,7 +170,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   std::unique_ptr<local_replicas> x{new local_replicas};
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
-  x->last_log_time_ = newest_log_time(*report);
+  x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));
   x->restored_at_ = report->restored_at;
   x->report_ = report;
   x->data_groups_ = data_groups_of(*report, config);
@@ -249,6 +249,7 @@ void local_replicas::introduce(caf::actor_system& system,
   host.appliers.assign(report_->replicas.size(), applier_);
   host.metrics = std::move(stats);
   host.fatal = host_failed;
+  host.ids = ids_;
   host.status = status_;
   host.has_room = [health = health_] { return !health->no_space; };
   host.damaged

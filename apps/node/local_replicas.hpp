@@ -4,6 +4,7 @@
 #include "apps/node/start_error.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
+#include "messages/id_generator.hpp"
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/result.hpp"
@@ -53,9 +54,9 @@ public:
     return boot_;
   }
 
-  /// log_time of the newest entry of any group, milliseconds.
-  std::int64_t last_log_time() const {
-    return last_log_time_;
+  /// Makes message ids above all that are stored.
+  const std::shared_ptr<id_generator>& ids() const {
+    return ids_;
   }
 
   /// Why the node may not take traffic, or not all of it; empty: it may.
@@ -130,7 +131,7 @@ private:
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
   std::uint64_t boot_ = 0;
-  std::int64_t last_log_time_ = 0;
+  std::shared_ptr<id_generator> ids_;
   std::uint64_t restored_at_ = 0;
   std::uint32_t groups_ = 0;
   std::uint32_t data_groups_ = 0;

@@ -139,8 +139,7 @@ actors::user_services node::impl::user_services_of() {
 }
 
 void node::impl::build_pools() {
-  ids_ = std::make_shared<id_generator>(replicas_->node(),
-                                        replicas_->last_log_time());
+  ids_ = replicas_->ids();
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,
                               replicas_->quarantine(), traces_};
   pushers_ = std::make_shared<actors::pusher_pool>(

@@ -4,6 +4,8 @@
 #include "messages/channel_id.hpp"
 #include "messages/cluster.hpp"
 #include "messages/command.hpp"
+#include "messages/little_endian.hpp"
+#include "messages/record.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -44,6 +46,7 @@ struct replica_script {
   }
 
   std::size_t reads = 0;
+  message_id last_id = 0;
 };
 
 using script_ptr = std::shared_ptr<replica_script>;
@@ -65,7 +68,8 @@ inline void apply_proposal(replica_script& script, const propose& x) {
     command::applied one;
     one.time = 1'700'000'000'000;
     if (auto m = command::decode_append(rec)) {
-      one.message_id = m->message_id;
+      one.message_id = ++script.last_id;
+      store_le(rec.data() + record::head_bytes, one.message_id);
       one.chan_no = script.chan_no_of(*m);
       one.seq = ++script.last_seq[one.chan_no];
     }

@@ -171,6 +171,40 @@ TEST_F(host_test, never_stamps_a_time_before_the_last_one_of_the_group) {
   EXPECT_EQ(shown, (std::vector<std::uint64_t>{5000, 4000, 4000}));
 }
 
+TEST_F(host_test, gives_ids_that_rise_over_restarts_whatever_the_clock_does) {
+  now = message_id_epoch_ms + 5'000;
+  auto log_time = now;
+  message_id last = 0;
+  for (int run = 0; run < 3; ++run, now -= 1'000) {
+    auto ids
+      = std::make_shared<id_generator>(7, static_cast<std::int64_t>(log_time));
+    host again{{}, {{test::first_mark(1), {}}}, ids};
+    again.tick();
+    settle(again);
+    propose(again, proposal(1, 1, std::vector(2, std::string(8, '\0'))));
+    auto orders = settle(again);
+    for (auto& x : orders.at(0)->items) {
+      auto head = record::read(x.record.span());
+      ASSERT_TRUE(head) << "the crc covers the id";
+      log_time = head->log_time;
+      auto id = load_le<message_id>(record::body_of(x.record.span()).data());
+      EXPECT_GT(id, last);
+      last = id;
+    }
+  }
+}
+
+TEST_F(host_test, leaves_other_commands_and_an_id_that_a_message_brings) {
+  make_ready(aut);
+  std::string zeros(8, '\0');
+  auto what = proposal(1, 1, {zeros, "12345678"});
+  (*what->block)[13] = std::byte{2}; // op
+  propose(aut, std::move(what));
+  auto orders = settle(aut);
+  EXPECT_EQ(body_of(orders.at(0)->items.at(0).record), zeros);
+  EXPECT_EQ(body_of(orders.at(0)->items.at(1).record), "12345678");
+}
+
 TEST_F(host_test, keeps_the_time_and_the_number_that_a_record_brings) {
   make_ready(aut);
   auto what = proposal(1, 1, {"a"});

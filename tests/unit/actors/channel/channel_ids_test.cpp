@@ -1,0 +1,37 @@
+#include "tests/unit/actors/channel/channel_fixture.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors {
+namespace {
+
+class channel_ids_test : public test::channel_fixture {
+protected:
+  channel_ids_test() {
+    group(g, {"a"});
+  }
+
+  message_id pushed_id(std::size_t i) const {
+    return pushes.at(0).content->items.at(i).stored.body.message_id;
+  }
+};
+
+TEST_F(channel_ids_test, answers_and_pushes_the_id_that_the_log_has_given) {
+  auto res = settled(send("a", g, {message("1", true), message("2")}));
+  EXPECT_EQ(command::decode_append(*script->proposals.at(0)->block)->message_id,
+            0u);
+  EXPECT_EQ(res->items[1].message_id, script->last_id);
+  EXPECT_EQ(pushed_id(1), script->last_id);
+  EXPECT_NE(pushed_id(0), 0u) << "not stored: one of the node";
+  EXPECT_EQ(res->items[0].message_id, pushed_id(0));
+}
+
+TEST_F(channel_ids_test, gives_an_id_of_the_node_to_what_the_log_refuses) {
+  script->refuse = errc::busy;
+  auto res = settled(send("a", g, {message("1")}));
+  EXPECT_EQ(res->items[0].verdict, errc::busy);
+  EXPECT_NE(res->items[0].message_id, 0u);
+}
+
+} // namespace
+} // namespace jindou::actors
