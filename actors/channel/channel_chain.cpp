@@ -199,7 +199,7 @@ void channel_state::settle_submits(const applied_ptr& x) {
     last_seq_ = std::max(last_seq_, one.seq);
   for (; i != in_flight_.end(); ++i) // those without records stand between
     if (same(*i))
-      (*i)->settle(x);
+      (*i)->settle(x, *services_);
   while (!in_flight_.empty() && in_flight_.front()->done)
     advance(in_flight_.pop_front());
 }

@@ -126,6 +126,8 @@ void distribution::answer(const channel_services& services) {
     auto& id = batch().items[i].message_id;
     if (id == 0)
       id = services.next_id();
+    if (request != 0 && !done && is_stored[i])
+      told_ids.push_back(id);
   }
   if (event != nullptr) {
     auto faults = std::ranges::count_if(
@@ -144,11 +146,15 @@ void distribution::refuse(errc why, const channel_services& services) {
   answer(services);
 }
 
-void distribution::settle(const applied_ptr& x) {
+void distribution::settle(const applied_ptr& x,
+                          const channel_services& services) {
   done = true;
   applied = x;
   if (x->error == errc::none)
     results = std::span{x->results}.subspan(first, ends.size());
+  for (std::size_t i = 0; i < std::min(told_ids.size(), results.size()); ++i)
+    if (results[i].error == errc::none && !results[i].duplicate)
+      services.traces->stored_late(told_ids[i], results[i].message_id);
   if (from->answered())
     return;
   batch().committed_us = x->committed_us;

@@ -46,7 +46,7 @@ struct distribution {
   void refuse(errc why, const channel_services& services);
 
   /// Takes what apply said of the proposal into the verdicts.
-  void settle(const applied_ptr& x);
+  void settle(const applied_ptr& x, const channel_services& services);
 
   /// What is to be pushed, in the order of the sender; null if nothing is.
   std::shared_ptr<push_content> content(std::int64_t now_ms) const;
@@ -87,6 +87,8 @@ struct distribution {
   std::int64_t since_ms = 0;
   /// Applied, refused, or nothing to wait for.
   bool done = false;
+  /// The ids that the sender was told while the log was silent.
+  std::vector<message_id> told_ids;
   /// A handler threw once already.
   bool failed = false;
   /// The answer of the log, and this batch's share of it; none after an error.

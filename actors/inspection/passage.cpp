@@ -66,6 +66,13 @@ passages::passages(const trace_memory::view& from, std::int64_t since_us,
   });
   each([&](const trace& x) { follow(x); });
   each([&](const trace& x) {
+    if (x.what != happening::late || !by_id_.contains(x.words[0]))
+      return;
+    auto i = by_id_.at(x.words[0]);
+    by_id_[x.words[1]] = i;
+    all_[i].told_id = std::exchange(all_[i].id, x.words[1]);
+  });
+  each([&](const trace& x) {
     if (x.what == happening::pushed)
       push(x);
   });

@@ -43,6 +43,7 @@ struct passage {
 
   // -- the answer; `id` is 0 before it
   message_id id = 0;
+  message_id told_id = 0; // if it was stored late, under another one
   message_seq seq = 0;
   errc verdict = errc::none;
   bool no_persist = false;

@@ -46,6 +46,12 @@ tapped::tapped(const trace_memory::view& from, const tap_question& what)
   from.for_each([this](const trace& x) { know_ids(x); }, since);
   from.for_each(
     [this](const trace& x) {
+      if (x.what == happening::late && ids_.contains(x.words[0]))
+        ids_.insert(x.words[1]);
+    },
+    since);
+  from.for_each(
+    [this](const trace& x) {
       if (x.at_us > what_.after_us && x.at_us <= what_.until_us)
         read(x);
     },

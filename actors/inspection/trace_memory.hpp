@@ -30,6 +30,7 @@ enum class happening : std::uint8_t {
   joined,    ///< users became subscribers
   left,      ///< users are subscribers no more
   left_all,  ///< the list of subscribers was emptied
+  late,      ///< stored after its sender was answered with another id
 };
 
 /// One record, as it stands in memory.

@@ -197,6 +197,14 @@ void traces::refused(connection_id from, std::uint32_t client_seq,
   answered(from, {&x, 1});
 }
 
+void traces::stored_late(message_id told, message_id stored) {
+  if (memory_.is_on())
+    memory_.put(happening::late, steady_us(), 2, [&](trace_word* to) {
+      to[0] = told;
+      to[1] = stored;
+    });
+}
+
 // -- the way out --------------------------------------------------------------
 
 traces::push traces::push_that(session::pushed how) {

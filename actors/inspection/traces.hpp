@@ -47,6 +47,9 @@ public:
   /// They go into the log, or would if they were stored.
   void proposed(const submit_batch& x);
 
+  /// A message was given up under the id `told`, and is stored after all.
+  void stored_late(message_id told, message_id stored);
+
   /// The sender has the verdicts of `items`; see `submit_batch::committed_us`.
   void answered(connection_id from, std::span<const submit_item> items,
                 std::int64_t committed_us = 0);

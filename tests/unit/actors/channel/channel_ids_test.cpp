@@ -1,3 +1,4 @@
+#include "actors/inspection/passage.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -31,6 +32,23 @@ TEST_F(channel_ids_test, gives_an_id_of_the_node_to_what_the_log_refuses) {
   auto res = settled(send("a", g, {message("1")}));
   EXPECT_EQ(res->items[0].verdict, errc::busy);
   EXPECT_NE(res->items[0].message_id, 0u);
+}
+
+TEST_F(channel_ids_test, a_message_that_is_stored_late_is_traced_by_both_ids) {
+  shared->traces = std::make_shared<inspection::traces>(8 << 20);
+  submit_batch x;
+  x.items = {message("1")};
+  shared->traces->read_over_http(x);
+  script->hold = true;
+  auto res = settled(send("a", g, x.items));
+  pass(6'000);
+  shared->traces->answered(0, res->items, 0);
+  test::release(*script);
+  settle();
+  inspection::passages ways{shared->traces->look(), 0,
+                            [](auto&) { return true; }};
+  EXPECT_EQ(ways.all().at(0).id, pushed_id(0));
+  EXPECT_EQ(ways.all().at(0).told_id, res->items.at(0).message_id);
 }
 
 } // namespace
