@@ -26,7 +26,7 @@ find_library(JINDOU_SYSTEMD systemd REQUIRED)
 find_library(JINDOU_EDIT edit REQUIRED)
 include(precompiled)
 
-# Who may use what: rooms include only messages, the roof (apps) sees all.
+# Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::Crypto
                              nlohmann_json::nlohmann_json)
 jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog)

@@ -44,7 +44,7 @@ examples:
   jindou-node --config-file=/etc/jindou/node.conf --backup-to=/srv/monday
   jindou-node --node.data-dir=/srv/jindou-new --restore-from=/srv/monday
 
-exit codes: 0 stopped as asked, 1 could not start, do an errand or stop in time,
+exit codes: 0 stopped as asked, 1 could not start, copy data or stop in time,
   2 wrong arguments, 65 made a backup of a store with known damage,
   74 the disk or a backup is bad, 78 wrong configuration,
   128 + n signal n during a start, or as the second one

@@ -21,8 +21,8 @@ constexpr std::size_t wire_string_bytes_max = 32'767;
 /// of 3; a RECV made of more would pass `frame_body_bytes_max`.
 constexpr std::size_t payload_bytes_beside(std::size_t text_bytes) {
   constexpr std::size_t other_fields = 80;
-  auto room = frame_body_bytes_max - other_fields - text_bytes;
-  return room / 4 * 3 / 16 * 16 - 1;
+  auto left = frame_body_bytes_max - other_fields - text_bytes;
+  return left / 4 * 3 / 16 * 16 - 1;
 }
 
 /// The same without any text.

@@ -16,7 +16,7 @@ template <class T>
 T load_le(const std::byte* from) {
   static_assert(std::is_unsigned_v<T>);
   T res;
-  std::memcpy(&res, from, sizeof(T)); // the house runs on little-endian only
+  std::memcpy(&res, from, sizeof(T)); // little-endian machines only
   return res;
 }
 

@@ -4,7 +4,7 @@
 # them in one table.
 # usage: scripts/bench.sh [--json] [FIGURE ...]
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
-#          isolation idle-doors, in about 22 minutes; without names, too
+#          isolation idle-transports, in about 22 minutes; without names, too
 #          history idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 set -euo pipefail
@@ -14,7 +14,7 @@ runs=${RUNS:-5}
 duration=${DURATION:-5s}
 json=
 all=(echo pairs ack fanout fanout-plain pools-user pools pools-pusher isolation
-  idle-doors)
+  idle-transports)
 figures=()
 for word in "$@"; do
   case $word in
@@ -22,7 +22,7 @@ for word in "$@"; do
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | pools-user | pools-pusher | isolation | \
-    idle-doors) figures+=("$word") ;;
+    idle-transports) figures+=("$word") ;;
     *)
       sed -n '2,9s/^# //p' "$0" >&2
       exit 2
@@ -31,7 +31,7 @@ for word in "$@"; do
 done
 [ ${#figures[@]} -gt 0 ] || figures=("${all[@]}")
 
-[[ " ${figures[*]} " != *' idle-doors '* ]] ||
+[[ " ${figures[*]} " != *' idle-transports '* ]] ||
   scripts/install.sh test >&2 # Node.js
 scripts/build.sh release jindou-node jindou-bench >&2
 bench=build/bin/jindou-bench
@@ -98,7 +98,7 @@ for figure in "${figures[@]}"; do
       measure fanout --window 16 "${length[@]}"
       node_options=()
       ;;
-    idle-doors) # with clients in Node.js; TLS has no floor
+    idle-transports) # with clients in Node.js; TLS has no floor
       for kind in tcp websocket tls wss; do
         for _ in $(seq "$runs"); do
           keep node tests/e2e/idle_memory.mjs "$kind"

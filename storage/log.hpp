@@ -6,11 +6,11 @@ namespace jindou::storage {
 
 /// Returns the logger of this room.
 inline spdlog::logger& log() {
-  static const auto room = [] {
+  static const auto named = [] {
     auto named = spdlog::get("storage");
     return named ? named : spdlog::default_logger();
   }();
-  return *room;
+  return *named;
 }
 
 } // namespace jindou::storage

@@ -8,7 +8,7 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-errand_ptr errand(std::function<void()> what) {
+task_ptr task(std::function<void()> what) {
   return std::make_shared<const std::function<void()>>(std::move(what));
 }
 
@@ -39,7 +39,7 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
   auto back = make_reply<std::string>(
     [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
       auto said = x ? std::move(*x) : failed("the node lost the question");
-      caf::anon_send(me, errand([this, number, said = std::move(said)] {
+      caf::anon_send(me, task([this, number, said = std::move(said)] {
                        answer(number, said);
                      }));
     });
@@ -59,7 +59,7 @@ void inspector_state::answer(std::uint64_t number, std::string text) {
 void inspector_state::later(std::chrono::nanoseconds pause,
                             std::function<void()> what) {
   self_->delayed_send(inner_inspector_actor{self_}, pause,
-                      errand(std::move(what)));
+                      task(std::move(what)));
 }
 
 inner_inspector_actor::behavior_type
@@ -69,7 +69,7 @@ inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
     [self, of](const std::string& text) {
       return self->state.on_question(*of, text);
     },
-    [self](const errand_ptr& x) {
+    [self](const task_ptr& x) {
       if (*x)
         (*x)();
       else
@@ -79,7 +79,7 @@ inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
 }
 
 void end(const inner_inspector_actor& x) {
-  caf::anon_send(x, errand(nullptr));
+  caf::anon_send(x, task(nullptr));
 }
 
 } // namespace jindou::actors::inspection

@@ -25,17 +25,17 @@ using inspector_actor = caf::typed_actor<
 
 /// Something that the inspector does on its own thread. Never from outside: it
 /// cannot be written to a wire.
-using errand_ptr = std::shared_ptr<const std::function<void()>>;
+using task_ptr = std::shared_ptr<const std::function<void()>>;
 
 /// The same actor as its own process knows it.
 using inner_inspector_actor = inspector_actor::extend<
   // INTERNAL: answers, deadlines, timers of commands, its end.
-  caf::reacts_to<errand_ptr>>;
+  caf::reacts_to<task_ptr>>;
 
-/// Lets nobody end the actor by a message, as any peer could: it ends by an
-/// errand.
+/// Lets nobody end the actor by a message, as any peer could: it ends by a
+/// task.
 template <class Base>
-class guarded_door : public Base {
+class exit_guard : public Base {
 public:
   using Base::Base;
 
@@ -49,7 +49,7 @@ public:
 class inspector_state;
 using inspector_pointer
   = caf::stateful_actor<inspector_state,
-                        guarded_door<inner_inspector_actor::base>>*;
+                        exit_guard<inner_inspector_actor::base>>*;
 
 /// Memory of the INSPECTOR: the questions that are being answered.
 class inspector_state {
@@ -88,4 +88,4 @@ void end(const inner_inspector_actor& x);
 
 } // namespace jindou::actors::inspection
 
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::actors::inspection::errand_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::actors::inspection::task_ptr)

@@ -73,7 +73,7 @@ std::optional<cause> cause_at(const handover& x, const why_facts& of);
 cause cause_of(const why_facts& x);
 
 /// Says in a sentence why a message was refused, and where.
-/// `store_full`: there is no room on the disk now.
+/// `store_full`: there is no space on the disk now.
 std::string reason_of(const passage& refused, bool store_full);
 
 } // namespace jindou::actors::inspection

@@ -17,9 +17,9 @@ const atOnce = 64;
 const [kind, users = '8000'] = process.argv.slice(2);
 const secure = kind === 'tls' || kind === 'wss';
 const overWebsocket = kind === 'websocket' || kind === 'wss';
-const doors = { tcp: /clients\s+tcp (\S+)/, websocket: /\sws (\S+)/,
+const listeners = { tcp: /clients\s+tcp (\S+)/, websocket: /\sws (\S+)/,
   tls: /over TLS\s+tls (\S+)/, wss: /\swss (\S+)/ };
-if (!doors[kind]) {
+if (!listeners[kind]) {
   console.error('usage: node idle_memory.mjs tcp|websocket|tls|wss [users]');
   process.exit(2);
 }
@@ -80,7 +80,7 @@ let next = 0;
 
 /** Logs in until there are `n` users, then lets the node come to rest. */
 async function logInUntil(n) {
-  const address = node.address(doors[kind]);
+  const address = node.address(listeners[kind]);
   const lane = async () => {
     while (next < n) {
       const client = new Client(`idle${next++}`, '');
@@ -96,8 +96,8 @@ async function logInUntil(n) {
 async function serveNewcomers() {
   const began = performance.now();
   const [ann, bob] = ['ann', 'bob'].map((uid) => new Client(uid, ''));
-  await bob.login(node.address(doors.tcp));
-  await ann.login(node.address(doors.tcp));
+  await bob.login(node.address(listeners.tcp));
+  await ann.login(node.address(listeners.tcp));
   await ann.send('hello', 'bob');
   await eventually(() => bob.recvs.find((x) => x.text === 'hello'), 'RECV');
   sockets.push(ann.socket, bob.socket);

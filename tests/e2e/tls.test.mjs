@@ -39,9 +39,9 @@ async function hangUp(pattern) {
 }
 
 /** Resolves with the server's name and version once the handshake is done. */
-function peer(options, door = tls) {
+function peer(options, listener = tls) {
   return new Promise((done, fail) => {
-    const [host, port] = door.split(':');
+    const [host, port] = listener.split(':');
     const socket = connectTls({ host, port: Number(port), ...options }, () => {
       done({ name: socket.getPeerCertificate().subject.CN,
         version: socket.getProtocol() });
@@ -134,15 +134,15 @@ test('SIGHUP takes a new certificate and drops nobody', async () => {
   const a = await login(`tls://${tls}`, 'd');
   const second = certify('second.example');
   await hangUp(/node-reloaded/);
-  for (const door of [tls, wss]) {
-    assert.equal((await peer(second, door)).name, 'second.example');
-    await assert.rejects(peer(trust, door)); // the old one is no longer shown
+  for (const listener of [tls, wss]) {
+    assert.equal((await peer(second, listener)).name, 'second.example');
+    await assert.rejects(peer(trust, listener)); // the old one is no longer shown
   }
   await a.ping();
   writeFileSync(certFile, 'nonsense');
   await hangUp(/node-reload-failed.*cert\.pem/);
-  for (const door of [tls, wss])
-    assert.equal((await peer(second, door)).name, 'second.example');
+  for (const listener of [tls, wss])
+    assert.equal((await peer(second, listener)).name, 'second.example');
   await a.ping();
   trust = second;
 });
@@ -195,9 +195,9 @@ test('--check-config says what a start would', () => {
       [`--config-file=${file}`, '--check-config'], { encoding: 'utf8' });
   };
   const files = `tls-cert-file = "${certFile}"\ntls-key-file = "${keyFile}"\n`;
-  const door = '[gateway]\nwss-addr = "127.0.0.1:5443"\n';
-  assert.equal(check(door + files).status, 0);
-  const none = check(`${door}tls-key-file = "/none"\ntls-cert-file = "/none"\n`);
+  const listener = '[gateway]\nwss-addr = "127.0.0.1:5443"\n';
+  assert.equal(check(listener + files).status, 0);
+  const none = check(`${listener}tls-key-file = "/none"\ntls-cert-file = "/none"\n`);
   assert.equal(none.status, 78);
   assert.match(none.stderr, /node\.conf:4: .*'\/none' cannot be read/);
   const proxies = check('[gateway]\ntrusted-proxies = "rubbish"\n');

@@ -144,7 +144,7 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
   if (starts_with(path, "tests/fuzz/"))
     return room != "apps"; // a target takes one decoder of any room
   auto own = tested_room(path);
-  return own == "node" || own == room; // node: the roof sees all
+  return own == "node" || own == room; // node: apps see all
 }
 
 /// Says why `path` must not include "wanted", or "".

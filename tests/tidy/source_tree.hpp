@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-/// What the house checks read: files of the project as texts.
+/// What the checks read: files of the project as texts.
 namespace jindou::tidy {
 
 /// One file; `path` is relative to the project, with slashes.

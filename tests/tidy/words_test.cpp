@@ -30,7 +30,7 @@ const std::vector<word_rule> rules{
   {"caf::io::",
    place::code,
    {"cluster/", "actors/inspection/", "apps/", "tests/"},
-   "CAF's network belongs to cluster, to the port of shells and to the roof"},
+   "CAF's network belongs to cluster, to the port of shells and to apps"},
   {"boost::",
    place::code,
    {"actors/gateway/", "actors/net/", "actors/http/", "apps/", "tests/"},
@@ -40,28 +40,28 @@ const std::vector<word_rule> rules{
    {"actors/user/user_directory.", "actors/channel/channel_directory.",
     "actors/push/pusher_pool.", "actors/inspection/shell_port.", "apps/",
     "tests/"},
-   "only directories, the pusher pool, the port of shells and the roof make "
+   "only directories, the pusher pool, the port of shells and apps make "
    "actors"},
   {".spawn<",
    place::code,
    {"actors/user/user_directory.", "actors/channel/channel_directory.",
     "actors/push/pusher_pool.", "actors/inspection/shell_port.", "apps/",
     "tests/"},
-   "only directories, the pusher pool, the port of shells and the roof make "
+   "only directories, the pusher pool, the port of shells and apps make "
    "actors"},
   {"->spawn(",
    place::code,
    {"actors/user/user_directory.", "actors/channel/channel_directory.",
     "actors/push/pusher_pool.", "actors/inspection/shell_port.", "apps/",
     "tests/"},
-   "only directories, the pusher pool, the port of shells and the roof make "
+   "only directories, the pusher pool, the port of shells and apps make "
    "actors"},
   {"->spawn<",
    place::code,
    {"actors/user/user_directory.", "actors/channel/channel_directory.",
     "actors/push/pusher_pool.", "actors/inspection/shell_port.", "apps/",
     "tests/"},
-   "only directories, the pusher pool, the port of shells and the roof make "
+   "only directories, the pusher pool, the port of shells and apps make "
    "actors"},
   {"std::mutex",
    place::code,
@@ -71,7 +71,7 @@ const std::vector<word_rule> rules{
    place::code,
    {"actors/gateway/io_loop.", "actors/http/server/http_listener.", "apps/",
     "tests/"},
-   "threads belong to the roof and to the loops of sockets"},
+   "threads belong to apps and to the loops of sockets"},
   {"sleep_for",
    place::code,
    {"apps/bench/", "apps/client/", "tests/e2e/", "tests/crash/",
