@@ -28,9 +28,9 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-async function login(uid) {
+async function login(uid, at = node) {
   const c = new Client(uid, `${uid}-token`, { deviceFlag: 1 });
-  await c.open(node.tcp);
+  await c.open(at.tcp);
   c.socket.write(c.connectFrame());
   await eventually(() => c.connack?.reason === 1, `${uid} is in`);
   return c;
@@ -125,6 +125,22 @@ test('kick ends the sessions of a user, and the log says who did it', async () =
   const gone = await run([...toNode(node), '-e', 'kick user:alice']);
   assert.equal(gone.code, 1);
   bob.socket.destroy();
+});
+
+test('the number of a session does not come again behind a restart', async (t) => {
+  const twice = await NodeProcess.start();
+  t.after(() => twice.discard());
+  await twice.addUsers('alice');
+  const firstSession = async () => {
+    const alice = await login('alice', twice);
+    const { rows } = await ask(twice, 'ps session');
+    alice.socket.destroy();
+    return BigInt(rows[0].session.replace('session:', ''));
+  };
+  const earlier = await firstSession();
+  await twice.stop();
+  await twice.run();
+  assert.ok(await firstSession() > earlier);
 });
 
 test('log level changes one room for a while', async () => {
