@@ -82,7 +82,7 @@ void raft_host_state::on_propose(const propose_ptr& what) {
 
 void raft_host_state::on_flush() {
   flush_sent_ = false;
-  host_->disk_space(options_.has_room());
+  host_->disk_space(options_.has_space());
   host_->flush(options_.now());
   dispatch();
   quit_if_idle();
@@ -118,7 +118,7 @@ std::string raft_host_state::on_status() const {
 
 /// Nothing new goes where it would not be kept.
 void raft_host_state::look_at_store() {
-  host_->disk_space(options_.has_room());
+  host_->disk_space(options_.has_space());
   for (auto group : groups_)
     if (options_.damaged(group))
       host_->set_aside(group);

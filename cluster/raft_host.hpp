@@ -50,7 +50,7 @@ struct raft_host_options {
   std::function<void(const std::string&)> fatal = [](const std::string&) {};
   /// Whether the store takes anything new, and which groups it lost; asked in
   /// the thread of the host.
-  std::function<bool()> has_room = [] { return true; };
+  std::function<bool()> has_space = [] { return true; };
   std::function<bool(group_id)> damaged = [](group_id) { return false; };
 };
 

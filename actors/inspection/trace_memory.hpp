@@ -71,7 +71,7 @@ public:
   /// Shape: `is_on`, `n` is at most `words_max`.
   template <class Fill>
   void put(happening what, std::int64_t at_us, std::size_t n, Fill fill) {
-    auto& to = room_for(n + 1);
+    auto& to = space_for(n + 1);
     auto used = to.used.load(std::memory_order_relaxed);
     auto* first = to.words.data() + used;
     *first = head_of(what, at_us, n);
@@ -131,7 +131,7 @@ private:
            | static_cast<std::uint64_t>(what);
   }
 
-  chunk& room_for(std::size_t n) {
+  chunk& space_for(std::size_t n) {
     auto& x = mine();
     if (x.owner != number_
         || x.to->used.load(std::memory_order_relaxed) + n > chunk_words)

@@ -251,7 +251,7 @@ void local_replicas::introduce(caf::actor_system& system,
   host.fatal = host_failed;
   host.ids = ids_;
   host.status = status_;
-  host.has_room = [health = health_] { return !health->no_space; };
+  host.has_space = [health = health_] { return !health->no_space; };
   host.damaged
     = [health = health_](group_id group) { return health->damaged(group); };
   host_ = system.spawn<caf::detached + caf::hidden>(cluster::raft_host,
