@@ -1,10 +1,12 @@
+add_library(jindou_fmt STATIC EXCLUDE_FROM_ALL cmake/fmt.cpp)
+target_link_libraries(jindou_fmt PUBLIC jindou_flags spdlog::spdlog)
+
 # Precompiled headers, one set for each set of flags: the compiler refuses those
 # of others.
 function(jindou_precompile name)
   cmake_parse_arguments(SET "" "" "USES;OPTIONS;HEADERS" ${ARGN})
   add_library(jindou_${name} OBJECT EXCLUDE_FROM_ALL cmake/precompiled.cpp)
-  target_link_libraries(jindou_${name} PUBLIC jindou_flags CAF::core spdlog::spdlog
-                                              ${SET_USES})
+  target_link_libraries(jindou_${name} PUBLIC jindou_flags CAF::core jindou_fmt ${SET_USES})
   target_compile_options(jindou_${name} PRIVATE ${SET_OPTIONS})
   target_precompile_headers(jindou_${name} PRIVATE cmake/precompiled.hpp ${SET_HEADERS})
 endfunction()

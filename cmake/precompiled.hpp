@@ -19,9 +19,9 @@
 #include <span>
 #include <variant>
 
-// The shared library has this function, but its header does not say so: every
-// unit that logs would compile all of the formatter, 76 KB of code.
-#if FMT_VERSION == 90100 && defined(FMT_SHARED)
+// Every unit that logs would compile all of the formatter, 76 KB of code, which
+// other versions of fmt keep in their library; fmt.cpp has it once.
+#if FMT_VERSION == 90100
 extern template void fmt::detail::vformat_to(fmt::detail::buffer<char>&,
                                              fmt::string_view, fmt::format_args,
                                              fmt::detail::locale_ref);

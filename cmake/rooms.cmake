@@ -20,17 +20,24 @@ function(jindou_room name)
 endfunction()
 
 # A program of apps/<folder>, lands in bin/. All but its main.cpp is the library
-# jindou_app_<folder>, which tests and other programs use too.
+# jindou_app_<folder>, which tests and other programs use too. COLD names
+# those of the two that are not worth optimising. Never for a program with a hot
+# path: their copies of inline functions may win at the link.
 function(jindou_program name folder)
-  cmake_parse_arguments(APP "" "" "MAY_USE" ${ARGN})
+  cmake_parse_arguments(APP "" "" "MAY_USE;COLD" ${ARGN})
   jindou_sources_of(apps/${folder})
   list(REMOVE_ITEM sources "${here}/main.cpp")
   add_library(jindou_app_${folder} STATIC ${sources})
   target_link_libraries(jindou_app_${folder} PUBLIC jindou_flags ${APP_MAY_USE})
-  jindou_reads_ahead(jindou_app_${folder} headers)
   add_executable(${name} "${here}/main.cpp")
   target_link_libraries(${name} PRIVATE jindou_app_${folder})
-  jindou_reads_ahead(${name} headers)
+  foreach(target ${name} jindou_app_${folder})
+    if(target IN_LIST APP_COLD)
+      target_compile_options(${target} PRIVATE -O0)
+    else()
+      jindou_reads_ahead(${target} headers)
+    endif()
+  endforeach()
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY
                                            "${CMAKE_BINARY_DIR}/bin")
   if(JINDOU_JEMALLOC)
@@ -95,9 +102,7 @@ function(jindou_test name folder)
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
                                              GTest::gtest GTest::gtest_main)
   target_include_directories(test_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  if(TEST_MAY_USE)
-    jindou_reads_ahead(test_${name} test_headers)
-  endif()
+  jindou_reads_ahead(test_${name} test_headers)
   target_compile_definitions(
     test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                          JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")

@@ -14,4 +14,4 @@ options=(-i)
 [ "${1:-}" != --check ] || options=(--dry-run -Werror)
 find . \( -path ./build -o -path ./data -o -name node_modules -o -name .git \) \
   -prune -o \( -name '*.hpp' -o -name '*.cpp' \) -print0 |
-  xargs -0 "$tool" "${options[@]}"
+  xargs -0 -n 100 -P "$(nproc)" "$tool" "${options[@]}"

@@ -1,10 +1,10 @@
 #!/bin/bash
-# Everything that must pass before a change lands, fastest first.
+# Everything that must pass before a change lands.
 # usage: scripts/test.sh [stage ...]   (default: all, in this order)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-all_stages="install format tidy build unit lint e2e clients asan"
+all_stages="install format build tidy unit lint e2e clients asan"
 # Decoders and whatever shares memory between threads: those marked SANITIZED in
 # tests/CMakeLists.txt. `make sanitize` runs the others too, and real processes.
 asan_tests=${ASAN_TESTS:-messages actors}
