@@ -115,7 +115,7 @@ private:
     hire(crews[1], "resident", [this] {
       return resident_ref<pusher_actor>{make_resident().handle, {}};
     });
-    hire(crews[2], "admission", [this] { return make_resident(); });
+    hire(crews[2], "door", [this] { return make_resident(); });
     for (auto until = now_ns() + duration.count(); now_ns() < until;)
       for (auto& x : crews)
         load(x);
