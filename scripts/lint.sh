@@ -35,8 +35,10 @@ sources_of() {
     } }' "$1"
 }
 
+# -Wshadow is the one warning that builds in batches cannot give.
 tidy() {
-  clang-tidy-22 -p build/lint --quiet --line-filter="$lines" "$1" 2>/dev/null
+  clang-tidy-22 -p build/lint --extra-arg=-Wno-everything --extra-arg=-Wshadow \
+    --quiet --line-filter="$lines" "$1" 2>/dev/null
 }
 
 alone() {

@@ -39,7 +39,7 @@ result<void> connection::write_log_again() {
     return alone.error();
   sqlite3_file* log = nullptr;
   auto rc = sqlite3_file_control(native(), "main", SQLITE_FCNTL_JOURNAL_POINTER,
-                                 &log);
+                                 static_cast<void*>(&log));
   if (rc == SQLITE_OK)
     rc = write_again(log);
   if (rc != SQLITE_OK)

@@ -9,12 +9,16 @@
 
 namespace jindou::actors {
 
-static std::size_t record_bytes_of(const push_content& x) {
+namespace {
+
+std::size_t record_bytes_of(const push_content& x) {
   std::size_t res = 0;
   for (auto& item : x.items)
     res += item.stored.record.size();
   return res;
 }
+
+} // namespace
 
 void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
   auto bytes = record_bytes_of(*content);

@@ -26,6 +26,13 @@ void append(uid_list& to, const uid_list& uids) {
   to.insert(to.end(), uids.begin(), uids.end());
 }
 
+void note_removed(const command::members_remove& x, bool person, people& to) {
+  if (x.list == command::list::subscriber)
+    append(to.gone, x.uids);
+  else if (x.list == command::list::deny && !person)
+    append(to.forgiven, x.uids);
+}
+
 /// In a live channel nobody has a conversation, and the deny list of a person
 /// does not name the one that it is about.
 people people_of(const channel_key& channel,
@@ -45,10 +52,7 @@ people people_of(const channel_key& channel,
       else if (add->list == command::list::allow && person && !set)
         append(res.befriended, add->uids);
     } else if (auto* remove = std::get_if<command::members_remove>(&x)) {
-      if (remove->list == command::list::subscriber)
-        append(res.gone, remove->uids);
-      else if (remove->list == command::list::deny && !person)
-        append(res.forgiven, remove->uids);
+      note_removed(*remove, person, res);
     }
   }
   return res;

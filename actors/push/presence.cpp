@@ -7,15 +7,19 @@
 
 namespace jindou::actors {
 
+namespace {
+
 /// Nobody misses what he has sent himself; listeners and agents are not waited
 /// for.
-static std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
+std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
   if (x.only || x.content->channel.type == channel_type::agent)
     return 0;
   auto foreign = [uid](auto& item) { return item.stored.body.from_uid != uid; };
   return static_cast<std::uint64_t>(
     std::ranges::count_if(x.content->items, foreign));
 }
+
+} // namespace
 
 void presence::look(const session_table& logins, const push_batch& x) {
   on_line.clear();

@@ -188,6 +188,24 @@ result<flat_object, refusal> ask(const configs::options& chosen,
   return said;
 }
 
+/// Of one that is done; returns the exit code.
+int report_backup(const std::string& dir, std::uint64_t total,
+                  const std::string& damage) {
+  std::error_code unseen;
+  if (!std::filesystem::exists(dir, unseen) && !unseen)
+    std::fprintf(stderr,
+                 "jindou-node: %s is where the node sees it, not here: a "
+                 "service or container has a /tmp and more of its own\n",
+                 dir.c_str());
+  std::printf("backup of %llu bytes in %s\n",
+              static_cast<unsigned long long>(total), dir.c_str());
+  if (damage.empty())
+    return configs::exit_ok;
+  complain("the store that was copied is damaged, keep older backups: "
+           + damage);
+  return configs::exit_damaged;
+}
+
 /// Waits for the end of a backup.
 int follow(const configs::options& chosen, const std::string& token,
            const std::string& dir) {
@@ -210,20 +228,7 @@ int follow(const configs::options& chosen, const std::string& token,
     if (at != "done")
       continue;
     line.end();
-    std::error_code unseen;
-    if (!std::filesystem::exists(dir, unseen) && !unseen)
-      std::fprintf(stderr,
-                   "jindou-node: %s is where the node sees it, not here: a "
-                   "service or container has a /tmp and more of its own\n",
-                   dir.c_str());
-    std::printf("backup of %llu bytes in %s\n",
-                static_cast<unsigned long long>(total), dir.c_str());
-    auto damage = state->text_of("damage");
-    if (damage.empty())
-      return configs::exit_ok;
-    complain("the store that was copied is damaged, keep older backups: "
-             + damage);
-    return configs::exit_damaged;
+    return report_backup(dir, total, state->text_of("damage"));
   }
 }
 

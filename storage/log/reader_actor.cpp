@@ -94,7 +94,7 @@ void reader_state::on_search(const search_own_ptr& x) {
   self_->send(caf::actor_cast<applier_actor>(self_->current_sender()), x);
 }
 
-void reader_state::fail() {
+void reader_state::fail() const {
   options_.fatal({fault::threw, 0, 0, "exception in a reader"});
 }
 

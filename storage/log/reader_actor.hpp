@@ -39,7 +39,7 @@ public:
   std::string on_status() const;
 
   /// Ends the process: without this reader a part of the reads finds nobody.
-  void fail();
+  void fail() const;
 
 private:
   jindou::result<history> read(const read_rows& x);

@@ -292,13 +292,10 @@ result<void> channel_overlay::replay(const journal& from) {
   cached_channel* x = nullptr;
   for (auto& entry : from.entries) {
     if (x == nullptr || x->row.chan_no != entry.chan_no) {
-      auto found = find(entry.chan_no);
+      auto found = await_fold(entry.chan_no);
       if (!found)
         return found.error();
-      if (*found == nullptr)
-        return damaged("channel of a journal entry is missing");
-      x = &cached(**found);
-      fold_.await(*x);
+      x = *found;
     }
     auto& head = x->head;
     if (entry.seq <= head.last_seq)
@@ -308,14 +305,29 @@ result<void> channel_overlay::replay(const journal& from) {
     append(*x, entry.pos, entry.hint, {});
     x->cut_seq = head.last_seq;
   }
+  pending_.clear(); // they are in the journal already
+  return replay_senders(from);
+}
+
+result<cached_channel*> channel_overlay::await_fold(chan_t chan_no) {
+  auto found = find(chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return damaged("channel of a journal entry is missing");
+  auto& x = cached(**found);
+  fold_.await(x);
+  return &x;
+}
+
+result<void> channel_overlay::replay_senders(const journal& from) {
   for (auto& sender : from.senders) {
-    x = cache_.find(sender.chan_no);
+    auto* x = cache_.find(sender.chan_no);
     if (x == nullptr || !x->awaits_fold)
       return damaged("journal names a sender without a message");
     if (notes_of(*x).found(sender.uid, {sender.seq, true}))
       ++fold_.left().senders;
   }
-  pending_.clear(); // they are in the journal already
   return {};
 }
 

@@ -75,6 +75,8 @@ public:
   }
 
 private:
+  result<cached_channel*> await_fold(chan_t chan_no);
+  result<void> replay_senders(const journal& from);
   result<void> check_channels();
   result<void> replay(const journal& from);
   void seal_journal(state_change& to);

@@ -211,6 +211,7 @@ change_one(http_call& call, const conversation_request& request,
 waiting<result<std::string>> sync_by_channels(http_call& call,
                                               conversations_asked request) {
   std::vector<conversation_view> asked;
+  asked.reserve(request.channels.size());
   for (auto& channel : request.channels)
     asked.push_back({std::move(channel), 0, 0, 0});
   if (auto e = co_await fill_in(call, request.uid, asked); e != errc::none)

@@ -321,7 +321,7 @@ waiting<bool> http_connection::refuse(error_code why) {
   if (timed_out_ && in_request)
     co_return co_await write_status(408);
   if (why.category()
-      == wire_http::make_error_code(wire_http::error{}).category())
+      == wire_http::make_error_code(wire_http::error::bad_method).category())
     co_return co_await write_status(status_of(why));
   co_return false;
 }
