@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/membership.hpp"
 #include "storage/schema.hpp"
 
 #include <string>
@@ -68,7 +69,7 @@ misread read_row(const statement& from, Row& to) {
     else if constexpr (std::is_same_v<T, byte_vector>)
       x = from.bytes(i);
     else if constexpr (std::is_same_v<T, raft::membership>)
-      take(decode_membership(from.blob(i)), x);
+      take(raft::decode_membership(from.blob(i)), x);
     else
       take(decode_terms(from.blob(i)), x);
   });

@@ -63,41 +63,6 @@ raft::restored restored_of(const replica_start& x) {
   return res;
 }
 
-byte_vector encode(const raft::membership& x) {
-  byte_vector res;
-  append_le(res, blob_version);
-  append_le(res, x.at);
-  append_le(res, static_cast<std::uint16_t>(x.all.size()));
-  for (auto& m : x.all) {
-    append_le(res, m.id);
-    append_le(res, m.node);
-    append_le(res, static_cast<std::uint8_t>(m.role));
-  }
-  return res;
-}
-
-jindou::result<raft::membership> decode_membership(byte_span bytes) {
-  le_reader in{bytes};
-  if (in.number<std::uint8_t>() != blob_version)
-    return errc::corrupt;
-  raft::membership res;
-  res.at = in.number<raft::log_index>();
-  std::size_t n = in.number<std::uint16_t>();
-  for (std::size_t i = 0; i < n && in.good(); ++i) {
-    raft::member m;
-    m.id = in.number<raft::replica_id>();
-    m.node = in.number<node_id>();
-    auto role = in.number<std::uint8_t>();
-    if (role > static_cast<std::uint8_t>(raft::member_role::learner))
-      in.refuse();
-    m.role = static_cast<raft::member_role>(role);
-    res.all.push_back(m);
-  }
-  if (!in.done())
-    return errc::corrupt;
-  return res;
-}
-
 byte_vector encode(const std::vector<raft::term_run>& x) {
   byte_vector res;
   append_le(res, blob_version);

@@ -346,11 +346,6 @@ constexpr std::int64_t number(std::uint64_t x) {
   return static_cast<std::int64_t>(x);
 }
 
-/// Membership as a blob: version u8, at u64, n u16, then per member id u64,
-/// node u32, role u8.
-byte_vector encode(const raft::membership& x);
-jindou::result<raft::membership> decode_membership(byte_span bytes);
-
 /// Term runs as a blob: version u8, n u32, then per run first u64, term u64.
 byte_vector encode(const std::vector<raft::term_run>& x);
 jindou::result<std::vector<raft::term_run>> decode_terms(byte_span bytes);

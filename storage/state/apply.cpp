@@ -3,6 +3,7 @@
 #include "messages/assert.hpp"
 #include "messages/hash.hpp"
 #include "messages/little_endian.hpp"
+#include "messages/membership.hpp"
 #include "messages/mutant.hpp"
 #include "storage/state/applying.hpp"
 
@@ -224,7 +225,7 @@ void note(cut_row& mark, const record::head& head, const applied& x) {
 void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
   auto body = record::body_of(rec);
   if (head.kind == record::kind::membership) {
-    if (auto members = decode_membership(body))
+    if (auto members = raft::decode_membership(body))
       mark.members = std::move(*members);
   } else if (head.kind == record::kind::feature_level && body.size() == 4) {
     mark.feature_level = load_le<std::uint32_t>(body.data());

@@ -1,4 +1,5 @@
 #include "messages/little_endian.hpp"
+#include "messages/membership.hpp"
 #include "messages/record.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/work.hpp"
@@ -31,10 +32,10 @@ void duplicates(byte_span bytes) {
 }
 
 void members(byte_span bytes) {
-  auto x = storage::decode_membership(bytes);
+  auto x = raft::decode_membership(bytes);
   if (!x)
     return;
-  auto again = storage::encode(*x);
+  auto again = raft::encode(*x);
   require(std::equal(again.begin(), again.end(), bytes.begin(), bytes.end()));
 }
 
@@ -63,7 +64,7 @@ inputs seeds() {
   auto former = storage::encode_dedupe(some, storage::hash_cover::number);
   return {chosen(0, storage::encode_dedupe({})),
           chosen(0, storage::encode_dedupe(some)), chosen(0, former),
-          chosen(1, storage::encode(one)), chosen(2, storage::encode(runs))};
+          chosen(1, raft::encode(one)), chosen(2, storage::encode(runs))};
 }
 
 } // namespace

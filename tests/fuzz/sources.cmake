@@ -27,6 +27,7 @@ list(APPEND decoders
      configs/strict_load.cpp configs/value.cpp)
 list(APPEND decoders
      messages/channel_id.cpp messages/command.cpp messages/errc.cpp
+     messages/membership.cpp
      messages/record.cpp messages/wire/base64.cpp messages/wire/codec.cpp
      messages/wire/crypto.cpp messages/wire/json_reader.cpp
      messages/wire/json_text.cpp

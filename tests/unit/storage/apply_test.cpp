@@ -1,5 +1,6 @@
 #include "messages/hash.hpp"
 #include "messages/little_endian.hpp"
+#include "messages/membership.hpp"
 #include "storage/state/apply.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/former_record.hpp"

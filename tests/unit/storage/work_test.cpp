@@ -1,3 +1,4 @@
+#include "messages/membership.hpp"
 #include "storage/work.hpp"
 
 #include <gtest/gtest.h>
@@ -9,7 +10,7 @@ TEST(work_test, reads_back_memberships_and_term_runs) {
     7, {{1, 2, raft::member_role::voter}, {9, 3, raft::member_role::learner}}};
   auto bytes = encode(members);
   EXPECT_EQ(bytes.size(), 11U + 2 * 13);
-  auto back = decode_membership(bytes);
+  auto back = raft::decode_membership(bytes);
   ASSERT_TRUE(back);
   EXPECT_EQ(*back, members);
   std::vector<raft::term_run> terms{{1, 1}, {5, 3}};
@@ -23,11 +24,11 @@ TEST(work_test, refuses_every_shortened_blob) {
     = encode(raft::membership{7, {{1, 2, raft::member_role::voter}}});
   auto terms = encode(std::vector<raft::term_run>{{1, 1}});
   for (std::size_t n = 0; n < members.size(); ++n)
-    EXPECT_FALSE(decode_membership(byte_span{members}.first(n)));
+    EXPECT_FALSE(raft::decode_membership(byte_span{members}.first(n)));
   for (std::size_t n = 0; n < terms.size(); ++n)
     EXPECT_FALSE(decode_terms(byte_span{terms}.first(n)));
   members.push_back(std::byte{0});
-  EXPECT_FALSE(decode_membership(members));
+  EXPECT_FALSE(raft::decode_membership(members));
 }
 
 TEST(work_test, keeps_the_parts_of_a_key_apart) {
