@@ -1,55 +1,45 @@
 #include "cluster/raft/core.hpp"
 
 #include "messages/assert.hpp"
+#include "messages/mutant.hpp"
+#include "messages/record.hpp"
 
-#include <algorithm>
 #include <utility>
-
-// What a core keeps to, by the labels at its checks:
-// A1   snapshot <= applied <= commit <= last, and applied <= durable here
-// A3   the term never falls, and the vote changes only with it
-// A4   counting commits only entries of the leader's own term
-// A6   a leader only appends, and only entries of its term
-// A8   who is no member does not campaign
-// A9   nothing of another group or for another replica
-// A10  no proposal before the first entry of the term is committed and applied
-// H1   jobs are done in order, each once
-// H3   entries are applied in order
 
 namespace jindou::raft {
 
-core::core(config cfg, const restored& from, std::vector<entry> tail)
-    : config_(cfg),
-      members_(from.first_members),
-      log_(from, std::move(tail), cfg.limits.cache_bytes_max),
-      hs_(from.hs),
-      commit_(from.applied), // the rest of the log commits with a new term
-      applied_(from.applied),
-      ordered_(from.applied),
-      log_time_(from.log_time) {
-  JINDOU_ASSERT(from.group == config_.group); // A9
-  JINDOU_ASSERT(from.self == config_.self);   // A9
-  JINDOU_ASSERT(hs_.term >= log_.last_term());
-  check();
+core::core(const config& cfg, const restored& from, std::vector<entry> tail)
+    : self_(cfg, from, std::move(tail)), timer_(cfg) {
+  // nop
 }
 
-// -- inputs -------------------------------------------------------------------
+// -- inputs from this node ----------------------------------------------------
 
 void core::tick() {
-  if (role_ == role::follower && sole_voter())
-    campaign(); // nobody else could win, so there is nothing to wait for
-  check();
+  self_.tick();
+  timer_.tick();
+  if (auto lead = std::get_if<leader>(&role_)) {
+    if (!lead->tick(self_))
+      step_down();
+  } else if (self_.sole_voter()) {
+    if (std::holds_alternative<follower>(role_))
+      campaign(ballot::vote); // nobody else could win: nothing to wait for
+  } else if (timer_.expired()) {
+    leader_ = 0;
+    campaign(ballot::pre_vote);
+  }
 }
 
 refused core::admits(term_t expected, std::size_t bytes) const {
-  if (role_ != role::leader)
+  auto lead = std::get_if<leader>(&role_);
+  if (lead == nullptr)
     return refused::not_leader;
-  if (expected != hs_.term)
+  if (expected != term())
     return refused::stale_term;
-  if (!ready_)
+  if (!lead->ready(self_) || lead->transferring())
     return refused::not_ready;
-  auto held = log_.unapplied_bytes();
-  if (held > 0 && held + bytes > config_.limits.unapplied_bytes_max)
+  auto held = unapplied_bytes();
+  if (held > 0 && held + bytes > self_.cfg().limits.unapplied_bytes_max)
     return refused::too_much;
   return refused::no;
 }
@@ -61,158 +51,235 @@ proposed core::propose(term_t expected, std::span<shared_bytes> commands) {
     bytes += x.size();
   if (auto why = admits(expected, bytes); why != refused::no)
     return {why};
-  auto first = log_.last() + 1;
+  auto first = last() + 1;
   for (auto& x : commands) {
     auto h = record::peek(x.span());
-    JINDOU_ASSERT(h.group == config_.group);                         // A9
-    JINDOU_ASSERT(h.term == hs_.term && h.index == log_.last() + 1); // A6
-    JINDOU_ASSERT(h.log_time >= log_time_);
-    log_time_ = h.log_time;
-    append({h.index, h.term, entry_kind::command, std::move(x)});
+    JINDOU_ASSERT(h.group == self_.cfg().group);
+    JINDOU_ASSERT(h.term == term() && h.index == last() + 1);
+    JINDOU_ASSERT(h.log_time >= log_time());
+    self_.append({h.index, h.term, entry_kind::command, std::move(x)},
+                 h.log_time);
   }
-  check();
-  return {refused::no, first, log_.last()};
+  return {refused::no, first, last()};
 }
 
 void core::persisted(std::uint64_t job) {
-  JINDOU_ASSERT(job <= taken_job_);    // nobody finishes what he never got
-  JINDOU_ASSERT(job > persisted_job_); // H1: in order, once
-  persisted_job_ = job;
-  log_.finished(job);
-  if (role_ == role::candidate && job >= vote_job_)
-    lead(); // the only vote that it needs is durable
-  advance_commit();
-  check();
+  self_.persisted(job); // first: it may change whose copies count
+  if (auto lead = std::get_if<leader>(&role_))
+    lead->advance_commit(self_);
+  else
+    tally();
 }
 
 void core::applied(log_index index) {
-  JINDOU_ASSERT(index >= applied_ && index <= ordered_); // H3
-  applied_ = index;
-  log_.applied(index);
-  if (role_ == role::leader && !ready_ && applied_ >= noop_) {
-    ready_ = true;
-    events_.push_back({event::what::ready, hs_.term});
-  }
-  check();
+  auto lead = std::get_if<leader>(&role_);
+  auto waited = lead != nullptr && !lead->ready(self_);
+  self_.applied(index);
+  if (waited && lead->ready(self_))
+    self_.announce(event::what::ready);
 }
 
-// -- output -------------------------------------------------------------------
+void core::fetched(replica_id to, term_t before,
+                   std::span<const entry> entries) {
+  if (blocked_.contains(to))
+    entries = {}; // they are read again when there is credit
+  if (auto lead = std::get_if<leader>(&role_))
+    lead->fetched(self_, to, before, entries);
+}
+
+founding core::found(std::vector<member> members) {
+  auto lead = std::get_if<leader>(&role_);
+  return lead != nullptr ? lead->found(self_, std::move(members))
+                         : founding::not_founder;
+}
+
+bool core::transfer(replica_id to) {
+  auto lead = std::get_if<leader>(&role_);
+  return lead != nullptr && lead->transfer(self_, to);
+}
+
+// -- inputs from other replicas -----------------------------------------------
+
+void core::step(message x) {
+  using what = message::what;
+  JINDOU_ASSERT(x.to == self_.id() && x.from != x.to);
+  auto canvasses = x.kind == what::pre_vote || x.kind == what::vote;
+  if (canvasses && !x.transfer && promised())
+    return;
+  // These two name a term that has not begun.
+  if (x.kind == what::pre_vote || (x.kind == what::pre_voted && x.granted))
+    return dispatch(std::move(x));
+  auto appends = x.kind == what::append;
+  JINDOU_MUTANT_POINT("old-append-taken", {
+    if (appends && x.term < term() && leader_ != x.to)
+      x.term = term();
+  });
+  if (enter_term(x.term, appends || x.transfer))
+    dispatch(std::move(x));
+  else if (appends) // tells a leader that its term is over
+    self_.send({.kind = what::append_no, .to = x.from});
+}
+
+void core::dispatch(message x) {
+  switch (x.kind) {
+  case message::what::append: {
+    auto& following = follow(x.from);
+    return following.on_append(self_, std::move(x));
+  }
+  case message::what::append_ok:
+  case message::what::append_no:
+    if (auto lead = std::get_if<leader>(&role_))
+      lead->on_answer(self_, x);
+    return;
+  case message::what::pre_vote:
+    return answer_pre_vote(self_, x);
+  case message::what::vote:
+    if (answer_vote(self_, x))
+      timer_.restart(self_.cfg().ticks);
+    return;
+  case message::what::pre_voted:
+  case message::what::voted:
+    if (auto asking = std::get_if<candidate>(&role_))
+      asking->count(self_, x);
+    return tally();
+  case message::what::timeout_now:
+    return campaign(ballot::transfer);
+  }
+}
+
+void core::heard(replica_id from, const beat_row& row) {
+  JINDOU_ASSERT(from != 0 && from != self_.id());
+  auto leads = row.leader == from;
+  if (!enter_term(row.term, leads))
+    return;
+  if (leads)
+    follow(from).on_beat(self_, row.commit);
+  else if (auto lead = std::get_if<leader>(&role_))
+    lead->on_beat(self_, from, row);
+}
+
+void core::unreachable(replica_id peer) {
+  if (auto lead = std::get_if<leader>(&role_))
+    lead->unreachable(peer);
+}
+
+void core::credit(replica_id peer, bool open) {
+  if (open)
+    blocked_.erase(peer);
+  else
+    blocked_.insert(peer);
+}
+
+// -- terms and roles ----------------------------------------------------------
+
+bool core::promised() const {
+  JINDOU_MUTANT_POINT("no-promise", return leader_ == self_.id());
+  return leader_ == self_.id() || timer_.promised();
+}
+
+/// Returns whether `term` is the own one afterwards. Who has promised moves on
+/// only at a leader's word, which is `binding`. A leader always does, or a
+/// replica that is stuck on a later term could never come back.
+bool core::enter_term(term_t term, bool binding) {
+  if (term > self_.term()
+      && (binding || leader_ == self_.id() || !promised())) {
+    step_down();
+    self_.adopt({term, 0});
+  }
+  return term == self_.term();
+}
+
+/// The leader of this term has spoken.
+follower& core::follow(replica_id id) {
+  JINDOU_ASSERT(leader_ != self_.id()); // there is only one
+  if (!std::holds_alternative<follower>(role_))
+    step_down();
+  if (std::exchange(leader_, id) != id)
+    self_.announce(event::what::leader_known);
+  timer_.promise(self_.cfg().ticks);
+  return std::get<follower>(role_);
+}
+
+void core::step_down() {
+  if (std::exchange(leader_, 0) == self_.id()) {
+    self_.announce(event::what::lost);
+    timer_.restart(self_.cfg().ticks);
+  }
+  JINDOU_MUTANT_POINT("vote-cleared", self_.adopt({term(), 0}));
+  JINDOU_MUTANT_POINT("match-kept", {
+    if (std::holds_alternative<follower>(role_))
+      return;
+  });
+  role_ = follower{};
+}
+
+void core::campaign(ballot kind) {
+  if (!self_.quorum().is_voter(self_.id()) || self_.disk_hangs())
+    return;
+  leader_ = 0;
+  timer_.restart(self_.cfg().ticks);
+  role_.emplace<candidate>(self_, kind);
+}
+
+/// Lets a candidate that has won go on.
+void core::tally() {
+  auto asking = std::get_if<candidate>(&role_);
+  if (asking == nullptr || !asking->won(self_))
+    return;
+  if (asking->pre_voting())
+    return campaign(ballot::vote);
+  leader_ = self_.id();
+  self_.announce(event::what::leading);
+  role_.emplace<leader>(self_);
+}
+
+// -- output and observation ---------------------------------------------------
 
 output core::take() {
-  output out;
-  if (open_) {
-    taken_job_ = open_->job;
-    out.persist.push_back(std::move(*open_));
-    open_.reset();
-    open_bytes_ = 0;
-  }
-  // A1: never above what is durable here, whatever others have committed.
-  auto upto = std::min(commit_, log_.durable());
-  if (upto > ordered_) {
-    out.apply = {ordered_ + 1, upto};
-    ordered_ = upto;
-  }
-  out.events = std::exchange(events_, {});
-  return out;
+  if (auto lead = std::get_if<leader>(&role_))
+    lead->replicate(self_, blocked_);
+  return self_.take();
+}
+
+beat_row core::beat() const {
+  beat_row res{.term = term(), .leader = leader_};
+  if (auto following = std::get_if<follower>(&role_))
+    res.match = following->match(self_);
+  if (leader_ == self_.id())
+    res.commit = self_.commit();
+  return res;
+}
+
+std::optional<log_index> core::read_index() const {
+  auto lead = std::get_if<leader>(&role_);
+  if (lead == nullptr || lead->transferring())
+    return {};
+  JINDOU_MUTANT_POINT("read-before-noop", return self_.commit());
+  if (!lead->ready(self_))
+    return {};
+  return self_.commit();
 }
 
 view core::inspect() const {
   view v;
-  v.role = role_;
-  v.term = hs_.term;
-  v.vote = hs_.vote;
-  v.leader = role_ == role::leader ? config_.self : 0;
-  v.ready = ready_;
-  v.snapshot = log_.snapshot_index();
-  v.applied = applied_;
-  v.commit = commit_;
-  v.durable = log_.durable();
-  v.last = log_.last();
-  v.unapplied_bytes = log_.unapplied_bytes();
-  v.open_entries = open_ ? open_->append.size() : 0;
-  v.open_bytes = open_bytes_;
-  return v;
-}
-
-// -- election -----------------------------------------------------------------
-
-bool core::sole_voter() const {
-  auto others = std::any_of(
-    members_.all.begin(), members_.all.end(), [this](const member& m) {
-      return m.role == member_role::voter && m.id != config_.self;
-    });
-  auto self = std::any_of(
-    members_.all.begin(), members_.all.end(), [this](const member& m) {
-      return m.role == member_role::voter && m.id == config_.self;
-    });
-  return self && !others; // A8: only a member campaigns
-}
-
-void core::campaign() {
-  role_ = role::candidate;
-  adopt({hs_.term + 1, config_.self});
-  auto& job = open_job();
-  job.vote = hs_;
-  vote_job_ = job.job;
-}
-
-void core::lead() {
-  role_ = role::leader;
-  events_.push_back({event::what::leading, hs_.term});
-  record::head h;
-  h.group = config_.group;
-  h.kind = record::kind::noop;
-  h.index = log_.last() + 1;
-  h.term = hs_.term;
-  h.log_time = h.time = log_time_;
-  byte_vector bytes(record::head_bytes);
-  record::stamp(bytes, h);
-  noop_ = h.index;
-  append({h.index, h.term, entry_kind::noop, shared_bytes{std::move(bytes)}});
-}
-
-// -- the log ------------------------------------------------------------------
-
-void core::append(entry x) {
-  JINDOU_ASSERT(role_ == role::leader && x.term == hs_.term); // A6
-  JINDOU_ASSERT(ready_ || x.kind == entry_kind::noop);        // A10
-  auto& job = open_job();
-  open_bytes_ += x.bytes.size();
-  job.append.push_back(x);
-  log_.append(std::move(x), job.job);
-}
-
-void core::advance_commit() {
-  if (role_ != role::leader)
-    return;
-  auto match = log_.durable(); // a quorum of one: this replica
-  if (match <= commit_ || log_.term_at(match) != hs_.term)
-    return; // A4: older entries commit only below one of this term
-  commit_ = match;
-}
-
-void core::adopt(hard_state hs) {
-  JINDOU_ASSERT(hs.term >= hs_.term);                       // A3
-  JINDOU_ASSERT(hs.term > hs_.term || hs.vote == hs_.vote); // A3
-  hs_ = hs;
-}
-
-log_job& core::open_job() {
-  if (!open_) {
-    open_.emplace();
-    open_->group = config_.group;
-    open_->job = next_job_++;
+  if (auto lead = std::get_if<leader>(&role_)) {
+    v.role = role::leader;
+    v.ready = lead->ready(self_);
+  } else if (auto asking = std::get_if<candidate>(&role_)) {
+    v.role = asking->pre_voting() ? role::pre_candidate : role::candidate;
   }
-  return *open_;
-}
-
-void core::check() const {
-  JINDOU_ASSERT(log_.snapshot_index() <= applied_);           // A1
-  JINDOU_ASSERT(applied_ <= ordered_ && ordered_ <= commit_); // A1
-  JINDOU_ASSERT(commit_ <= log_.last());                      // A1
-  JINDOU_ASSERT(applied_ <= log_.durable());                  // A1
-  JINDOU_ASSERT(hs_.term >= log_.last_term());
-  JINDOU_ASSERT(!ready_ || (role_ == role::leader && applied_ >= noop_)); // A10
+  v.term = term();
+  v.vote = self_.vote();
+  v.leader = leader_;
+  v.snapshot = self_.log().snapshot_index();
+  v.applied = applied_index();
+  v.commit = self_.commit();
+  v.durable = self_.log().durable();
+  v.last = last();
+  v.unapplied_bytes = unapplied_bytes();
+  v.open_entries = self_.jobs().open_entries();
+  v.open_bytes = self_.jobs().open_bytes();
+  return v;
 }
 
 } // namespace jindou::raft

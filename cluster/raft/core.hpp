@@ -1,38 +1,32 @@
 #pragma once
 
-#include "cluster/raft/log.hpp"
+#include "cluster/raft/config.hpp"
+#include "cluster/raft/election.hpp"
+#include "cluster/raft/follower.hpp"
+#include "cluster/raft/leader.hpp"
+#include "cluster/raft/output.hpp"
+#include "cluster/raft/replica.hpp"
 #include "messages/raft.hpp"
-#include "messages/store.hpp"
+#include "messages/raft_peer.hpp"
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
+#include <tuple>
+#include <variant>
 #include <vector>
 
 namespace jindou::raft {
 
-/// Bounds of one core.
-struct core_limits {
-  /// Bytes proposed and not yet applied; beyond it `refused::too_much`.
-  std::size_t unapplied_bytes_max = 16 << 20;
-  /// Bodies of applied entries kept for peers that are behind.
-  std::size_t cache_bytes_max = 256 << 10;
-};
-
-struct config {
-  group_id group = 0;
-  replica_id self = 0;
-  core_limits limits;
-};
-
-enum class role : std::uint8_t { follower, candidate, leader };
+enum class role : std::uint8_t { follower, pre_candidate, candidate, leader };
 
 /// Why a proposal got no place in the log. It never entered it.
 enum class refused : std::uint8_t {
   no,
   not_leader,
-  not_ready,
+  not_ready, ///< the no-op is not applied, or the lead is being transferred
   stale_term,
   too_much
 };
@@ -40,29 +34,6 @@ enum class refused : std::uint8_t {
 struct proposed {
   refused why = refused::no;
   log_index first = 0, last = 0;
-};
-
-/// Entries to be applied, both ends included; `first` 0 = none.
-struct apply_range {
-  log_index first = 0, last = 0;
-};
-
-/// What somebody outside may want to hear about.
-struct event {
-  enum class what : std::uint8_t {
-    leading, ///< elected; proposals are refused until `ready`
-    ready,   ///< the no-op of the term is committed and applied
-  };
-  event::what what = event::what::leading;
-  term_t term = 0;
-};
-
-/// Everything that a core produced since the last `take`.
-struct output {
-  /// To be executed in order; reported by `persisted`.
-  std::vector<log_job> persist;
-  apply_range apply;
-  std::vector<event> events;
 };
 
 /// What a core looks like from outside.
@@ -78,22 +49,22 @@ struct view {
   std::size_t open_entries = 0, open_bytes = 0;
 };
 
-/// One replica of one group: a pure function of its inputs. No clock, no disk,
-/// no random numbers, no callbacks. Its invariants are checked in every build.
+/// One replica of one group: a value, and a pure function of its inputs. No
+/// clock, no disk, no callbacks, no randomness but a seed. Its invariants are
+/// checked in every build.
 ///
-/// It serves groups with a single voter, which elects itself: term + 1, its own
-/// vote durable, then a no-op, which must be committed and applied before
-/// anybody may propose. Messages between replicas will be further inputs and
-/// outputs of this class.
+/// This class has the rules for terms and for changes of role; the rest is with
+/// `follower`, `candidate` and `leader`, which work on one `replica`. A sole
+/// voter takes the same way as any other, but waits for no timeout.
 class core {
 public:
-  /// Shape:  `tail` are the entries above `from.applied`, in order.
-  core(config cfg, const restored& from, std::vector<entry> tail);
+  /// Shape:  `tail` are the entries above `from.applied`, in order;
+  ///         `from.first_members` are those in force at `from.applied`.
+  core(const config& cfg, const restored& from, std::vector<entry> tail);
 
-  // -- inputs: the only sources of change -------------------------------------
+  // -- inputs from this node --------------------------------------------------
 
-  /// One step of logical time. What it leads to is dated as the last entry: a
-  /// clock that is wrong for a moment must not date what comes later.
+  /// One step of logical time. A pause may cost ticks and must not give any.
   void tick();
 
   /// Says whether a proposal of `bytes` would be refused now.
@@ -109,74 +80,99 @@ public:
   /// Everything up to `index` is applied.
   void applied(log_index index);
 
+  /// Answers a `fetch_need`; without entries if they could not be read.
+  /// Shape:  `before` is the term of the entry in front of the first.
+  void fetched(replica_id to, term_t before, std::span<const entry> entries);
+
+  /// Appends the entry that makes `members` of a sole voter and its guests.
+  founding found(std::vector<member> members);
+
+  /// Begins to hand the lead to another voter; returns whether it has.
+  bool transfer(replica_id to);
+
+  // -- inputs from other replicas ---------------------------------------------
+
+  /// Takes a message for this replica.
+  /// Shape:  entries are consecutive records of this group, with checked crc.
+  void step(message x);
+
+  /// Takes a beat. A sole voter sends its log to whomever it hears: a guest.
+  void heard(replica_id from, const beat_row& row);
+
+  /// What was under way to `peer` is lost.
+  void unreachable(replica_id peer);
+
+  /// Stops or resumes appends to `peer`. Nothing is queued meanwhile.
+  void credit(replica_id peer, bool open);
+
   // -- output -----------------------------------------------------------------
 
-  /// Returns everything produced since the last call.
+  /// Returns everything produced since the last call. Appends are made here,
+  /// so that one carries all that was proposed meanwhile.
   output take();
+
+  /// Returns what the next beat tells every peer.
+  beat_row beat() const;
 
   // -- observation ------------------------------------------------------------
 
   view inspect() const;
 
+  /// Returns, at a leader that can tell, an index that covers all committed so
+  /// far. The caller must know that the promises of a quorum still hold.
+  std::optional<log_index> read_index() const;
+
   /// Returns an entry that is not applied yet, or one of the cached.
   const entry& entry_at(log_index index) const {
-    return log_.at(index);
+    return self_.log().at(index);
   }
 
   term_t term() const {
-    return hs_.term;
+    return self_.term();
   }
 
   log_index last() const {
-    return log_.last();
+    return self_.log().last();
   }
 
   log_index applied_index() const {
-    return applied_;
+    return self_.applied_index();
   }
 
   std::size_t unapplied_bytes() const {
-    return log_.unapplied_bytes();
+    return self_.log().unapplied_bytes();
   }
 
   /// log_time of the newest entry: nothing earlier may be proposed.
   std::uint64_t log_time() const {
-    return log_time_;
+    return self_.log_time();
   }
 
   /// Job up to which everything is durable.
   std::uint64_t persisted_job() const {
-    return persisted_job_;
+    return self_.jobs().persisted();
+  }
+
+  /// All that decides what a core does after a `take`, for a search that must
+  /// recognise states. A new member of any of its classes belongs in here.
+  auto state() const {
+    return std::tie(self_, role_, leader_, timer_, blocked_);
   }
 
 private:
-  bool sole_voter() const;
-  void campaign();
-  void lead();
-  void append(entry x);
-  void advance_commit();
-  void adopt(hard_state hs);
-  log_job& open_job();
-  void check() const;
+  bool promised() const;
+  bool enter_term(term_t term, bool binding);
+  void dispatch(message x);
+  follower& follow(replica_id id);
+  void step_down();
+  void campaign(ballot kind);
+  void tally();
 
-  config config_;
-  membership members_;
-  log log_;
-  hard_state hs_;
-  raft::role role_ = raft::role::follower;
-  bool ready_ = false;
-  log_index commit_ = 0;
-  log_index applied_ = 0;
-  log_index ordered_ = 0; // handed out for applying
-  log_index noop_ = 0;    // of the term that this replica leads
-  std::uint64_t log_time_ = 0;
-  std::uint64_t vote_job_ = 0;
-  std::uint64_t next_job_ = 1;
-  std::uint64_t taken_job_ = 0;
-  std::uint64_t persisted_job_ = 0;
-  std::optional<log_job> open_;
-  std::size_t open_bytes_ = 0;
-  std::vector<event> events_;
+  replica self_;
+  std::variant<follower, candidate, leader> role_;
+  replica_id leader_ = 0; // of this term, while it is heard
+  election_timer timer_;
+  std::set<replica_id> blocked_; // peers without credit
 };
 
 } // namespace jindou::raft

@@ -1,6 +1,7 @@
 #include "cluster/raft/log.hpp"
 
 #include "messages/assert.hpp"
+#include "messages/mutant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,6 +17,10 @@ log::log(const restored& from, std::vector<entry> tail,
       cache_bytes_max_(cache_bytes_max) {
   JINDOU_ASSERT(from.first_index <= from.applied);
   JINDOU_ASSERT(from.applied + tail.size() == from.last);
+  if (!from.terms.empty() && from.terms.front().first > from.first_index + 1) {
+    runs_.push_back({from.first_index + 1, unknown_term});
+    JINDOU_MUTANT_POINT("unknown-term-is-first", runs_.pop_back());
+  }
   for (const auto& run : from.terms)
     if (run.first > from.first_index && run.term > runs_.back().term)
       runs_.push_back(run);
@@ -36,6 +41,29 @@ term_t log::term_at(log_index index) const {
   return std::prev(after)->term;
 }
 
+log_index log::last_possible_match(log_index index, term_t term) const {
+  index = std::min(index, last_);
+  for (auto run = runs_.rbegin(); run != runs_.rend(); ++run) {
+    if (run->first <= index && run->term <= term)
+      return run->term == unknown_term ? 0 : index;
+    index = std::min(index, run->first - 1);
+  }
+  return 0;
+}
+
+bool log::newer_than(log_index index, term_t term) const {
+  JINDOU_MUTANT_POINT("vote-by-index", return last_ > index);
+  return last_term() != term ? last_term() > term : last_ > index;
+}
+
+std::uint64_t log::job_of(log_index index) const {
+  JINDOU_ASSERT(index <= last_);
+  if (index <= durable_)
+    return 0;
+  auto reaches = [index](const share& x) { return x.last >= index; };
+  return std::find_if(shares_.begin(), shares_.end(), reaches)->job;
+}
+
 const entry& log::at(log_index index) const {
   JINDOU_ASSERT(holds(index));
   return entries_[entries_.size() - 1 - (last_ - index)];
@@ -54,6 +82,23 @@ void log::append(entry x, std::uint64_t job) {
     shares_.back().last = last_;
   unapplied_bytes_ += x.bytes.size();
   entries_.push_back(std::move(x));
+}
+
+void log::cut(log_index from) {
+  JINDOU_ASSERT(from > applied_ && from <= last_);
+  for (; last_ >= from; --last_) {
+    unapplied_bytes_ -= entries_.back().bytes.size();
+    entries_.pop_back();
+  }
+  while (runs_.back().first > last_)
+    runs_.pop_back();
+  durable_ = std::min(durable_, last_);
+  // Jobs under way still write the old entries: that says nothing about those
+  // which get their indexes.
+  auto kept = last_;
+  JINDOU_MUTANT_POINT("durable-by-index", kept = from);
+  for (auto& x : shares_)
+    x.last = std::min(x.last, kept);
 }
 
 void log::finished(std::uint64_t job) {

@@ -1,0 +1,240 @@
+#include "cluster/raft/leader.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/membership.hpp"
+#include "messages/mutant.hpp"
+#include "messages/record.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace jindou::raft {
+
+namespace {
+
+/// Appends an entry that nobody proposed. It is dated as the last one: a clock
+/// that is wrong for a moment must not date what comes later.
+void append_own(replica& self, entry_kind kind, byte_span body) {
+  record::head h;
+  h.group = self.cfg().group;
+  h.kind = kind;
+  h.index = self.log().last() + 1;
+  h.term = self.term();
+  h.log_time = h.time = self.log_time();
+  byte_vector bytes(record::head_bytes + body.size());
+  std::copy(body.begin(), body.end(), bytes.begin() + record::head_bytes);
+  record::stamp(bytes, h);
+  self.append({h.index, h.term, kind, shared_bytes{std::move(bytes)}},
+              h.log_time);
+}
+
+/// Entries leave while the own disk writes them, but for the founding entry:
+/// guests could elect with it, and the founder forget it and lead on alone.
+log_index last_to_send(const replica& self) {
+  JINDOU_MUTANT_POINT("founding-leaves-early", return self.log().last());
+  return self.founding_at() != 0 ? self.founding_at() - 1 : self.log().last();
+}
+
+/// Sends one append with as many entries of `source` as the peer may get.
+/// Shape:  `source(index)` points to an entry, or is null behind the last.
+template <class Source>
+void send_append(replica& self, replica_id id, progress& to, term_t before,
+                 Source source) {
+  message x{.kind = message::what::append,
+            .to = id,
+            .index = to.next() - 1,
+            .log_term = before,
+            .commit = self.commit()};
+  auto allowance = to.allowance(self.cfg().limits);
+  std::size_t bytes = 0;
+  for (auto i = to.next(); bytes < allowance; ++i) {
+    const entry* e = source(i);
+    if (e == nullptr || (bytes > 0 && bytes + e->bytes.size() > allowance))
+      break;
+    bytes += e->bytes.size();
+    x.entries.push_back(*e);
+  }
+  to.sent(x.entries.size(), bytes, x.commit);
+  self.send(std::move(x));
+}
+
+/// Says whether all above `match` is in memory and fits into one window.
+bool near_the_end(const replica& self, log_index match) {
+  std::size_t bytes = 0;
+  for (auto i = match + 1; i <= self.log().last(); ++i) {
+    if (!self.log().holds(i))
+      return false;
+    bytes += self.log().at(i).bytes.size();
+  }
+  return bytes <= self.cfg().limits.window_bytes_max;
+}
+
+} // namespace
+
+leader::leader(replica& self) : noop_(self.log().last() + 1) {
+  for (const auto& x : self.quorum().members())
+    if (x.id != self.id())
+      peers_.emplace(x.id, peer{progress{noop_}});
+  append_own(self, entry_kind::noop, {});
+}
+
+bool leader::tick(const replica& self) {
+  const auto& ticks = self.cfg().ticks;
+  for (auto& [id, x] : peers_)
+    x.silent_ticks = std::min(x.silent_ticks + 1, ticks.quorum);
+  if (transfer_ && ++transfer_->ticks >= ticks.transfer) {
+    if (transfer_->told)
+      return false; // the word may still arrive, and no promise would hold
+    transfer_.reset();
+  }
+  // Beats wait for no disk, so nobody else would notice that it hangs.
+  if (self.disk_hangs() && !self.sole_voter())
+    return false;
+  return self.quorum().agrees([&](replica_id id) {
+    return id == self.id() || peers_.at(id).silent_ticks < ticks.quorum;
+  });
+}
+
+// -- what peers say -----------------------------------------------------------
+
+void leader::on_answer(replica& self, const message& x) {
+  auto from = find(x.from);
+  if (from == nullptr || x.index > self.log().last())
+    return;
+  from->silent_ticks = 0;
+  if (x.kind == message::what::append_ok) {
+    from->log.accepted(x.index);
+    advance_commit(self);
+  } else {
+    auto guess = self.log().last_possible_match(x.hint, x.log_term);
+    from->log.rejected(x.index, std::max(guess, x.commit));
+  }
+}
+
+void leader::on_beat(replica& self, replica_id from, const beat_row& row) {
+  if (row.leader != self.id() || row.match > self.log().last())
+    return; // who does not hear the leader does not answer it
+  if (self.sole_voter() && self.founding_at() == 0)
+    peers_.try_emplace(
+      from, peer{.log = progress{self.log().last() + 1}, .guest = true});
+  if (auto x = find(from); x != nullptr) {
+    x->silent_ticks = 0;
+    x->log.on_beat(row.match);
+    advance_commit(self);
+  }
+}
+
+void leader::unreachable(replica_id id) {
+  auto x = find(id);
+  if (x == nullptr)
+    return;
+  if (x->guest)
+    peers_.erase(id); // it may come back as somebody else
+  else
+    x->log.probe();
+}
+
+leader::peer* leader::find(replica_id id) {
+  auto i = peers_.find(id);
+  return i == peers_.end() ? nullptr : &i->second;
+}
+
+// -- committing ---------------------------------------------------------------
+
+log_index leader::match(const replica& self, replica_id id) const {
+  if (id == self.id()) {
+    JINDOU_MUTANT_POINT("self-before-fsync", return self.log().last());
+    return self.log().durable();
+  }
+  auto i = peers_.find(id);
+  return i == peers_.end() ? 0 : i->second.log.match();
+}
+
+void leader::advance_commit(replica& self) const {
+  auto index = self.quorum().reached([&](auto id) { return match(self, id); });
+  JINDOU_MUTANT_POINT("old-term-counted", self.commit_to(index));
+  if (index >= noop_) // older entries commit only below one of this term
+    self.commit_to(index);
+}
+
+// -- sending ------------------------------------------------------------------
+
+void leader::replicate(replica& self, const std::set<replica_id>& blocked) {
+  for (auto& [id, x] : peers_)
+    for (auto more = !blocked.contains(id); more;)
+      more = send_next(self, id, x);
+  if (transfer_ && !transfer_->told
+      && match(self, transfer_->to) == self.log().last()) {
+    transfer_->told = true;
+    self.send({.kind = message::what::timeout_now, .to = transfer_->to});
+  }
+}
+
+/// Returns whether an append has left.
+bool leader::send_next(replica& self, replica_id id, peer& to) {
+  auto next = to.log.next();
+  auto last = last_to_send(self);
+  auto bytes = next <= last ? to.log.allowance(self.cfg().limits) : 0;
+  if (to.fetching != 0 || (bytes == 0 && !to.log.due(self.commit())))
+    return false;
+  if (next <= self.log().snapshot_index())
+    return false; // only a snapshot could help
+  auto before = self.log().term_at(next - 1);
+  if (before == unknown_term || (bytes > 0 && !self.log().holds(next))) {
+    to.fetching = next;
+    self.fetch({id, next, self.applied_index(), bytes});
+    return false;
+  }
+  send_append(self, id, to.log, before, [&](log_index i) {
+    return i <= last ? &self.log().at(i) : nullptr;
+  });
+  return true;
+}
+
+void leader::fetched(replica& self, replica_id to, term_t before,
+                     std::span<const entry> entries) {
+  auto x = find(to);
+  if (x == nullptr || (!entries.empty() && entries[0].index != x->fetching))
+    return; // asked for in an earlier term
+  auto first = std::exchange(x->fetching, 0);
+  if (entries.empty() || first != x->log.next())
+    return; // `replicate` asks again for what is needed now
+  JINDOU_ASSERT(entries.back().index <= self.applied_index());
+  JINDOU_MUTANT_POINT("unknown-term-is-first",
+                      before = self.log().term_at(first - 1));
+  send_append(self, to, x->log, before, [&](log_index i) {
+    return i - first < entries.size() ? &entries[i - first] : nullptr;
+  });
+}
+
+// -- founding and transfer ----------------------------------------------------
+
+founding leader::found(replica& self, std::vector<member> members) {
+  if (!ready(self) || !self.sole_voter() || self.founding_at() != 0)
+    return founding::not_founder;
+  membership next{self.log().last() + 1, std::move(members)};
+  const auto& all = next.all;
+  auto unordered = [](const auto& x, const auto& y) { return x.id >= y.id; };
+  if (std::adjacent_find(all.begin(), all.end(), unordered) != all.end()
+      || !quorum{next}.is_voter(self.id()))
+    return founding::wrong_list;
+  for (const auto& x : all)
+    if (x.id != self.id() && !near_the_end(self, match(self, x.id)))
+      return founding::guest_behind;
+  for (const auto& x : all)
+    if (x.id != self.id())
+      peers_.at(x.id).guest = false;
+  std::erase_if(peers_, [](const auto& x) { return x.second.guest; });
+  append_own(self, entry_kind::membership, encode(next));
+  return founding::begun;
+}
+
+bool leader::transfer(const replica& self, replica_id to) {
+  if (transfer_ || to == self.id() || !self.quorum().is_voter(to))
+    return false;
+  transfer_ = lead_transfer{to};
+  return true;
+}
+
+} // namespace jindou::raft

@@ -1,0 +1,67 @@
+#include "cluster/raft/progress.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/mutant.hpp"
+
+#include <algorithm>
+
+namespace jindou::raft {
+
+std::size_t progress::allowance(const core_limits& max) const {
+  if (window_.size() >= (probing_ ? 1 : max.window_appends_max))
+    return 0;
+  auto left = max.window_bytes_max;
+  for (auto [last, bytes] : window_)
+    left -= std::min(left, bytes);
+  // All or nothing: a window that opens by crumbs would fill with crumbs.
+  auto whole = std::min(max.append_bytes_max, max.window_bytes_max);
+  return left >= whole ? whole : 0;
+}
+
+bool progress::due(log_index commit) const {
+  return lags_ || (!probing_ && told_commit_ < std::min(commit, next_ - 1));
+}
+
+void progress::sent(std::size_t count, std::size_t bytes, log_index commit) {
+  JINDOU_ASSERT(match_ < next_);
+  auto last = next_ - 1 + count;
+  told_commit_ = std::min(commit, last);
+  lags_ = false;
+  if (count > 0)
+    window_.emplace_back(last, bytes);
+  if (!probing_)
+    next_ = last + 1;
+}
+
+void progress::accepted(log_index index) {
+  if (probing_ && index + 1 >= next_) {
+    probing_ = false;
+    window_.clear();
+  }
+  match_ = std::max(match_, index);
+  next_ = std::max(next_, index + 1);
+  std::erase_if(window_, [index](auto x) { return x.first <= index; });
+}
+
+void progress::rejected(log_index index, log_index guess) {
+  auto awaited = probing_ ? index + 1 == next_ : index < next_;
+  if (!awaited || index <= match_)
+    return;
+  next_ = std::clamp(guess + 1, match_ + 1, index);
+  probe();
+}
+
+void progress::on_beat(log_index match) {
+  accepted(match);
+  // Also if it has acknowledged everything: after a restart a peer takes no
+  // commit index until an append has verified its log again.
+  JINDOU_MUTANT_POINT("restart-unnoticed", match = match_);
+  lags_ = match + 1 < next_;
+}
+
+void progress::probe() {
+  probing_ = true;
+  window_.clear();
+}
+
+} // namespace jindou::raft

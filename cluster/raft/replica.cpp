@@ -1,0 +1,156 @@
+#include "cluster/raft/replica.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/membership.hpp"
+#include "messages/mutant.hpp"
+#include "messages/record.hpp"
+
+#include <algorithm>
+
+namespace jindou::raft {
+
+namespace {
+
+membership members_in(const entry& x) {
+  auto res = decode_membership(record::body_of(x.bytes.span()));
+  JINDOU_ASSERT(res && res->at == x.index);
+  return std::move(*res);
+}
+
+membership newest_members(const restored& from,
+                          const std::vector<entry>& tail) {
+  JINDOU_MUTANT_POINT("members-not-from-tail", return from.first_members);
+  for (auto x = tail.rbegin(); x != tail.rend(); ++x)
+    if (x->kind == entry_kind::membership)
+      return members_in(*x);
+  return from.first_members;
+}
+
+} // namespace
+
+replica::replica(const config& cfg, const restored& from,
+                 std::vector<entry> tail)
+    : config_(cfg),
+      hs_(from.hs),
+      quorum_(newest_members(from, tail)),
+      log_(from, std::move(tail), cfg.limits.cache_bytes_max),
+      jobs_(cfg.group),
+      commit_(from.applied), // about the rest of the log a leader decides
+      ordered_(from.applied),
+      applied_(from.applied),
+      log_time_(from.log_time) {
+  JINDOU_ASSERT(from.group == cfg.group && from.self == cfg.self);
+  JINDOU_MUTANT_POINT("restart-commits-all", commit_ = log_.last());
+  check();
+}
+
+void replica::adopt(hard_state hs) {
+  if (hs == hs_)
+    return;
+  JINDOU_MUTANT_POINT("vote-cleared", hs_.vote = 0);
+  JINDOU_ASSERT(hs.term > hs_.term || (hs.term == hs_.term && hs_.vote == 0));
+  // The next leader may cut entries out of the open job. That job would finish
+  // without them, and release the word that they are durable.
+  if (hs.term > hs_.term)
+    held_.clear();
+  hs_ = hs;
+  hs_job_ = jobs_.write(hs);
+}
+
+void replica::append(entry x, std::uint64_t log_time) {
+  if (x.kind == entry_kind::membership) {
+    JINDOU_ASSERT(!founding_);
+    founding_ = members_in(x);
+    JINDOU_MUTANT_POINT("founded-on-append",
+                        quorum_ = raft::quorum{*founding_});
+  }
+  log_time_ = log_time;
+  auto job = jobs_.write(x);
+  log_.append(std::move(x), job);
+}
+
+void replica::cut(log_index from) {
+  JINDOU_ASSERT(from > commit_);
+  for (auto i = from; i <= log_.last(); ++i) // who leads has the founding entry
+    JINDOU_ASSERT(log_.at(i).kind != entry_kind::membership);
+  jobs_.cut(from);
+  log_.cut(from);
+}
+
+void replica::commit_to(log_index index) {
+  commit_ = std::max(commit_, index);
+}
+
+void replica::send(message x) {
+  x.from = id();
+  if (x.term == 0)
+    x.term = hs_.term;
+  out_.send.push_back(std::move(x));
+}
+
+void replica::send_when_durable(message x, log_index index) {
+  auto job = std::max(hs_job_, log_.job_of(index));
+  JINDOU_MUTANT_POINT("ack-before-fsync", job = hs_job_);
+  JINDOU_MUTANT_POINT("request-before-fsync",
+                      job = x.kind == message::what::vote ? 0 : job);
+  if (job <= jobs_.persisted())
+    return send(std::move(x));
+  // One answer serves all that wait for one job, however long the disk hangs.
+  auto same = std::find_if(held_.begin(), held_.end(), [&](const auto& y) {
+    return y.first == job && y.second.kind == x.kind && y.second.to == x.to;
+  });
+  if (same == held_.end())
+    held_.emplace_back(job, std::move(x));
+  else if (x.index >= same->second.index)
+    same->second = std::move(x);
+}
+
+void replica::persisted(std::uint64_t job) {
+  jobs_.finished(job);
+  log_.finished(job);
+  // Not when appended: two guests could commit what the founder then loses in
+  // a crash, from which it wakes as the sole voter.
+  if (founding_ && founding_->at <= log_.durable()) {
+    JINDOU_MUTANT_POINT("counted-before-founded",
+                        commit_to(sole_voter() ? log_.durable() : 0));
+    quorum_ = raft::quorum{std::move(*founding_)};
+    founding_.reset();
+    announce(event::what::members);
+  }
+  for (auto& [gate, x] : held_)
+    if (gate <= job)
+      send(std::move(x));
+  std::erase_if(held_, [job](const auto& x) { return x.first <= job; });
+}
+
+void replica::applied(log_index index) {
+  JINDOU_ASSERT(index >= applied_ && index <= ordered_);
+  applied_ = index;
+  log_.applied(index);
+}
+
+output replica::take() {
+  if (auto job = jobs_.take())
+    out_.persist.push_back(std::move(*job));
+  // Never above what is durable here, whatever others have committed. And not
+  // before the term is: after a crash this replica could follow an earlier
+  // leader, whose log differs from what it has applied.
+  auto upto = std::min(commit_, log_.durable());
+  auto allowed = hard_state_durable();
+  JINDOU_MUTANT_POINT("apply-before-term", allowed = true);
+  if (allowed && upto > ordered_) {
+    out_.apply = {ordered_ + 1, upto};
+    ordered_ = upto;
+  }
+  check();
+  return std::exchange(out_, {});
+}
+
+void replica::check() const {
+  JINDOU_ASSERT(log_.snapshot_index() <= applied_ && applied_ <= ordered_);
+  JINDOU_ASSERT(ordered_ <= commit_ && commit_ <= log_.last());
+  JINDOU_ASSERT(ordered_ <= log_.durable());
+  JINDOU_ASSERT(hs_.term >= log_.last_term());
+}
+
+} // namespace jindou::raft
