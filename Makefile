@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run test sanitize bench bench-peers overload endurance starts full instructions vectors crash power fuzz deb deb-test format lint clean
+.PHONY: build run test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz deb deb-test format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -42,6 +42,9 @@ crash: ## ROUNDS=1000 of kill -9 under load
 
 power: ## ROUNDS=1000 stores and nodes whose disk loses power
 	@scripts/power.sh $(ROUNDS)
+
+cluster-campaign: ## SEEDS=50000 simulated raft groups from FIRST=1; searches, mutants
+	@scripts/cluster-campaign.sh $(or $(SEEDS),50000) $(FIRST)
 
 fuzz: ## every decoder for SECONDS=60 with hostile bytes; TARGETS="..."
 	@scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)

@@ -93,16 +93,18 @@ endfunction()
 # tests/<folder> becomes the program test_<name> and one ctest.
 # `set(unity OFF)` is for files that all define the same names. SANITIZED:
 # the gate runs it with the sanitizers, so that other presets compile it only
-# when its name is asked for.
+# when its name is asked for. OPTIMISED: it spends its time in its own code.
 function(jindou_test name folder)
-  cmake_parse_arguments(TEST "SANITIZED" "" "MAY_USE;LABELS" ${ARGN})
+  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED" "" "MAY_USE;LABELS" ${ARGN})
   set(unity ${CMAKE_UNITY_BUILD})
   jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
                                              GTest::gtest GTest::gtest_main)
   target_include_directories(test_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  jindou_reads_ahead(test_${name} test_headers)
+  if(NOT TEST_OPTIMISED)
+    jindou_reads_ahead(test_${name} test_headers)
+  endif()
   target_compile_definitions(
     test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                          JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")

@@ -43,3 +43,14 @@ jindou_mutant(jindou-node-mutant jindou-node storage)
 target_compile_definitions(
   test_crash PRIVATE JINDOU_MUTANT_PROGRAM="${CMAKE_BINARY_DIR}/tests/jindou-node-mutant")
 add_dependencies(test_crash jindou-node jindou-node-mutant)
+
+# Raft cores among themselves: optimised, without CAF, and with the mutants in them.
+jindou_sources_of(cluster/raft)
+add_library(jindou_raft_mutant OBJECT ${sources} ../messages/membership.cpp
+                                      ../messages/record.cpp)
+target_compile_definitions(jindou_raft_mutant PUBLIC JINDOU_MUTANTS)
+target_include_directories(jindou_raft_mutant PRIVATE "${PROJECT_SOURCE_DIR}")
+target_link_libraries(jindou_raft_mutant PRIVATE jindou_flags)
+set_target_properties(jindou_raft_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
+jindou_test(simulation simulation OPTIMISED LABELS unit)
+target_link_libraries(test_simulation PRIVATE jindou_raft_mutant)

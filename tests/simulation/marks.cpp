@@ -1,0 +1,105 @@
+#include "tests/simulation/marks.hpp"
+
+#include <array>
+
+namespace jindou::sim {
+
+namespace {
+
+enum mark : std::size_t {
+  longer_log_loses,
+  rival_candidates,
+  candidate_hears_leader,
+  append_of_old_term,
+  stale_append,
+  guest_asked_to_vote,
+  transfer_vote,
+  tail_cut,
+  cut_with_jobs_open,
+  commit_ahead_of_leaders_disk,
+  leader_gives_up,
+  fetch_from_store,
+  guest_leads,
+  crash_loses_vote,
+  crash_loses_founding,
+  crash_behind_founding,
+  mark_count,
+};
+
+constexpr std::array<const char*, mark_count> mark_names{
+  "longer_log_loses",
+  "rival_candidates",
+  "candidate_hears_leader",
+  "append_of_old_term",
+  "stale_append",
+  "guest_asked_to_vote",
+  "transfer_vote",
+  "tail_cut",
+  "cut_with_jobs_open",
+  "commit_ahead_of_leaders_disk",
+  "leader_gives_up",
+  "fetch_from_store",
+  "guest_leads",
+  "crash_loses_vote",
+  "crash_loses_founding",
+  "crash_behind_founding",
+};
+
+} // namespace
+
+void marks::arrives(const node& at, const packet& x) {
+  if (x.beat)
+    return;
+  const auto& m = x.message;
+  const auto& log = at.written();
+  auto v = at.core().inspect();
+  auto stands = v.role == raft::role::candidate && m.term == v.term;
+  if (m.kind == raft::message::what::append) {
+    note(candidate_hears_leader, stands);
+    note(append_of_old_term, m.term < v.term);
+    note(stale_append,
+         m.term == v.term && m.index + m.entries.size() < v.commit);
+  } else if (m.kind == raft::message::what::vote) {
+    note(rival_candidates, stands);
+    note(transfer_vote, m.transfer);
+    note(guest_asked_to_vote, at.guest());
+  } else if (m.kind == raft::message::what::pre_vote) {
+    note(longer_log_loses,
+         m.index > log.last() && m.log_term < log.at(log.last()).term);
+  }
+}
+
+void marks::flushed(const node& who, const effects& did) {
+  const auto& v = did.after;
+  auto leads = v.role == raft::role::leader;
+  auto led = did.before.role == raft::role::leader;
+  note(tail_cut, did.cut != 0);
+  note(cut_with_jobs_open,
+       did.cut != 0 && did.before.durable < did.before.last);
+  note(commit_ahead_of_leaders_disk, leads && v.commit > v.durable);
+  note(leader_gives_up, led && !leads && v.term == did.before.term);
+  note(fetch_from_store, who.fetching());
+  note(guest_leads, leads && who.id() != 1 && who.written().founded_by(v.last)
+                      && !who.written().founded_by(v.commit));
+}
+
+void marks::crashes(const node& who) {
+  auto v = who.core().inspect();
+  const auto& kept = who.durable();
+  note(crash_loses_vote, v.vote != 0 && v.vote != kept.hard_state().vote);
+  if (who.id() == 1 && who.written().founded_by(v.last)) {
+    note(crash_loses_founding, !kept.founded_by(v.last));
+    note(crash_behind_founding,
+         kept.founded_by(v.last) && !kept.founded_by(v.commit));
+  }
+}
+
+std::string marks::missed() const {
+  std::string res;
+  for (std::size_t i = 0; i < mark_count; ++i)
+    if (!seen_[i])
+      res.append(mark_names.at(i)).push_back('\n');
+  return res;
+}
+
+} // namespace jindou::sim

@@ -1,0 +1,91 @@
+#include "tests/simulation/marks.hpp"
+#include "tests/simulation/script.hpp"
+#include "tests/simulation/world.hpp"
+
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <cstdlib>
+#include <fstream>
+#include <iostream>
+#include <sstream>
+#include <string>
+
+namespace jindou::sim {
+
+namespace {
+
+std::uint64_t setting(const char* name, std::uint64_t otherwise) {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  auto value = std::getenv(name);
+  return value == nullptr ? otherwise : std::stoull(value);
+}
+
+void expect_as_written(const std::string& name) {
+  auto path = JINDOU_SOURCE_DIR "/tests/scenario/" + name + ".txt";
+  std::ostringstream written;
+  ASSERT_TRUE(written << std::ifstream{path}.rdbuf()) << path;
+  auto played = play(written.str());
+  if (setting("JINDOU_REWRITE", 0) != 0)
+    std::ofstream{path} << played;
+  else
+    EXPECT_EQ(written.str(), played) << path;
+}
+
+} // namespace
+
+TEST(world_test, agrees_and_recovers_under_every_seed) {
+  auto first = setting("JINDOU_FIRST_SEED", 1);
+  auto count = setting("JINDOU_SEEDS", 500);
+  marks seen;
+  run_summary sum;
+  for (auto seed = first; seed < first + count; ++seed) {
+    auto got = run_world(seed, seen);
+    sum.steps += got.steps;
+    sum.elections += got.elections;
+    sum.commits += got.commits;
+  }
+  std::cout << count << " seeds from " << first << ": " << sum.steps
+            << " steps, " << sum.elections << " elections, " << sum.commits
+            << " commits\n";
+  EXPECT_EQ(seen.missed(), "") << "too few seeds, or too gentle a world";
+}
+
+TEST(world_test, replays_a_seed_step_by_step) {
+  auto seed = setting("JINDOU_REPLAY", 0);
+  marks seen;
+  auto trace = run_world(seed, seen, seed != 0).trace;
+  EXPECT_NE(run_world(seed + 1, seen).trace, trace);
+  EXPECT_EQ(run_world(seed, seen).trace, trace);
+}
+
+TEST(scenario_test, elects_one_leader_per_term) {
+  expect_as_written("election");
+}
+
+TEST(scenario_test, keeps_a_leader_that_is_heard) {
+  expect_as_written("promise");
+}
+
+TEST(scenario_test, makes_logs_equal) {
+  expect_as_written("replication");
+}
+
+TEST(scenario_test, says_only_what_is_on_disk) {
+  expect_as_written("disk");
+}
+
+TEST(scenario_test, makes_voters_of_guests) {
+  expect_as_written("founding");
+}
+
+TEST(scenario_test, hands_over_the_lead) {
+  expect_as_written("transfer");
+}
+
+TEST(search_test, agrees_in_every_order_of_events) {
+  expect_as_written(setting("JINDOU_LARGE", 0) != 0 ? "search_large"
+                                                    : "search");
+}
+
+} // namespace jindou::sim

@@ -1,0 +1,457 @@
+#include "tests/simulation/world.hpp"
+
+#include "tests/simulation/checker.hpp"
+#include "tests/simulation/fingerprint.hpp"
+#include "tests/simulation/profile.hpp"
+#include "tests/simulation/report.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cinttypes>
+#include <cstddef>
+#include <cstdio>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::sim {
+
+namespace {
+
+constexpr millis for_ever = millis{1} << 40;
+
+/// A leader trusts a quorum's answer to a beat for 15 of its ticks.
+constexpr millis lease_ticks = 15;
+
+/// One direction between two nodes, and what its sender keeps about the peer.
+struct link_state {
+  millis cut_until = 0, clogged_until = 0, blocked_until = 0;
+  /// Term and time of sending of the peer's last beat as a leader,
+  std::pair<term_t, millis> heard;
+  /// and of the last own one that the peer has answered.
+  std::pair<term_t, millis> answered;
+};
+
+struct occurrence {
+  enum class what { tick, arrive, persist, apply, fetch, flush, propose };
+  what kind = what::tick;
+  replica_id at = 0;
+  packet carries{};
+  millis sent = 0;
+  std::pair<term_t, millis> echo{};
+};
+
+struct machine {
+  node host;
+  millis tick = 50;
+  std::uint64_t ticks = 0;
+  millis down_until = 0, paused_until = 0, disk_until = 0;
+  bool broken = false;             // stays so when the others get well
+  std::array<bool, 7> scheduled{}; // by kind of occurrence
+  std::array<link_state, 6> to{};
+};
+
+class world {
+public:
+  world(std::uint64_t seed, marks& seen, bool verbose)
+      : seed_(seed),
+        chance_(seed),
+        profile_(draw_profile(chance_)),
+        history_(profile_.group),
+        seen_(seen),
+        verbose_(verbose) {
+    machines_.reserve(profile_.group.nodes);
+    for (replica_id id = 1; id <= profile_.group.nodes; ++id) {
+      machines_.push_back({{profile_.group, id}, chance_.between(45, 55)});
+      nodes_.push_back(&machines_.back().host);
+      schedule(machines_.back(), what::tick, chance_.between(0, 50));
+      schedule(machines_.back(), what::propose, 0);
+    }
+    found_from_ = chance_.between(0, 15'000);
+  }
+
+  run_summary run() {
+    failure_context where{[this] { return describe(); }};
+    while (now_ < 30'000) {
+      pass(chance_.between(1, profile_.fault_gap));
+      auto leading = ready_leader();
+      strike(leading != nullptr && chance_.percent(50) ? *leading : anybody());
+    }
+    heal();
+    expect_recovery();
+    summary_.commits = history_.committed();
+    return summary_;
+  }
+
+private:
+  using what = occurrence::what;
+
+  // -- time -------------------------------------------------------------------
+
+  /// Does nothing if one of that kind is coming already.
+  void schedule(machine& m, what kind, millis after) {
+    if (!std::exchange(m.scheduled.at(static_cast<std::size_t>(kind)), true))
+      agenda_.emplace(now_ + after, occurrence{kind, m.host.id()});
+  }
+
+  void pass(millis time) {
+    auto end = now_ + time;
+    while (!agenda_.empty() && agenda_.begin()->first <= end) {
+      auto next = agenda_.extract(agenda_.begin());
+      now_ = next.key();
+      auto& x = next.mapped();
+      auto& m = machines_[x.at - 1];
+      if (x.kind == what::arrive && now_ < m.down_until)
+        continue;
+      next.key() = std::max({m.down_until, m.paused_until,
+                             x.kind == what::persist ? m.disk_until : 0});
+      if (now_ < next.key())
+        agenda_.insert(std::move(next));
+      else
+        happen(m, x);
+    }
+    now_ = end;
+  }
+
+  void happen(machine& m, occurrence& x) {
+    require(++summary_.steps < 5'000'000, "L5: messages do not multiply");
+    summary_.trace = fingerprint::of(summary_.trace, now_, x.kind, x.at);
+    m.scheduled.at(static_cast<std::size_t>(x.kind)) = false;
+    switch (x.kind) {
+    case what::tick:
+      return tick(m);
+    case what::flush:
+      return flush(m);
+    case what::arrive:
+      arrive(m, x);
+      break;
+    case what::persist:
+      m.host.persist();
+      break;
+    case what::apply:
+      m.host.apply();
+      break;
+    case what::fetch:
+      m.host.fetch(!chance_.percent(profile_.loss));
+      break;
+    case what::propose:
+      propose(m);
+    }
+    if (chance_.percent(profile_.batching))
+      schedule(m, what::flush, chance_.between(0, profile_.delay));
+    else
+      flush(m);
+  }
+
+  // -- what a host does -------------------------------------------------------
+
+  void tick(machine& m) {
+    schedule(m, what::tick, m.tick);
+    auto& core = m.host.core();
+    core.tick();
+    if (now_ >= found_from_ && unfounded(m))
+      core.found(m.host.everybody());
+    flush(m);
+    if (++m.ticks % 2 != 0 || now_ < m.down_until)
+      return;
+    for (replica_id id = 1; id <= machines_.size(); ++id) {
+      if (id == m.host.id())
+        continue;
+      core.credit(id, now_ >= m.to.at(id).blocked_until);
+      transmit(m, m.host.beat(id));
+    }
+  }
+
+  void propose(machine& m) {
+    if (profile_.proposal_gap == 0)
+      return;
+    schedule(m, what::propose, chance_.between(1, profile_.proposal_gap));
+    if (m.host.core().inspect().role == raft::role::leader)
+      for (auto n = chance_.one_of({1, 1, 1, 4}); n > 0; --n)
+        m.host.propose(chance_.between(0, 64));
+  }
+
+  void arrive(machine& m, occurrence& x) {
+    if (verbose_)
+      say(text_of(x.carries));
+    seen_.arrives(m.host, x.carries);
+    if (const auto& row = x.carries.beat) {
+      auto from = x.carries.message.from;
+      auto& link = m.to.at(from);
+      if (row->leader == from)
+        link.heard = {row->term, x.sent};
+      else if (row->term == x.echo.first)
+        link.answered = std::max(link.answered, x.echo);
+    }
+    m.host.receive(std::move(x.carries));
+  }
+
+  void flush(machine& m) {
+    auto did = m.host.flush();
+    if (verbose_
+        && (!did.send.empty() || did.after.commit != did.before.commit))
+      say(text_of(m.host));
+    history_.check(nodes_, m.host, did);
+    check_lease(m);
+    seen_.flushed(m.host, did);
+    for (const auto& x : did.events)
+      summary_.elections += x.what == raft::event::what::leading ? 1 : 0;
+    for (const auto& x : did.send) {
+      check_size(x.message);
+      transmit(m, x);
+    }
+    if (m.host.jobs() > 0)
+      schedule(m, what::persist, chance_.between(1, profile_.job));
+    if (m.host.applying())
+      schedule(m, what::apply, chance_.between(0, profile_.delay));
+    if (m.host.fetching())
+      schedule(m, what::fetch, chance_.between(1, profile_.job));
+    if (delicate(m.host, did) && chance_.percent(profile_.ambush))
+      strike(m);
+  }
+
+  void transmit(const machine& m, const packet& x) {
+    auto to = x.message.to;
+    const auto& link = m.to.at(to);
+    if (!x.beat && !m.broken && !machines_[to - 1].broken)
+      ++messages_;
+    if (now_ < link.cut_until || chance_.percent(profile_.loss))
+      return;
+    for (int n = chance_.percent(profile_.repetition) ? 2 : 1; n > 0; --n) {
+      auto delay = chance_.percent(profile_.stragglers) ? 2000 : profile_.delay;
+      agenda_.emplace(std::max(now_, link.clogged_until)
+                        + chance_.between(1, delay),
+                      occurrence{what::arrive, to, x, now_, link.heard});
+    }
+  }
+
+  // -- faults -----------------------------------------------------------------
+
+  /// Says whether a fault would hurt most right now.
+  static bool delicate(const node& who, const effects& did) {
+    const auto& [before, after, send, events, appended, cut] = did;
+    auto votes = std::any_of(send.begin(), send.end(), [](const packet& x) {
+      return x.message.kind == raft::message::what::vote
+             || (x.message.kind == raft::message::what::voted
+                 && x.message.granted);
+    });
+    if (after.role != raft::role::leader)
+      return votes || cut != 0;
+    const auto& log = who.written();
+    return !events.empty() || (!after.ready && after.commit > before.commit)
+           || (log.founded_by(after.last) && !log.founded_by(before.last));
+  }
+
+  void strike(machine& m) {
+    unsigned kind = 0;
+    while ((kind & profile_.faults) == 0)
+      kind = 1U << chance_.between(0, fault_kinds - 1);
+    auto until = now_ + chance_.between(100, profile_.outage);
+    calm_from_ = std::max(calm_from_, until);
+    if (verbose_)
+      say("fault " + std::to_string(kind) + " at " + std::to_string(m.host.id())
+          + " until " + std::to_string(until));
+    switch (kind) {
+    case crash:
+      return kill(m, chance_.percent(50) ? now_ : until);
+    case power_cut:
+      for (auto& x : machines_)
+        kill(x, chance_.between(now_, until));
+      return;
+    case pause:
+      m.paused_until = until;
+      return;
+    case disk_hang:
+      m.disk_until = until;
+      return;
+    case clog:
+      m.to.at(anybody().host.id()).clogged_until = until;
+      return;
+    case no_credit:
+      m.to.at(anybody().host.id()).blocked_until = until;
+      return;
+    case transfer:
+      m.host.core().transfer(anybody().host.id());
+      return;
+    case isolation:
+      return partition(1U << m.host.id(), 0, until);
+    case split:
+      return partition(chance_.between(0, 63), 0, until);
+    default:
+      return partition(0, 35, until);
+    }
+  }
+
+  /// The disk keeps some of its jobs, and nobody hears of it.
+  void kill(machine& m, millis until) {
+    if (now_ >= m.disk_until)
+      for (auto n = chance_.between(0, m.host.jobs()); n > 0; --n)
+        m.host.persist();
+    seen_.crashes(m.host);
+    m.host.restart(chance_.between(1, 2 * m.host.core().applied_index()));
+    m.down_until = until;
+    for (auto& link : m.to)
+      link.heard = link.answered = {};
+  }
+
+  /// Cuts the links around the nodes whose bits `side` has, others by chance.
+  void partition(std::uint64_t side, std::uint64_t percent, millis until) {
+    for (auto& m : machines_)
+      for (replica_id id = 1; id <= machines_.size(); ++id) {
+        auto crosses = ((side >> m.host.id() ^ side >> id) & 1) != 0;
+        if (!crosses && !chance_.percent(percent))
+          continue;
+        m.to.at(id).cut_until = until;
+        if (chance_.percent(30))
+          m.host.core().unreachable(id);
+      }
+  }
+
+  /// Lets the faults run out. Half of the time a minority stays dead, deaf,
+  /// mute or with a disk that hangs.
+  void heal() {
+    profile_ = {.name = profile_.name,
+                .hasty = profile_.hasty,
+                .proposal_gap = 500,
+                .group = profile_.group};
+    auto lasting = !unfounded(machines_[0]) && chance_.percent(50)
+                   && std::none_of(nodes_.begin(), nodes_.end(),
+                                   [](auto x) { return x->guest(); });
+    for (auto n = lasting ? (machines_.size() - 1) / 2 : 0; n > 0; --n)
+      break_for_ever(anybody());
+    pass(calm_from_ - now_);
+  }
+
+  void break_for_ever(machine& m) {
+    m.broken = true;
+    switch (chance_.between(0, profile_.hasty ? 2 : 3)) {
+    case 0:
+      return kill(m, for_ever);
+    case 1:
+      for (auto& x : machines_)
+        x.to.at(m.host.id()).cut_until = for_ever;
+      return;
+    case 2:
+      for (auto& link : m.to)
+        link.cut_until = for_ever;
+      return;
+    default:
+      m.disk_until = for_ever;
+    }
+  }
+
+  // -- checks that need time or limits ----------------------------------------
+
+  void check_lease(const machine& m) const {
+    auto index = m.host.core().read_index();
+    if (profile_.hasty || !index || *index >= history_.committed())
+      return;
+    std::size_t promises = 1;
+    for (const auto& link : m.to)
+      if (link.answered.first == m.host.core().term()
+          && now_ < link.answered.second + lease_ticks * m.tick)
+        ++promises;
+    require(2 * promises <= machines_.size(),
+            "I10: under a lease a read index covers all commits");
+  }
+
+  void check_size(const raft::message& x) const {
+    std::size_t bytes = 0;
+    for (const auto& e : x.entries)
+      bytes += e.bytes.size();
+    require(x.entries.size() <= 1
+              || bytes <= profile_.group.core.limits.append_bytes_max,
+            "I11: an append keeps its bound");
+  }
+
+  void expect_recovery() {
+    auto await = [this](millis time, const char* rule, auto reached) {
+      for (auto end = now_ + time; !reached(); pass(100))
+        require(now_ < end, rule);
+    };
+    await(10'000, "L1: a leader is ready within 10 s",
+          [this] { return ready_leader() != nullptr; });
+    pass(3000); // stragglers, and a transfer that was begun
+    await(30'000, "L2: proposals commit within 30 s",
+          [this, old = history_.committed()] {
+            return history_.committed() > old;
+          });
+    profile_.proposal_gap = 0;
+    await(60'000, "L3: all are members and apply everything within 60 s",
+          [this] { return caught_up(); });
+    // With nothing to write, too, a node that starts again has to catch up.
+    if (auto& m = anybody(); !m.broken && &m != ready_leader())
+      kill(m, now_);
+    await(60'000, "L3: a follower that restarts applies everything again",
+          [this] { return caught_up(); });
+    pass(500);
+    auto elections = summary_.elections;
+    messages_ = 0;
+    pass(chance_.percent(5) ? 60'000 : 3000);
+    require(summary_.elections == elections, "L4: the leader stays");
+    require(messages_ == 0, "L5: an idle group sends only beats");
+  }
+
+  bool caught_up() {
+    auto leading = ready_leader();
+    return leading != nullptr && !unfounded(*leading)
+           && std::all_of(machines_.begin(), machines_.end(), [&](auto& m) {
+                return m.broken
+                       || m.host.core().applied_index()
+                            == leading->host.core().last();
+              });
+  }
+
+  // -- the rest ---------------------------------------------------------------
+
+  bool unfounded(const machine& m) const {
+    return profile_.group.guests && !m.host.durable().founded_by(for_ever);
+  }
+
+  machine* ready_leader() {
+    for (auto& m : machines_)
+      if (!m.broken && m.host.core().inspect().ready)
+        return &m;
+    return nullptr;
+  }
+
+  machine& anybody() {
+    return machines_[chance_.between(0, machines_.size() - 1)];
+  }
+
+  void say(const std::string& line) const {
+    std::printf("%6" PRIu64 " %s\n", now_, line.c_str());
+  }
+
+  std::string describe() const {
+    auto res = "seed " + std::to_string(seed_) + "\n  profile ";
+    res.append(profile_.name)
+      .append(", step " + std::to_string(summary_.steps));
+    for (const auto& m : machines_)
+      res.append(m.broken ? "\n  broken: " : "\n  ").append(text_of(m.host));
+    return res + "\n  replay: JINDOU_REPLAY=" + std::to_string(seed_)
+           + " build/tests/test_simulation --gtest_filter='*.replays*'";
+  }
+
+  std::uint64_t seed_;
+  dice chance_;
+  profile profile_;
+  checker history_;
+  marks& seen_;
+  bool verbose_;
+  std::vector<machine> machines_;
+  std::vector<const node*> nodes_;
+  std::multimap<millis, occurrence> agenda_; // at one time: first in, first out
+  millis now_ = 0, found_from_ = 0, calm_from_ = 0;
+  std::uint64_t messages_ = 0; // between nodes that are well, without beats
+  run_summary summary_;
+};
+
+} // namespace
+
+run_summary run_world(std::uint64_t seed, marks& seen, bool verbose) {
+  return world{seed, seen, verbose}.run();
+}
+
+} // namespace jindou::sim
