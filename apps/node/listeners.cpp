@@ -96,8 +96,9 @@ actors::http::node_functions node::impl::node_functions_of() {
   // One applier keeps all groups of a node.
   x.fetch_ends = to_applier<fetch_ends>(*replicas_, [](auto&) { return 0; });
   x.propose_for_user
-    = [this](const std::string& uid, const auto& commands, auto answer) {
-        proposer_->propose(hash_of_user(uid), commands, std::move(answer));
+    = [this](const std::string& uid, auto commands, auto answer) {
+        proposer_->propose(hash_of_user(uid), std::move(commands),
+                           std::move(answer));
       };
   x.append_sessions = [this](std::string_view uid, auto& to) {
     sessions_->append_sessions(uid, to);

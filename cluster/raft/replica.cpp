@@ -6,6 +6,7 @@
 #include "messages/record.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace jindou::raft {
 
@@ -20,9 +21,9 @@ membership members_in(const entry& x) {
 membership newest_members(const restored& from,
                           const std::vector<entry>& tail) {
   JINDOU_MUTANT_POINT("members-not-from-tail", return from.first_members);
-  for (auto x = tail.rbegin(); x != tail.rend(); ++x)
-    if (x->kind == entry_kind::membership)
-      return members_in(*x);
+  for (const auto& x : std::views::reverse(tail))
+    if (x.kind == entry_kind::membership)
+      return members_in(x);
   return from.first_members;
 }
 

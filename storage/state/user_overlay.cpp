@@ -2,6 +2,7 @@
 
 #include "storage/columns.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace jindou::storage {
@@ -65,9 +66,9 @@ user_overlay::conversations(std::string_view uid, std::uint8_t kind,
   auto& changes = conversations_.changes();
   conversation_key begin{uid, after.type, after.id};
   auto first = changes.upper_bound(begin);
-  auto last = first;
-  while (last != changes.end() && std::get<0>(last->first) == uid)
-    ++last;
+  auto last = std::find_if(first, changes.end(), [uid](const auto& x) {
+    return std::get<0>(x.first) != uid;
+  });
   auto most = limit + static_cast<std::size_t>(std::distance(first, last));
   auto rows = tables_.conversations_after(rep_, uid, kind, after, most);
   if (!rows)
@@ -77,9 +78,8 @@ user_overlay::conversations(std::string_view uid, std::uint8_t kind,
   auto key_of = [](const conversation_row& x) {
     return conversation_key{x.uid, x.channel.type, x.channel.id};
   };
-  for (auto i = first; res.size() < limit;) {
-    if (i == last && stored == rows->end())
-      break;
+  auto i = first;
+  while (res.size() < limit && (i != last || stored != rows->end())) {
     if (i == last || (stored != rows->end() && key_of(*stored) < i->first)) {
       res.push_back(std::move(*stored++));
       continue;

@@ -58,6 +58,7 @@ std::string cause_of_death(std::string_view name, std::string_view tests) {
   call.append(name).append(" '");
   call.append(std::filesystem::read_symlink("/proc/self/exe").string());
   call.append("' --gtest_filter='").append(tests).append("' 2>&1");
+  // NOLINTNEXTLINE(bugprone-command-processor): this program, with own words
   auto child = ::popen(call.c_str(), "r");
   if (child == nullptr)
     return {};

@@ -35,5 +35,6 @@ TEST(visible_text_test, leaves_json_what_it_is) {
   std::string out;
   append_visible(out, "say \"\u009b\" \\ \n", line_kind::json);
   EXPECT_EQ(out, R"(say \"\u009b\" \\ \n)");
+  // NOLINTNEXTLINE(misc-misleading-bidirectional): that is what is tested
   EXPECT_EQ(visible("{\"from\":\"\u202e\"}"), R"({"from":"\u202e"})");
 }

@@ -30,7 +30,7 @@ protected:
     command::applied res;
     for (auto i = first; i <= last; ++i) {
       auto number = std::to_string(i);
-      auto id = static_cast<std::uint64_t>(100 + i);
+      auto id = 100 + static_cast<std::uint64_t>(i);
       auto got
         = node->propose(room, {message(id, room, "ann", number, "text")}).get();
       EXPECT_TRUE(got);

@@ -18,7 +18,7 @@ namespace {
 /// A golden store on a disk that can lose its power.
 class former_store {
 public:
-  explicit former_store(const std::string& name) : name_(name) {
+  explicit former_store(std::string name) : name_(std::move(name)) {
     options.dir = folder_.path();
     options.vfs = disk.vfs();
     test::edit(options.config)->storage.reserve_bytes = 0;
@@ -34,7 +34,7 @@ public:
     return static_cast<bool>(log_store::open(options, report));
   }
 
-  std::int64_t version() {
+  std::int64_t version() const {
     auto db = connection::open(
       {.path = options.dir + "/store.db", .vfs = disk.vfs()});
     auto res

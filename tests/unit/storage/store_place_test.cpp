@@ -113,7 +113,7 @@ TEST_F(store_place_test, adds_the_sign_to_an_older_store) {
 
 TEST_F(store_place_test, makes_a_store_beside_files_put_there_beforehand) {
   std::ofstream{folder / "manager.token"} << "secret";
-  std::ofstream{folder / "store.db"}; // as of a start that came to nothing
+  std::ofstream{folder / "store.db"}.close(); // of a start that came to nothing
   EXPECT_EQ(try_open().what, fault::none);
   EXPECT_TRUE(drv.report.created);
 }

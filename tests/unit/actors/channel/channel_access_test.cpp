@@ -43,7 +43,7 @@ protected:
 
 TEST_F(channel_access_test, led_past_a_deny_list_by_another_type) {
   script->channels[{channel_type::visitors, "ben"}].subscribers = {"mal"};
-  for (auto way : ways_to_ben)
+  for (const auto& way : ways_to_ben)
     for (auto& key : {way, channel_key{way.type, command_channel_id(way.id)}}) {
       SCOPED_TRACE(std::to_string(key.type) + " " + key.id);
       say_of_mal({});

@@ -117,9 +117,8 @@ TEST_F(dispatcher_test, names_the_cause_of_a_line_it_cannot_read) {
 }
 
 TEST_F(dispatcher_test, answers_what_is_no_question) {
-  for (std::string text :
-       {"", "{", "[]", "7", "{\"version\":1}", "\xff\xfe",
-        "{\"version\":1,\"secret\":7,\"who\":\"\",\"line\":\"\"}"}) {
+  for (std::string text : {"", "{", "[]", "7", "{\"version\":1}", "\xff\xfe",
+                           R"({"version":1,"secret":7,"who":"","line":""})"}) {
     auto got = answer_to(text);
     EXPECT_EQ(got.end, outcome::usage) << text;
     EXPECT_EQ(got.notes.at(0), "this is no question of a jindou-shell");

@@ -26,7 +26,8 @@ struct byte_stream_test : testing::Test {
 
   std::string queue(std::size_t n, char c) {
     ours.queue().emplace_back(byte_vector(n, static_cast<std::byte>(c)));
-    return std::string(n, c);
+    std::string same(n, c);
+    return same;
   }
 
   std::string write_and_hear_all() {
