@@ -93,9 +93,10 @@ endfunction()
 # tests/<folder> becomes the program test_<name> and one ctest.
 # `set(unity OFF)` is for files that all define the same names. SANITIZED:
 # the gate runs it with the sanitizers, so that other presets compile it only
-# when its name is asked for. OPTIMISED: it spends its time in its own code.
+# when its name is asked for. OPTIMISED: it spends its time in its own code. LONG:
+# it runs in two halves, side by side.
 function(jindou_test name folder)
-  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED" "" "MAY_USE;LABELS" ${ARGN})
+  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED;LONG" "" "MAY_USE;LABELS" ${ARGN})
   set(unity ${CMAKE_UNITY_BUILD})
   jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
@@ -117,6 +118,16 @@ function(jindou_test name folder)
     set_target_properties(test_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
     return()
   endif()
-  add_test(NAME ${name} COMMAND test_${name})
-  set_tests_properties(${name} PROPERTIES LABELS "${TEST_LABELS}" TIMEOUT 600)
+  set(properties LABELS "${TEST_LABELS}" TIMEOUT 600)
+  if(NOT TEST_LONG)
+    add_test(NAME ${name} COMMAND test_${name})
+    set_tests_properties(${name} PROPERTIES ${properties})
+    return()
+  endif()
+  foreach(half 0 1)
+    add_test(NAME ${name}.${half} COMMAND test_${name})
+    set_tests_properties(
+      ${name}.${half} PROPERTIES ${properties} COST 1 ENVIRONMENT
+                                 "GTEST_TOTAL_SHARDS=2;GTEST_SHARD_INDEX=${half}")
+  endforeach()
 endfunction()

@@ -43,7 +43,7 @@ build_asan() {
 # Unit tests with AddressSanitizer and UndefinedBehaviorSanitizer.
 stage_asan() {
   build_asan
-  ctest --test-dir build/asan -R "^(${asan_tests// /|})$" \
+  ctest --test-dir build/asan -R "^(${asan_tests// /|})" \
     --output-on-failure -j "$(nproc)"
 }
 
@@ -95,8 +95,8 @@ summary() {
   done
 }
 
-# Real processes wait more than they work: what they leave of one core compiles
-# the tests with sanitizers.
+# Most stages wait more than they work: what they leave of one core compiles the
+# tests with sanitizers.
 asan_builder=
 build_asan_behind() {
   set -m # a process group of its own, so that all of it can be ended
@@ -111,7 +111,7 @@ main() {
   rm -f "$logs"/*
   local name stages=${*:-$all_stages}
   for name in $stages; do
-    if [ "$name" = e2e ] && [[ $stages = *asan* ]]; then
+    if [ "$name" = tidy ] && [[ $stages = *asan* ]]; then
       build_asan_behind
     elif [ "$name" = asan ] && [ -n "$asan_builder" ]; then
       wait "$asan_builder" || true # the stage builds again and says why

@@ -3,9 +3,9 @@ jindou_test(messages unit/messages SANITIZED MAY_USE jindou_messages
             jindou_app_vectors LABELS unit)
 jindou_test_support(stores support MAY_USE jindou_storage)
 jindou_test(storage unit/storage MAY_USE jindou_test_stores LABELS unit)
-jindou_test(contract contract MAY_USE jindou_test_stores LABELS unit)
+jindou_test(contract contract LONG MAY_USE jindou_test_stores LABELS unit)
 jindou_test(cluster unit/cluster MAY_USE jindou_cluster LABELS unit)
-jindou_test(actors unit/actors SANITIZED MAY_USE jindou_actors LABELS unit)
+jindou_test(actors unit/actors SANITIZED LONG MAY_USE jindou_actors LABELS unit)
 jindou_test(configs unit/configs MAY_USE jindou_configs LABELS unit)
 jindou_test(node unit/node MAY_USE jindou_test_stores jindou_storage jindou_cluster jindou_actors
             jindou_configs jindou_app_node LABELS unit)
