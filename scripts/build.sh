@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds programs and tests of one preset.
-# usage: scripts/build.sh [release|dev|asan] [target...]
+# usage: scripts/build.sh [release|dev|asan|sanitize] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -56,11 +56,11 @@ run_clients() {
 # All suites with the sanitizers, beyond the gate.
 stage_sanitize() {
   scripts/install.sh test
-  scripts/build.sh asan
-  ctest --test-dir build/asan -E '^(tidy|mutants)$' --output-on-failure
+  scripts/build.sh sanitize
+  ctest --test-dir build/sanitize -E '^(tidy|mutants)$' --output-on-failure
   # The quarantine would take the memory that one test watches.
-  export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=../../build/asan/bin
-  run_clients build/asan
+  export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=../../build/sanitize/bin
+  run_clients build/sanitize
 }
 
 # Real processes: what a node promises, and what it keeps after a SIGKILL.
