@@ -67,6 +67,15 @@ std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
   return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
 }
 
+/// Ids may run ahead of the clock, and the next start begins above the latest
+/// `log_time`, so that follows them. Not from afar: ids of a clock that was
+/// wrong once would end the window of duplicates in every group.
+std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
+  constexpr std::uint64_t step_ms_max = 60'000;
+  return id_time > log_time + step_ms_max ? log_time
+                                          : std::max(log_time, id_time);
+}
+
 } // namespace
 
 // -- life ---------------------------------------------------------------------
@@ -181,9 +190,8 @@ void host::stamp(propose& what, replica& to, std::uint64_t now) {
     h.flags = built.flags;
     h.proposal = built.proposal;
     h.time = built.time == 0 ? now : built.time; // may have brought its own
-    // Ids may run ahead of the clock; the next start begins above `log_time`.
     if (h.op == static_cast<std::uint8_t>(command::op::append_message))
-      h.log_time = std::max(h.log_time, stamp_id(rec, *ids_, now));
+      h.log_time = covering(h.log_time, stamp_id(rec, *ids_, now));
     ++h.index;
     record::stamp(rec, h);
     windows_.emplace_back(what.block, rec.data(), rec.size());

@@ -194,6 +194,20 @@ TEST_F(host_test, gives_ids_that_rise_over_restarts_whatever_the_clock_does) {
   }
 }
 
+TEST_F(host_test, aged_every_group_by_the_ids_of_a_clock_that_was_ahead) {
+  now = message_id_epoch_ms + 5'000;
+  auto a_month_on = static_cast<std::int64_t>(now) + 2'592'000'000;
+  host behind{{},
+              {{test::first_mark(1), {}}},
+              std::make_shared<id_generator>(7, a_month_on)};
+  behind.tick();
+  settle(behind);
+  propose(behind, proposal(1, 1, {std::string(8, '\0')}));
+  auto orders = settle(behind);
+  EXPECT_EQ(record::peek(orders.at(0)->items.at(0).record.span()).log_time,
+            now);
+}
+
 TEST_F(host_test, leaves_other_commands_and_an_id_that_a_message_brings) {
   make_ready(aut);
   std::string zeros(8, '\0');
