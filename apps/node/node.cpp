@@ -57,7 +57,8 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_store(); !ok)
     return ok;
   build_pools();
-  read_system_accounts();
+  if (auto ok = read_system_accounts(); !ok)
+    return ok;
   if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
@@ -161,7 +162,7 @@ void node::impl::build_pools() {
 }
 
 /// Before anybody sends. Shape: a group that cannot be read has none.
-void node::impl::read_system_accounts() {
+result<void, start_error> node::impl::read_system_accounts() {
   auto read = node_functions_of().fetch_members;
   std::string last;
   for (auto more = true; more;) {
@@ -170,10 +171,14 @@ void node::impl::read_system_accounts() {
         fetch_members{actors::system_accounts::kept_in(), command::list::allow,
                       last, limits::uids_per_command_max, std::move(answer)}));
     });
-    if (!got)
-      return spdlog::warn("[no-system-accounts] nobody but ____system is one: "
-                          "{}",
-                          to_string(got.error()));
+    if (!got && got.error() == errc::unknown)
+      return start_error{.text = "the store does not answer in time"};
+    if (!got) {
+      spdlog::warn("[no-system-accounts] nobody but ____system is one: "
+                   "{}",
+                   to_string(got.error()));
+      break;
+    }
     std::vector<std::string> uids;
     for (auto& x : *got)
       uids.push_back(x.uid);
@@ -181,6 +186,7 @@ void node::impl::read_system_accounts() {
     more = uids.size() == limits::uids_per_command_max;
     last = more ? uids.back() : "";
   }
+  return {};
 }
 
 bool node::impl::lives() {

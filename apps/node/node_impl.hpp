@@ -55,7 +55,7 @@ public:
 private:
   result<void, start_error> open_store();
   void build_pools();
-  void read_system_accounts();
+  result<void, start_error> read_system_accounts();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
   result<void, start_error> open_listeners();
