@@ -125,7 +125,9 @@ void inbox::keep_rest(std::size_t taken) {
     fresh_.assign(left.begin(), left.end());
     block_ = {};
   } else if (at_ == fresh_.size()) {
-    fresh_ = {}; // an idle connection holds nothing
+    fresh_.clear(); // enough for RECVACKs stays: they come all the time
+    if (fresh_.capacity() > 1'024)
+      fresh_.shrink_to_fit();
   } else if (at_ > 0) {
     fresh_.erase(fresh_.begin(),
                  fresh_.begin() + static_cast<std::ptrdiff_t>(at_));

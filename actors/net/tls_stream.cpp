@@ -34,7 +34,7 @@ int tls_stream::on_read(BIO* bio, char* to, int size) {
     std::memcpy(to, end->early.data() + end->early_at, n);
     end->early_at += n;
     if (n == left)
-      end->early = {};
+      end->early = byte_vector{};
     if (n == left)
       end->early_at = 0;
     return static_cast<int>(n);

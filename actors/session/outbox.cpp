@@ -46,7 +46,7 @@ void outbox::take(std::vector<shared_bytes>& to) {
 void outbox::drop_waiting() {
   for (auto& x : frames_)
     weight_ -= weight_of(x);
-  frames_ = {};
+  frames_ = std::vector<shared_bytes>{};
 }
 
 } // namespace jindou::actors

@@ -22,6 +22,13 @@ std::uint32_t seq_of(const user_event& e) {
 
 } // namespace
 
+TEST(idle_inbox_test, kept_the_memory_of_its_largest_read) {
+  inbox idle;
+  idle.add(byte_vector(100'000));
+  idle.drop(100'000);
+  EXPECT_EQ(idle.waiting().data(), nullptr);
+}
+
 TEST(inbox_test, cuts_a_connect_and_keeps_what_follows) {
   inbox aut;
   EXPECT_FALSE(aut.cut_connect().connect);
