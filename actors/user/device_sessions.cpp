@@ -32,13 +32,15 @@ void device_sessions::kick_all(const set_token& by) {
   }
 }
 
-/// The flag of a visitor is what he says: it keeps none of his sessions.
+/// The flag of a visitor is what he says: it keeps none of his sessions, and
+/// none lingers.
 void device_sessions::end(const end_sessions& which, bool is_visitor) {
   auto all = !which.device_flag || is_visitor;
   for (auto& one : all_) {
     auto who = one->identity();
     if (all || (who && who->device_flag == *which.device_flag))
-      one->close(which.why, {}, which.linger);
+      one->close(which.why, {},
+                 is_visitor ? std::chrono::seconds{0} : which.linger);
   }
 }
 

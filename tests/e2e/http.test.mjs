@@ -238,6 +238,8 @@ test('a ban, and the log-out of a visitor, end who is there', async () => {
   await eventually(() => banned.closed, 'the end');
   assert.equal(banned.disconnect.reason, 19);
   await node.must('/user/device_quit', { uid: 'quits___vstr', device_flag: 1 });
+  quits.socket.write(quits.sendFrame('too late', 'staff', 1));
   await eventually(() => quits.closed, 'the end');
+  assert.deepEqual(await node.history('staff', 'quits___vstr', 1), []);
   assert.equal(quits.disconnect.reason, 12);
 });
