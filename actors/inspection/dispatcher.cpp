@@ -72,6 +72,12 @@ double number_of(const std::string& text) {
   return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
 }
 
+std::shared_ptr<spdlog::logger> audit_log() {
+  auto res = log().clone(log().name());
+  res->set_level(spdlog::level::info);
+  return res;
+}
+
 } // namespace
 
 dispatcher::dispatcher(registry commands, secrets keys)
@@ -140,9 +146,9 @@ void dispatcher::run(const question& x, role as, const turn& now,
   asked->who = x.who.substr(0, 100);
   asked->deadline = now.deadline;
   asked->later = now.later;
-  if (operates)
-    log().info("[shell-operates] {} gives the order: {}", asked->who,
-               x.line.substr(0, 500));
+  if (operates) // by a logger of its own, whose level nobody can turn down
+    audit_log()->info("[shell-operates] {} gives the order: {}", asked->who,
+                      x.line.substr(0, 500));
   auto back = arranged(*asked, answer);
   try {
     found->run(*asked, back);

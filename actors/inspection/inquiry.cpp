@@ -294,10 +294,9 @@ void inquiry::explain(table& to, cause why) const {
     to.notes.push_back(reason_of(*way, of_.store().full));
   if (auto place = where_it_waits(why); !place.empty())
     to.notes.push_back(std::move(place));
-  if (why == cause::not_remembered || why == cause::no_such_message)
-    to.notes.push_back(
-      fmt::format("what became of messages is remembered for the last {:.0f} s",
-                  seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
+  to.notes.push_back(
+    fmt::format("what became of messages is remembered for the last {:.0f} s",
+                seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
 }
 
 std::string inquiry::where_it_waits(cause why) const {

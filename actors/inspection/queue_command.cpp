@@ -55,6 +55,9 @@ table queue_of(const lease& lease, std::size_t head) {
        std::to_string(x.places), std::to_string(now - x.arrived_ns)});
     before += x.places;
   }
+  if (auto all = lease.depth(); res.rows.size() == head && before < all)
+    res.notes.push_back("showing " + std::to_string(before) + " of "
+                        + std::to_string(all) + " events");
   return res;
 }
 

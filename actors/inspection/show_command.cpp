@@ -187,8 +187,8 @@ void add_show_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "show";
   x.usage = "user:ID|channel:ID/TYPE|session:NUMBER|ACTOR";
-  x.sentence = "One user with its devices, one channel, one session, or one "
-               "actor of the store";
+  x.sentence = "One user with its devices, one channel, one session; or "
+               "pusher:N, raft-host, log-writer, applier, reader:N";
   x.example = "show channel:g1/2";
   x.arguments_min = x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {

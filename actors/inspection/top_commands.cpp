@@ -71,7 +71,7 @@ table sessions_by(const node_parts& of, const request& x) {
                  {"user"},
                  {"device"},
                  {"address"},
-                 {"outbox", kind::bytes},
+                 {"queue", kind::bytes},
                  {"unacked", kind::number},
                  {"unanswered", kind::number}};
   for (auto& s : best.take()) {
@@ -130,7 +130,7 @@ void add_top_commands(registry& to, const node_parts& of) {
   to.add(x);
   x.name = "top";
   x.sentence = "The same, those first that have the most to do; "
-               "--sort queue|age|rate|busy";
+               "--sort queue|age|rate|busy, sessions queue|unacked|unanswered";
   x.example = "top user --sort rate";
   to.add(std::move(x));
 }

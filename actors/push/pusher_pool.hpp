@@ -35,14 +35,14 @@ public:
     return queue_max_;
   }
 
-  /// Calls `f(number, place)` for every worker.
+  /// Calls `f(number, lease)` for every worker.
   template <class F>
   void look(F f) const {
     for (std::size_t i = 0; i < workers_.size(); ++i)
       f(i, *workers_[i].lease);
   }
 
-  /// Returns one worker; without a place if there is none of that number.
+  /// Returns one worker; without a lease if there is none of that number.
   resident_ref<pusher_actor> find(std::size_t number) const {
     return number < workers_.size() ? workers_[number]
                                     : resident_ref<pusher_actor>{};

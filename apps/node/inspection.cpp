@@ -100,6 +100,9 @@ inspection::node_parts node::impl::node_parts_of() {
                             std::move(whom), std::move(answer)}));
   };
   x.others = replicas_->actors();
+  for (std::size_t i = 0; i < pushers_->workers(); ++i)
+    x.others.emplace_back("pusher:" + std::to_string(i),
+                          pushers_->find(i).handle);
   x.not_ready = [this] { return not_ready(); };
   return x;
 }

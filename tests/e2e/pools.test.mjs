@@ -86,8 +86,22 @@ test('show tells of a user, its sessions and a channel', async () => {
   assert.ok(fact(channel, 'group') > 0);
   const sleeping = await ask(node, 'show channel:nobody/2');
   assert.equal(fact(sleeping, 'state'), 'not in memory');
-  for (const name of ['raft-host', 'log-writer', 'applier', 'reader:0'])
+  for (const name of ['raft-host', 'log-writer', 'applier', 'reader:0', 'pusher:0'])
     assert.equal(fact(await ask(node, `show ${name}`), 'actor'), name);
+});
+
+test('tap shows what happens, and ends by its count or its time', async () => {
+  let tapped;
+  run([...toNode(node), '-o', 'csv', '-e', 'tap user:a --for 60s --max 3'])
+    .then((x) => { tapped = x; });
+  await eventually(async () =>
+    await clients[0].send('secret text', 'g', 2) && tapped, 'three events');
+  assert.equal(tapped.code, 0);
+  assert.equal(tapped.out.trim().split('\n').length, 1 + 3, tapped.out);
+  assert.doesNotMatch(tapped.out, /secret text/);
+  const quiet = await run([...toNode(node), '-e', 'tap user:nobody --for 1s']);
+  assert.equal(quiet.code, 0);
+  assert.ok(quiet.ms >= 1_000 && quiet.ms < 10_000);
 });
 
 test('a disk that hangs shows in top, queue, show and alerts', async () => {
@@ -112,6 +126,10 @@ test('a disk that hangs shows in top, queue, show and alerts', async () => {
       && rules.includes('JindouQueueFull');
   }, 'the alerts', 30_000);
   assert.match(node.output, /\[alert-begins\] JindouQueueFull channel: /);
+  const channels = (await ask(node, 'pools')).rows[1];
+  assert.ok(channels.peak > 0.8 * queueMax && channels.full > 0);
+  assert.match((await ask(node, `queue ${group} --head 1`)).notes.join(),
+    /showing \d+ of \d+ events/);
   rmSync(slow);
   await eventually(async () =>
     (await ask(node, `queue ${group}`)).rows.length === 0, 'an empty queue');
@@ -123,7 +141,11 @@ test('lists are bounded and say of how many they show some', async () => {
   assert.equal(ps.total, 3);
   const sessions = await ask(node, 'ps session');
   assert.equal(sessions.rows.length, 3);
+  assert.equal((await ask(node, 'top session --sort queue')).rows.length, 3);
+  const rates = (await ask(node, 'top --sort rate')).rows.map((x) => x.rate);
+  assert.ok(rates[0] > 0);
+  assert.deepEqual(rates, [...rates].sort((x, y) => y - x));
   for (const line of ['top cat', 'pools cat', 'show cat', 'queue user:',
-    'top --sort cat'])
+    'top --sort cat', 'hold user:a --for 11m'])
     assert.equal((await run([...toNode(node), '-e', line])).code, 2, line);
 });

@@ -7,6 +7,7 @@ import { Client } from './support/client5.mjs';
 import { JsonClient } from './support/json_client.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { RawSocket, statuses } from './support/raw_socket.mjs';
+import { ask } from './support/shell.mjs';
 
 const clients = [];
 const secrets = [];
@@ -104,7 +105,14 @@ test('bodies and queries are taken and refused', async () => {
     + `HTTP/1.1\r\nHost: x\r\nX ${secret('head')}: y\r\n\r\n`), [400]);
 });
 
-test('none of it is in the log', async () => {
+test('none of it is in the log, or shown by the shell', async () => {
+  const { rows } = await ask(node, 'ps --limit 100');
+  assert.ok(rows.some((x) => x.actor.startsWith('user:')));
+  let shown = '';
+  for (const line of ['config --limit 500', 'node', 'slow 100', 'ps session',
+    ...rows.map((x) => `show ${x.actor}`)])
+    shown += JSON.stringify(await ask(node, line));
+  assert.ok(!shown.includes(node.token));
   await node.stop();
   assert.match(node.output, /\b(debug|trace)\b/, 'it speaks of little things');
   assert.match(node.output, /-refused\]/);
@@ -113,6 +121,6 @@ test('none of it is in the log', async () => {
     // Of base64 what does not depend on the bytes in front of it.
     for (const form of [text, bytes.toString('hex'),
       ...[0, 1, 2].map((n) => bytes.subarray(n).toString('base64').slice(0, 16))])
-      assert.ok(!node.output.includes(form), `${text} as ${form}`);
+      assert.ok(!(node.output + shown).includes(form), `${text} as ${form}`);
   }
 });

@@ -155,6 +155,13 @@ test('log level changes one room for a while', async () => {
     assert.equal((await run([...toNode(node), '-e', line])).code, 2, line);
 });
 
+test('an order is logged whatever the level of the log', async (t) => {
+  const terse = await NodeProcess.start('--log.level=error');
+  t.after(() => terse.discard());
+  await ask(terse, 'quarantine drop all');
+  await eventually(() => /\[shell-operates\]/.test(terse.output), 'the line');
+});
+
 test('quarantine is empty on a node where nothing failed', async () => {
   assert.deepEqual((await ask(node, 'quarantine ls')).rows, []);
   assert.deepEqual((await ask(node, 'quarantine drop all')).rows, []);

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 
 import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
-import { ask } from './support/shell.mjs';
+import { ask, run, toNode } from './support/shell.mjs';
 
 const group = 2;
 const trigger = join(mkdtempSync(join(tmpdir(), 'jindou-why-')), 'fault');
@@ -44,6 +44,7 @@ async function expectWhy(channel, message, uid, answer, note = /./) {
     throw new Error(`${e.message}, got ${JSON.stringify(said)}`);
   });
   assert.ok(!JSON.stringify(said).includes('secret text'));
+  assert.match(said.notes.join(), /remembered for the last \d+ s/);
   return said;
 }
 
@@ -132,8 +133,12 @@ test('a held user is named', async () => {
   const number = begin(a, 'b', 1);
   await expectWhy('heldUser@b/1', number, 'b', "waits in the user's queue",
     /held by an operator/);
+  assert.equal((await ask(node, 'show user:heldUser')).state, 'held');
   await ask(node, 'release user:heldUser');
   await expectWhy('heldUser@b/1', number, 'b', 'off line');
+  const row = (await ask(node, 'slow 1000')).rows
+    .find((x) => x.channel.includes('heldUser'));
+  assert.ok(row.user_queue_ms > row.channel_queue_ms, JSON.stringify(row));
   a.close();
 });
 
@@ -161,6 +166,8 @@ test('a stuck handler is named', async () => {
   const number = begin(a, 'b', 1);
   await expectWhy('stuckUser@b/1', number, 'b', "waits in the user's queue",
     /is stuck/);
+  assert.ok((await ask(node, 'queue user:stuckUser')).turn_ms > 0);
+  assert.equal((await ask(node, 'top user')).rows[0].state, 'stuck');
   rmSync(trigger);
   a.close();
 });
@@ -197,6 +204,7 @@ test('a full disk is named', async () => {
     const said = await ask(full, `why a@b/1 ${number} b`);
     assert.equal(said.answer, 'refused');
     assert.match(said.notes.join(), /disk of the store is full/);
+    assert.equal((await run([...toNode(full), '-e', 'health'])).code, 5);
     a.close();
   } finally {
     await full.discard();

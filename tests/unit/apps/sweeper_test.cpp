@@ -136,6 +136,15 @@ TEST_F(sweeper_test, lets_who_is_only_passing_go_soon) {
   EXPECT_FALSE(lease_of("bob"));
 }
 
+TEST_F(sweeper_test, lets_an_idle_user_go_though_it_is_asked_for_its_status) {
+  ASSERT_NO_FATAL_FAILURE(call_bob());
+  for (int i = 0; i < 32 && lease_of("bob"); ++i) {
+    caf::anon_send(users->find("bob").handle, atom::status::value);
+    pass(1s);
+  }
+  EXPECT_FALSE(lease_of("bob"));
+}
+
 TEST_F(sweeper_test, lets_an_idle_user_go_though_it_reminds_it_of_deadlines) {
   ASSERT_NO_FATAL_FAILURE(call_bob());
   for (int i = 0; i < 29; ++i)
