@@ -24,10 +24,10 @@ set(decoders
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp
-     configs/strict_load.cpp configs/value.cpp)
+     configs/scalar.cpp configs/strict_load.cpp configs/value.cpp)
 list(APPEND decoders
      messages/channel_id.cpp messages/command.cpp messages/errc.cpp
-     messages/membership.cpp
+     messages/membership.cpp messages/options.cpp messages/visible_text.cpp
      messages/record.cpp messages/wire/base64.cpp messages/wire/codec.cpp
      messages/wire/crypto.cpp messages/wire/json_reader.cpp
      messages/wire/json_text.cpp
