@@ -55,6 +55,7 @@ function(jindou_mutant_room name)
   target_compile_definitions(jindou_${name}_mutant PRIVATE JINDOU_MUTANTS)
   target_link_libraries(jindou_${name}_mutant PRIVATE jindou_${name})
   target_compile_options(jindou_${name}_mutant PRIVATE -O0)
+  set_target_properties(jindou_${name}_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 endfunction()
 
 # A program again, with the mutant of a room.
