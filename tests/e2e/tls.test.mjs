@@ -186,7 +186,7 @@ test('a start without a good certificate says why', async () => {
   }
 });
 
-test('--check-config says what a start would', () => {
+test('--check-config says what a start would', async () => {
   certify('third.example');
   const file = join(folder, 'node.conf');
   const check = (text) => {
@@ -203,4 +203,16 @@ test('--check-config says what a start would', () => {
   const proxies = check('[gateway]\ntrusted-proxies = "rubbish"\n');
   assert.equal(proxies.status, 78);
   assert.match(proxies.stderr, /node\.conf:2: gateway\.trusted-proxies: .*rubbish/);
+  const open = check('[http]\naddr = "0.0.0.0:5001"\nmanager-token-on = false\n');
+  assert.equal(open.status, 0);
+  assert.match(open.stderr, /http\.manager-token-on is off/);
+  writeFileSync(certFile, execFileSync('openssl',
+    ['x509', '-in', certFile, '-signkey', keyFile, '-days', '-1']));
+  const over = check(listener + files);
+  assert.equal(over.status, 0);
+  assert.match(over.stderr, /gateway\.tls-cert-file: .* ended on/);
+  const late = await NodeProcess.start('--gateway.wss-addr=127.0.0.1:0',
+    `--gateway.tls-cert-file=${certFile}`, `--gateway.tls-key-file=${keyFile}`);
+  await late.discard();
+  assert.match(late.output, /\[gateway-certificate-over\]/);
 });
