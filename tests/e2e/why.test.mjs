@@ -167,7 +167,8 @@ test('a stuck handler is named', async () => {
   await expectWhy('stuckUser@b/1', number, 'b', "waits in the user's queue",
     /is stuck/);
   assert.ok((await ask(node, 'queue user:stuckUser')).turn_ms > 0);
-  assert.equal((await ask(node, 'top user')).rows[0].state, 'stuck');
+  await eventually(async () =>
+    (await ask(node, 'top user')).rows[0].state === 'stuck', 'its state');
   rmSync(trigger);
   a.close();
 });
