@@ -4,8 +4,10 @@
 #include "messages/hash.hpp"
 #include "messages/ids.hpp"
 #include "messages/limits.hpp"
+#include "messages/standing.hpp"
 
 #include <array>
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -22,7 +24,9 @@ struct group_ports {
 struct slot_map {
   std::array<group_id, limits::slots> group_of{};
   std::vector<group_ports> groups; // by group_id
-  std::shared_ptr<slot_versions> versions;
+  std::shared_ptr<jindou::standing> standing;
+  /// The way to the RAFT HOST. Empty on a node alone, which is never behind.
+  std::function<void(barrier_ptr)> barrier;
 
   group_id group_of_hash(std::uint64_t hash) const {
     return group_of[slot_of(hash)];

@@ -2,6 +2,7 @@
 
 #include "messages/bytes.hpp"
 #include "messages/ids.hpp"
+#include "messages/proposal_marks.hpp"
 #include "messages/record.hpp"
 
 #include <cstdint>
@@ -70,6 +71,8 @@ struct restored {
   log_index applied = 1;
   /// log_time of the last entry: the host never stamps an earlier one.
   std::uint64_t log_time = 0;
+  /// As of `applied`.
+  proposal_marks marks = {};
 };
 
 } // namespace jindou::raft

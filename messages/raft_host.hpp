@@ -2,6 +2,7 @@
 
 #include "messages/command_parts.hpp"
 #include "messages/raft.hpp"
+#include "messages/reply.hpp"
 #include "messages/store.hpp"
 
 #include <caf/fwd.hpp>
@@ -65,6 +66,11 @@ struct apply_order {
     /// First item and number of items.
     std::uint32_t first = 0;
     std::uint32_t count = 0;
+    /// A commit may part a proposal: so many of its records came `before` and
+    /// are to come `behind`. The last part answers for all; a first one ends
+    /// what was gathered of another, which the host has answered then.
+    std::uint32_t before = 0;
+    std::uint32_t behind = 0;
   };
   std::vector<origin> origins;
 };
@@ -74,6 +80,42 @@ using apply_order_ptr = std::shared_ptr<const apply_order>;
 struct applied_to {
   group_id group = 0;
   raft::log_index index = 0;
+  /// The digest of the state at the last multiple of `digest_interval` in this
+  /// order; index 0: it had none.
+  raft::log_index digest_index = 0;
+  std::uint64_t digest = 0;
 };
+
+/// Replicas compare their digests once in so many entries.
+constexpr raft::log_index digest_interval = 1'024;
+
+/// Applied entries as the store has them, checked by crc.
+struct stored_entries {
+  /// Of the entry in front of the first.
+  raft::term_t term_before = 0;
+  std::vector<raft::entry> entries;
+};
+
+/// Asks the APPLIER for entry `first`, and as many more up to `last` as fit
+/// into `bytes`.
+/// Errors: `corrupt` if `first` is damaged, `not_found` if it is not kept.
+struct fetch_entries {
+  group_id group = 0;
+  raft::log_index first = 0, last = 0;
+  std::size_t bytes = 0;
+  reply_ptr<stored_entries> answer;
+};
+using fetch_entries_ptr = std::shared_ptr<fetch_entries>;
+
+/// Asks the RAFT HOST to answer when all that is committed now is applied here.
+/// Errors: `unavailable` after `limits::request_deadline`.
+struct barrier {
+  /// Empty: all that have a leader.
+  std::vector<group_id> groups;
+  /// Waits, too, until no other node can use a view from before.
+  bool in_force = false;
+  reply_ptr<void> answer;
+};
+using barrier_ptr = std::shared_ptr<barrier>;
 
 } // namespace jindou

@@ -5,8 +5,6 @@
 #include "messages/ids.hpp"
 #include "messages/limits.hpp"
 
-#include <array>
-#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -15,24 +13,6 @@
 
 /// What actors read of the applied state, as immutable values.
 namespace jindou {
-
-/// One counter per slot, raised by the applier *before* a changed channel
-/// record, list or device of that slot is reported as applied. Whoever caches
-/// a view remembers the number read before it asked and asks again when it has
-/// moved: so a change over HTTP is in force when its answer arrives.
-class slot_versions {
-public:
-  std::uint64_t of(slot_id slot) const {
-    return versions_[slot].load(std::memory_order_acquire);
-  }
-
-  void raise(slot_id slot) {
-    versions_[slot].fetch_add(1, std::memory_order_acq_rel);
-  }
-
-private:
-  std::array<std::atomic<std::uint64_t>, limits::slots> versions_{};
-};
 
 /// A user as CONNECT and SEND need it: the record of the channel (uid, person)
 /// and, if a flag was asked for, the device record.

@@ -55,7 +55,7 @@ private:
   };
 
   std::uint64_t version_of(std::uint64_t hash) const {
-    return slots_->versions->of(slot_of(hash));
+    return slots_->standing->version_of(slot_of(hash));
   }
 
   channel_actor::pointer asker_ = nullptr;

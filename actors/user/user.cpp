@@ -328,10 +328,10 @@ void user_state::recv_acks(const user_delivery& from,
 // -- the view of this user ----------------------------------------------------
 
 std::uint64_t user_state::view_version() const {
-  auto& versions = *services_->slots->versions;
+  auto& versions = *services_->slots->standing;
   auto channel = hash_of_channel(channel_type::person, uid_);
-  return versions.of(slot_of(hash_of_user(uid_)))
-         + versions.of(slot_of(channel));
+  return versions.version_of(slot_of(hash_of_user(uid_)))
+         + versions.version_of(slot_of(channel));
 }
 
 void user_state::fetch_view(int device_flag) {

@@ -135,13 +135,13 @@ groups_of_slots(std::uint32_t groups) {
 storage::applier_options
 applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
-                   std::shared_ptr<slot_versions> versions, metrics_ptr stats) {
+                   std::shared_ptr<standing> versions, metrics_ptr stats) {
   storage::applier_options x;
   x.config = config;
   x.state.path = config->node.data_dir + "/store.db";
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
-  x.versions = std::move(versions);
+  x.standing = std::move(versions);
   x.counters = std::move(stats);
   x.fatal = store_failed;
   return x;
@@ -233,7 +233,7 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
 void local_replicas::introduce(caf::actor_system& system,
                                const shared_options& config,
                                metrics_ptr stats) {
-  auto versions = std::make_shared<slot_versions>();
+  auto versions = std::make_shared<standing>();
   auto options = applier_options_of(config, report_, versions, stats);
   options.groups = group_of_slot_;
   options.writer = writer_;
@@ -259,7 +259,7 @@ void local_replicas::introduce(caf::actor_system& system,
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
   map->groups.assign(report_->replicas.size(), {host_, applier_});
-  map->versions = std::move(versions);
+  map->standing = std::move(versions);
   slots_ = std::move(map);
 }
 

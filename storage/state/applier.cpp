@@ -27,7 +27,7 @@ constexpr std::size_t journal_bytes_due = 8 << 20;
 } // namespace
 
 std::string validate(const applier_options& x) {
-  if (!x.report || !x.groups || !x.versions || !x.counters || !x.writer
+  if (!x.report || !x.groups || !x.standing || !x.counters || !x.writer
       || !x.fatal)
     return "report, groups, versions, counters, writer and fatal are needed";
   if (x.readers.empty())
@@ -149,7 +149,7 @@ bool applier_state::apply_items(std::size_t i, order_at& x) {
       return false;
     }
     for (auto slot : changed_slots_)
-      options_.versions->raise(slot);
+      options_.standing->raise(slot);
     stored += done->seq != 0 && !done->duplicate ? 1U : 0U;
     x.results.push_back(*done);
   }

@@ -3,6 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/standing.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/state/cut_scheduler.hpp"
 #include "storage/state/state_store.hpp"
@@ -30,7 +31,7 @@ struct applier_options {
   /// What the start of the store found; only read when the applier starts.
   std::shared_ptr<const start_report> report;
   std::shared_ptr<const group_map> groups;
-  std::shared_ptr<slot_versions> versions;
+  std::shared_ptr<jindou::standing> standing;
   metrics_ptr counters;
   log_writer_actor writer;
   std::vector<reader_actor> readers;

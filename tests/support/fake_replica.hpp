@@ -129,7 +129,7 @@ inline read_port::behavior_type fake_applier(read_port::pointer,
 inline slot_map_ptr fake_slots(caf::actor_system& sys,
                                const script_ptr& script) {
   auto res = std::make_shared<slot_map>();
-  res->versions = std::make_shared<slot_versions>();
+  res->standing = std::make_shared<standing>();
   for (slot_id s = 0; s < limits::slots; ++s)
     res->group_of[s] = initial_group_of(s, limits::data_groups);
   group_ports ports{sys.spawn(fake_host, script),

@@ -115,7 +115,7 @@ void small_node::spawn_applier(const std::string& folder) {
   applying.report = report_;
   applying.groups = std::make_shared<storage::group_map>(
     cluster::slot_table::initial(data_groups).groups_of_slots());
-  applying.versions = std::make_shared<slot_versions>();
+  applying.standing = std::make_shared<standing>();
   applying.counters = metrics_;
   applying.writer = writer_;
   applying.readers = readers_;

@@ -53,7 +53,7 @@ protected:
     storage::group_map groups{};
     groups.fill(group);
     res.groups = std::make_shared<const storage::group_map>(groups);
-    res.versions = versions;
+    res.standing = versions;
     res.counters = counters;
     res.writer = writer;
     res.readers = {reader};
@@ -156,7 +156,7 @@ protected:
 
   temp_folder folder;
   store_driver driver{folder.path()};
-  std::shared_ptr<slot_versions> versions = std::make_shared<slot_versions>();
+  std::shared_ptr<standing> versions = std::make_shared<standing>();
   metrics_ptr counters = std::make_shared<metrics>();
   applier_actor aut;
   log_writer_actor writer;
@@ -233,7 +233,7 @@ private:
     return {[world](const applied_ptr& x) {
       world->answers.push_back(x);
       world->versions_at_answer.push_back(
-        world->versions->of(world->watched_slot));
+        world->versions->version_of(world->watched_slot));
     }};
   }
 
