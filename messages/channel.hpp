@@ -8,6 +8,8 @@
 #include "messages/ids.hpp"
 #include "messages/reply.hpp"
 #include "messages/session.hpp"
+#include "messages/store.hpp"
+#include "messages/views.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -16,8 +18,11 @@
 #include <vector>
 
 /// What a CHANNEL accepts: batches of submits, orders that change its record
-/// or lists, requests for its history, and subscriptions of single sessions.
+/// or lists, requests for its history, subscriptions of single sessions, and
+/// what others have written to it.
 namespace jindou {
+
+struct push_content;
 
 /// One message on its way into a channel, and what became of it. Texts are
 /// views into the blocks of its batch.
@@ -28,7 +33,6 @@ struct submit_item {
   std::uint32_t expire = 0;
   std::string_view client_msg_no;
   std::string_view topic;
-  /// Passed on to receivers, not stored.
   std::string_view stream_no;
   /// Plain bytes, decrypted.
   std::string_view payload;
@@ -100,8 +104,43 @@ struct subscription {
   bool kept = false;
 };
 
-using channel_batch
-  = std::variant<submit_batch, channel_order, history_request, subscription>;
+/// Entries of one channel that the applier has carried out, in the order of the
+/// log. Those of a proposal of this very CHANNEL are left out if they stood
+/// together: its `applied_batch` comes in their place and says the same.
+struct channel_news {
+  channel_key channel;
+  /// Shape: one result for each entry.
+  std::vector<apply_item> entries;
+  std::vector<command::applied> results;
+  /// They change the record or the lists; else they are for receivers.
+  bool changes = false;
+  /// Somebody at this node may be a receiver, and it is no old news.
+  bool pushed = false;
+  /// The CHANNEL's own proposal that they are a part of, and the place of the
+  /// first in it. 0: somebody else's.
+  std::uint64_t request = 0;
+  std::size_t first = 0;
+  /// For a CHANNEL that lacks them: the lists at this point of the log, and the
+  /// version of their slot.
+  std::shared_ptr<const channel_view> lists;
+  std::uint64_t version = 0;
+  /// The applier waits while too many of these are about.
+  std::shared_ptr<const void> credit;
+};
+
+/// Messages that the log does not bring to their receivers at other nodes: they
+/// are not stored, or have receivers of their own.
+struct remote_push {
+  channel_key channel;
+  std::shared_ptr<push_content> content;
+  /// Instead of the subscribers, if not null.
+  std::shared_ptr<const std::vector<std::string>> receivers;
+  /// They were sent behind this message, and do not overtake it.
+  message_seq after = 0;
+};
+
+using channel_batch = std::variant<submit_batch, channel_order, history_request,
+                                   subscription, channel_news, remote_push>;
 
 /// Names the channel that is to work off `x`.
 inline const channel_key& channel_of(const channel_batch& x) {
@@ -111,6 +150,10 @@ inline const channel_key& channel_of(const channel_batch& x) {
     return submit->channel;
   if (auto* order = std::get_if<channel_order>(&x))
     return order->channel;
+  if (auto* news = std::get_if<channel_news>(&x))
+    return news->channel;
+  if (auto* push = std::get_if<remote_push>(&x))
+    return push->channel;
   return std::get<subscription>(x).channel;
 }
 
@@ -122,7 +165,8 @@ inline event_type event_of(const channel_batch& x) {
     return order->event;
   if (auto* what = std::get_if<subscription>(&x))
     return what->wanted ? event_type::sub : event_type::unsub;
-  return event_type::sync;
+  return std::holds_alternative<history_request>(x) ? event_type::sync
+                                                    : event_type::distribute;
 }
 
 using channel_delivery = delivery<channel_batch>;

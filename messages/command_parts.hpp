@@ -34,6 +34,10 @@ constexpr std::uint16_t sync_once = 4;
 constexpr std::uint16_t dup = 8;
 /// No duplicate check: the message came over HTTP or from the system.
 constexpr std::uint16_t no_duplicate_check = 16;
+/// Brought over from another server: pushed to nobody.
+constexpr std::uint16_t moved = 32;
+/// Not for the subscribers: it has receivers of its own, or none.
+constexpr std::uint16_t no_fan_out = 64;
 } // namespace append_flags
 
 /// Gives a message its place in a channel. Texts and payload are views into

@@ -112,6 +112,9 @@ public:
   /// Nothing is known of what it stands for: it need not stay for its idle
   /// time.
   std::atomic<bool> passing{false};
+  /// Of a channel: names the lists that it has, or that are on their way to it.
+  /// 0: none.
+  std::atomic<std::uint32_t> lists_mark{0};
   /// An operator holds the actor in front of its next event until then (steady
   /// clock, nanoseconds; 0: nobody does), but lets so many events pass.
   std::atomic<std::int64_t> held_until_ns{0};
