@@ -32,6 +32,8 @@ struct push_content {
   /// The id as the sender gave it.
   std::string channel_id;
   std::vector<push_item> items;
+  /// Sent at another node, which counts who is off line.
+  bool foreign = false;
 };
 
 /// Messages for one part of the receivers (events PushOnline, PushBatch and
