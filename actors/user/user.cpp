@@ -269,7 +269,8 @@ void user_state::close_session(const user_delivery& from) {
   auto began = steady_ns();
   auto& who = from.content.from;
   unsubscribe_all(who);
-  services_->sessions->remove(who);
+  if (services_->sessions->remove(who))
+    services_->report(*who, false);
   sessions_.remove(who);
   services_->conn_close.ended(from.arrived_ns(), began);
   // Nobody is left to serve. A uid that a stranger made up must not stay, but

@@ -16,6 +16,19 @@ bool user_services::is_visitor(std::string_view uid) const {
          && device_policy::is_visitor(uid, config->auth.visitors_suffix);
 }
 
+void user_services::report(const session& x, bool is_online) const {
+  if (!on_online)
+    return;
+  auto who = x.identity();
+  auto all = online.devices(who->uid);
+  auto alike = std::ranges::count(all, who->device_flag, &online_device::flag);
+  on_online({who->uid,
+             {x.id(), who->device_flag, who->level},
+             is_online,
+             static_cast<std::size_t>(alike),
+             all.size()});
+}
+
 void user_services::build_chains() {
   connect = std::make_shared<handler_chain<login>>(
     handler_chain<login>{event_type::connect, *stats,
@@ -95,6 +108,7 @@ step user_state::establish(login& x) {
   self.sessions_.add(session);
   self.services_->sessions->add(session);
   session->welcome(std::move(connack)); // whoever has it can be found
+  self.services_->report(*session, true);
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);

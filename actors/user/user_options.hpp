@@ -2,6 +2,7 @@
 
 #include "actors/handler_chain.hpp"
 #include "actors/inspection/traces.hpp"
+#include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/actors.hpp"
@@ -31,6 +32,11 @@ struct user_services {
   metrics_ptr stats;
   std::shared_ptr<id_generator> ids;
   std::shared_ptr<session_table> sessions;
+  /// The same and those of other nodes.
+  online_users online;
+  /// Hears of each log-in and its end, those of one uid in order; must not
+  /// block. May be empty.
+  std::function<void(const online_change&)> on_online;
   /// Wall clock, milliseconds since 1970: for what others read.
   std::function<std::int64_t()> now_ms;
   /// Milliseconds that never step: for rates, deadlines and intervals.
@@ -65,6 +71,9 @@ struct user_services {
 
   /// Says whether `uid` is a visitor, who may log in without a token.
   bool is_visitor(std::string_view uid) const;
+
+  /// Calls `on_online` for a session that has entered or left `sessions`.
+  void report(const session& x, bool is_online) const;
 
   /// SENDs of one user.
   rate send_rate() const {

@@ -100,9 +100,7 @@ actors::http::node_functions node::impl::node_functions_of() {
         proposer_->propose(hash_of_user(uid), std::move(commands),
                            std::move(answer));
       };
-  x.append_sessions = [this](std::string_view uid, auto& to) {
-    sessions_->append_sessions(uid, to);
-  };
+  x.online = online_;
   x.ready = [this] { return not_ready(); };
   x.healthy = [this] {
     return stopping_ ? std::string{"stopping"} : replicas_->broken();

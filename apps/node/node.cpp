@@ -125,6 +125,7 @@ actors::user_services node::impl::user_services_of() {
   x.stats = stats_;
   x.ids = ids_;
   x.sessions = sessions_;
+  x.online = online_;
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();

@@ -92,6 +92,8 @@ private:
   std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();
+  /// Knows the other nodes before the pools are built.
+  actors::online_users online_{sessions_};
   /// Shared with channels, which may still run when this lets go.
   std::shared_ptr<actors::pusher_pool> pushers_;
   std::shared_ptr<actors::system_accounts> accounts_

@@ -2,6 +2,7 @@
 
 #include "actors/http/server/http_listener.hpp"
 #include "actors/inspection/traces.hpp"
+#include "actors/presence/online_users.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/channel.hpp"
 #include "messages/session.hpp"
@@ -63,9 +64,7 @@ struct node_functions {
   std::function<void(const std::string& uid, std::vector<command::any>,
                      reply_ptr<std::vector<command::applied>>)>
     propose_for_user;
-  /// Appends the established sessions of a user to a list.
-  std::function<void(std::string_view uid, std::vector<session_ptr>& to)>
-    append_sessions;
+  online_users online;
   /// Returns why the node may not take traffic; empty: it may.
   std::function<std::string()> ready;
   /// The same for `/health`, which does not mind a full disk.

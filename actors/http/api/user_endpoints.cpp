@@ -68,22 +68,18 @@ http_answer online_status(const http_call& call) {
     return failure(uids.error().text);
   if (uids->empty())
     return {200, ok_json()};
-  // Each uid once, so that the answer has at most the sessions of this node.
+  // Each uid once, so that the answer has at most the sessions there are.
   std::unordered_set<std::string_view> seen;
   std::vector<std::string> devices;
-  std::vector<session_ptr> sessions;
   for (const auto& uid : *uids) {
     if (!seen.insert(uid).second)
       continue;
-    sessions.clear();
-    call.options.node.append_sessions(uid, sessions);
-    for (const auto& x : sessions)
-      if (auto who = x->identity())
-        devices.push_back(json_object{}
-                            .text("uid", uid)
-                            .number("device_flag", who->device_flag)
-                            .number("online", 1)
-                            .end());
+    for (auto x : call.options.node.online.devices(uid))
+      devices.push_back(json_object{}
+                          .text("uid", uid)
+                          .number("device_flag", x.flag)
+                          .number("online", 1)
+                          .end());
   }
   return {200, json_array(devices, std::identity{})};
 }

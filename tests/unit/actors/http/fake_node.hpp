@@ -56,10 +56,8 @@ public:
           else
             answer->answer(proposal_error);
         };
-    out.append_sessions
-      = [this](std::string_view uid, std::vector<session_ptr>& to) {
-          sessions.append_sessions(uid, to);
-        };
+    out.online
+      = actors::online_users{{std::shared_ptr<void>{}, &sessions}, nullptr};
     out.ready = [] { return std::string{}; };
     out.healthy = out.ready;
     return out;

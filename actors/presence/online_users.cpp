@@ -1,0 +1,80 @@
+#include "actors/presence/online_users.hpp"
+
+#include "actors/session/session_table.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Shape: who is in the table has an identity.
+online_device online_device_of(const session& x) {
+  auto who = x.identity();
+  return {x.id(), who->device_flag, who->level};
+}
+
+} // namespace
+
+online_users::online_users() : own_(std::make_shared<session_table>()) {
+  // nop
+}
+
+online_users::online_users(std::shared_ptr<const session_table> own,
+                           std::shared_ptr<remote_sessions> others)
+    : own_(std::move(own)), others_(std::move(others)) {
+  // nop
+}
+
+std::vector<online_device> online_users::devices(std::string_view uid) const {
+  std::vector<session_ptr> sessions;
+  own_->append_sessions(uid, sessions);
+  std::vector<online_device> res;
+  res.reserve(sessions.size());
+  for (auto& x : sessions)
+    res.push_back(online_device_of(*x));
+  if (others_)
+    others_->append_devices(uid, res);
+  return res;
+}
+
+bool online_users::has_master(std::string_view uid) const {
+  return std::ranges::any_of(
+    devices(uid), [](auto& x) { return x.level == device_level::master; });
+}
+
+std::vector<node_id> online_users::other_nodes(std::string_view uid) const {
+  std::vector<online_device> found;
+  if (others_)
+    others_->append_devices(uid, found);
+  std::vector<node_id> res;
+  for (auto& x : found)
+    if (std::ranges::find(res, x.node()) == res.end())
+      res.push_back(x.node());
+  return res;
+}
+
+std::vector<online_session>
+online_users::page_of_others(const online_session& after,
+                             std::size_t limit) const {
+  return others_ ? others_->page(after, limit) : std::vector<online_session>{};
+}
+
+void online_users::kick(kick_order x, reply_ptr<void> done) const {
+  kick_here(x);
+  if (others_)
+    others_->kick(std::move(x), std::move(done));
+  else
+    done->answer({});
+}
+
+void online_users::kick_here(const kick_order& x) const {
+  std::vector<session_ptr> sessions;
+  own_->append_sessions(x.uid, sessions);
+  for (auto& one : sessions)
+    if (x.names(online_device_of(*one)))
+      one->close(x.why, x.text, x.linger);
+}
+
+} // namespace jindou::actors
