@@ -35,6 +35,8 @@ std::string_view to_string(errc e) {
     return "not_found";
   case errc::invalid_argument:
     return "invalid_argument";
+  case errc::vetoed:
+    return "vetoed";
   case errc::busy:
     return "busy";
   case errc::lost:

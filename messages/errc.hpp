@@ -42,6 +42,8 @@ enum class errc : std::uint8_t {
   not_found,
   /// A request has a missing or wrong field.
   invalid_argument,
+  /// The back end was asked and has refused the message.
+  vetoed,
 
   // -- the pools
   // -----------------------------------------------------------------

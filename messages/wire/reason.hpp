@@ -16,6 +16,7 @@ enum class reason : std::uint8_t {
   channel_not_exist = 5,
   msg_key_error = 8,
   payload_decode_error = 9,
+  not_allow_send = 11,
   connect_kick = 12,
   not_in_whitelist = 13,
   system_error = 15,
@@ -44,6 +45,8 @@ constexpr reason reason_of(errc e) {
     return reason::ban;
   case errc::send_banned:
     return reason::send_ban;
+  case errc::vetoed:
+    return reason::not_allow_send;
   case errc::disbanded:
     return reason::disband;
   case errc::denied:
