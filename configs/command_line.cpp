@@ -58,6 +58,8 @@ public:
   std::optional<ending> finish() {
     if (!pending_.empty())
       return needs_value(pending_);
+    if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
+      return wrong_usage("--alone goes with --restore-from");
     if (asked.maintenance.backup_to.empty()
         || asked.maintenance.restore_from.empty())
       return std::nullopt;
@@ -97,6 +99,8 @@ private:
       asked.check = true;
     else if (name == "dump-config")
       asked.dump = true;
+    else if (name == "alone")
+      asked.maintenance.alone = true;
     else if (directory_of(name) != nullptr)
       pending_ = name; // a blank instead of '=' will do
     else

@@ -35,6 +35,7 @@ A node of the instant-messaging server jindou.
   --backup-to DIR      have the running node copy its store into DIR, which
                        must be empty or not there, and exit
   --restore-from DIR   make node.data-dir from such a copy, and exit
+  --alone              with it: the copy of a member becomes a node alone
 
 examples:
   jindou-node --config-file=configs/single.conf

@@ -1,6 +1,7 @@
 #include "configs/options.hpp"
 
 #include "configs/address.hpp"
+#include "messages/peer_address.hpp"
 #include "messages/visible_text.hpp"
 
 #include <algorithm>
@@ -73,24 +74,53 @@ verdict check_section(const option_sections::monitor& x) {
   return listens_at("monitor.addr", x.addr);
 }
 
+/// Certificate, key and CA, each with the name of its option.
+using mutual_tls = std::array<std::pair<const char*, std::string_view>, 3>;
+
+/// All of them, or none if `local`.
+verdict has_all(const mutual_tls& files, bool local, const std::string& user) {
+  auto given = [](auto& file) { return !file.second.empty(); };
+  if (local && std::none_of(files.begin(), files.end(), given))
+    return {};
+  for (auto& file : files)
+    if (!given(file))
+      return about(file.first, "must be given for TLS, which " + user
+                                 + " needs beyond this machine");
+  return {};
+}
+
 verdict check_section(const option_sections::inspection& x) {
   if (auto good = may_listen_at("inspection.addr", x.addr);
       !good || x.addr.empty())
     return good;
-  const std::array<std::pair<const char*, const std::string*>, 3> files{{
-    {"inspection.cert-file", &x.cert_file},
-    {"inspection.key-file", &x.key_file},
-    {"inspection.ca-file", &x.ca_file},
-  }};
-  auto given = [](auto& file) { return !file.second->empty(); };
-  if (is_loopback(*parse_address(x.addr))
-      && std::none_of(files.begin(), files.end(), given))
-    return {};
-  for (auto& file : files)
-    if (!given(file))
-      return about(file.first, "must be given for TLS, which inspection.addr "
-                               "needs beyond this machine");
-  return {};
+  return has_all({{{"inspection.cert-file", x.cert_file},
+                   {"inspection.key-file", x.key_file},
+                   {"inspection.ca-file", x.ca_file}}},
+                 is_loopback(*parse_address(x.addr)), "inspection.addr");
+}
+
+verdict check_section(const option_sections::cluster& x, node_id self) {
+  auto all = peer::parse_members(x.members);
+  if (!all)
+    return about("cluster.members", all.error());
+  if (!all->empty()
+      && std::ranges::count(*all, self, &peer::address::node) == 0)
+    return about("cluster.members",
+                 "must list this node: node.id is " + std::to_string(self));
+  if (auto good = may_listen_at("cluster.listen-addr", x.listen_addr);
+      !good || all->size() < 2)
+    return good;
+  if (x.id.empty())
+    return about("cluster.id",
+                 "must be given with cluster.members: any name, the same on "
+                 "all nodes; a store that has another one will say which");
+  auto listener = parse_address(x.listen_addr);
+  return has_all({{{"cluster.tls-cert-file", x.tls_cert_file},
+                   {"cluster.tls-key-file", x.tls_key_file},
+                   {"cluster.tls-ca-file", x.tls_ca_file}}},
+                 std::ranges::all_of(*all, peer::is_loopback)
+                   && (!listener || is_loopback(*listener)),
+                 "a cluster");
 }
 
 verdict check_section(const option_sections::message_retry& x) {
@@ -139,7 +169,8 @@ std::string to_string(const config_error& x) {
 
 result<void, config_error> validate(const options& x) {
   for (auto& found :
-       {check_section(x.node), check_section(x.gateway), check_section(x.http),
+       {check_section(x.node), check_section(x.cluster, x.node.id),
+        check_section(x.gateway), check_section(x.http),
         check_section(x.monitor), check_section(x.inspection),
         check_section(x.message_retry), check_section(x.storage)})
     if (!found)

@@ -16,6 +16,8 @@ using option_sections::duration;
 struct maintenance_options {
   std::string backup_to;
   std::string restore_from;
+  /// What is restored becomes a new cluster of one.
+  bool alone = false;
 };
 
 /// Everything the program can be told.

@@ -161,13 +161,15 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
 
 result<std::unique_ptr<local_replicas>, start_error>
 local_replicas::open(caf::actor_system& system, const shared_options& config,
-                     metrics_ptr stats) {
+                     metrics_ptr stats,
+                     std::shared_ptr<cluster::link::hub_port> peers) {
   auto report = std::make_shared<storage::start_report>();
   auto store_options = store_options_of(config);
   auto store = storage::log_store::open(store_options, *report);
   if (!store)
     return store_fault(store_options.dir, store.error());
   std::unique_ptr<local_replicas> x{new local_replicas};
+  x->peers_ = std::move(peers);
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));

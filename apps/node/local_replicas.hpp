@@ -2,6 +2,7 @@
 
 #include "apps/node/backup_runner.hpp"
 #include "apps/node/start_error.hpp"
+#include "cluster/link/hub_port.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
 #include "messages/id_generator.hpp"
@@ -39,7 +40,7 @@ public:
   /// ready.
   static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const shared_options& config,
-       metrics_ptr stats);
+       metrics_ptr stats, std::shared_ptr<cluster::link::hub_port> peers);
 
   const slot_map_ptr& slots() const {
     return slots_;
@@ -123,6 +124,8 @@ private:
   std::shared_ptr<cluster::host_status> status_;
   std::shared_ptr<storage::store_health> health_;
   std::shared_ptr<storage::damage_list> damage_;
+  /// Null on a node alone.
+  std::shared_ptr<cluster::link::hub_port> peers_;
   slot_map_ptr slots_;
   raft_host_actor host_;
   applier_actor applier_;

@@ -78,7 +78,7 @@ void node::impl::look_at_open_files() {
 
 result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
-  auto replicas = local_replicas::open(*system_, config_, stats_);
+  auto replicas = local_replicas::open(*system_, config_, stats_, peers_);
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);

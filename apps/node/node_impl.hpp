@@ -18,10 +18,12 @@
 #include "apps/node/scheduler_probe.hpp"
 #include "apps/node/secret_file.hpp"
 #include "apps/node/sweeper.hpp"
+#include "cluster/link/hub_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
 #include "configs/version.hpp"
 #include "messages/hash.hpp"
+#include "messages/peer_address.hpp"
 #include "messages/type_ids.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -87,6 +89,11 @@ private:
     = std::make_shared<actors::inspection::traces>(
       config_->inspection.trace_bytes_max);
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
+  /// Null on a node alone.
+  std::shared_ptr<cluster::link::hub_port> peers_
+    = peer::member_ids(config_->cluster.members).empty()
+        ? nullptr
+        : std::make_shared<cluster::link::hub_port>();
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<id_generator> ids_;

@@ -26,6 +26,7 @@ export class NodeProcess {
   constructor(options = []) {
     this.options = options;
     this.env = {};
+    this.program = join(binFolder, 'jindou-node');
     /** What /readyz answers after a start; undefined: nobody asks. */
     this.readyStatus = 200;
     this.dataFolder = mkdtempSync(join(tmpdir(), 'jindou-e2e-'));
@@ -42,7 +43,7 @@ export class NodeProcess {
   async run() {
     this.output = '';
     this.exit = undefined;
-    this.child = spawn(join(binFolder, 'jindou-node'), [
+    this.child = spawn(this.program, [
       `--node.data-dir=${this.dataFolder}`,
       '--gateway.tcp-addr=127.0.0.1:0',
       '--gateway.ws-addr=127.0.0.1:0',
@@ -118,7 +119,7 @@ export class NodeProcess {
   /** Stops if need be and removes the data. */
   async discard() {
     try {
-      if (this.exit === undefined)
+      if (this.child && this.exit === undefined)
         await this.stop();
     } finally {
       rmSync(this.dataFolder, { recursive: true, force: true });

@@ -42,7 +42,7 @@ protected:
     config_.add_error_category(caf::atom("jindou"), render_errc);
     system_.emplace(config_);
     auto opened
-      = local_replicas::open(*system_, shared_options{options_}, stats_);
+      = local_replicas::open(*system_, shared_options{options_}, stats_, {});
     EXPECT_TRUE(opened);
     replicas_ = *std::move(opened);
     services_->slots = replicas_->slots();

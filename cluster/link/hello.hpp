@@ -1,0 +1,64 @@
+#pragma once
+
+#include "messages/bytes.hpp"
+#include "messages/ids.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou::cluster::link {
+
+/// Of all that nodes say to each other.
+constexpr std::uint16_t protocol = 1;
+
+/// What a node says of itself first on every connection.
+struct hello {
+  struct group {
+    std::uint64_t replica = 0;
+    /// The replica that is known here as the voter on the greeted node; or 0.
+    std::uint64_t yours = 0;
+    /// Of the membership in force: 0 at a guest, 1 until the founding.
+    std::uint8_t voters = 0;
+
+    bool operator==(const group&) const = default;
+  };
+
+  std::uint16_t protocol_min = protocol, protocol_max = protocol;
+  node_id node = 0;
+  /// Whom it means to greet. Filled in by the hub.
+  node_id to = 0;
+  std::string cluster_id;
+  /// Names the data directory.
+  std::string data_uuid;
+  std::uint64_t boot = 0;
+  /// Random; tells two processes apart that run on copies of one directory.
+  std::uint64_t process = 0;
+  /// A hash of the manager token; empty: it asks for none.
+  std::string token_hash;
+  /// As configured; the first founds.
+  std::vector<node_id> members;
+  /// Its log cannot be replayed from the first entry.
+  bool hands_out_copies = false;
+  /// Its store has not had an entry yet.
+  bool blank = false;
+  /// By id.
+  std::vector<group> groups;
+
+  bool operator==(const hello&) const = default;
+};
+
+byte_vector encode(const hello& x);
+
+/// Shape: of one without a common protocol only that and `node` are read.
+std::optional<hello> decode_hello(byte_span bytes);
+
+/// Returns why two nodes must not be linked, the same words on both; or "".
+std::string objection(const hello& a, const hello& b);
+
+/// Says whether `own` takes itself for the sole voter of a group that `other`
+/// knows to be founded: whatever it acknowledges would be lost.
+bool is_rolled_back(const hello& own, const hello& other);
+
+} // namespace jindou::cluster::link

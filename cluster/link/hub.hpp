@@ -1,0 +1,107 @@
+#pragma once
+
+#include "cluster/link/bounds.hpp"
+#include "cluster/link/hello.hpp"
+#include "messages/peer.hpp"
+#include "messages/peer_status.hpp"
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace jindou::cluster::link {
+
+class peer_link;
+
+/// Names an ordered stream of frames; chosen by the network, never twice.
+using connection = std::uint64_t;
+
+/// What has become of a link, for the log.
+struct notice {
+  /// After `rolled_back` the process must end.
+  enum class kind : std::uint8_t { up, down, refused, rolled_back };
+  notice::kind what = kind::up;
+  /// 0: it has not said who it is.
+  node_id node = 0;
+  connection on = 0;
+  std::string why = {};
+};
+
+struct hub_options {
+  node_id self = 0;
+  std::vector<node_id> members;
+  /// What this node is now, as told to that one.
+  std::function<hello(node_id)> greeting;
+  /// By service; what comes for one without functions is dropped.
+  std::array<peer::receiver, peer::service_count> receivers;
+  /// The way out. Neither may call the hub. `close` comes behind the last frame
+  /// of a connection, also of one that the hub has heard to be closed.
+  std::function<void(connection, std::string frame)> write;
+  std::function<void(connection)> close;
+  std::function<void(const notice&)> note = [](const notice&) {};
+  /// Asks for a `flush`, from the thread that has worked much off. Without it
+  /// that credit returns with the next one.
+  std::function<void()> wake = [] {};
+  link::bounds bounds;
+};
+
+/// The links of one node: greets, refuses, and carries parcels with credit.
+/// No socket, clock or thread. A turn is any inputs, then `flush`. Receivers
+/// may call `send`. Of two nodes the one with the higher id dials.
+class hub {
+public:
+  explicit hub(hub_options options);
+  hub(const hub&) = delete;
+  ~hub();
+
+  /// This node has reached the address of `node`.
+  void dialled(connection on, node_id node);
+  /// It has not, and `status` shall say why.
+  void unreachable(node_id node, std::string why);
+  /// Somebody has reached this node.
+  void accepted(connection on);
+  void received(connection on, const shared_bytes& frame);
+  void closed(connection on, const std::string& why);
+
+  void send(std::vector<peer::parcel> parcels);
+
+  /// Every `tick_interval`.
+  void tick();
+
+  /// Writes what has gathered: mostly one frame for each peer.
+  void flush();
+
+  peer::hub_status status() const;
+
+private:
+  /// A connection from its start on.
+  struct stream {
+    /// Whom it should reach, or who has greeted on it.
+    node_id node = 0;
+    bool dialled = false;
+    std::uint32_t silent_ticks = 0;
+    /// From the moment in which this side accepts the greeting.
+    peer_link* link = nullptr;
+  };
+
+  peer_link* link_to(node_id node) const;
+  hello greeting_for(node_id node) const;
+  void on_hello(connection on, stream& from, byte_span body);
+  void on_welcome(connection on, peer_link& link);
+  void on_records(connection on, peer_link& link, const shared_bytes& body);
+  void refuse(connection on, const std::string& why);
+  void tell(const peer_link& link) const;
+
+  hub_options options_;
+  std::map<connection, stream> streams_;
+  std::vector<std::unique_ptr<peer_link>> links_;
+  std::uint64_t epochs_ = 0;
+  std::uint64_t refused_ = 0;
+  bool sent_ = false;
+};
+
+} // namespace jindou::cluster::link
