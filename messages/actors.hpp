@@ -162,7 +162,9 @@ using flush_result_ptr = std::shared_ptr<const flush_result>;
 
 namespace storage {
 struct cut_work; // what the applier hands the log writer; see storage/
+struct read_entries;
 } // namespace storage
+using read_entries_ptr = std::shared_ptr<const storage::read_entries>;
 using cut_work_ptr = std::shared_ptr<const storage::cut_work>;
 
 /// The way into the log of a group, whoever leads it.
@@ -221,6 +223,8 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<apply_order_ptr>,
   // Hears from the log writer that a cut is durable.
   caf::reacts_to<cut_work_ptr>,
+  // Resolves indexes to positions and lets a READER fetch the entries.
+  caf::reacts_to<fetch_entries_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
   // INTERNAL: looks which replica is due for a cut or a fold.
@@ -231,7 +235,7 @@ using applier_actor = caf::typed_actor<
 /// Reads stored rows by position. Detached, a few of them.
 using reader_actor = caf::typed_actor<
   // Reads, checks and answers.
-  caf::reacts_to<read_rows_ptr>,
+  caf::reacts_to<read_rows_ptr>, caf::reacts_to<read_entries_ptr>,
   // Looks through records and tells the APPLIER.
   caf::reacts_to<search_own_ptr>>
   // Conforms to the STATUS protocol.
@@ -317,6 +321,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::history_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_rows_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_entries_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_entries_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::search_own_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::channel_fetched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::person_fetched)

@@ -10,7 +10,8 @@
 // Bodies of all commands but append_message: version u8, then their `fields`.
 // A number has the size of its type; a flag, a list and what is `up_to` a last
 // value are u8; a name is u16 length + bytes, a value u32 length + bytes, a
-// channel u8 type + name, names are u16 count + names.
+// channel u8 type + name, names are u16 count + names. A `trailing` u64 is left
+// out where it is 0, so that bodies from before it stay valid.
 
 namespace jindou::command {
 
@@ -37,6 +38,10 @@ public:
   writer& up_to(T x, T /*last*/) {
     static_assert(sizeof(T) == 1);
     return number(static_cast<std::uint8_t>(x));
+  }
+
+  writer& trailing(std::uint64_t x) {
+    return x == 0 ? *this : number(x);
   }
 
   writer& flag(bool x) {
@@ -150,6 +155,15 @@ public:
     if (found > static_cast<std::uint8_t>(last))
       in_.refuse();
     x = static_cast<T>(found);
+    return *this;
+  }
+
+  body_reader& trailing(std::uint64_t& x) {
+    if (in_.left() == 0)
+      return *this;
+    number(x);
+    if (x == 0)
+      in_.refuse();
     return *this;
   }
 

@@ -68,9 +68,14 @@ struct members_add {
   command::list list = command::list::subscriber;
   bool reset = false;
   std::vector<std::string> uids;
+  /// Names a reset of many commands, in each of them; 0: this one stands alone.
+  /// Behind another reset of the list the rest is refused with `not_found`:
+  /// two nodes that replace one list at once would leave a mixture.
+  std::uint64_t reset_id = 0;
 
   static void fields(auto& x, auto& f) {
     f.channel(x.channel).list(x.list).flag(x.reset).names(x.uids);
+    f.trailing(x.reset_id);
   }
 
   bool operator==(const members_add&) const = default;

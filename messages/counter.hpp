@@ -66,6 +66,7 @@ enum class counter : std::uint8_t {
   cuts,
   fold_steps,
   history_reads,
+  messages_repaired,
   webhook_requests,
   webhook_requests_failed,
   webhook_reports,

@@ -90,6 +90,8 @@ constexpr std::array<counter_info, counters> infos{{
   {"jindou_cuts_total", "Cuts written."},
   {"jindou_fold_steps_total", "Fold steps written."},
   {"jindou_history_reads_total", "History reads answered."},
+  {"jindou_messages_repaired_total",
+   "Damaged messages fetched anew from another member."},
   {"jindou_webhook_requests_total",
    "Requests to the back end that have ended."},
   {"jindou_webhook_requests_failed_total",

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/ids.hpp"
+#include "messages/mutant.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -48,6 +49,7 @@ struct proposal_marks {
     auto x = proposal_number::of(packed);
     auto mark = of(x.node);
     auto next = x.boot == mark.boot ? mark.count + 1 : 1;
+    JINDOU_MUTANT_POINT("any-higher-number", next = std::max(next, x.count));
     if (x.boot < mark.boot || x.count != next)
       return false;
     auto at = std::lower_bound(last.begin(), last.end(), mark.packed());

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/bytes.hpp"
+#include "messages/duplicate_window.hpp"
 #include "messages/ids.hpp"
 #include "messages/proposal_marks.hpp"
 #include "messages/record.hpp"
@@ -65,6 +66,7 @@ struct restored {
   hard_state hs;
   log_index first_index = 1; // entry at or below this is given by the snapshot
   term_t first_term = 1;
+  /// In force at `applied`; a guest has none.
   membership first_members;
   log_index last = 1;
   std::vector<term_run> terms;
@@ -73,6 +75,9 @@ struct restored {
   std::uint64_t log_time = 0;
   /// As of `applied`.
   proposal_marks marks = {};
+  duplicate_window window = {};
+  /// The highest id that a leader has given to a stored message; 0: unknown.
+  message_id last_id = 0;
 };
 
 } // namespace jindou::raft

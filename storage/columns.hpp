@@ -70,6 +70,8 @@ misread read_row(const statement& from, Row& to) {
       x = from.bytes(i);
     else if constexpr (std::is_same_v<T, raft::membership>)
       take(raft::decode_membership(from.blob(i)), x);
+    else if constexpr (std::is_same_v<T, proposal_marks>)
+      take(decode_marks(from.blob(i)), x);
     else
       take(decode_terms(from.blob(i)), x);
   });

@@ -23,6 +23,8 @@ constexpr std::array all_migrations{
   migration{3, 14,
             "INSERT INTO store_meta(name, value) "
             "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
+  // Numbers of proposals, the duplicate window and resets of lists as state.
+  migration{4, 14},
 };
 
 static_assert(std::ssize(all_migrations) == version);

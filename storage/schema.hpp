@@ -14,7 +14,7 @@ namespace jindou::storage::schema {
 constexpr std::int64_t application_id = 0x6a646f75;
 
 /// What this program writes; earlier programs must not open the file.
-constexpr std::int64_t version = 4;
+constexpr std::int64_t version = 5;
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {

@@ -1,6 +1,8 @@
 #include "storage/work.hpp"
 
 #include "messages/little_endian.hpp"
+#include "messages/membership.hpp"
+#include "messages/mutant.hpp"
 
 namespace jindou::storage {
 
@@ -38,8 +40,20 @@ std::string_view to_string(fault f) {
     return "threw";
   case fault::gone:
     return "gone";
+  case fault::membership:
+    return "membership";
   }
   return "undefined";
+}
+
+raft::membership replica_start::members() const {
+  auto res = cut.members;
+  for (const auto& x : tail)
+    if (x.entry.kind == record::kind::membership)
+      if (auto found
+          = raft::decode_membership(record::body_of(x.entry.bytes.span())))
+        res = *std::move(found);
+  return res;
 }
 
 raft::restored restored_of(const replica_start& x) {
@@ -49,7 +63,12 @@ raft::restored restored_of(const replica_start& x) {
   res.hs = x.row.hard_state;
   res.first_index = x.row.first_index;
   res.first_term = x.row.first_term;
-  res.first_members = x.row.first_members;
+  res.first_members = x.cut.members;
+  JINDOU_MUTANT_POINT("members-from-row",
+                      res.first_members = x.row.first_members);
+  res.last_id = x.cut.last_id;
+  res.marks = x.cut.marks;
+  res.window = x.cut.window;
   res.applied = x.cut.applied;
   res.last = x.cut.applied;
   res.log_time = x.cut.log_time;
@@ -85,6 +104,31 @@ jindou::result<std::vector<raft::term_run>> decode_terms(byte_span bytes) {
     res.push_back({first, in.number<raft::term_t>()});
   }
   if (!in.done())
+    return errc::corrupt;
+  return res;
+}
+
+byte_vector encode(const proposal_marks& x) {
+  byte_vector res;
+  for (auto packed : x.last)
+    append_le(res, packed);
+  if (!res.empty())
+    append_le(res, record::crc32c(res));
+  return res;
+}
+
+jindou::result<proposal_marks> decode_marks(byte_span bytes) {
+  proposal_marks res;
+  le_reader in{bytes};
+  node_id least = 0;
+  while (in.left() >= sizeof(std::uint64_t)) {
+    auto x = proposal_number::of(in.number<std::uint64_t>());
+    if (x.node < least || x.count == 0)
+      return errc::corrupt;
+    least = x.node + 1;
+    res.last.push_back(x.packed());
+  }
+  if (as_text(encode(res)) != as_text(bytes))
     return errc::corrupt;
   return res;
 }

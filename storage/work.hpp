@@ -26,7 +26,7 @@ using chan_t = std::uint32_t;
 /// What went wrong below. `full` is survivable before a commit; every other
 /// fault of a write ends the process. `no_memory`, `locked` and `threw` (a
 /// handler did) are not the disk's; `gone` says that a store is not where it
-/// was.
+/// was, `membership` that it does not fit the list of members.
 enum class fault : std::uint8_t {
   none,
   full,
@@ -41,6 +41,7 @@ enum class fault : std::uint8_t {
   no_memory,
   threw,
   gone,
+  membership,
 };
 
 std::string_view to_string(fault f);
@@ -241,6 +242,12 @@ struct replica_row {
   friend bool operator==(const replica_row&, const replica_row&) = default;
 };
 
+/// Values of `cut_row::apply_schema`: whether the log, applied from its first
+/// entry, gives the state. Not where options and rules of the time have decided
+/// what is a duplicate: then another node must begin with a copy.
+constexpr std::uint32_t state_by_copy = 1;
+constexpr std::uint32_t state_by_log = 2;
+
 /// A row of `cut`.
 struct cut_row {
   rep_t rep = 0;
@@ -249,7 +256,7 @@ struct cut_row {
   raft::term_t applied_term = 1;
   std::uint64_t digest = 0;
   std::uint64_t log_time = 0;
-  std::uint32_t apply_schema = 1;
+  std::uint32_t apply_schema = state_by_copy;
   std::uint32_t feature_level = 1;
   raft::membership members;
   std::vector<raft::term_run> terms;
@@ -261,6 +268,9 @@ struct cut_row {
   raft::log_index hook_cursor = 0;
   /// Open block of channel 0; empty = no entry yet.
   byte_vector log_block;
+  proposal_marks marks;
+  duplicate_window window = duplicate_window::none();
+  message_id last_id = 0;
 
   static constexpr auto in = table::cut;
 
@@ -281,6 +291,11 @@ struct cut_row {
     f({"keep_from", 0, index_max}, x.keep_from);
     f({"hook_cursor", 0, index_max}, x.hook_cursor);
     f({"log_block"}, x.log_block);
+    f({.name = "marks", .since = 5}, x.marks);
+    f({"dd_records", 0, duplicate_window::records_end, 5},
+      x.window.records_max);
+    f({"dd_age", 0, UINT32_MAX, 5}, x.window.age_s_max);
+    f({.name = "last_id", .since = 5}, x.last_id);
   }
 
   friend bool operator==(const cut_row&, const cut_row&) = default;
@@ -311,6 +326,13 @@ struct replica_start {
   bool healthy() const {
     return quarantine_reason.empty() && row.state == replica_state::active;
   }
+
+  raft::log_index last() const {
+    return cut.applied + tail.size();
+  }
+
+  /// Returns the newest members of cut and tail; a guest has none.
+  raft::membership members() const;
 };
 
 /// What a start found and how long it took.
@@ -349,5 +371,9 @@ constexpr std::int64_t number(std::uint64_t x) {
 /// Term runs as a blob: version u8, n u32, then per run first u64, term u64.
 byte_vector encode(const std::vector<raft::term_run>& x);
 jindou::result<std::vector<raft::term_run>> decode_terms(byte_span bytes);
+
+/// Marks as a blob: each one u64, then crc32c u32; nothing if there are none.
+byte_vector encode(const proposal_marks& x);
+jindou::result<proposal_marks> decode_marks(byte_span bytes);
 
 } // namespace jindou::storage

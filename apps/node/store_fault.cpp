@@ -34,6 +34,7 @@ std::string_view advice(fault what) {
     return "give the process more memory";
   case fault::none:
   case fault::gone: // says so itself
+  case fault::membership:
   case fault::not_found:
   case fault::threw:
     return {};

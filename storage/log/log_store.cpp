@@ -183,6 +183,7 @@ result<flush_report> log_store::flush(const write_batch& batch) {
     done = tx->commit();
   if (!done) {
     inner_->rolled_back();
+    JINDOU_MUTANT_POINT("fsync-retried", return error{fault::full, 0, 0, ""});
     return done.error();
   }
   inner_->committed(batch);
@@ -378,6 +379,8 @@ result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {
   if (!due)
     return std::optional<checkpoint_state>{};
   auto done = inner_->db.checkpoint(*due);
+  JINDOU_MUTANT_POINT("fsync-retried",
+                      if (!done) done = inner_->db.checkpoint(*due));
   JINDOU_MUTANT_POINT("checkpoint-ignored",
                       return std::optional<checkpoint_state>{});
   if (!done)

@@ -1,6 +1,8 @@
 #include "storage/log/reader.hpp"
 
 #include "messages/command_parts.hpp"
+#include "messages/raft_host.hpp"
+#include "storage/state/state.hpp"
 
 #include <algorithm>
 
@@ -100,6 +102,50 @@ reader::records(std::span<const position> positions, std::size_t bytes_max) {
   res.reserve(windows.size());
   for (auto& w : windows)
     res.emplace_back(block, block->data() + w.at, w.size);
+  return res;
+}
+
+result<raft::entry> reader::entry_at(position pos, group_id group,
+                                     raft::log_index index,
+                                     damage_list& damage) {
+  auto found = row_.bind(pos).step();
+  if (!found)
+    return found.error();
+  auto bytes = *found ? row_.bytes(0) : byte_vector{};
+  row_.reset();
+  auto h = record::read(bytes);
+  if (h && h->group == group && h->index == index)
+    return raft::entry{index, h->term, h->kind, shared_bytes{std::move(bytes)}};
+  auto what
+    = "entry " + std::to_string(index) + " of group " + std::to_string(group);
+  damage.add({table::log, number(pos), what});
+  return damaged(std::move(what));
+}
+
+result<stored_entries> reader::entries(const entry_places& at,
+                                       std::size_t bytes, damage_list& damage) {
+  auto tx = transaction::begin(db_, transaction::kind::read);
+  if (!tx)
+    return tx.error();
+  stored_entries res{at.term_before, {}};
+  if (res.term_before == 0) {
+    auto before = entry_at(at.before, at.group, at.first - 1, damage);
+    if (!before)
+      return before.error();
+    res.term_before = before->term;
+  }
+  std::size_t sum = 0;
+  for (auto pos : at.positions) {
+    auto x = entry_at(pos, at.group, at.first + res.entries.size(), damage);
+    if (!x && (res.entries.empty() || !is_damage(x.error())))
+      return x.error();
+    if (!x || (sum != 0 && sum + x->bytes.size() > bytes))
+      break;
+    sum += x->bytes.size();
+    res.entries.push_back(*std::move(x));
+  }
+  if (auto done = tx->commit(); !done)
+    return done.error();
   return res;
 }
 

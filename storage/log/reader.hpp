@@ -1,12 +1,18 @@
 #pragma once
 
 #include "messages/record.hpp"
+#include "storage/entry_places.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/start/store_start.hpp"
 
 #include <map>
 #include <span>
 #include <string_view>
 #include <vector>
+
+namespace jindou {
+struct stored_entries;
+} // namespace jindou
 
 namespace jindou::storage {
 
@@ -30,6 +36,12 @@ public:
   result<std::size_t> last_of(std::span<const position> positions,
                               std::string_view uid);
 
+  /// Returns the first of these entries, and as many more as are whole and fit
+  /// into `bytes`.
+  /// Errors: damage of the first, which `damage` is told.
+  result<stored_entries> entries(const entry_places& at, std::size_t bytes,
+                                 damage_list& damage);
+
 private:
   /// Where a record lies in the block.
   struct window {
@@ -42,6 +54,8 @@ private:
   result<void> read_some(std::span<const position> positions,
                          std::size_t bytes_max, byte_vector& block,
                          std::vector<window>& out);
+  result<raft::entry> entry_at(position pos, group_id group,
+                               raft::log_index index, damage_list& damage);
   result<bool> is_of(position pos, std::string_view uid);
   result<void> read_groups();
   result<bool> sound(byte_span record);

@@ -5,6 +5,8 @@
 #include "messages/limits.hpp"
 #include "storage/log.hpp"
 #include "storage/log/history_part.hpp"
+#include "storage/read_entries.hpp"
+#include "storage/state/state.hpp"
 
 #include <algorithm>
 #include <exception>
@@ -21,6 +23,7 @@ reading(reader_actor::stateful_pointer<reader_state> self,
   });
   return {
     [self](const read_rows_ptr& x) { self->state.on_read(*x); },
+    [self](const read_entries_ptr& x) { self->state.on_read(*x); },
     [self](const search_own_ptr& x) { self->state.on_search(x); },
     [self](atom::status) { return self->state.on_status(); },
   };
@@ -49,6 +52,17 @@ void reader_state::on_read(const read_rows& x) {
   request.range = *std::move(rest);
   self_->send(caf::actor_cast<applier_actor>(self_->current_sender()),
               x.request);
+}
+
+void reader_state::on_read(const read_entries& x) {
+  ++reads_;
+  auto& answer = *x.request->answer;
+  auto found
+    = options_.store->entries(x.places, x.request->bytes, *options_.damage);
+  if (found)
+    return answer.answer(*std::move(found));
+  answer.answer(is_damage(found.error()) ? errc::corrupt
+                                         : errc_of(found.error()));
 }
 
 std::string reader_state::on_status() const {

@@ -35,6 +35,7 @@ public:
 
   void start(reader_options options);
   void on_read(const read_rows& x);
+  void on_read(const read_entries& x);
   void on_search(const search_own_ptr& x);
   std::string on_status() const;
 

@@ -1,6 +1,7 @@
 #include "storage/start/start_check.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace jindou::storage {
 
@@ -10,7 +11,6 @@ std::string text(std::uint64_t x) {
   return std::to_string(x);
 }
 
-/// A cluster has one node so far: whoever is not alone never leads.
 bool is_only_voter(const raft::membership& in, raft::replica_id self) {
   std::size_t voters = 0;
   auto among = false;
@@ -23,14 +23,31 @@ bool is_only_voter(const raft::membership& in, raft::replica_id self) {
   return among && voters == 1;
 }
 
+bool is_one_of_the_voters(const raft::membership& in, raft::replica_id self) {
+  auto me = std::ranges::find(in.all, self, &raft::member::id);
+  auto unsorted = std::ranges::adjacent_find(in.all, std::greater_equal{},
+                                             &raft::member::id);
+  return me != in.all.end() && me->role == raft::member_role::voter
+         && unsorted == in.all.end();
+}
+
+/// A replica begins alone or as a guest; company comes by an entry of the log.
 std::string wrong_members(const replica_start& x) {
   auto self = x.row.replica_id;
   auto what = ": replica " + text(self) + " is not the only voter";
-  if (!is_only_voter(x.row.first_members, self))
+  auto guest = x.row.first_members.all.empty();
+  if (!guest && !is_only_voter(x.row.first_members, self))
     return "replica row" + what;
-  if (!is_only_voter(x.cut.members, self))
-    return "cut row" + what;
-  return "";
+  const auto& now = x.cut.members;
+  if (now.at > x.cut.applied)
+    return "cut row: members of index " + text(now.at) + ", above the applied";
+  if (now.at > x.row.first_index)
+    return is_one_of_the_voters(now, self)
+             ? ""
+             : "cut row: replica " + text(self) + " is no voter";
+  if (guest)
+    return now.all.empty() ? "" : "cut row: a guest has members";
+  return is_only_voter(now, self) ? "" : "cut row" + what;
 }
 
 std::string wrong_runs(const cut_row& cut) {

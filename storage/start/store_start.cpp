@@ -3,12 +3,15 @@
 #include "messages/hex.hpp"
 #include "messages/limits.hpp"
 #include "messages/mutant.hpp"
+#include "messages/peer_address.hpp"
 #include "messages/record.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/data_folder.hpp"
+#include "storage/start/first_rows.hpp"
+#include "storage/start/member_check.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
 #include "storage/state/block.hpp"
@@ -32,16 +35,14 @@ row_put meta_row(std::string name, value x) {
 }
 
 /// Names and numbers of a new store.
-result<std::vector<row_put>> identity_rows(const store_options& x) {
-  auto uuid = random_name();
-  if (!uuid)
-    return uuid.error();
+result<std::vector<row_put>> identity_rows(const store_options& x,
+                                           const std::string& uuid) {
   auto cluster
     = x.config->cluster.id.empty() ? random_name() : x.config->cluster.id;
   if (!cluster)
     return cluster.error();
   return std::vector<row_put>{
-    meta_row("data_uuid", *uuid), meta_row("cluster_id", *cluster),
+    meta_row("data_uuid", uuid), meta_row("cluster_id", *cluster),
     meta_row("node_id", std::int64_t{x.config->node.id}),
     meta_row("boot_id", std::int64_t{1}),
     meta_row("clean_pos", std::int64_t{0})};
@@ -49,29 +50,21 @@ result<std::vector<row_put>> identity_rows(const store_options& x) {
 
 // -- the first replicas -------------------------------------------------------
 
-/// Every node of a new cluster writes the same mark: index 1, term 1, these
-/// members.
-void add_replica(std::vector<row_put>& out, group_id group, node_id self) {
-  replica_row row;
-  row.rep = static_cast<rep_t>(group + 1);
-  row.group = group;
-  row.replica_id = group + 1;
-  row.hard_state.term = 1;
-  row.first_members = {1, {{row.replica_id, self, raft::member_role::voter}}};
-  cut_row cut;
-  cut.rep = row.rep;
-  cut.members = row.first_members;
-  cut.terms = {{1, 1}};
-  out.push_back(put_of(row));
-  out.push_back(put_of(cut));
-}
-
 result<void> make_store(connection& db, const store_options& x) {
-  auto rows = identity_rows(x);
+  auto uuid = x.data_uuid.empty() ? random_name() : x.data_uuid;
+  if (!uuid)
+    return uuid.error();
+  auto rows = identity_rows(x, *uuid);
   if (!rows)
     return rows.error();
-  for (group_id group = 0; group <= x.config->cluster.groups; ++group)
-    add_replica(*rows, group, x.config->node.id);
+  replica_origin as{x.config->node.id};
+  if (auto all = peer::member_ids(x.config->cluster.members); !all.empty())
+    as = {as.node, all.front() != as.node, replica_offset_of(*uuid)};
+  for (group_id group = 0; group <= x.config->cluster.groups; ++group) {
+    auto first = first_replica(group, as);
+    rows->push_back(put_of(first.row));
+    rows->push_back(put_of(first.cut));
+  }
   row_writer writer{db};
   for (auto& row : *rows)
     if (auto done = writer.put(row); !done)
@@ -208,7 +201,7 @@ result<void> count_boot(connection& db, start_report& report) {
     return {}; // the first boot came with the rows
   row_writer writer{db};
   report.clean_pos = clean_pos_of(report);
-  ++report.boot_id;
+  report.boot_id = next_boot(report);
   for (auto& row : {meta_row("boot_id", number(report.boot_id)),
                     meta_row("clean_pos", number(report.clean_pos))})
     if (auto done = writer.put(row); !done)
@@ -223,17 +216,27 @@ result<void> count_boot(connection& db, start_report& report) {
 }
 
 result<void> check_identity(const store_options& x, const start_report& found) {
+  if (x.any_owner)
+    return {};
   if (x.config->node.id != found.node_id)
     return error{fault::foreign, 0, 0,
-                 "the store belongs to node " + std::to_string(found.node_id)};
+                 "the store belongs to node " + std::to_string(found.node_id)
+                   + ", but node.id is " + std::to_string(x.config->node.id)};
   if (!x.config->cluster.id.empty() && x.config->cluster.id != found.cluster_id)
     return error{fault::foreign, 0, 0,
-                 "the store belongs to cluster " + found.cluster_id};
+                 "the store belongs to cluster " + found.cluster_id
+                   + ", but cluster.id is " + x.config->cluster.id};
   return {};
 }
 
-// -- space
-// ---------------------------------------------------------------------
+result<void> check_members(const store_options& x, const start_report& found) {
+  auto why = misfit_of(found, peer::member_ids(x.config->cluster.members));
+  if (x.any_owner || why.empty())
+    return {};
+  return error{fault::membership, 0, 0, std::move(why)};
+}
+
+// -- space --------------------------------------------------------------------
 
 /// A new store is not begun where it could not go on, nor in place of one that
 /// was to be restored.
@@ -322,6 +325,8 @@ result<void> read_store(connection& db, const store_options& x,
   if (auto done = read_cuts(db, report); !done)
     return done;
   if (auto done = read_tails(db, report); !done)
+    return done;
+  if (auto done = check_members(x, report); !done)
     return done;
   if (auto done = count_boot(db, report); !done)
     return done;

@@ -25,6 +25,10 @@ struct store_options {
   /// The file which says that the store was made before, so that it is not made
   /// again when it is gone; empty = there is none. `start_store` finds it.
   std::string sign = {};
+  /// Of a store that is made now; empty = a random one.
+  std::string data_uuid = {};
+  /// For copies: node, cluster and members may be others than in `config`.
+  bool any_owner = false;
 };
 
 /// A name that nobody else has: 128 random bits in hex.

@@ -1,6 +1,7 @@
 #include "storage/start/tail_scan.hpp"
 
 #include "messages/little_endian.hpp"
+#include "messages/mutant.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/block.hpp"
 #include "storage/state/state.hpp"
@@ -178,6 +179,10 @@ result<position> scan_rows(connection& db, statement& rows, tail_scan& scan,
     last = static_cast<position>(rows.integer(0));
     if (scan.add(last, rows.blob(1)))
       continue;
+    JINDOU_MUTANT_POINT("bad-crc-ends-log", rows.reset();
+                        static_cast<void>(db.run("DELETE FROM log WHERE pos >= "
+                                                 + std::to_string(last)));
+                        return last);
     auto covered = covering(db, report.replicas, last);
     if (!covered)
       return covered.error();

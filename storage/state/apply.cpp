@@ -7,6 +7,8 @@
 #include "messages/mutant.hpp"
 #include "storage/state/applying.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
 
 using command::applied;
@@ -101,6 +103,7 @@ result<bool> applying::is_duplicate(channel& to,
                                     const number_hashes& hash) {
   if (hash.sent == 0)
     return false;
+  JINDOU_MUTANT_POINT("impure-apply", if (pos_ % 2 == 0) return false);
   auto& ring = state_.ring();
   ring.expire(static_cast<std::uint32_t>(head_.log_time / 1'000));
   auto look = [&](std::uint64_t what, hash_cover cover) -> result<bool> {
@@ -172,6 +175,8 @@ void applying::store(channel& to, const command::append_message& x,
     to, pos_, hash.number == 0 ? std::uint16_t{0} : number_hint(hash.number),
     x.from_uid);
   stored_seq_ = to.head.last_seq;
+  if ((x.flags & command::append_flags::moved) == 0)
+    state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
   if (hash.sent != 0) {
     auto cover = by_number_alone() ? hash_cover::sender : hash_cover::payload;
     state_.ring().add({by_number_alone() ? hash.sent : hash.message,
@@ -210,7 +215,13 @@ std::uint64_t digest(std::uint64_t before, const record::head& head,
 /// Every start begins a term, and every cut writes the runs of all.
 constexpr std::ptrdiff_t term_runs_max = 64;
 
-void note(cut_row& mark, const record::head& head, const applied& x) {
+void note(cut_row& mark, const record::head& head, applied x) {
+  // These are read from the row of the first message, which may be damaged on
+  // one replica alone. Digests from before there were others stay as they are.
+  if (x.duplicate && mark.window.known()) {
+    x.message_id = 0;
+    x.payload_differs = false;
+  }
   mark.digest = digest(mark.digest, head, x);
   mark.applied = head.index;
   mark.applied_term = head.term;
@@ -241,7 +252,11 @@ result<applied> apply(state& s, byte_span record, position pos,
   JINDOU_ASSERT(head.index == s.mark().applied + 1);
   applied res;
   message_seq stored = 0;
-  if (head.kind == record::kind::command) {
+  auto in_turn = s.mark().marks.take(head.proposal);
+  JINDOU_MUTANT_POINT("numbers-ignored", in_turn = true);
+  if (!in_turn) {
+    res.error = errc::unknown;
+  } else if (head.kind == record::kind::command) {
     applying step{s, head, pos, changed};
     JINDOU_MUTANT_POINT(
       "apply-twice", if (one_of(40, [] {})) {

@@ -9,7 +9,8 @@ namespace jindou::storage {
 
 /// Applies the next committed entry to the state of its replica. The result
 /// and the new state depend on the entry and the old state alone: no clock, no
-/// position, no option that differs between nodes.
+/// position, no option that differs between nodes. An entry whose proposal
+/// number is not the next of its node has no effect and says `unknown`.
 /// Shape:  `record` is whole and its crc was checked; its index is the applied
 ///         one plus 1 (an entry applied twice stops the process). Appends to
 ///         `changed` the slots whose views have changed.

@@ -1,7 +1,9 @@
 #include "messages/hash.hpp"
+#include "messages/mutant.hpp"
 #include "storage/state/applying.hpp"
 
 #include <algorithm>
+#include <utility>
 
 // Commands that change records and lists.
 
@@ -11,6 +13,10 @@ namespace {
 
 std::uint64_t& count_of(channel& x, command::list list) {
   return x.row.counts[static_cast<std::size_t>(list)];
+}
+
+std::uint64_t& reset_of(channel& x, command::list list) {
+  return x.row.resets[static_cast<std::size_t>(list)];
 }
 
 } // namespace
@@ -77,7 +83,9 @@ result<void> applying::on(const command::members_add& x) {
     return refuse(errc::unavailable);
   auto& ch = **to;
   if (x.reset)
-    drop_list(ch, x.list);
+    drop_list(ch, x.list, x.reset_id);
+  if (x.reset_id != 0 && x.reset_id != reset_of(ch, x.list))
+    return refuse(errc::not_found);
   for (auto& uid : x.uids) {
     if (uid.empty())
       continue;
@@ -121,12 +129,15 @@ result<void> applying::on(const command::members_clear& x) {
     return to.error();
   if (*to == nullptr)
     return {};
-  drop_list(**to, x.list);
+  drop_list(**to, x.list, 0);
   close_list_change(**to);
   return {};
 }
 
-void applying::drop_list(channel& of, command::list list) {
+void applying::drop_list(channel& of, command::list list,
+                         std::uint64_t reset_id) {
+  if (std::exchange(reset_of(of, list), reset_id) != reset_id)
+    state_.channels().touch(of);
   auto& count = count_of(of, list);
   if (count == 0)
     return;
@@ -270,6 +281,14 @@ result<void> applying::on(const command::conversations_drop& x) {
 result<void> applying::on(const command::control_put& x) {
   if (x.name.empty())
     return refuse(errc::invalid_argument);
+  if (x.name == duplicate_window::name) {
+    auto window = decode_window(x.value);
+    if (!window)
+      return refuse(errc::invalid_argument);
+    state_.mark().window = *window; // a start needs it before any table
+    JINDOU_MUTANT_POINT("window-from-options", return {});
+    state_.ring().limit(*window);
+  }
   state_.put_control(x.name, x.value);
   res_.changed = 1;
   return {};

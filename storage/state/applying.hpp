@@ -77,7 +77,7 @@ private:
   void repeats(const channel& to, message_seq seq, message_id id);
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);
-  void drop_list(channel& of, command::list list);
+  void drop_list(channel& of, command::list list, std::uint64_t reset_id);
   void close_list_change(channel& of);
   void channel_changed(const channel_key& key);
   void user_changed(std::string_view uid);

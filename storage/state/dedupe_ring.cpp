@@ -73,7 +73,7 @@ jindou::result<dedupe_row> decode_dedupe(byte_span bytes) {
 
 // -- in memory ----------------------------------------------------------------
 
-dedupe_ring::dedupe_ring(dedupe_limits limits, std::uint64_t salt)
+dedupe_ring::dedupe_ring(duplicate_window limits, std::uint64_t salt)
     : limits_(limits), salt_(salt) {
   assert(limits_.records_max > 0 && limits_.records_max <= (1U << 30));
   grow();
@@ -84,6 +84,12 @@ void dedupe_ring::restart(std::uint64_t ordinal) {
   covers_ = {};
   first_ = next_ = ordinal;
   grow();
+}
+
+void dedupe_ring::limit(duplicate_window limits) {
+  limits_ = limits;
+  while (size() > limits_.records_max)
+    drop_oldest();
 }
 
 void dedupe_ring::expire(std::uint32_t log_time_s) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/bytes.hpp"
+#include "messages/duplicate_window.hpp"
 #include "messages/ids.hpp"
 #include "messages/result.hpp"
 
@@ -35,12 +36,6 @@ struct dedupe_record {
   friend bool operator==(const dedupe_record&, const dedupe_record&) = default;
 };
 
-/// How much is remembered. Replicated state depends on it: equal on all nodes.
-struct dedupe_limits {
-  std::uint64_t records_max = 1U << 18;
-  std::uint32_t age_s_max = 3 * 24 * 3600;
-};
-
 /// Records per stored row.
 constexpr std::size_t dedupe_records_per_row = 4'096;
 
@@ -70,10 +65,13 @@ public:
 
   /// `salt` keeps senders from choosing which records meet in the table; it is
   /// no replicated state.
-  dedupe_ring(dedupe_limits limits, std::uint64_t salt);
+  dedupe_ring(duplicate_window limits, std::uint64_t salt);
 
   /// Starts anew at an ordinal, before records are loaded.
   void restart(std::uint64_t ordinal);
+
+  /// Takes other limits; the oldest records give way to them.
+  void limit(duplicate_window limits);
 
   /// Forgets what is older than the limits allow at this log time. Shape: call
   /// before each `find`, so that the answer depends on the log alone.
@@ -131,7 +129,7 @@ private:
   std::size_t home(std::uint64_t hash) const;
   std::size_t slot_of(std::uint64_t hash) const;
 
-  dedupe_limits limits_;
+  duplicate_window limits_;
   std::uint64_t salt_;
   std::vector<entry> ring_;
   std::vector<std::uint32_t> slots_; // 1 + place of the newest of a hash

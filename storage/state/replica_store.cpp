@@ -7,7 +7,7 @@
 namespace jindou::storage {
 
 replica_store::replica_store(const replica_context& shared,
-                             const replica_start& from, dedupe_limits limits,
+                             const replica_start& from, duplicate_window limits,
                              std::uint64_t salt)
     : state(from.cut, limits, salt),
       tables_(shared.tables),
@@ -31,6 +31,7 @@ result<void> replica_store::load() {
     return done;
   if (auto done = dedupe_.load(tables_, mark_); !done)
     return done;
+  JINDOU_MUTANT_POINT("duplicates-in-memory", ring_.expire(UINT32_MAX));
   if (auto done = held->commit(); !done)
     return done;
   loaded_ = true;

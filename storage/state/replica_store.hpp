@@ -17,7 +17,7 @@ namespace jindou::storage {
 class replica_store final : public state {
 public:
   replica_store(const replica_context& shared, const replica_start& from,
-                dedupe_limits limits, std::uint64_t salt);
+                duplicate_window limits, std::uint64_t salt);
 
   /// Reads journal and duplicate records; before that nothing may be asked.
   result<void> load();

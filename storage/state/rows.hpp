@@ -25,6 +25,8 @@ struct channel_row {
   std::uint64_t list_version = 0;
   std::uint64_t created = 0;
   std::uint64_t updated = 0;
+  /// `members_add::reset_id` of the last reset of each list.
+  std::array<std::uint64_t, 3> resets{};
 
   static constexpr auto in = table::channel;
 
@@ -38,6 +40,9 @@ struct channel_row {
     f({"list_version"}, x.list_version);
     f({"created"}, x.created);
     f({"updated"}, x.updated);
+    f({.name = "members_reset", .since = 5}, x.resets[0]);
+    f({.name = "denied_reset", .since = 5}, x.resets[1]);
+    f({.name = "allowed_reset", .since = 5}, x.resets[2]);
   }
 
   friend bool operator==(const channel_row&, const channel_row&) = default;

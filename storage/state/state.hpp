@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/command_parts.hpp"
+#include "messages/mutant.hpp"
 #include "messages/views.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/state/head.hpp"
@@ -132,8 +133,10 @@ public:
 /// (`memory_tables`), which must agree in everything.
 class state {
 public:
-  state(const cut_row& mark, dedupe_limits limits, std::uint64_t salt)
-      : mark_(mark), ring_(limits, salt) {
+  /// `limits` count only until the log has said them.
+  state(const cut_row& mark, duplicate_window limits, std::uint64_t salt)
+      : mark_(mark), ring_(mark.window.known() ? mark.window : limits, salt) {
+    JINDOU_MUTANT_POINT("window-from-options", ring_.limit(limits));
     ring_.restart(mark.dd_next);
   }
 

@@ -16,7 +16,8 @@ struct state_options {
   std::uint32_t cache_kib = 16'384;
   /// Bound of what clean channels take in memory.
   std::size_t clean_bytes_max = 64 << 20;
-  dedupe_limits dedupe;
+  /// For replicas whose log has not said it yet.
+  duplicate_window dedupe;
   /// Salt of the tables in memory; no replicated state.
   std::uint64_t salt = 0;
   /// Where damaged messages are named; may be null.

@@ -1,6 +1,7 @@
 #include "tests/contract/group_store.hpp"
 
 #include "storage/sqlite.hpp"
+#include "storage/start/first_rows.hpp"
 #include "tests/support/edit_options.hpp"
 
 #include <set>
@@ -171,7 +172,8 @@ bool holds(group_store& store, rows& disk, group_life& life) {
 /// Applies the log from its beginning, without cuts and without a disk.
 class replay {
 public:
-  explicit replay(const replica_row& row) : memory(mark_of(row), {}) {
+  explicit replay(const replica_row& row)
+      : memory(first_replica(row.group, {1}).cut, {}) {
     // nop
   }
 
@@ -195,14 +197,6 @@ public:
   memory_tables memory;
 
 private:
-  static cut_row mark_of(const replica_row& row) {
-    cut_row res;
-    res.rep = row.rep;
-    res.members = {1, {{row.replica_id, 1, raft::member_role::voter}}};
-    res.terms = {{1, 1}};
-    return res;
-  }
-
   std::set<std::tuple<chan_t, std::string, std::string, std::string>> stored_;
 };
 

@@ -29,7 +29,7 @@ void upkeep(twin_driver& twin, std::uint64_t what) {
     twin.open();
 }
 
-void run_random(std::uint64_t seed, storage::dedupe_limits limits,
+void run_random(std::uint64_t seed, duplicate_window limits,
                 std::size_t clean_bytes_max) {
   SCOPED_TRACE("seed " + std::to_string(seed));
   twin_driver twin{limits};

@@ -7,7 +7,8 @@
 
 #include <algorithm>
 
-// The other blobs of the store: duplicates, members and terms of a group.
+// The other blobs of the store: duplicates, members, terms and marks of a
+// group.
 
 namespace jindou::fuzz {
 
@@ -47,8 +48,23 @@ void terms(byte_span bytes) {
   require(std::equal(again.begin(), again.end(), bytes.begin(), bytes.end()));
 }
 
+void marks(byte_span bytes) {
+  byte_vector copy(bytes.begin(), bytes.end());
+  append_le(copy, record::crc32c(bytes));
+  auto x = storage::decode_marks(copy);
+  if (!x)
+    return;
+  for (auto packed : x->last)
+    require(!x->take(packed));
+}
+
+void window(byte_span bytes) {
+  if (auto x = decode_window(as_text(bytes)))
+    require(window_in(record_of(*x)) == x);
+}
+
 using part = void (*)(byte_span);
-constexpr part parts[] = {duplicates, members, terms};
+constexpr part parts[] = {duplicates, members, terms, marks, window};
 
 void run(byte_span input) {
   auto [which, rest] = choose(input, std::size(parts));
@@ -62,9 +78,14 @@ inputs seeds() {
   raft::membership one{3, {{1, 1, raft::member_role::voter}}};
   std::vector<raft::term_run> runs{{1, 1}, {7, 2}};
   auto former = storage::encode_dedupe(some, storage::hash_cover::number);
+  auto set = record_of({});
   return {chosen(0, storage::encode_dedupe({})),
-          chosen(0, storage::encode_dedupe(some)), chosen(0, former),
-          chosen(1, raft::encode(one)), chosen(2, storage::encode(runs))};
+          chosen(0, storage::encode_dedupe(some)),
+          chosen(0, former),
+          chosen(1, raft::encode(one)),
+          chosen(2, storage::encode(runs)),
+          chosen(3, byte_vector(8, std::byte{1})),
+          chosen(4, {set.end() - 12, set.end()})};
 }
 
 } // namespace

@@ -15,7 +15,7 @@ auto look_up(const Map& map, const Key& key) {
 
 } // namespace
 
-memory_tables::memory_tables(const cut_row& mark, dedupe_limits limits)
+memory_tables::memory_tables(const cut_row& mark, duplicate_window limits)
     : state(mark, limits, 0) {
   places_[0].resize(mark.applied);
 }

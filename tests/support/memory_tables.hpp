@@ -16,7 +16,7 @@ class memory_tables final : public state,
                             public member_tables,
                             public user_tables {
 public:
-  memory_tables(const cut_row& mark, dedupe_limits limits);
+  memory_tables(const cut_row& mark, duplicate_window limits);
 
   /// Keeps a record where the log would: apply reads it there again.
   void keep(position pos, byte_vector record);

@@ -24,16 +24,18 @@ class twin_driver {
 public:
   static constexpr group_id group = 1;
 
-  explicit twin_driver(storage::dedupe_limits limits = {}) {
+  explicit twin_driver(duplicate_window limits = {}) {
     options.dir = folder.path();
     test::edit(options.config)->storage.reserve_bytes = 0;
     test::edit(options.config)->storage.free_bytes_min = 0;
     test::edit(options.config)->storage.cache_kib = 1'024;
     test::edit(options.config)->cluster.groups = 1;
-    tables.dedupe = limits;
+    tables.dedupe = {1, 1}; // must not count
     tables.salt = 7;
     tables.cache_kib = 1'024;
     open();
+    if (limits != duplicate_window{})
+      run(*command::decode(record_of(limits)));
   }
 
   /// Opens the store as after a crash and applies the tail.
@@ -226,7 +228,8 @@ private:
   }
 
   command::any members() {
-    return command::members_add{channel(), list(), below(6) == 0, uids()};
+    return command::members_add{channel(), list(), below(6) == 0, uids(),
+                                below(3) == 0 ? below(3) : 0};
   }
 
   command::any conversation() {

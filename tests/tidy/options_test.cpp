@@ -64,6 +64,7 @@ std::string readers() {
     if (ends_with(x.path, "pp")
         && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
             || starts_with(x.path, "storage/")
+            || x.path == "messages/duplicate_window.cpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;

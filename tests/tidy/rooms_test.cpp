@@ -75,6 +75,8 @@ const names pure_files{
   "storage/state/head",
   "storage/state/journal",
   "tests/support/memory_tables",
+  "storage/start/first_rows",
+  "storage/start/member_check",
   "storage/start/start_check",
   "storage/log/tail_runs",
   "storage/varint",

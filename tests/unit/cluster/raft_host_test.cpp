@@ -84,6 +84,7 @@ applier_actor::behavior_type applier(applier_actor::pointer self,
     [](const fetch_members_ptr&) {},
     [](const history_request_ptr&) {},
     [](const search_own_ptr&) {},
+    [](const fetch_entries_ptr&) {},
     [](atom::tick) {},
     [](atom::status) { return std::string{}; },
   };

@@ -205,6 +205,7 @@ private:
         res.own_seq = x->own_seq;
         x->request->answer->answer(std::move(res));
       },
+      [](const read_entries_ptr&) {},
       [world](const search_own_ptr& x) {
         auto last = x->first + x->positions.size() - 1;
         world->searches.push_back({x->first, last});

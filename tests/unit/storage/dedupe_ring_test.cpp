@@ -109,7 +109,7 @@ TEST(dedupe_ring_test, equals_a_plain_list) {
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::minstd_rand random{seed};
   for (auto max : {1U, 5U, 64U, 300U}) {
-    dedupe_limits limits{.records_max = max, .age_s_max = 50};
+    duplicate_window limits{.records_max = max, .age_s_max = 50};
     dedupe_ring ring{limits, random()};
     std::deque<dedupe_record> list;
     std::uint32_t now = 1;

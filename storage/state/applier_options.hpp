@@ -1,0 +1,39 @@
+#pragma once
+
+#include "messages/actors.hpp"
+#include "messages/metrics.hpp"
+#include "messages/options.hpp"
+#include "messages/standing.hpp"
+#include "storage/state/state_store.hpp"
+
+#include <array>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Group of each slot.
+using group_map = std::array<group_id, limits::slots>;
+
+struct applier_options {
+  shared_options config;
+  /// Its duplicate window is that of `config`.
+  state_options state;
+  /// What the start of the store found; only read when the applier starts.
+  std::shared_ptr<const start_report> report;
+  std::shared_ptr<const group_map> groups;
+  std::shared_ptr<jindou::standing> standing;
+  metrics_ptr counters;
+  log_writer_actor writer;
+  std::vector<reader_actor> readers;
+  /// Called once when the disk failed or a handler threw, and nothing may be
+  /// answered any more; the node ends the process in it.
+  std::function<void(const error&)> fatal;
+};
+
+/// Says what is missing; empty = nothing.
+std::string validate(const applier_options& x);
+
+} // namespace jindou::storage

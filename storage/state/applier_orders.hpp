@@ -1,0 +1,59 @@
+#pragma once
+
+#include "storage/state/applier_cuts.hpp"
+#include "storage/state/order_progress.hpp"
+
+#include <cstddef>
+#include <deque>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Applies the orders of the raft host, and answers it and the proposers.
+class applier_orders {
+public:
+  applier_orders(applier_actor::pointer self, const applier_options& options,
+                 served_replicas& replicas, applier_cuts& cuts)
+      : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
+    // nop
+  }
+
+  /// Shape: the replicas are open.
+  void start();
+
+  void on_order(const apply_order_ptr& order);
+
+  /// Works off what waits for one replica, until that must wait for its cut.
+  void carry_out(std::size_t i);
+
+  /// What was committed and is not applied here has an outcome nobody knows.
+  void refuse_all(std::size_t i);
+
+  std::size_t waiting() const;
+
+private:
+  /// An order that has not been carried out to its end.
+  struct open_order {
+    order_progress progress;
+    raft_host_actor host;
+  };
+
+  /// What waits for one replica.
+  struct queue {
+    std::deque<open_order> orders;
+    proposal_parts parts;
+  };
+
+  bool apply_items(std::size_t i, order_progress& x);
+  void answer(const open_order& x, proposal_parts& parts);
+  void refuse(const apply_order& x, errc why);
+
+  applier_actor::pointer self_;
+  const applier_options& options_;
+  served_replicas& replicas_;
+  applier_cuts& cuts_;
+  std::vector<queue> queues_;
+  std::vector<slot_id> changed_slots_;
+};
+
+} // namespace jindou::storage
