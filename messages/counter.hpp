@@ -50,6 +50,8 @@ enum class counter : std::uint8_t {
   pushes_delivered,
   pushes_parked,
   pushes_dropped,
+  remote_pushes,
+  remote_pushes_dropped,
   events_retried,
   events_quarantined,
   handlers_overdue,

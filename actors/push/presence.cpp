@@ -12,7 +12,8 @@ namespace {
 /// Nobody misses what he has sent himself; listeners and agents are not waited
 /// for.
 std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
-  if (x.only || x.content->channel.type == channel_type::agent)
+  if (x.only || x.content->foreign
+      || x.content->channel.type == channel_type::agent)
     return 0;
   auto foreign = [uid](auto& item) { return item.stored.body.from_uid != uid; };
   return static_cast<std::uint64_t>(

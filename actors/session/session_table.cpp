@@ -18,7 +18,7 @@ void session_table::add(session_ptr x) {
   auto& where = shard_of({who->uid, hash_of(who->uid)});
   std::lock_guard guard{where.mx};
   where.users[who->uid].push_back(std::move(x));
-  ++where.session_count;
+  ++session_count_;
 }
 
 bool session_table::remove(const session_ptr& x) {
@@ -31,7 +31,7 @@ bool session_table::remove(const session_ptr& x) {
   auto user = where.users.find(at);
   if (user == where.users.end() || std::erase(user->second, x) == 0)
     return false;
-  --where.session_count;
+  --session_count_;
   if (user->second.empty())
     where.users.erase(user);
   return true;
@@ -58,15 +58,6 @@ std::size_t session_table::user_count() const {
   for (auto& x : shards_) {
     std::lock_guard guard{x.mx};
     n += x.users.size();
-  }
-  return n;
-}
-
-std::size_t session_table::session_count() const {
-  std::size_t n = 0;
-  for (auto& x : shards_) {
-    std::lock_guard guard{x.mx};
-    n += x.session_count;
   }
   return n;
 }

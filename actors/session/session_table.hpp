@@ -3,6 +3,7 @@
 #include "messages/session.hpp"
 
 #include <array>
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -37,7 +38,10 @@ public:
   bool contains(std::string_view uid) const;
 
   std::size_t user_count() const;
-  std::size_t session_count() const;
+
+  std::size_t session_count() const {
+    return session_count_;
+  }
 
   /// Calls `visit` for every session. Works on a copy of one shard at a time,
   /// so `visit` may use the table.
@@ -82,13 +86,13 @@ private:
   struct alignas(64) shard {
     mutable std::mutex mx;
     std::unordered_map<std::string, sessions, hash_uid, same_uid> users;
-    std::size_t session_count = 0;
   };
 
   const shard& shard_of(const hashed_uid& x) const;
   shard& shard_of(const hashed_uid& x);
 
   std::array<shard, shard_count> shards_;
+  std::atomic<std::size_t> session_count_{0};
 };
 
 } // namespace jindou::actors

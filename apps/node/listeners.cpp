@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <numeric>
 
 namespace jindou::app {
 
@@ -79,6 +80,18 @@ auto to_applier(const local_replicas& replicas, Hash hash) {
   };
 }
 
+/// Names each data group: one without a leader must be waited for, too.
+std::function<void(bool, reply_ptr<void>)>
+barrier_on_all_groups(const slot_map& slots) {
+  if (!slots.barrier)
+    return {};
+  std::vector<group_id> all(slots.groups.size() - 1);
+  std::iota(all.begin(), all.end(), group_id{1});
+  return [ask = slots.barrier, all](bool in_force, reply_ptr<void> answer) {
+    ask(std::make_shared<barrier>(barrier{all, in_force, std::move(answer)}));
+  };
+}
+
 } // namespace
 
 actors::http::node_functions node::impl::node_functions_of() {
@@ -100,6 +113,7 @@ actors::http::node_functions node::impl::node_functions_of() {
         proposer_->propose(hash_of_user(uid), std::move(commands),
                            std::move(answer));
       };
+  x.barrier = barrier_on_all_groups(*replicas_->slots());
   x.online = online_;
   x.ready = [this] { return not_ready(); };
   x.healthy = [this] {

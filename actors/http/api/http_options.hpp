@@ -65,6 +65,8 @@ struct node_functions {
                      reply_ptr<std::vector<command::applied>>)>
     propose_for_user;
   online_users online;
+  /// Asks for a `barrier` on all groups. Empty on a node alone.
+  std::function<void(bool in_force, reply_ptr<void>)> barrier;
   /// Returns why the node may not take traffic; empty: it may.
   std::function<std::string()> ready;
   /// The same for `/health`, which does not mind a full disk.

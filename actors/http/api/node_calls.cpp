@@ -168,7 +168,28 @@ result<void> first_error(const result<applied_list>& done) {
   return {};
 }
 
+/// An election may take a good part of the time of a call, so a barrier has
+/// time of its own.
+waiting<result<void>> pass_barrier(http_call& call, bool in_force, errc late) {
+  if (!call.options.node.barrier)
+    co_return result<void>{};
+  call.renew_deadline();
+  auto slots = make_slots<void>(call);
+  call.options.node.barrier(in_force, make_reply<void>(answer_to(slots)));
+  co_await slots->wait();
+  call.renew_deadline();
+  co_return slots->take(0) ? result<void>{} : late;
+}
+
 } // namespace
+
+waiting<result<void>> catch_up(http_call& call) {
+  return pass_barrier(call, false, errc::unavailable);
+}
+
+waiting<result<void>> bring_into_force(http_call& call) {
+  return pass_barrier(call, true, errc::unknown);
+}
 
 bool is_down(errc e) {
   return e == errc::corrupt || e == errc::unavailable || e == errc::not_leader;
@@ -183,6 +204,7 @@ waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel) {
 waiting<result<void>> carry_out(http_call& call, channel_order order) {
   if (order.commands.empty())
     co_return result<void>{};
+  call.changed = true;
   call.deadline += time_per_command * order.commands.size();
   auto done = co_await ask_channel(call, std::move(order));
   co_return first_error(done);
@@ -214,6 +236,7 @@ waiting<result<user_view>> read_user(http_call& call, std::string uid,
 
 waiting<result<void>> write_token(http_call& call, std::string uid,
                                   set_token event) {
+  call.changed = true;
   return ask_user(call, std::move(uid), std::move(event));
 }
 

@@ -28,6 +28,8 @@ struct http_call {
   const demo_files& demo;
   synced_commands& synced;
   std::chrono::steady_clock::time_point deadline = {};
+  /// It has asked for a change of something that nodes keep views of.
+  bool changed = false;
 
   /// As long as all goes well, each part of a long answer has the time of a
   /// whole request.
@@ -45,6 +47,14 @@ struct submit_outcome {
   errc verdict = errc::none;
   jindou::message_id message_id = 0;
 };
+
+/// In a cluster, waits until all that any node has acknowledged is applied
+/// here. Errors: `errc::unavailable`.
+waiting<result<void>> catch_up(http_call& call);
+
+/// In a cluster, waits until no node can use a view from before.
+/// Errors: `errc::unknown`.
+waiting<result<void>> bring_into_force(http_call& call);
 
 /// Reads what is applied of a channel, without its lists.
 waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel);

@@ -84,35 +84,50 @@ http_answer no_such_page();
 /// The parser of a call that takes nothing.
 result<std::monostate, bad_request> parse_nothing(std::string_view query);
 
+/// What a call needs of the applied state.
+enum class reads : bool {
+  /// It only sends messages, and channels see to their own views.
+  nothing,
+  /// All that any node has acknowledged before the call.
+  newest,
+};
+
 /// The coroutine of `steps`; rows whose types are the same share it.
 template <class Request, class Action, class Answer>
 waiting<http_answer> run_steps(http_call& call,
                                result<Request, bad_request> request,
-                               Action action, Answer answer) {
+                               Action action, Answer answer, reads what) {
   if (!request)
     co_return failure(request.error().text);
+  if (what == reads::newest)
+    if (auto here = co_await catch_up(call); !here)
+      co_return failure(here.error(), call.options.node);
   auto outcome = co_await action(call, std::move(*request));
   if (!outcome)
     co_return failure(outcome.error(), call.options.node);
+  if (call.changed)
+    if (auto everywhere = co_await bring_into_force(call); !everywhere)
+      co_return failure(everywhere.error(), call.options.node);
   if constexpr (std::is_invocable_v<Answer>)
     co_return http_answer{200, answer()};
   else
     co_return http_answer{200, answer(std::move(*outcome))};
 }
 
-/// The handler of a call that asks the node.
+/// The handler of a call that asks the node. It has the same answer at every
+/// node of a cluster, and what it changes is in force on all before its 200.
 /// Shape:  `Request Parse(json_fields& body)`, or
 ///         `result<Request, bad_request> Parse(std::string_view query)`;
 ///         `waiting<result<Outcome>> Action(http_call&, Request)`;
 ///         `std::string Answer(Outcome)`, the JSON of a 200.
 /// Errors: all of parser and action reach the caller as a `failure`.
-template <auto Parse, auto Action, auto Answer>
+template <auto Parse, auto Action, auto Answer, reads What = reads::newest>
 waiting<http_answer> steps(http_call& call) {
   if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>)
-    return run_steps(call, parse_body(Parse, call.request.body), Action,
-                     Answer);
+    return run_steps(call, parse_body(Parse, call.request.body), Action, Answer,
+                     What);
   else
-    return run_steps(call, Parse(call.request.query), Action, Answer);
+    return run_steps(call, Parse(call.request.query), Action, Answer, What);
 }
 
 /// The coroutine of `at_once`.

@@ -220,8 +220,8 @@ private:
     return all;
   }
 
-  void fill(subscription&) {
-    ADD_FAILURE() << "back ends hold no sessions";
+  void fill(auto&) {
+    ADD_FAILURE() << "back ends are neither sessions nor nodes";
   }
 
   std::uint64_t next_ = 0;

@@ -1,0 +1,75 @@
+#include "tests/unit/actors/http/fake_node.hpp"
+#include "tests/unit/actors/http/http_fixture.hpp"
+
+#include <optional>
+
+namespace jindou::actors::http::test {
+namespace {
+
+/// The API of a member of a cluster.
+class call_barriers_test : public http_fixture {
+protected:
+  call_barriers_test() {
+    options.node = node.functions();
+    options.node.barrier = [this](bool in_force, const reply_ptr<void>& to) {
+      std::lock_guard guard{node.mx};
+      barriers += in_force ? " in force " : "caught up ";
+      barriers += std::to_string(node.channels.size() + node.users.size());
+      to->answer(failing == in_force ? errc::unavailable : result<void>{});
+    };
+  }
+
+  ~call_barriers_test() override {
+    listener = nullptr;
+  }
+
+  response deny() {
+    return post("/channel/blacklist_add",
+                R"({"channel_id":"g","channel_type":2,"uids":["a"]})");
+  }
+
+  fake_node node;
+  /// Each with the number of deliveries in front of it.
+  std::string barriers;
+  std::optional<bool> failing;
+};
+
+TEST_F(call_barriers_test, a_read_catches_up_first) {
+  post("/channel/messagesync",
+       R"({"login_uid":"a","channel_id":"g","channel_type":2})");
+  EXPECT_EQ(barriers, "caught up 0");
+  EXPECT_EQ(node.channels.size(), 1u);
+}
+
+TEST_F(call_barriers_test, a_list_is_in_force_before_its_200) {
+  EXPECT_EQ(deny().status, 200u);
+  EXPECT_EQ(barriers, "caught up 0 in force 1");
+}
+
+TEST_F(call_barriers_test, a_token_is_in_force_before_its_200) {
+  EXPECT_EQ(post("/user/token", R"({"uid":"a","token":"t"})").status, 200u);
+  EXPECT_EQ(barriers, "caught up 0 in force 1");
+}
+
+TEST_F(call_barriers_test, a_node_that_cannot_catch_up_changes_nothing) {
+  failing = false;
+  EXPECT_EQ(deny().body, R"({"msg":"unavailable","status":400})");
+  EXPECT_TRUE(node.channels.empty());
+}
+
+TEST_F(call_barriers_test, a_change_that_is_not_in_force_is_unknown) {
+  failing = true;
+  EXPECT_EQ(deny().body, R"({"msg":"unknown","status":400})");
+}
+
+TEST_F(call_barriers_test, messages_health_and_routes_wait_for_none) {
+  for (auto path : {"/health", "/readyz", "/metrics", "/route"})
+    EXPECT_EQ(get(path).status, 200u) << path;
+  auto sent = post("/message/send",
+                   R"({"channel_id":"g","channel_type":2,"payload":"eA=="})");
+  EXPECT_EQ(sent.status, 200u);
+  EXPECT_EQ(barriers, "");
+}
+
+} // namespace
+} // namespace jindou::actors::http::test
