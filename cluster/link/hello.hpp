@@ -21,17 +21,21 @@ struct hello {
     std::uint64_t yours = 0;
     /// Of the membership in force: 0 at a guest, 1 until the founding.
     std::uint8_t voters = 0;
+    /// The end of its log, and what it has heard the greeted node has applied.
+    std::uint64_t last = 0, your_applied = 0;
 
     bool operator==(const group&) const = default;
   };
 
   std::uint16_t protocol_min = protocol, protocol_max = protocol;
   node_id node = 0;
-  /// Whom it means to greet. Filled in by the hub.
+  /// Whom it means to greet.
   node_id to = 0;
   std::string cluster_id;
   /// Names the data directory.
   std::string data_uuid;
+  /// That of the founder whose log it has taken; empty: none yet.
+  std::string founder_uuid;
   std::uint64_t boot = 0;
   /// Random; tells two processes apart that run on copies of one directory.
   std::uint64_t process = 0;
@@ -49,6 +53,9 @@ struct hello {
   bool operator==(const hello&) const = default;
 };
 
+/// Returns "node 3".
+std::string name_of(node_id node);
+
 byte_vector encode(const hello& x);
 
 /// Shape: of one without a common protocol only that and `node` are read.
@@ -56,6 +63,11 @@ std::optional<hello> decode_hello(byte_span bytes);
 
 /// Returns why two nodes must not be linked, the same words on both; or "".
 std::string objection(const hello& a, const hello& b);
+
+/// The same for what only this node knows: the `former` greeting under the id
+/// of `fresh`. Shape: there is no `objection`.
+std::string objection_to_successor(const hello& own, const hello& former,
+                                   const hello& fresh, bool former_is_linked);
 
 /// Says whether `own` takes itself for the sole voter of a group that `other`
 /// knows to be founded: whatever it acknowledges would be lost.

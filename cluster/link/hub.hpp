@@ -15,8 +15,6 @@
 
 namespace jindou::cluster::link {
 
-class peer_link;
-
 /// Names an ordered stream of frames; chosen by the network, never twice.
 using connection = std::uint64_t;
 
@@ -34,7 +32,7 @@ struct notice {
 struct hub_options {
   node_id self = 0;
   std::vector<node_id> members;
-  /// What this node is now, as told to that one.
+  /// What this node is now, as told to that one. The hub fills in the ids.
   std::function<hello(node_id)> greeting;
   /// By service; what comes for one without functions is dropped.
   std::array<peer::receiver, peer::service_count> receivers;
@@ -43,6 +41,8 @@ struct hub_options {
   std::function<void(connection, std::string frame)> write;
   std::function<void(connection)> close;
   std::function<void(const notice&)> note = [](const notice&) {};
+  /// Hears a greeting that this node accepts, before anything else of it.
+  std::function<void(const hello&)> met = [](const hello&) {};
   /// Asks for a `flush`, from the thread that has worked much off. Without it
   /// that credit returns with the next one.
   std::function<void()> wake = [] {};
@@ -78,6 +78,8 @@ public:
   peer::hub_status status() const;
 
 private:
+  struct member;
+
   /// A connection from its start on.
   struct stream {
     /// Whom it should reach, or who has greeted on it.
@@ -85,20 +87,23 @@ private:
     bool dialled = false;
     std::uint32_t silent_ticks = 0;
     /// From the moment in which this side accepts the greeting.
-    peer_link* link = nullptr;
+    member* of = nullptr;
   };
 
-  peer_link* link_to(node_id node) const;
+  member* find(node_id node) const;
+  void refuse(connection on, const std::string& why);
   hello greeting_for(node_id node) const;
   void on_hello(connection on, stream& from, byte_span body);
-  void on_welcome(connection on, peer_link& link);
-  void on_records(connection on, peer_link& link, const shared_bytes& body);
-  void refuse(connection on, const std::string& why);
-  void tell(const peer_link& link) const;
+  void accept(connection on, member& x, hello greeting);
+  void come_up(member& x);
+  void tell(member& x) const;
+  void on_records(member& from, const shared_bytes& body);
+  void write_records(member& to) const;
+  void flush(member& to);
 
   hub_options options_;
   std::map<connection, stream> streams_;
-  std::vector<std::unique_ptr<peer_link>> links_;
+  std::vector<std::unique_ptr<member>> members_;
   std::uint64_t epochs_ = 0;
   std::uint64_t refused_ = 0;
   bool sent_ = false;

@@ -1,0 +1,269 @@
+#include "cluster/link/hub.hpp"
+
+#include "cluster/link/frame.hpp"
+#include "cluster/link/inbound.hpp"
+#include "cluster/link/outbound.hpp"
+#include "messages/visible_text.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace jindou::cluster::link {
+
+/// Of the words with which another node refuses this one.
+constexpr std::size_t reason_bytes_max = 400;
+
+/// All that is kept of another member, from link to link.
+struct hub::member {
+  member(node_id node, const hub_options& options)
+      : in(options.bounds, options.wake) {
+    state.node = shown.node = node;
+  }
+
+  /// As the services know it.
+  peer::link_state state;
+  peer::link_status shown;
+  /// The last greeting that was accepted.
+  std::optional<hello> greeted;
+  inbound in;
+  /// The rest counts from such a greeting to the end of its connection.
+  std::optional<outbound> out;
+  connection on = 0;
+  std::uint32_t ticks_since_frame = 0;
+  bool overrun = false;
+};
+
+hub::hub(hub_options options) : options_(std::move(options)) {
+  for (auto node : options_.members)
+    if (node != options_.self)
+      members_.push_back(std::make_unique<member>(node, options_));
+}
+
+hub::~hub() = default;
+
+hub::member* hub::find(node_id node) const {
+  for (auto& x : members_)
+    if (x->state.node == node)
+      return x.get();
+  return nullptr;
+}
+
+// -- connections --------------------------------------------------------------
+
+void hub::dialled(connection on, node_id node) {
+  streams_[on] = {.node = node, .dialled = true};
+  options_.write(on,
+                 encode_frame(frame_kind::hello, encode(greeting_for(node))));
+}
+
+void hub::accepted(connection on) {
+  streams_[on] = {};
+}
+
+void hub::unreachable(node_id node, std::string why) {
+  if (auto* x = find(node); x != nullptr && !x->state.up)
+    x->shown.why = std::move(why);
+}
+
+void hub::received(connection on, const shared_bytes& frame) {
+  auto at = streams_.find(on);
+  if (at == streams_.end())
+    return;
+  auto& from = at->second;
+  from.silent_ticks = 0;
+  auto x = decode_frame(frame);
+  if (!x)
+    return refuse(on, "a frame is damaged");
+  if (x->kind == frame_kind::refuse)
+    return closed(on,
+                  visible(as_text(x->body.span()).substr(0, reason_bytes_max)));
+  if (x->kind == frame_kind::hello && from.of == nullptr)
+    return on_hello(on, from, x->body.span());
+  if (x->kind != frame_kind::records || from.of == nullptr)
+    return refuse(on, "a frame is out of turn");
+  from.of->shown.bytes_in += frame.size();
+  on_records(*from.of, x->body);
+}
+
+void hub::refuse(connection on, const std::string& why) {
+  options_.write(on, encode_frame(frame_kind::refuse, as_bytes(why)));
+  closed(on, why);
+}
+
+void hub::closed(connection on, const std::string& why) {
+  auto ended = streams_.extract(on);
+  if (ended.empty())
+    return;
+  auto node = ended.mapped().node;
+  auto* of = ended.mapped().of;
+  auto was_up = of != nullptr && std::exchange(of->state.up, false);
+  if (of != nullptr)
+    of->out.reset();
+  unreachable(node, why);
+  refused_ += was_up ? 0 : 1;
+  options_.note(
+    {was_up ? notice::kind::down : notice::kind::refused, node, on, why});
+  options_.close(on);
+  if (was_up)
+    tell(*of);
+}
+
+// -- the greeting -------------------------------------------------------------
+
+hello hub::greeting_for(node_id node) const {
+  auto x = options_.greeting(node);
+  x.node = options_.self;
+  x.to = node;
+  x.members = options_.members;
+  return x;
+}
+
+void hub::on_hello(connection on, stream& from, byte_span body) {
+  auto other = decode_hello(body);
+  if (!other)
+    return refuse(on, "a greeting is malformed");
+  auto node = from.node = from.dialled ? from.node : other->node;
+  auto own = greeting_for(node);
+  // Also to who is refused: a founder must see that it was rolled back.
+  if (!from.dialled)
+    options_.write(on, encode_frame(frame_kind::hello, encode(own)));
+  auto* of = find(node);
+  auto why = objection(own, *other);
+  if (of == nullptr)
+    return refuse(on, why.empty() ? name_of(node) + " is no member" : why);
+  if (why.empty() && of->greeted)
+    why = objection_to_successor(own, *of->greeted, *other, of->state.up);
+  if (why.empty())
+    return accept(on, *of, *std::move(other));
+  refuse(on, why);
+  if (is_rolled_back(own, *other))
+    options_.note({notice::kind::rolled_back, node, on, why});
+}
+
+/// The first frame of records says yes, and brings the first credit.
+void hub::accept(connection on, member& x, hello greeting) {
+  if (x.out)
+    closed(x.on, "it has dialled anew");
+  options_.met(greeting);
+  streams_[on].of = &x;
+  x.greeted = std::move(greeting);
+  x.on = on;
+  x.overrun = false;
+  x.in.restart();
+  x.out.emplace(options_.bounds);
+  write_records(x);
+}
+
+void hub::come_up(member& x) {
+  x.state.up = true;
+  x.state.epoch = ++epochs_;
+  x.state.boot = x.shown.boot = x.greeted->boot;
+  x.state.replicas.resize(x.greeted->groups.size());
+  std::ranges::transform(x.greeted->groups, x.state.replicas.begin(),
+                         &hello::group::replica);
+  x.shown.why.clear();
+  ++x.shown.links;
+  options_.note({notice::kind::up, x.state.node, x.on});
+  tell(x);
+}
+
+// -- parcels ------------------------------------------------------------------
+
+void hub::tell(member& x) const {
+  x.state.open = {};
+  if (x.state.up)
+    x.state.open = x.out->open();
+  for (auto& to : options_.receivers)
+    if (to.link)
+      to.link(x.state);
+}
+
+void hub::on_records(member& from, const shared_bytes& body) {
+  auto records = decode_records(body);
+  if (!records)
+    return refuse(from.on, "a frame is malformed");
+  from.out->allow(records->limits);
+  if (!from.state.up)
+    come_up(from);
+  auto parcels = from.in.receive(std::move(records->pieces));
+  if (!parcels)
+    return closed(from.on, parcels.error());
+  for (auto& x : *parcels) {
+    x.node = from.state.node;
+    x.epoch = from.state.epoch;
+    auto service = static_cast<std::size_t>(x.service);
+    if (service < peer::service_count && options_.receivers[service].take)
+      options_.receivers[service].take(std::move(x));
+  }
+}
+
+void hub::send(std::vector<peer::parcel> parcels) {
+  for (auto& x : parcels) {
+    auto* to = find(x.node);
+    if (to == nullptr || !to->state.up || to->state.epoch != x.epoch)
+      continue;
+    sent_ = true;
+    for (auto& one : x.records)
+      to->overrun = to->overrun || !to->out->send({x.service, std::move(one)});
+  }
+}
+
+void hub::write_records(member& to) const {
+  for (auto& x : encode_records(to.in.grant(), to.out->ready(),
+                                options_.bounds.frame_bytes_max)) {
+    to.shown.bytes_out += x.size();
+    options_.write(to.on, std::move(x));
+  }
+  to.out->ready().clear();
+  to.ticks_since_frame = 0;
+}
+
+void hub::flush(member& to) {
+  if (to.overrun)
+    return refuse(to.on, name_of(options_.self)
+                           + " has more to send than a link may hold");
+  if (to.state.open != to.out->open())
+    tell(to);
+  // A frame without records shows life, and brings what credit there is.
+  if (!to.out->ready().empty() || to.ticks_since_frame > 1 || to.in.grant_due())
+    write_records(to);
+}
+
+void hub::flush() {
+  do {
+    sent_ = false; // who hears of an open lane may send at once
+    for (auto& x : members_)
+      if (x->state.up)
+        flush(*x);
+  } while (sent_);
+}
+
+void hub::tick() {
+  for (auto at = streams_.begin(); at != streams_.end();) {
+    auto& [on, x] = *at++;
+    if (x.of != nullptr) {
+      x.of->out->tick();
+      ++x.of->ticks_since_frame;
+    }
+    if (++x.silent_ticks > options_.bounds.silence_ticks)
+      closed(on,
+             x.of != nullptr ? "it has fallen silent" : "it does not greet");
+  }
+}
+
+peer::hub_status hub::status() const {
+  peer::hub_status res;
+  res.refused = refused_;
+  res.links.reserve(members_.size());
+  for (auto& x : members_) {
+    auto& row = res.links.emplace_back(x->shown);
+    row.up = x->state.up;
+    row.held = x->in.held();
+    if (row.up)
+      x->out->describe(row);
+  }
+  return res;
+}
+
+} // namespace jindou::cluster::link

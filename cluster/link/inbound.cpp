@@ -1,0 +1,137 @@
+#include "cluster/link/inbound.hpp"
+
+#include "messages/mutant.hpp"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <utility>
+
+namespace jindou::cluster::link {
+
+/// Written by the threads of all services.
+struct inbound::tally {
+  std::array<std::atomic<std::uint64_t>, peer::lane_count> bytes{};
+  lane_bytes quarter{};
+  std::function<void()> wake;
+};
+
+/// What `peer::parcel::credit` points to.
+class inbound::receipt {
+public:
+  receipt(std::shared_ptr<tally> to, std::size_t lane, std::uint64_t bytes)
+      : to_(std::move(to)), lane_(lane), bytes_(bytes) {
+    // nop
+  }
+
+  receipt(const receipt&) = delete;
+
+  ~receipt() {
+    auto quarter = to_->quarter[lane_];
+    if (to_->bytes[lane_].fetch_add(bytes_) % quarter + bytes_ >= quarter)
+      to_->wake();
+  }
+
+private:
+  std::shared_ptr<tally> to_;
+  std::size_t lane_;
+  std::uint64_t bytes_;
+};
+
+namespace {
+
+void sort_into(std::vector<peer::parcel>& all, piece x) {
+  auto at = std::ranges::find_if(all, [&x](auto& parcel) {
+    return parcel.service == x.service
+           && parcel.records.front().lane == x.record.lane;
+  });
+  if (at == all.end())
+    at = all.insert(at, peer::parcel{.service = x.service});
+  at->records.push_back(std::move(x.record));
+}
+
+} // namespace
+
+inbound::inbound(const bounds& limits, std::function<void()> wake)
+    : bounds_(limits), worked_off_(std::make_shared<tally>()) {
+  worked_off_->wake = std::move(wake);
+  for (std::size_t i = 0; i < peer::lane_count; ++i)
+    worked_off_->quarter[i] = std::max<std::uint64_t>(limits.window[i] / 4, 1);
+}
+
+void inbound::restart() {
+  received_ = granted_ = {};
+  begun_ = byte_vector{};
+}
+
+result<std::vector<peer::parcel>, std::string>
+inbound::receive(std::vector<piece> pieces) {
+  if (held().front() > bounds_.window.front())
+    return std::string{"this node does not work off what it is sent"};
+  std::vector<peer::parcel> res;
+  for (auto& x : pieces) {
+    auto lane = static_cast<std::size_t>(x.record.lane);
+    if (lane != 0 && received_[lane] >= granted_[lane])
+      return std::string{"it sends without credit"};
+    if (begun_.size() + x.record.body.size() > bounds_.record_bytes_max)
+      return std::string{"it sends a record that is too long"};
+    if (!join(x))
+      continue;
+    received_[lane] += cost_of(x.record);
+    sort_into(res, std::move(x));
+  }
+  for (auto& x : res)
+    attach_credit(x);
+  return res;
+}
+
+bool inbound::join(piece& x) {
+  if (!x.more && begun_.empty())
+    return true;
+  auto bytes = x.record.body.span();
+  begun_.insert(begun_.end(), bytes.begin(), bytes.end());
+  if (!x.more)
+    x.record.body = shared_bytes{std::exchange(begun_, {})};
+  return !x.more;
+}
+
+void inbound::attach_credit(peer::parcel& to) {
+  auto lane = static_cast<std::size_t>(to.records.front().lane);
+  std::uint64_t bytes = 0;
+  for (auto& x : to.records)
+    bytes += cost_of(x);
+  taken_[lane] += bytes;
+  to.credit = std::make_shared<receipt>(worked_off_, lane, bytes);
+  JINDOU_MUTANT_POINT("credit-on-receipt", to.credit = nullptr);
+}
+
+const lane_bytes& inbound::grant() {
+  granted_ = limits();
+  return granted_;
+}
+
+bool inbound::grant_due() const {
+  auto now = limits();
+  for (std::size_t i = 1; i < now.size(); ++i)
+    if (now[i] >= granted_[i] + worked_off_->quarter[i])
+      return true;
+  return false;
+}
+
+lane_bytes inbound::held() const {
+  lane_bytes res{};
+  for (std::size_t i = 0; i < res.size(); ++i)
+    res[i] = taken_[i] - worked_off_->bytes[i];
+  return res;
+}
+
+lane_bytes inbound::limits() const {
+  auto res = held();
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    auto most = received_[i] + bounds_.window[i];
+    res[i] = most - std::min(most, res[i]);
+  }
+  return res;
+}
+
+} // namespace jindou::cluster::link

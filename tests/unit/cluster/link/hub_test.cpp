@@ -1,0 +1,380 @@
+#include "cluster/link/frame.hpp"
+#include "cluster/link/hub.hpp"
+
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <optional>
+#include <random>
+
+namespace jindou::cluster::link {
+namespace {
+
+using peer::lane;
+
+/// A hub with one service that keeps all it gets.
+struct side {
+  explicit side(node_id id) {
+    self.cluster_id = "east";
+    self.data_uuid = "store of " + name_of(id);
+    self.boot = 5;
+    self.groups = {{.replica = id * 10U}, {.replica = id * 10U + 1}};
+    options.self = id;
+    options.members = {1, 2, 3};
+    options.greeting = [this](node_id) { return self; };
+    options.receivers[1] = {[this](auto& x) { states.push_back(x); },
+                            [this](auto x) { kept.push_back(std::move(x)); }};
+    options.write = [this](auto on, auto x) { out[on].push_back(x); };
+    options.close = [this](connection on) { ended.push_back(on); };
+    options.note = [this](auto& x) { notices.push_back(x); };
+    options.wake = [this] { ++wakes; };
+    options.bounds = {{4'000, 400, 400, 100}, 100, 1'000, 2'000};
+    start();
+  }
+
+  void start() {
+    it.emplace(options);
+  }
+
+  void send(lane in, const std::string& text,
+            peer::service to = peer::service::raft) {
+    it->send(
+      {{states.back().node, states.back().epoch, to, {{7, in, share(text)}}}});
+  }
+
+  std::vector<std::string> texts() const {
+    std::vector<std::string> res;
+    for (auto& parcel : kept)
+      for (auto& x : parcel.records)
+        res.emplace_back(as_text(x.body.span()));
+    return res;
+  }
+
+  bool up() const {
+    return !states.empty() && states.back().up;
+  }
+
+  bool open(lane x) const {
+    return states.back().open[static_cast<std::size_t>(x)];
+  }
+
+  int wakes = 0;
+  hello self;
+  hub_options options;
+  std::optional<hub> it;
+  std::map<connection, std::deque<std::string>> out;
+  std::vector<connection> ended;
+  std::vector<notice> notices;
+  std::vector<peer::link_state> states;
+  std::vector<peer::parcel> kept;
+};
+
+class hub_test : public testing::Test {
+protected:
+  bool carry(side& from, side& to) const {
+    from.it->flush();
+    auto frames = std::exchange(from.out[on], {});
+    for (auto& x : frames)
+      to.it->received(on, share(x));
+    return !frames.empty();
+  }
+
+  void settle() {
+    while (carry(*caller, a) || carry(a, *caller)) {
+    }
+  }
+
+  void dial(node_id whom = 1) {
+    a.it->accepted(++on);
+    caller->it->dialled(on, whom);
+    settle();
+  }
+
+  void cut() {
+    a.it->closed(on, "cut");
+    b.it->closed(on, "cut");
+  }
+
+  void pass(int ticks) {
+    for (int i = 0; i < ticks; ++i) {
+      a.it->tick();
+      b.it->tick();
+      settle();
+    }
+  }
+
+  void expect_refusal(const std::string& words, node_id whom = 1) {
+    dial(whom);
+    ASSERT_FALSE(caller->up());
+    EXPECT_NE(a.notices.back().why.find(words), words.npos)
+      << a.notices.back().why;
+    EXPECT_EQ(a.notices.back().why, caller->notices.back().why);
+    EXPECT_EQ(a.ended.back(), on);
+    EXPECT_EQ(caller->ended.back(), on);
+  }
+
+  /// Sends 100 bytes of credit so often.
+  void fill(lane in, int records) {
+    for (int i = 0; i < records; ++i)
+      b.send(in, std::string(100 - piece_head_bytes, 'x'));
+    settle();
+  }
+
+  void forge(const std::vector<piece>& records) {
+    for (auto& x : encode_records({}, records, 100))
+      a.it->received(on, share(x));
+  }
+
+  side a{1}, b{2};
+  side* caller = &b;
+  connection on = 0;
+};
+
+TEST_F(hub_test, tells_services_of_a_link_with_all_lanes_open) {
+  dial();
+  ASSERT_EQ(a.states.size(), 1u);
+  EXPECT_EQ(a.states[0].node, 2u);
+  EXPECT_EQ(a.states[0].boot, 5u);
+  EXPECT_EQ(a.states[0].replicas, (std::vector<std::uint64_t>{20, 21}));
+  EXPECT_EQ(a.states[0].open, (std::array{true, true, true, true}));
+  EXPECT_TRUE(b.up());
+}
+
+TEST_F(hub_test, puts_one_turn_into_one_frame_and_one_parcel_for_each_lane) {
+  dial();
+  b.send(lane::append, "1");
+  b.send(lane::control, "");
+  b.send(lane::append, "2");
+  b.it->flush();
+  EXPECT_EQ(b.out[on].size(), 1u);
+  settle();
+  EXPECT_EQ(a.kept.size(), 2u);
+  EXPECT_EQ(a.texts(), (std::vector<std::string>{"1", "2", ""}));
+}
+
+TEST_F(hub_test, gives_credit_for_what_is_worked_off_not_for_what_came) {
+  dial();
+  fill(lane::append, 6);
+  pass(3);
+  EXPECT_EQ(a.kept.size(), 4u);
+  EXPECT_FALSE(b.open(lane::append));
+  EXPECT_TRUE(b.open(lane::request));
+  EXPECT_EQ(b.it->status().links[0].queued[1], 200u);
+  EXPECT_EQ(a.wakes, 0);
+  a.kept.clear();
+  EXPECT_GT(a.wakes, 0);
+  settle();
+  EXPECT_EQ(a.kept.size(), 2u);
+  EXPECT_TRUE(b.open(lane::append));
+}
+
+TEST_F(hub_test, counts_what_an_earlier_link_has_left) {
+  dial();
+  fill(lane::append, 3);
+  cut();
+  dial();
+  fill(lane::append, 3);
+  EXPECT_EQ(a.kept.size(), 4u);
+}
+
+TEST_F(hub_test, drops_what_was_meant_for_an_earlier_link) {
+  dial();
+  fill(lane::bulk, 3);
+  auto epoch = b.states.back().epoch;
+  cut();
+  a.kept.clear();
+  dial();
+  b.it->send({{1, epoch, peer::service::raft, {{}}}});
+  pass(3);
+  EXPECT_TRUE(a.kept.empty());
+}
+
+TEST_F(hub_test, forgets_half_a_record_with_its_link) {
+  dial();
+  b.send(lane::append, std::string(300, 'x'));
+  b.it->flush();
+  a.it->received(on, share(b.out[on].front()));
+  cut();
+  dial();
+  b.send(lane::append, "whole");
+  settle();
+  EXPECT_EQ(a.texts(), std::vector<std::string>{"whole"});
+}
+
+TEST_F(hub_test, carries_records_of_any_size_in_order_within_the_window) {
+  dial();
+  std::mt19937 random{22};
+  std::vector<std::string> sent, got;
+  for (int i = 0; i < 2'000 || got.size() < sent.size(); ++i) {
+    if (i < 2'000 && b.open(lane::append))
+      b.send(lane::append, sent.emplace_back(random() % 1'001 >> random() % 8,
+                                             static_cast<char>(i)));
+    carry(b, a);
+    ASSERT_LT(a.it->status().links[0].held[1], 400u + 1'008u);
+    ASSERT_LT(i, 3'000) << "credit does not return without ticks";
+    if (random() % 4 != 0)
+      continue;
+    std::ranges::move(a.texts(), std::back_inserter(got));
+    a.kept.clear();
+    carry(a, b);
+  }
+  EXPECT_GT(sent.size(), 1'000u);
+  EXPECT_TRUE(sent == got);
+}
+
+TEST_F(hub_test, closes_a_lane_of_which_nothing_is_worked_off) {
+  dial();
+  b.send(lane::request, "x");
+  pass(8);
+  EXPECT_TRUE(b.open(lane::request));
+  pass(1);
+  EXPECT_FALSE(b.open(lane::request));
+  EXPECT_TRUE(b.open(lane::control) && b.open(lane::append));
+  EXPECT_TRUE(b.it->status().links[0].stalled);
+  a.kept.clear();
+  pass(2);
+  EXPECT_TRUE(b.open(lane::request));
+}
+
+TEST_F(hub_test, keeps_an_idle_link_and_ends_a_silent_one) {
+  dial();
+  pass(100);
+  EXPECT_EQ(a.states.size(), 1u);
+  a.it->accepted(99);
+  for (int i = 0; i < 13; ++i)
+    a.it->tick();
+  EXPECT_FALSE(a.up());
+  EXPECT_EQ(a.ended, (std::vector<connection>{on, 99}));
+  EXPECT_EQ(a.it->status().links[0].why, "it has fallen silent");
+}
+
+TEST_F(hub_test, gives_credit_for_a_service_that_it_does_not_know) {
+  dial();
+  b.send(lane::bulk, std::string(500, 'x'), static_cast<peer::service>(200));
+  settle();
+  EXPECT_TRUE(a.kept.empty());
+  EXPECT_TRUE(b.open(lane::bulk));
+}
+
+TEST_F(hub_test, ends_the_link_rather_than_queue_without_end) {
+  dial();
+  fill(lane::append, 24);
+  EXPECT_TRUE(b.up());
+  fill(lane::append, 1);
+  EXPECT_FALSE(a.up() || b.up());
+  dial();
+  fill(lane::control, 50);
+  EXPECT_FALSE(a.up());
+}
+
+TEST_F(hub_test, ends_the_link_of_who_breaks_its_rules) {
+  auto of = [](std::size_t size) {
+    return piece{{}, {0, lane::bulk, share(std::string(size, 'x'))}};
+  };
+  dial();
+  forge({of(100), of(1)});
+  EXPECT_EQ(a.notices.back().why, "it sends without credit");
+  dial();
+  forge({of(1'001)});
+  EXPECT_EQ(a.notices.back().why, "it sends a record that is too long");
+  dial();
+  auto bytes = encode_records({}, {}, 100).front();
+  bytes[5] = 1;
+  a.it->received(on, share(bytes));
+  EXPECT_EQ(a.notices.back().why, "a frame is damaged");
+  a.it->accepted(++on);
+  forge({of(1)});
+  EXPECT_EQ(a.notices.back().why, "a frame is out of turn");
+}
+
+TEST_F(hub_test, lets_the_same_process_replace_a_half_open_link) {
+  dial();
+  b.it->closed(on, "cut");
+  dial();
+  ASSERT_EQ(a.states.size(), 3u);
+  EXPECT_FALSE(a.states[1].up);
+  EXPECT_GT(a.states[2].epoch, a.states[0].epoch);
+}
+
+TEST_F(hub_test, refuses_other_settings_with_the_same_words_on_both_sides) {
+  expect_refusal("node 2 looks for node 3 where node 1 listens", 3);
+  b.self.token_hash = "other";
+  expect_refusal("the manager token differs");
+  b.self.groups.emplace_back();
+  expect_refusal("node 1 has 1, node 2 has 2");
+  b.options.members = {2, 1, 3};
+  b.start();
+  expect_refusal("node 1 has (1, 2, 3), node 2 has (2, 1, 3)");
+  b.self.cluster_id = "west";
+  expect_refusal(R"(node 1 has "east", node 2 has "west")");
+  b.self.protocol_min = b.self.protocol_max = 9;
+  expect_refusal("the protocol differs");
+  EXPECT_EQ(a.it->status().refused, 6u);
+}
+
+TEST_F(hub_test, refuses_its_own_id_and_one_that_is_not_listed) {
+  side same{1}, stranger{9};
+  caller = &same;
+  expect_refusal("both have node.id 1", 2);
+  caller = &stranger;
+  expect_refusal("node 9 is no member");
+}
+
+TEST_F(hub_test, keeps_a_link_when_another_process_claims_its_id) {
+  dial();
+  side twin{2};
+  caller = &twin;
+  twin.self.boot = 6;
+  expect_refusal("a copy of its directory");
+  twin.self.data_uuid = "another";
+  expect_refusal("two nodes have this id");
+  EXPECT_EQ(a.states.size(), 1u);
+  EXPECT_EQ(a.it->status().links[0].why, "");
+}
+
+TEST_F(hub_test, refuses_an_earlier_copy_however_often_it_is_started) {
+  dial();
+  cut();
+  b.self.process = 1;
+  expect_refusal("an earlier copy");
+  b.self.boot = 6;
+  a.self.groups[1].your_applied = 40;
+  b.self.groups[1].last = 39;
+  expect_refusal("an earlier copy");
+  b.self.groups[1].last = 40;
+  dial();
+  EXPECT_TRUE(a.up());
+}
+
+TEST_F(hub_test, takes_a_new_directory_of_a_guest_but_not_of_a_voter) {
+  dial();
+  cut();
+  b.self.data_uuid = "new";
+  b.self.boot = 1;
+  dial();
+  EXPECT_TRUE(a.up());
+  cut();
+  a.self.groups[1].yours = 77;
+  expect_refusal("node 2 has lost its data");
+}
+
+TEST_F(hub_test, keeps_a_guest_from_a_log_that_it_must_not_take) {
+  a.self.hands_out_copies = b.self.blank = true;
+  expect_refusal("give node 2 a copy first");
+  b.self.founder_uuid = "gone";
+  expect_refusal("node 2 has followed another directory");
+}
+
+TEST_F(hub_test, ends_a_founder_that_was_rolled_back_only_for_its_own_cluster) {
+  a.self.groups[0].voters = 1;
+  b.self.groups[0].voters = 3;
+  expect_refusal("node 1 was rolled back");
+  EXPECT_EQ(a.notices.back().what, notice::kind::rolled_back);
+  EXPECT_EQ(b.notices.back().what, notice::kind::refused);
+  b.self.token_hash = "of a namesake";
+  expect_refusal("token");
+  EXPECT_EQ(a.notices.back().what, notice::kind::refused);
+}
+
+} // namespace
+} // namespace jindou::cluster::link
