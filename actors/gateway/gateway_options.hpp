@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/inspection/traces.hpp"
+#include "actors/session/light_senders.hpp"
 #include "messages/errc.hpp"
 #include "messages/ids.hpp"
 #include "messages/limits.hpp"
@@ -13,6 +14,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 
 namespace jindou::actors {
 
@@ -38,6 +40,8 @@ struct gateway_options {
   std::function<message_id()> next_message_id;
   /// Required.
   metrics_ptr stats;
+  /// Shared with who tells the other nodes.
+  std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
   /// Remembers what became of messages.
   inspection::traces_ptr traces = inspection::no_traces();
 };

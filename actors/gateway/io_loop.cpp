@@ -195,7 +195,7 @@ bool io_loop::wait_in_bulk(client_session_ptr x, bool little) {
 }
 
 void io_loop::protect_others() {
-  state_->others_sent_ms.store(steady_ms(), std::memory_order_relaxed);
+  options().senders->here_ms.store(steady_ms(), std::memory_order_relaxed);
   bulk_.protect_others(true);
 }
 
@@ -223,7 +223,7 @@ void io_loop::sweep() {
   auto now = steady_ms();
   sweep_watched(now);
   sweep_share(now);
-  bulk_.protect_others(now - state_->others_sent_ms <= others_stay_ms);
+  bulk_.protect_others(now - options().senders->last_ms() <= others_stay_ms);
   size_bulk_window();
   admit_bulk();
   report_again();

@@ -72,8 +72,6 @@ struct gateway_state {
   const gateway_options options;
   connection_gate gate;
   std::atomic<std::uint64_t> accepted{0}; // connections
-  /// When somebody last sent who does so now and then. Steady clock.
-  std::atomic<std::int64_t> others_sent_ms{-1'000'000};
   /// Whom a new connection of `peer` counts for: the client, of whom we hear
   /// later if it comes through a proxy.
   connection_gate::origin

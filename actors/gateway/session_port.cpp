@@ -204,6 +204,9 @@ session_port::wishes session_port::take(std::vector<shared_bytes>& to) {
   std::unique_lock guard{mx_};
   outbox_.take(to);
   auto res = std::exchange(wishes_, {});
+  // Who is kicked while its CONNACK waits for other nodes gets both in order.
+  if (!outbox_.is_open() && !ending_)
+    wishes_.close_after = std::exchange(res.close_after, std::nullopt);
   if (res.overflow)
     outbox_.drop_waiting(); // what was to follow a CONNACK
   guard.unlock();

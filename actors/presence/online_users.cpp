@@ -17,6 +17,11 @@ online_device online_device_of(const session& x) {
 
 } // namespace
 
+void kick_order::apply_to(session& x) const {
+  if (names(online_device_of(x)))
+    x.close(why, text, linger);
+}
+
 online_users::online_users() : own_(std::make_shared<session_table>()) {
   // nop
 }
@@ -73,8 +78,7 @@ void online_users::kick_here(const kick_order& x) const {
   std::vector<session_ptr> sessions;
   own_->append_sessions(x.uid, sessions);
   for (auto& one : sessions)
-    if (x.names(online_device_of(*one)))
-      one->close(x.why, x.text, x.linger);
+    x.apply_to(*one);
 }
 
 } // namespace jindou::actors

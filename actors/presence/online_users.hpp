@@ -13,6 +13,10 @@
 #include <string_view>
 #include <vector>
 
+namespace jindou {
+class session;
+} // namespace jindou
+
 namespace jindou::actors {
 
 class session_table;
@@ -61,6 +65,9 @@ struct kick_order {
     return (connection == 0 || connection == x.connection)
            && (!flag || *flag == x.flag);
   }
+
+  /// Closes an established session of that user if it is named.
+  void apply_to(session& x) const;
 
   bool operator==(const kick_order&) const = default;
 };

@@ -31,6 +31,10 @@ public:
   /// Puts the first frame in front of all others and lets them go.
   void open(shared_bytes first);
 
+  bool is_open() const {
+    return open_;
+  }
+
   /// Notes that the io thread is told. False: it knew already.
   bool mark();
 

@@ -5,12 +5,8 @@
 namespace jindou::actors::device_policy {
 
 fate of(const session_identity& fresh, const session_identity& old) {
-  if (fresh.device_flag != old.device_flag)
-    return fate::keep;
-  auto same_device = fresh.device_id == old.device_id;
-  if (same_device)
-    return fate::replace;
-  return fresh.level == device_level::master ? fate::kick : fate::keep;
+  return of(fresh.level, fresh.device_flag == old.device_flag,
+            fresh.device_id == old.device_id);
 }
 
 bool is_visitor(std::string_view uid, std::string_view suffix) {

@@ -19,6 +19,15 @@ enum class fate : std::uint8_t {
   replace,
 };
 
+/// Decides about a session when its user logs in at level `fresh`.
+constexpr fate of(device_level fresh, bool same_flag, bool same_device) {
+  if (!same_flag)
+    return fate::keep;
+  if (same_device)
+    return fate::replace;
+  return fresh == device_level::master ? fate::kick : fate::keep;
+}
+
 /// Decides about `old` when `fresh` logs in; both are of one uid.
 fate of(const session_identity& fresh, const session_identity& old);
 

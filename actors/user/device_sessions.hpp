@@ -1,12 +1,12 @@
 #pragma once
 
 #include "messages/session.hpp"
-#include "messages/user.hpp"
 
 #include <vector>
 
 namespace jindou::actors {
 
+struct kick_order;
 struct user_services;
 
 /// The established sessions of one user, and what ends them. One that is closed
@@ -28,11 +28,8 @@ public:
   /// Closes those that cannot stay beside a new login.
   void make_way_for(const session_identity& fresh);
 
-  /// Closes those of a master device that has a new token.
-  void kick_all(const set_token& by);
-
-  /// Closes those that the back end names.
-  void end(const end_sessions& which, bool is_visitor);
+  /// Closes those that are named.
+  void end(const kick_order& which);
 
   /// Writes the RECVs once more whose RECVACK is overdue.
   void push_again(const user_services& services);

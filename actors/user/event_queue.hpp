@@ -13,13 +13,18 @@ namespace jindou::actors {
 /// The batches that wait at one user, read event by event. Pure.
 class event_queue {
 public:
-  /// False: a CONNECT, which is a batch of its own, and too many of them wait.
+  /// A CONNECT is a batch of its own.
+  static bool is_login(const user_delivery& x) {
+    return begins_with<connect_request>(x);
+  }
+
+  /// False: a CONNECT, and too many of them wait.
   bool push(const user_delivery_ptr& x) {
-    auto is_login = begins_with<connect_request>(*x);
-    if (is_login && logins_ >= limits::logins_waiting_max)
+    auto connects = is_login(*x);
+    if (connects && logins_ >= limits::logins_waiting_max)
       return false;
     waiting_.push_back({x});
-    logins_ += is_login ? 1 : 0;
+    logins_ += connects ? 1 : 0;
     return true;
   }
 

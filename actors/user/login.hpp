@@ -24,6 +24,8 @@ struct login {
   const connect_request* request = nullptr;
   std::size_t at = 0;
   bool asked = false;
+  /// `evictions::count_of` in front of that question.
+  std::uint32_t evictions = 0;
   std::shared_ptr<const user_view> view;
   session_identity who;
   wire::key_agreement keys;
@@ -55,6 +57,9 @@ struct sending {
   bool alone = false;
   /// Waited too long for an operator: it is only answered.
   bool late = false;
+  /// Has asked for the view of its user: the answer holds for it, whatever has
+  /// become of trust and versions since.
+  bool asked = false;
   /// Ends the batches when it is through.
   bool last = true;
   std::shared_ptr<const session_identity> who;

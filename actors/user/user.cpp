@@ -1,10 +1,13 @@
 #include "actors/user/user.hpp"
 
 #include "actors/log.hpp"
+#include "actors/presence/kick_rules.hpp"
+#include "actors/presence/member_sessions.hpp"
 #include "actors/proposals.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/steady_ms.hpp"
 #include "actors/user/read_marks.hpp"
+#include "actors/user/user_slots.hpp"
 #include "messages/command.hpp"
 #include "messages/counter.hpp"
 #include "messages/hash.hpp"
@@ -90,8 +93,11 @@ std::string user_state::on_status() const {
 // -- messages -----------------------------------------------------------------
 
 void user_state::on_delivery(const user_delivery_ptr& x) {
-  if (!queue_.push(x)) {
-    refuse_login(*services_, login_of(x), errc::busy);
+  auto elsewhere = services_->member && event_queue::is_login(*x)
+                   && !services_->slots->standing->serves();
+  if (elsewhere || !queue_.push(x)) {
+    refuse_login(*services_, login_of(x),
+                 elsewhere ? errc::unavailable : errc::busy);
     x->answer(errc::none);
   }
   work();
@@ -130,7 +136,7 @@ void user_state::on_applied(const applied_ptr& x) {
     verdict = x->results.front().error;
   if (verdict == errc::none && token.order->level == device_level::master
       && !token.order->token.empty())
-    sessions_.kick_all(*token.order);
+    sessions_.end(kick_for_token(uid_, token.order->device_flag));
   if (verdict == errc::none)
     token.order->answer->answer({});
   else
@@ -210,8 +216,7 @@ void user_state::handle(const user_delivery_ptr& from,
   } else if (auto* token = std::get_if<set_token>(&event)) {
     write_token(from, *token);
   } else if (auto* which = std::get_if<end_sessions>(&event)) {
-    sessions_.end(*which, services_->is_visitor(uid_));
-    which->answer->answer({});
+    end_named(*which);
   } else if (auto* sub = std::get_if<sub_request>(&event)) {
     subscribe(from, *sub);
   }
@@ -269,8 +274,11 @@ void user_state::close_session(const user_delivery& from) {
   auto began = steady_ns();
   auto& who = from.content.from;
   unsubscribe_all(who);
-  if (services_->sessions->remove(who))
+  if (services_->sessions->remove(who)) {
+    if (services_->member)
+      services_->member->presence->log_out(*who);
     services_->report(*who, false);
+  }
   sessions_.remove(who);
   services_->conn_close.ended(from.arrived_ns(), began);
   // Nobody is left to serve. A uid that a stranger made up must not stay, but
@@ -326,20 +334,28 @@ void user_state::recv_acks(const user_delivery& from,
   services_->recv_ack.ended(from.arrived_ns(), began, n);
 }
 
-// -- the view of this user ----------------------------------------------------
-
-std::uint64_t user_state::view_version() const {
-  auto& versions = *services_->slots->standing;
-  auto channel = hash_of_channel(channel_type::person, uid_);
-  return versions.version_of(slot_of(hash_of_user(uid_)))
-         + versions.version_of(slot_of(channel));
+/// The flag of a visitor is what he says: it keeps none of his sessions, and
+/// none lingers.
+void user_state::end_named(const end_sessions& which) {
+  kick_order x{.uid = uid_, .why = which.why};
+  if (!services_->is_visitor(uid_)) {
+    x.flag = which.device_flag;
+    x.linger = which.linger;
+  }
+  sessions_.end(x);
+  if (services_->member)
+    services_->member->presence->kick(std::move(x), which.answer);
+  else
+    which.answer->answer({});
 }
+
+// -- the view of this user ----------------------------------------------------
 
 void user_state::fetch_view(int device_flag) {
   fetching_ = true;
   asked_ms_ = services_->steady_ms();
   auto request = awaited_ = ++last_request_;
-  auto version = view_version();
+  auto version = user_slots{*services_->slots, uid_}.version();
   user_actor me{self_};
   auto answer
     = make_reply<user_view>([me, request, version](result<user_view> x) {
@@ -352,9 +368,17 @@ void user_state::fetch_view(int device_flag) {
       });
   auto& ports = services_->slots->ports_of_hash(hash_of_user(uid_));
   auto with_tokens = device_flag >= 0 && services_->is_visitor(uid_);
-  self_->send(ports.applier,
-              std::make_shared<fetch_user>(
-                fetch_user{uid_, device_flag, std::move(answer), with_tokens}));
+  auto question = std::make_shared<fetch_user>(
+    fetch_user{uid_, device_flag, std::move(answer), with_tokens});
+  if (device_flag < 0 || !services_->member)
+    return self_->send(ports.applier, std::move(question));
+  services_->member->barrier->wait(
+    make_reply<void>([to = ports.applier, question](result<void> passed) {
+      if (passed)
+        caf::anon_send(to, question);
+      else
+        question->answer->answer(passed.error());
+    }));
 }
 
 } // namespace jindou::actors

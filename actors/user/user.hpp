@@ -86,8 +86,8 @@ private:
   void on_failure(std::string_view why);
   void try_one_by_one(const sending& failed);
   void set_aside(const sending& failed, std::string_view why);
+  void end_named(const end_sessions& which);
   void fetch_view(int device_flag);
-  std::uint64_t view_version() const;
 
   user_pointer self_ = nullptr;
   user_services_ptr services_;

@@ -1,8 +1,10 @@
 // The handlers of the Connect and OnSend chains.
 
+#include "actors/presence/member_sessions.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
+#include "actors/user/user_slots.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
@@ -60,12 +62,42 @@ void user_services::build_chains() {
 
 // -- Connect ------------------------------------------------------------------
 
+namespace {
+
+std::uint32_t evictions_of(const user_services& services, const login& x) {
+  return services.member
+           ? services.member->evicted->count_of(x.request->frame.uid)
+           : 0;
+}
+
+/// Writes the CONNACK of a session that is in the table: whoever has it can be
+/// found, on every linked node.
+void welcome_when_known(const user_services& services, const login& x,
+                        shared_bytes connack) {
+  auto& to = x.from->content.from;
+  if (!services.member)
+    return to->welcome(std::move(connack));
+  // Those who end sessions may have looked into the table just before. Without
+  // a word, so that the client tries again.
+  if (x.evictions != evictions_of(services, x)
+      || !services.slots->standing->serves())
+    return to->close(wire::reason::unknown, {}, {});
+  auto known = [to, connack = std::move(connack)](result<void>) {
+    to->welcome(connack);
+  };
+  services.member->presence->log_in(*to, make_reply<void>(std::move(known)));
+}
+
+} // namespace
+
 step user_state::fetch_login_view(login& x) {
-  if (x.view)
-    return step::next();
-  if (x.asked)
+  if (x.asked && !x.view)
     return step::stop(errc::unavailable);
+  auto count = evictions_of(*x.self->services_, x);
+  if (x.view && x.evictions == count)
+    return step::next();
   x.asked = true;
+  x.evictions = count;
   x.self->fetch_view(x.request->frame.device_flag);
   return step::retry();
 }
@@ -107,7 +139,7 @@ step user_state::establish(login& x) {
   session->establish(std::move(x.who));
   self.sessions_.add(session);
   self.services_->sessions->add(session);
-  session->welcome(std::move(connack)); // whoever has it can be found
+  welcome_when_known(*self.services_, x, std::move(connack));
   self.services_->report(*session, true);
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
@@ -219,11 +251,14 @@ void submit_to(const user_services_ptr& services, const sending& x,
 
 step user_state::check_send_ban(sending& x) {
   auto& self = *x.self;
-  auto stale = !self.have_flags_ || self.flags_version_ != self.view_version();
   auto failed = self.fetch_error_ != errc::none || x.late;
+  user_slots slots{*self.services_->slots, self.uid_};
+  auto stale
+    = x.asked ? failed
+              : !self.have_flags_ || !slots.has_same_flags(self.flags_version_);
   if (stale && !failed) {
-    if (!self.fetching_)
-      self.fetch_view(-1);
+    x.asked = true;
+    self.fetch_view(-1);
     return step::retry();
   }
   auto verdict = errc::none;

@@ -22,6 +22,7 @@ namespace jindou::actors {
 
 class session_table;
 struct login;
+struct member_sessions;
 struct sending;
 
 /// What all users of a node share. Everything that a USER needs of other rooms
@@ -34,6 +35,8 @@ struct user_services {
   std::shared_ptr<session_table> sessions;
   /// The same and those of other nodes.
   online_users online;
+  /// Null on a node alone.
+  std::shared_ptr<const member_sessions> member;
   /// Hears of each log-in and its end, those of one uid in order; must not
   /// block. May be empty.
   std::function<void(const online_change&)> on_online;

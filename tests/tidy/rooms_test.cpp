@@ -60,6 +60,10 @@ const names pure_files{
   "actors/http/api/json_body",
   "actors/http/server/query",
   "actors/http/api/requests",
+  "actors/presence/presence_feed",
+  "actors/presence/presence_state",
+  "actors/presence/presence_update",
+  "actors/presence/remote_rows",
   "actors/push/recv_writer",
   "actors/rate_limit",
   "actors/user/device_policy",
@@ -144,7 +148,7 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
   if (starts_with(path, "tests/contract/"))
     return room == "storage";
   if (starts_with(path, "tests/simulation/"))
-    return room == "cluster";
+    return room == "cluster" || starts_with(wanted, "actors/presence/");
   if (starts_with(path, "tests/fuzz/"))
     return room != "apps"; // a target takes one decoder of any room
   auto own = tested_room(path);

@@ -93,6 +93,10 @@ struct exception {
 const std::vector<exception> exceptions{
   {"actors/session/session_table.hpp", "std::mutex",
    "one table per node, written by users and read by pushers, in shards"},
+  {"actors/presence/presence_service.hpp", "std::mutex",
+   "the hub writes the rows of other nodes, channels and HTTP read them"},
+  {"actors/presence/login_barrier.hpp", "std::mutex",
+   "all users share one barrier"},
   {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",

@@ -1,6 +1,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/presence/kick_rules.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <functional>
@@ -52,7 +53,7 @@ waiting<result<void>> quit_devices(http_call& call,
     if (done) {
       end_sessions event;
       event.device_flag = flag;
-      event.linger = std::chrono::seconds{2}; // as in v2
+      event.linger = kick_linger;
       done = co_await end_sessions_of(call, request.uid, std::move(event));
     }
     if (!done)

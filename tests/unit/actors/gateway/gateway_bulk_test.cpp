@@ -212,3 +212,19 @@ TEST_F(beside_a_flood_test, takes_what_needs_no_place_from_a_flood) {
   wait_until(
     [&] { return !batches.empty() && batches.back()->content.uid == "other"; });
 }
+
+TEST_F(gateway_bulk_test, holds_back_a_flood_for_who_sends_at_another_node) {
+  test::edit(options.config)->gateway.node_window = 100;
+  options.senders->elsewhere_ms = INT64_MAX;
+  test_client one{server->tcp_address()};
+  one.login("one");
+  flood(one, 60);
+  see_waits(1);
+  options.senders->here_ms = actors::light_senders::never;
+  test::edit(options.config)->gateway.bulk_window = 30; // shows the next sweep
+  session_of("one")->answered(6);
+  wait_until([&] { return sends_of("one") >= 37; });
+  EXPECT_EQ(sends_now_of("one"), 37U);
+  options.senders->elsewhere_ms = actors::light_senders::never;
+  wait_until([&] { return sends_of("one") == 61; });
+}

@@ -1,0 +1,74 @@
+#include "actors/presence/evictions.hpp"
+
+#include "actors/log.hpp"
+#include "actors/presence/kick_rules.hpp"
+#include "actors/session/session_table.hpp"
+#include "messages/counter.hpp"
+#include "messages/hash.hpp"
+
+#include <optional>
+#include <utility>
+#include <variant>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Who was closed has left the table by then.
+constexpr std::int64_t eviction_interval_ms = 3'000;
+
+std::optional<kick_order> kick_for_command(const command::any& x) {
+  auto* device = std::get_if<command::device_put>(&x);
+  if (device != nullptr && device->level == device_level::master)
+    return device->token.empty() ? kick_order{.uid = device->uid,
+                                              .flag = device->flag,
+                                              .linger = kick_linger}
+                                 : kick_for_token(device->uid, device->flag);
+  auto* put = std::get_if<command::channel_put>(&x);
+  if (put != nullptr && put->channel.type == channel_type::person
+      && (put->flags & command::channel_flags::ban) != 0)
+    return kick_order{.uid = put->channel.id, .why = wire::reason::ban};
+  return std::nullopt;
+}
+
+} // namespace
+
+evictions::evictions(std::shared_ptr<const session_table> sessions,
+                     std::shared_ptr<const standing> node, metrics_ptr stats)
+    : sessions_(std::move(sessions)),
+      standing_(std::move(node)),
+      stats_(std::move(stats)) {
+  // nop
+}
+
+void evictions::on_applied(const command::any& x) {
+  if (auto order = kick_for_command(x)) {
+    ++counts_[hash_of_user(order->uid) % counts_.size()];
+    online_users{sessions_}.kick_here(*order);
+  }
+}
+
+std::uint32_t evictions::count_of(std::string_view uid) const {
+  return counts_[hash_of_user(uid) % counts_.size()];
+}
+
+/// No DISCONNECT: clients take that for final, but come back after a plain
+/// close.
+void evictions::on_tick(std::int64_t steady_ms) {
+  if (standing_->serves() || steady_ms < next_walk_ms_)
+    return;
+  std::uint64_t closed = 0;
+  sessions_->for_each([&](const session_ptr& x) {
+    x->close(wire::reason::unknown, {}, {});
+    ++closed;
+  });
+  if (closed == 0)
+    return;
+  next_walk_ms_ = steady_ms + eviction_interval_ms;
+  stats_->add(counter::sessions_sent_away, closed);
+  log().warn("[sessions-sent-away] node is cut off or behind and closes {} "
+             "sessions, so that they find another",
+             closed);
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "actors/presence/evictions.hpp"
+#include "actors/presence/login_barrier.hpp"
+#include "actors/presence/presence_service.hpp"
+
+#include <memory>
+
+namespace jindou::actors {
+
+/// What users need on a member of a cluster, and not on a node alone.
+struct member_sessions {
+  std::shared_ptr<presence_service> presence;
+  std::shared_ptr<login_barrier> barrier;
+  std::shared_ptr<evictions> evicted;
+};
+
+} // namespace jindou::actors

@@ -1,0 +1,161 @@
+#include "actors/presence/presence_service.hpp"
+
+#include "messages/counter.hpp"
+#include "messages/hash.hpp"
+
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+namespace {
+
+/// A millisecond under the lock; a million dead rows are freed in 20 s.
+constexpr std::size_t rows_swept_per_tick = 5'000;
+
+/// Well within the second for which the gateway protects a light sender.
+constexpr std::int64_t light_sender_interval_ms = 250;
+
+} // namespace
+
+presence_service::presence_service(presence_options options)
+    : options_(std::move(options)) {
+  // nop
+}
+
+void presence_service::log_in(const session& x, reply_ptr<void> known) {
+  auto who = x.identity();
+  presence_row row{who->uid,
+                   {x.id(), who->device_flag, who->level},
+                   hash64{}.add(who->device_id).value()};
+  guard_type guard{mx_};
+  wait_for(state_.log_in(std::move(row), options_.now_ms()), std::move(known));
+  flush(std::move(guard));
+}
+
+void presence_service::log_out(const session& x) {
+  guard_type guard{mx_};
+  state_.log_out({x.identity()->uid, x.id()});
+  flush(std::move(guard));
+}
+
+void presence_service::append_devices(std::string_view uid,
+                                      std::vector<online_device>& out) const {
+  guard_type guard{mx_};
+  state_.others().append_devices(uid, out);
+}
+
+std::vector<online_session> presence_service::page(const online_session& after,
+                                                   std::size_t limit) const {
+  guard_type guard{mx_};
+  return state_.others().page(after, limit);
+}
+
+void presence_service::kick(kick_order x, reply_ptr<void> done) {
+  guard_type guard{mx_};
+  wait_for(state_.kick(std::move(x), options_.now_ms()), std::move(done));
+  flush(std::move(guard));
+}
+
+void presence_service::on_link(const peer::link_state& x) {
+  guard_type guard{mx_};
+  auto known = epochs_.find(x.node);
+  if (!x.up || !options_.send) {
+    epochs_.erase(x.node);
+    state_.link_down(x.node, options_.steady_ms());
+  } else if (known == epochs_.end() || known->second != x.epoch) {
+    epochs_[x.node] = x.epoch;
+    state_.link_up(x.node, x.boot);
+  }
+  flush(std::move(guard));
+}
+
+void presence_service::on_parcel(const peer::parcel& x) {
+  guard_type guard{mx_};
+  auto known = epochs_.find(x.node);
+  if (known == epochs_.end() || known->second != x.epoch)
+    return;
+  for (auto& one : x.records) {
+    auto kind = static_cast<presence_kind>(one.kind);
+    if (kind == presence_kind::update)
+      on_update(x.node, one.body.span(), guard);
+    else if (kind == presence_kind::confirmed)
+      state_.confirm(x.node);
+    else if (kind == presence_kind::light_sender)
+      options_.senders->elsewhere_ms = options_.steady_ms();
+  }
+  flush(std::move(guard));
+}
+
+void presence_service::on_tick() {
+  guard_type guard{mx_};
+  state_.sweep(options_.steady_ms(), rows_swept_per_tick);
+  auto sent_ms = options_.senders->here_ms.load();
+  if (sent_ms - sender_told_ms_ >= light_sender_interval_ms) {
+    sender_told_ms_ = sent_ms;
+    for (auto& [node, epoch] : epochs_)
+      send(node, presence_kind::light_sender);
+  }
+  flush(std::move(guard));
+}
+
+void presence_service::stop() {
+  guard_type guard{mx_};
+  options_.send = nullptr;
+  for (auto& [node, epoch] : std::exchange(epochs_, {}))
+    state_.link_down(node, options_.steady_ms());
+  flush(std::move(guard));
+}
+
+/// Confirms what is malformed, too: the sender would say nothing more.
+void presence_service::on_update(node_id from, byte_span body,
+                                 guard_type& guard) {
+  auto update = decode_presence(body);
+  auto heard
+    = update ? state_.hear(from, *update) : presence_state::outcome{{}, 1};
+  guard.unlock(); // sessions have locks of their own
+  options_.stats->add(counter::presence_dropped, heard.dropped);
+  online_users here{options_.sessions};
+  for (auto& x : heard.kicks)
+    here.kick_here(x);
+  guard.lock();
+  send(from, presence_kind::confirmed);
+}
+
+void presence_service::wait_for(std::uint64_t change, reply_ptr<void> answer) {
+  auto until = options_.steady_ms() + (confirm_time - tick_interval).count();
+  waiters_.push_back({change, until, std::move(answer)});
+}
+
+void presence_service::send(node_id to, presence_kind kind, byte_vector body) {
+  auto link = epochs_.find(to);
+  if (link == epochs_.end())
+    return;
+  peer::record x{static_cast<std::uint8_t>(kind), peer::lane::control,
+                 shared_bytes{std::move(body)}};
+  options_.send(
+    {peer::parcel{to, link->second, peer::service::presence, {std::move(x)}}});
+}
+
+/// Sends what may leave, and answers who has waited enough.
+void presence_service::flush(guard_type guard) {
+  for (auto& [node, epoch] : epochs_)
+    if (auto update = state_.take(node))
+      send(node, presence_kind::update, encode_presence(*update));
+  auto confirmed = state_.confirmed();
+  auto now = options_.steady_ms();
+  std::vector<reply_ptr<void>> due;
+  for (; !waiters_.empty(); waiters_.pop_front()) {
+    auto& x = waiters_.front();
+    if (x.change > confirmed && now < x.until_ms)
+      break;
+    if (x.change > confirmed)
+      options_.stats->add(counter::presence_unconfirmed);
+    due.push_back(std::move(x.answer));
+  }
+  guard.unlock();
+  for (auto& x : due)
+    x->answer({});
+}
+
+} // namespace jindou::actors

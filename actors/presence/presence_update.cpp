@@ -1,0 +1,142 @@
+#include "actors/presence/presence_update.hpp"
+
+#include "messages/limits.hpp"
+#include "messages/little_endian.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+
+namespace jindou::actors {
+
+namespace {
+
+/// In place of a device flag.
+constexpr std::uint16_t any_device_flag = 256;
+
+struct change_writer {
+  void name(std::string_view x) const {
+    x = x.substr(0, limits::name_bytes_max);
+    append_le(out, static_cast<std::uint16_t>(x.size()));
+    append_text(out, x);
+  }
+
+  void operator()(const presence_row& x) const {
+    name(x.uid);
+    append_le(out, x.device.connection);
+    append_le(out, x.device.flag);
+    append_le(out, static_cast<std::uint8_t>(x.device.level));
+    append_le(out, x.device_hash);
+    append_le(out, x.stamp);
+  }
+
+  void operator()(const presence_gone& x) const {
+    name(x.uid);
+    append_le(out, x.connection);
+  }
+
+  void operator()(const presence_kick& x) const {
+    auto& order = x.order;
+    auto linger = std::clamp<std::int64_t>(order.linger.count(), 0, UINT16_MAX);
+    name(order.uid);
+    append_le(out, order.connection);
+    append_le(out, order.flag ? std::uint16_t{*order.flag} : any_device_flag);
+    append_le(out, static_cast<std::uint8_t>(order.why));
+    name(order.text);
+    append_le(out, static_cast<std::uint16_t>(linger));
+    append_le(out, x.stamp);
+  }
+
+  byte_vector& out;
+};
+
+struct change_reader {
+  template <class T>
+  T up_to(T most) {
+    auto x = in.number<T>();
+    if (x > most)
+      in.refuse();
+    return std::min(x, most);
+  }
+
+  std::string name() {
+    return std::string{in.text(up_to<std::uint16_t>(limits::name_bytes_max))};
+  }
+
+  presence_row row() {
+    presence_row x;
+    x.uid = name();
+    x.device.connection = in.number<connection_id>();
+    x.device.flag = in.number<std::uint8_t>();
+    x.device.level = static_cast<device_level>(up_to<std::uint8_t>(1));
+    x.device_hash = in.number<std::uint64_t>();
+    x.stamp = in.number<std::uint64_t>();
+    return x;
+  }
+
+  presence_kick kick() {
+    presence_kick x;
+    x.order.uid = name();
+    x.order.connection = in.number<connection_id>();
+    if (auto flag = up_to(any_device_flag); flag != any_device_flag)
+      x.order.flag = static_cast<std::uint8_t>(flag);
+    x.order.why = static_cast<wire::reason>(in.number<std::uint8_t>());
+    x.order.text = name();
+    x.order.linger = std::chrono::milliseconds{in.number<std::uint16_t>()};
+    x.stamp = in.number<std::uint64_t>();
+    return x;
+  }
+
+  presence_change change() {
+    switch (up_to<std::uint8_t>(2)) {
+    case 0:
+      return row();
+    case 1:
+      return presence_gone{name(), in.number<connection_id>()};
+    default:
+      return kick();
+    }
+  }
+
+  le_reader in;
+};
+
+} // namespace
+
+std::size_t encoded_size_of(const presence_change& x) {
+  constexpr std::size_t numbers = 32;
+  if (auto* row = std::get_if<presence_row>(&x))
+    return numbers + row->uid.size();
+  if (auto* kick = std::get_if<presence_kick>(&x))
+    return numbers + kick->order.uid.size() + kick->order.text.size();
+  return numbers + std::get<presence_gone>(x).uid.size();
+}
+
+byte_vector encode_presence(const presence_update& x) {
+  byte_vector out;
+  append_le<std::uint8_t>(out, x.begins_list ? 1 : 0);
+  append_le<std::uint8_t>(out, x.ends_list ? 1 : 0);
+  append_le(out, x.stamp);
+  for (auto& change : x.changes) {
+    append_le(out, static_cast<std::uint8_t>(change.index()));
+    std::visit(change_writer{out}, change);
+  }
+  return out;
+}
+
+std::optional<presence_update> decode_presence(byte_span bytes) {
+  if (bytes.size() > presence_update::full_bytes + 3 * limits::name_bytes_max)
+    return std::nullopt;
+  change_reader from{le_reader{bytes}};
+  presence_update res;
+  res.begins_list = from.up_to<std::uint8_t>(1) == 1;
+  res.ends_list = from.up_to<std::uint8_t>(1) == 1;
+  res.stamp = from.in.number<std::uint64_t>();
+  while (from.in.good() && from.in.left() > 0)
+    res.changes.push_back(from.change());
+  if (!from.in.done())
+    return std::nullopt;
+  return res;
+}
+
+} // namespace jindou::actors

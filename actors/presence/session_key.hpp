@@ -1,0 +1,29 @@
+#pragma once
+
+#include "messages/ids.hpp"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace jindou::actors {
+
+/// A uid and one of its connections.
+using session_key = std::pair<std::string, connection_id>;
+using session_key_view = std::pair<std::string_view, connection_id>;
+
+struct session_key_order {
+  using is_transparent = void;
+
+  bool operator()(session_key_view x, session_key_view y) const {
+    return x < y;
+  }
+};
+
+/// A tree: it can be walked in parts while it changes, and never stops to
+/// rehash a million rows under a lock.
+template <class T>
+using by_session = std::map<session_key, T, session_key_order>;
+
+} // namespace jindou::actors

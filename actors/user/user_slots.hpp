@@ -1,0 +1,40 @@
+#pragma once
+
+#include "messages/cluster.hpp"
+#include "messages/hash.hpp"
+
+#include <cstdint>
+#include <string_view>
+
+namespace jindou::actors {
+
+/// The two slots that the view of a user is read from: of its devices, and of
+/// its channel record.
+class user_slots {
+public:
+  user_slots(const slot_map& map, std::string_view uid)
+      : map_(&map),
+        devices_(slot_of(hash_of_user(uid))),
+        record_(slot_of(hash_of_channel(channel_type::person, uid))) {
+    // nop
+  }
+
+  std::uint64_t version() const {
+    return map_->standing->version_of(devices_)
+           + map_->standing->version_of(record_);
+  }
+
+  /// Whether the flags of the record are still those read at `read_version`.
+  /// An election in the group of the devices holds up no SEND.
+  bool has_same_flags(std::uint64_t read_version) const {
+    return map_->standing->trusted(map_->group_of[record_])
+           && version() == read_version;
+  }
+
+private:
+  const slot_map* map_;
+  slot_id devices_;
+  slot_id record_;
+};
+
+} // namespace jindou::actors

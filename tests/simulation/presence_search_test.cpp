@@ -1,0 +1,312 @@
+// Tier X for presence: every order of log-ins, records, cuts and restarts of
+// one user's devices, with the real `presence_state` on each node.
+
+#include "actors/presence/presence_state.hpp"
+#include "tests/simulation/fingerprint.hpp"
+#include "tests/simulation/report.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <deque>
+#include <iostream>
+#include <map>
+#include <optional>
+#include <string>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+namespace jindou::sim::presence {
+
+namespace {
+
+struct step {
+  enum class what {
+    log_in,
+    log_out,
+    cut,
+    restart,
+    expire,
+    deliver,
+    notice,
+    link
+  };
+  what kind = what::log_in;
+  node_id at = 0;
+  /// The other node; of a log-in or log-out the session, counted from 0.
+  std::uint32_t other = 0;
+
+  auto state() const {
+    return std::tie(kind, at, other);
+  }
+};
+using enum step::what;
+
+/// One direction of a link, and whether its sender takes it for up.
+struct direction {
+  bool up = false;
+  /// Nothing: a confirmation.
+  std::vector<std::optional<actors::presence_update>> records;
+
+  auto state() const {
+    return std::tie(up, records);
+  }
+};
+
+/// A master device: it throws out any other.
+struct phone {
+  actors::online_device device;
+  std::uint64_t change = 0;
+  bool welcomed = false, kicked = false, gone = false;
+  /// Bits of the nodes that have been linked from its log-in to its CONNACK.
+  unsigned heard_by = 0;
+  /// Bits of the sessions that are beyond doubt earlier, and its own.
+  unsigned follows = 0;
+
+  auto state() const {
+    return std::tie(device.connection, change, welcomed, kicked, gone, heard_by,
+                    follows);
+  }
+};
+
+class world {
+public:
+  world(node_id size, std::vector<step> events) : events_(std::move(events)) {
+    for (node_id a = 1; a <= size; ++a) {
+      nodes_[a];
+      boots_[a] = 1;
+      for (node_id b = 1; b < a; ++b)
+        for (step x : {step{link, a, b},
+                       {deliver, a, b},
+                       {deliver, b, a},
+                       {deliver, a, b},
+                       {deliver, b, a}})
+          take(x);
+    }
+  }
+
+  std::vector<step> steps() const {
+    auto res = repairs();
+    for (auto& x : events_)
+      if (x.kind != log_out || phones_.contains(x.other))
+        res.push_back(x);
+    return res;
+  }
+
+  void take(const step& x) {
+    auto event = std::ranges::find(events_, x.state(), &step::state);
+    if (event != events_.end())
+      events_.erase(event);
+    carry_out(x);
+    for (auto& [ends, way] : links_) {
+      auto update = nodes_[ends.first].take(ends.second);
+      if (update && is_whole(ends.first, ends.second))
+        way.records.push_back(std::move(update));
+    }
+    for (auto& [number, one] : phones_)
+      one.welcomed
+        |= !one.gone && one.change <= nodes_[one.device.node()].confirmed();
+  }
+
+  void check() const {
+    auto quiet = repairs().empty();
+    for (auto& [id, node] : nodes_)
+      check_view(id, quiet);
+    unsigned all = 0, living = 0, spared = 0;
+    for (auto& [number, x] : phones_) {
+      all |= 1U << number;
+      living += x.gone ? 0 : 1;
+      spared += x.kicked ? 0 : 1;
+    }
+    for (auto& [number, x] : phones_)
+      require(!x.kicked || x.follows != all, "V9: the latest log-in stays");
+    require(all == 0 || spared > 0, "V9: not all are thrown out");
+    require(!quiet || living <= 1, "V9: one master device stays");
+  }
+
+  auto state() const {
+    return std::tie(nodes_, boots_, links_, phones_, events_);
+  }
+
+private:
+  /// What happens by itself, sooner or later.
+  std::vector<step> repairs() const {
+    std::vector<step> res;
+    for (auto& [ends, way] : links_) {
+      auto [a, b] = ends;
+      if (!way.records.empty())
+        res.push_back({deliver, a, b});
+      else if (!links_.at({b, a}).up && (way.up || a > b))
+        res.push_back({way.up ? notice : link, a, b});
+    }
+    for (auto& [number, x] : phones_)
+      if (x.kicked && !x.gone)
+        res.push_back({log_out, x.device.node(), number});
+    return res;
+  }
+
+  bool is_whole(node_id a, node_id b) const {
+    return links_.at({a, b}).up && links_.at({b, a}).up;
+  }
+
+  void check_view(node_id at, bool quiet) const {
+    std::vector<actors::online_device> seen;
+    nodes_.at(at).others().append_devices("u", seen);
+    for (auto& [number, x] : phones_) {
+      auto home = x.device.node();
+      if (home == at)
+        continue;
+      auto known = std::ranges::count(seen, x.device) == 1;
+      auto of_old_boot = x.device.connection
+                         != connection_id_of(home, boots_.at(home), number);
+      require(!quiet || known != x.gone, "V9: presence is the living sessions");
+      require(!known || links_.at({at, home}).up,
+              "V12: who is away is off line");
+      if (!is_whole(at, home))
+        continue;
+      require(!known || !of_old_boot, "V12: sessions end with their process");
+      require(known || x.gone || !x.welcomed || (x.heard_by >> at & 1) == 0,
+              "V12: who has a CONNACK is known");
+    }
+  }
+
+  void carry_out(const step& x) {
+    switch (x.kind) {
+    case log_in:
+      return connect(x.at, x.other);
+    case log_out:
+      phones_[x.other].gone = true;
+      return nodes_[x.at].log_out({"u", phones_[x.other].device.connection});
+    case cut:
+    case notice:
+      return lose(x.at, x.other);
+    case restart:
+      return start_again(x.at);
+    case expire:
+      for (auto& [number, one] : phones_)
+        one.heard_by &= ~(1U << x.at);
+      return nodes_[x.at].sweep(actors::remote_rows::away_ms_max, 1);
+    case deliver:
+      return pass(x.at, x.other);
+    case link:
+      links_[{x.at, x.other}].up = links_[{x.other, x.at}].up = true;
+      nodes_[x.at].link_up(x.other, boots_[x.other]);
+      return nodes_[x.other].link_up(x.at, boots_[x.at]);
+    }
+  }
+
+  void connect(node_id at, std::uint32_t number) {
+    phone x;
+    x.device
+      = {connection_id_of(at, boots_[at], number), 0, device_level::master};
+    x.follows = 1U << number;
+    for (auto& [id, node] : nodes_)
+      x.heard_by |= id == at || is_whole(at, id) ? 1U << id : 0;
+    for (auto& [earlier, old] : phones_) {
+      x.follows |= old.welcomed ? (old.heard_by >> at & 1) << earlier : 0;
+      old.kicked |= !old.gone && old.device.node() == at; // by its user
+    }
+    // One clock is behind, and the two others give equal stamps.
+    x.change = nodes_[at].log_in({"u", x.device, number}, at == 2 ? 5 : 9);
+    phones_[number] = x;
+  }
+
+  /// What is under way is gone; the other side notices later.
+  void lose(node_id at, node_id other) {
+    links_[{at, other}] = {};
+    links_[{other, at}].records.clear();
+    nodes_[at].link_down(other, 0);
+    for (auto& [number, x] : phones_)
+      if (auto home = x.device.node();
+          !x.welcomed && (home == at || home == other))
+        x.heard_by &= ~(1U << (at + other - home));
+  }
+
+  void start_again(node_id at) {
+    for (auto& [id, node] : nodes_)
+      if (id != at)
+        lose(at, id);
+    nodes_[at] = {};
+    ++boots_[at];
+    for (auto& [number, x] : phones_) {
+      x.gone |= x.device.node() == at;
+      x.heard_by &= ~(1U << at);
+    }
+  }
+
+  void pass(node_id from, node_id to) {
+    auto& records = links_[{from, to}].records;
+    auto update = std::move(records.front());
+    records.erase(records.begin());
+    if (!update)
+      return nodes_[to].confirm(from);
+    for (auto& kick : nodes_[to].hear(from, *update).kicks)
+      phones_.at(kick.connection & 0xff).kicked = true;
+    links_[{to, from}].records.emplace_back();
+  }
+
+  std::map<node_id, actors::presence_state> nodes_;
+  std::map<node_id, std::uint64_t> boots_;
+  std::map<std::pair<node_id, node_id>, direction> links_;
+  std::map<std::uint32_t, phone> phones_;
+  /// Each happens once.
+  std::vector<step> events_;
+};
+
+std::string text_of(const std::vector<step>& way) {
+  constexpr const char* names[]{"log-in", "log-out", "cut",    "restart",
+                                "expire", "deliver", "notice", "link"};
+  auto res = std::to_string(way.size()) + " steps\n";
+  for (auto& x : way)
+    res += "  " + std::to_string(x.at) + ' ' + names[static_cast<int>(x.kind)]
+           + ' ' + std::to_string(x.other) + '\n';
+  return res;
+}
+
+/// Returns the number of states.
+std::size_t explore(const world& start) {
+  std::vector<step> way;
+  failure_context where{[&] { return text_of(way); }};
+  std::unordered_set<std::uint64_t> seen;
+  std::deque<std::pair<world, std::vector<step>>> open{{start, {}}};
+  for (; !open.empty(); open.pop_front()) {
+    for (auto& x : open.front().first.steps()) {
+      auto next = open.front().first;
+      way = open.front().second;
+      way.push_back(x);
+      next.take(x);
+      if (!seen.insert(fingerprint::of(next)).second)
+        continue;
+      next.check();
+      open.emplace_back(std::move(next), way);
+    }
+  }
+  std::cout << seen.size() << " states\n";
+  return seen.size();
+}
+
+TEST(presence_search_test, forgets_who_left_while_the_link_was_down) {
+  EXPECT_GT(explore({2,
+                     {{log_in, 1, 0},
+                      {log_in, 2, 1},
+                      {log_out, 1, 0},
+                      {cut, 1, 2},
+                      {expire, 2}}}),
+            1'000U);
+}
+
+TEST(presence_search_test, forgets_the_sessions_of_an_earlier_process) {
+  EXPECT_GT(
+    explore({2, {{log_in, 1, 0}, {log_in, 2, 1}, {restart, 1}, {cut, 2, 1}}}),
+    1'000U);
+}
+
+TEST(presence_search_test, keeps_one_of_three_phones_on_three_nodes) {
+  EXPECT_GT(explore({3, {{log_in, 1, 0}, {log_in, 2, 1}, {log_in, 3, 2}}}),
+            1'000U);
+}
+
+} // namespace
+
+} // namespace jindou::sim::presence

@@ -1,0 +1,179 @@
+#include "actors/presence/presence_state.hpp"
+#include "messages/limits.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+namespace {
+
+presence_row phone_at(node_id node, std::uint64_t number,
+                      std::string uid = "u") {
+  return {std::move(uid),
+          {connection_id_of(node, 1, number), 0, device_level::master},
+          number};
+}
+
+/// Node 1 tells, node 2 hears.
+class presence_state_test : public testing::Test {
+protected:
+  void link(std::uint64_t boot = 1) {
+    one.link_up(2, 1);
+    two.link_up(1, boot);
+  }
+
+  void cut() {
+    one.link_down(2, 0);
+    two.link_down(1, 0);
+  }
+
+  /// Returns how many updates there were.
+  int pass(int most = 1'000) {
+    for (auto n = 0;; ++n) {
+      auto x = n < most ? one.take(2) : std::nullopt;
+      if (!x)
+        return n;
+      EXPECT_EQ(decode_presence(encode_presence(*x)), x);
+      for (auto& kick : two.hear(1, *x).kicks)
+        kicks.push_back(kick);
+      one.confirm(2);
+    }
+  }
+
+  std::size_t known() const {
+    return two.others().page({}, SIZE_MAX).size();
+  }
+
+  presence_state one, two;
+  std::vector<kick_order> kicks;
+};
+
+TEST_F(presence_state_test, has_one_update_under_way_and_gathers_the_rest) {
+  link();
+  ASSERT_TRUE(one.take(2));
+  one.log_in(phone_at(1, 1), 0);
+  auto last = one.log_in(phone_at(1, 2), 0);
+  EXPECT_FALSE(one.take(2));
+  one.confirm(2);
+  EXPECT_EQ(one.confirmed(), 0U);
+  EXPECT_EQ(pass(), 1);
+  EXPECT_EQ(one.confirmed(), last);
+}
+
+TEST_F(presence_state_test, lists_in_parts_while_sessions_come_and_go) {
+  std::string longest(limits::name_bytes_max, 'x');
+  for (std::uint64_t i = 1; i <= 100; ++i)
+    one.log_in(phone_at(1, i, longest), 0);
+  link();
+  pass(1);
+  one.log_out({longest, connection_id_of(1, 1, 1)});
+  one.log_out({longest, connection_id_of(1, 1, 100)});
+  auto fresh = one.log_in(phone_at(1, 101, "a"), 0);
+  pass(1);
+  EXPECT_EQ(one.confirmed(), fresh) << "waits for no list";
+  EXPECT_GT(pass(), 1);
+  EXPECT_EQ(known(), 99U);
+}
+
+TEST_F(presence_state_test, begins_a_new_list_for_a_node_that_is_far_behind) {
+  link();
+  one.log_in(phone_at(1, 1), 0);
+  pass();
+  one.log_out({"u", connection_id_of(1, 1, 1)});
+  auto fresh = one.log_in(phone_at(1, 2, "v"), 0);
+  for (std::size_t i = 0; i < presence_feed::waiting_max; ++i)
+    one.kick({}, 0);
+  one.confirm(2);
+  EXPECT_LT(one.confirmed(), fresh);
+  EXPECT_EQ(pass(), 1);
+  EXPECT_GT(one.confirmed(), fresh);
+  ASSERT_EQ(known(), 1U);
+  EXPECT_EQ(two.others().page({}, 1)[0].uid, "v");
+}
+
+TEST_F(presence_state_test, lets_rows_that_were_away_stand_in_for_the_list) {
+  link();
+  one.log_in(phone_at(1, 1), 0);
+  pass();
+  cut();
+  EXPECT_EQ(known(), 0U);
+  two.sweep(remote_rows::away_ms_max - 1, 10);
+  link();
+  EXPECT_EQ(known(), 1U);
+  cut();
+  link(2);
+  EXPECT_EQ(known(), 0U) << "another process";
+}
+
+TEST_F(presence_state_test, frees_little_by_little_what_was_away_for_too_long) {
+  link();
+  for (std::uint64_t i = 1; i <= 3; ++i)
+    one.log_in(phone_at(1, i), 0);
+  pass();
+  cut();
+  two.sweep(remote_rows::away_ms_max, 2);
+  link();
+  EXPECT_EQ(known(), 0U);
+  EXPECT_EQ(two.others().size(), 1U);
+  two.sweep(remote_rows::away_ms_max, 2);
+  EXPECT_EQ(two.others().size(), 0U);
+}
+
+TEST_F(presence_state_test, ends_older_sessions_by_the_rules_of_one_node) {
+  auto desktop = phone_at(2, 3);
+  desktop.device.flag = 2;
+  for (auto& x : {phone_at(2, 1), phone_at(2, 2), desktop, phone_at(2, 4, "v")})
+    two.log_in(x, 1);
+  two.log_in(phone_at(2, 5), 3);
+  one.log_in(phone_at(1, 1), 2);
+  link();
+  pass();
+  ASSERT_EQ(kicks.size(), 2U);
+  EXPECT_EQ(kicks[0].why, wire::reason::unknown) << "the same device";
+  EXPECT_EQ(kicks[1].why, wire::reason::connect_kick);
+  EXPECT_EQ(kicks[1].connection, connection_id_of(2, 1, 2));
+}
+
+TEST_F(presence_state_test, spares_from_a_late_kick_who_has_logged_in_since) {
+  link();
+  two.log_in(phone_at(2, 1), 1);
+  one.kick({.uid = "u", .flag = 0, .text = "go"}, 2);
+  two.log_in(phone_at(2, 2), 3);
+  pass();
+  ASSERT_EQ(kicks.size(), 1U);
+  EXPECT_EQ(kicks[0].connection, connection_id_of(2, 1, 1));
+  one.kick({"u", connection_id_of(2, 1, 2)}, 2);
+  pass();
+  EXPECT_EQ(kicks.size(), 2U) << "unless it is named";
+}
+
+TEST_F(presence_state_test, believes_a_node_only_about_its_own_sessions) {
+  link();
+  presence_gone gone{"u", connection_id_of(3, 1, 1)};
+  EXPECT_EQ(two.hear(1, {.changes = {phone_at(3, 1), gone}}).dropped, 2U);
+  EXPECT_EQ(two.others().size(), 0U);
+}
+
+TEST(remote_rows_test, takes_no_new_row_beyond_its_bound) {
+  remote_rows aut{1};
+  EXPECT_TRUE(aut.add("u", phone_at(1, 1).device));
+  EXPECT_FALSE(aut.add("u", phone_at(1, 2).device));
+  EXPECT_TRUE(aut.add("u", phone_at(1, 1).device));
+}
+
+TEST(presence_update_test, keeps_its_bytes_and_refuses_a_part_of_a_change) {
+  using namespace std::string_view_literals;
+  auto bytes = encode_presence(
+    {true, false, 7, {presence_row{"u", {3, 2, device_level::master}, 4, 5}}});
+  EXPECT_EQ(as_text(bytes), "\1\0\7\0\0\0\0\0\0\0"
+                            "\0\1\0u\3\0\0\0\0\0\0\0\2\1"
+                            "\4\0\0\0\0\0\0\0\5\0\0\0\0\0\0\0"sv);
+  for (std::size_t n = 0; n < bytes.size(); ++n)
+    EXPECT_EQ(decode_presence(byte_span{bytes}.first(n)).has_value(), n == 10);
+}
+
+} // namespace
+} // namespace jindou::actors

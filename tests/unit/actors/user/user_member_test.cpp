@@ -1,0 +1,253 @@
+#include "actors/presence/member_sessions.hpp"
+#include "messages/counter.hpp"
+#include "tests/support/edit_options.hpp"
+#include "tests/unit/actors/user/user_fixture.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::test {
+namespace {
+
+/// Users on node 1 of a cluster; the test plays node 2 and the raft host.
+class user_member_test : public user_fixture {
+protected:
+  using closes = std::vector<std::pair<int, std::string>>;
+
+  user_member_test() {
+    edit(services->config)->auth.disable_encryption = true;
+    auto send = [this](const std::vector<peer::parcel>& x) {
+      sent.push_back(x.at(0).records.at(0));
+    };
+    parts.presence = std::make_shared<presence_service>(
+      presence_options{services->sessions, send, stats, services->now_ms,
+                       services->steady_ms, senders});
+    parts.evicted = std::make_shared<evictions>(
+      services->sessions, services->slots->standing, stats);
+    parts.barrier
+      = std::make_shared<login_barrier>([this](const reply_ptr<void>& x) {
+          hold_barriers ? barriers.push_back(x) : x->answer({});
+        });
+    services->member = std::make_shared<member_sessions>(parts);
+    services->online = online_users{services->sessions, parts.presence};
+    know("u", "t", device_level::master);
+  }
+
+  void link() {
+    parts.presence->on_link({2, 1, true, 1});
+    hear(presence_kind::confirmed);
+    sent.clear();
+  }
+
+  void hear(presence_kind kind, byte_vector body = {},
+            std::uint64_t epoch = 1) const {
+    peer::record x{
+      static_cast<std::uint8_t>(kind), {}, shared_bytes{std::move(body)}};
+    parts.presence->on_parcel({2, epoch, peer::service::presence, {x}});
+  }
+
+  void hear_login(std::uint8_t flag, std::uint64_t epoch = 1) const {
+    presence_row row{"u",
+                     {connection_id_of(2, 1, flag), flag, device_level::master},
+                     0,
+                     1ULL << 60};
+    hear(presence_kind::update, encode_presence({.changes = {row}}), epoch);
+  }
+
+  presence_change last_told() const {
+    return decode_presence(sent.at(sent.size() - 1).body.span())
+      .value_or(presence_update{})
+      .changes.at(0);
+  }
+
+  void answer_barrier(std::size_t i, result<void> x) {
+    reply_ptr<void> {
+      barriers.at(i)
+      } -> answer(x);
+    settle();
+  }
+
+  void answer_view(std::size_t i) {
+    script->held_reads.at(i)->answer->answer(script->users["u"]);
+    settle();
+  }
+
+  void lose_trust() {
+    auto group = services->slots->group_of_hash(hash_of_channel(1, "u"));
+    services->slots->standing->publish(group, 0, false);
+  }
+
+  std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
+  member_sessions parts;
+  std::vector<peer::record> sent;
+  bool hold_barriers = false;
+  std::vector<reply_ptr<void>> barriers;
+};
+
+TEST_F(user_member_test, writes_the_connack_when_linked_nodes_have_the_row) {
+  link();
+  auto s = log_in("u", "t");
+  EXPECT_EQ(std::get<presence_row>(last_told()).device.connection, s->id());
+  EXPECT_EQ(reason(*s), -1);
+  hear(presence_kind::confirmed);
+  EXPECT_EQ(reason(*s), 1);
+  deliver("u", s, {session_closed{}});
+  settle();
+  EXPECT_EQ(std::get<presence_gone>(last_told()).connection, s->id());
+}
+
+TEST_F(user_member_test, waits_briefly_for_a_silent_node_and_not_for_a_lost) {
+  link();
+  auto s = log_in("u", "t");
+  now += 399;
+  parts.presence->on_tick();
+  EXPECT_EQ(reason(*s), -1);
+  auto later = log_in("u", "t");
+  now += 100;
+  parts.presence->on_tick();
+  EXPECT_EQ(reason(*s), 1);
+  EXPECT_EQ(reason(*later), -1);
+  parts.presence->on_link({2, 1, false});
+  EXPECT_EQ(reason(*later), 1);
+  EXPECT_EQ(stats->value(counter::presence_unconfirmed), 1U);
+}
+
+TEST_F(user_member_test, gives_way_to_a_later_login_at_another_node) {
+  auto s = log_in("u", "t");
+  link();
+  hear_login(0, 7);
+  EXPECT_TRUE(s->closes.empty()) << "of another link";
+  hear_login(0);
+  EXPECT_EQ(s->closes, (closes{{12, "login in other device"}}));
+}
+
+TEST_F(user_member_test, counts_the_devices_of_all_nodes) {
+  std::vector<std::size_t> counts;
+  services->on_online = [&](const online_change& x) {
+    counts.insert(counts.end(), {x.online ? 1U : 0U, x.of_flag, x.total});
+  };
+  link();
+  EXPECT_FALSE(services->online.has_master("u"));
+  hear_login(1);
+  hear_login(2);
+  deliver("u", log_in("u", "t"), {session_closed{}});
+  deliver("u", log_in("u", "wrong"), {session_closed{}});
+  settle();
+  EXPECT_EQ(counts, (std::vector<std::size_t>{1, 1, 3, 0, 0, 2}));
+  EXPECT_TRUE(services->online.has_master("u"));
+  EXPECT_EQ(services->online.other_nodes("u"), std::vector<node_id>{2});
+}
+
+TEST_F(user_member_test, confirms_and_counts_an_update_without_sense) {
+  link();
+  hear(presence_kind::update, byte_vector(3));
+  EXPECT_EQ(stats->value(counter::presence_dropped), 1U);
+  EXPECT_EQ(sent.size(), 1U);
+}
+
+TEST_F(user_member_test, answers_the_end_of_sessions_when_all_nodes_know) {
+  link();
+  auto done = std::make_shared<bool>(false);
+  end_sessions order;
+  order.device_flag = 2;
+  order.answer = make_reply<void>([done](result<void> x) { *done = !!x; });
+  deliver("u", nullptr, {std::move(order)});
+  settle();
+  EXPECT_EQ(std::get<presence_kick>(last_told()).order.flag, 2);
+  EXPECT_FALSE(*done);
+  hear(presence_kind::confirmed);
+  EXPECT_TRUE(*done);
+}
+
+TEST_F(user_member_test, shares_the_next_barrier_among_all_who_wait) {
+  hold_barriers = true;
+  auto first = log_in("u", "t");
+  auto second = log_in("v", "t");
+  auto third = log_in("w", "t");
+  EXPECT_EQ(script->reads, 0U);
+  answer_barrier(0, {});
+  EXPECT_EQ(reason(*first), 1);
+  EXPECT_EQ(script->reads, 1U) << "the others came behind the question";
+  answer_barrier(1, errc::unavailable);
+  EXPECT_TRUE(second->refused && third->refused && third->written.empty());
+  EXPECT_EQ(barriers.size(), 2U);
+}
+
+TEST_F(user_member_test, sends_clients_away_without_a_word_while_cut_off) {
+  auto s = log_in("u", "t");
+  parts.evicted->on_tick(now);
+  hold_barriers = true;
+  know("v", "t");
+  auto under_way = log_in("v", "t");
+  services->slots->standing->serve(false);
+  parts.evicted->on_tick(now);
+  parts.evicted->on_tick(now + 100);
+  EXPECT_EQ(s->closes, (closes{{0, ""}}));
+  auto late = log_in("v", "t");
+  EXPECT_TRUE(late->refused && late->written.empty());
+  answer_barrier(0, {});
+  EXPECT_EQ(under_way->closes, s->closes);
+  EXPECT_TRUE(under_way->written.empty());
+}
+
+TEST_F(user_member_test, ends_sessions_by_what_other_nodes_have_written) {
+  auto s = log_in("u", "t");
+  auto& aut = *parts.evicted;
+  aut.on_applied(command::device_put{"u", 1, device_level::master, "new"});
+  aut.on_applied(command::device_put{"u", 0, device_level::slave, "new"});
+  aut.on_applied(command::channel_put{{2, "u"}, command::channel_flags::ban});
+  aut.on_applied(command::channel_put{{1, "u"}, 0});
+  EXPECT_TRUE(s->closes.empty());
+  aut.on_applied(command::device_put{"u", 0, device_level::master, "new"});
+  aut.on_applied(command::device_put{"u", 0, device_level::master, ""});
+  aut.on_applied(command::channel_put{{1, "u"}, command::channel_flags::ban});
+  EXPECT_EQ(s->closes,
+            (closes{{12, "账号在其他设备上登录"}, {12, ""}, {19, ""}}));
+}
+
+TEST_F(user_member_test, reads_again_when_a_new_token_overtakes_its_view) {
+  script->hold_reads = true;
+  auto s = log_in("u", "t");
+  parts.evicted->on_applied(
+    command::device_put{"u", 0, device_level::master, "new"});
+  answer_view(0);
+  know("u", "new");
+  answer_view(1);
+  EXPECT_EQ(reason(*s), 2);
+}
+
+TEST_F(user_member_test, asks_for_each_send_while_it_has_no_trust) {
+  auto s = log_in("u", "t");
+  lose_trust();
+  script->hold_reads = true;
+  deliver("u", s, {plain_send("a", "1", 1)});
+  settle();
+  deliver("u", s, {plain_send("a", "2", 2)});
+  now += 4'000; // two elections
+  self->send(users->find("u").handle, atom::tick::value);
+  answer_view(0);
+  script->users["u"].channel_flags = command::channel_flags::ban;
+  answer_view(1);
+  auto acks = s->all<wire::sendack_frame>();
+  ASSERT_EQ(acks.size(), 2U);
+  EXPECT_EQ(acks[0].reason, 1);
+  EXPECT_EQ(acks[1].reason, 19);
+}
+
+TEST_F(user_member_test, tells_other_nodes_now_and_then_of_light_senders) {
+  link();
+  hear(presence_kind::light_sender);
+  parts.presence->on_tick();
+  EXPECT_EQ(senders->last_ms(), now);
+  EXPECT_TRUE(sent.empty()) << "no echo";
+  for (auto i = 0; i < 10; ++i) {
+    senders->here_ms = now += 100;
+    parts.presence->on_tick();
+  }
+  EXPECT_EQ(sent.size(), 4U);
+}
+
+} // namespace
+} // namespace jindou::test
