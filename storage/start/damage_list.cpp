@@ -65,6 +65,20 @@ void damage_list::add(damaged_row x) {
     on_new_(x);
 }
 
+std::vector<position> damage_list::positions() const {
+  std::lock_guard guard{mutex_};
+  std::vector<position> res;
+  for (const auto& [key, what] : rows_)
+    if (key.first == table::log)
+      res.push_back(static_cast<position>(key.second));
+  return res;
+}
+
+void damage_list::forget(position pos) {
+  std::lock_guard guard{mutex_};
+  rows_.erase({table::log, number(pos)});
+}
+
 std::size_t damage_list::size() const {
   std::lock_guard guard{mutex_};
   return rows_.size();

@@ -44,6 +44,12 @@ public:
   /// Notes a row, and logs it if nobody knew.
   void add(damaged_row x);
 
+  /// Returns where the damaged rows of the log lie.
+  std::vector<position> positions() const;
+
+  /// That row of the log is whole again; the next start drops its note.
+  void forget(position pos);
+
   std::size_t size() const;
 
   /// Names one of them; empty if there is none.

@@ -1,6 +1,7 @@
 #include "messages/little_endian.hpp"
 #include "messages/membership.hpp"
 #include "messages/record.hpp"
+#include "storage/repair/repair_record.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/work.hpp"
 #include "tests/fuzz/target.hpp"
@@ -63,8 +64,15 @@ void window(byte_span bytes) {
     require(window_in(record_of(*x)) == x);
 }
 
+/// What another member says of a damaged row.
+void repair(byte_span bytes) {
+  auto [kind, body] = choose(bytes, 5);
+  if (auto x = storage::decode_repair(static_cast<std::uint8_t>(kind), body))
+    require(as_text(storage::encode_repair(*x).body.span()) == as_text(body));
+}
+
 using part = void (*)(byte_span);
-constexpr part parts[] = {duplicates, members, terms, marks, window};
+constexpr part parts[] = {duplicates, members, terms, marks, window, repair};
 
 void run(byte_span input) {
   auto [which, rest] = choose(input, std::size(parts));
@@ -79,13 +87,17 @@ inputs seeds() {
   std::vector<raft::term_run> runs{{1, 1}, {7, 2}};
   auto former = storage::encode_dedupe(some, storage::hash_cover::number);
   auto set = record_of({});
+  record::stamp(set, {});
+  auto found
+    = storage::encode_repair({storage::repair_record::kind::found, {}, set});
   return {chosen(0, storage::encode_dedupe({})),
           chosen(0, storage::encode_dedupe(some)),
           chosen(0, former),
           chosen(1, raft::encode(one)),
           chosen(2, storage::encode(runs)),
           chosen(3, byte_vector(8, std::byte{1})),
-          chosen(4, {set.end() - 12, set.end()})};
+          chosen(4, {set.end() - 12, set.end()}),
+          chosen(5, chosen(2, found.body.span()))};
 }
 
 } // namespace

@@ -1,0 +1,114 @@
+#pragma once
+
+#include "messages/membership.hpp"
+#include "storage/state/apply.hpp"
+#include "storage/state/state_store.hpp"
+#include "tests/support/store_driver.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::test {
+
+/// Log and state of one node with one data group, which the test leads.
+class member_store {
+public:
+  static constexpr auto three = "1@127.0.0.1:1,2@127.0.0.1:2,3@127.0.0.1:3";
+
+  /// Opens nothing yet.
+  explicit member_store(node_id node = 1, const char* members = three) {
+    edit(drv.options.config)->node.id = node;
+    edit(drv.options.config)->cluster.id = "c";
+    edit(drv.options.config)->cluster.groups = 1;
+    edit(drv.options.config)->cluster.members = members;
+    tables.path = folder / "store.db";
+  }
+
+  /// Starts as after a crash; returns why not. The tail is not applied.
+  std::string open() {
+    state_.reset();
+    drv.store.reset();
+    auto log = storage::log_store::open(drv.options, drv.report);
+    if (!log)
+      return log.error().context;
+    drv.store.emplace(*std::move(log));
+    state_ = *storage::state_store::open(tables, drv.report);
+    EXPECT_TRUE(!start().healthy() || replica().load());
+    return start().quarantine_reason;
+  }
+
+  const storage::replica_start& start() const {
+    return drv.start_of(1);
+  }
+
+  storage::replica_store& replica() {
+    return *state_->find(1);
+  }
+
+  /// Makes a record durable and applies it.
+  command::applied run(const byte_vector& rec) {
+    auto h = record::peek(rec);
+    log_job job{1, 0, {}, {}, {{h.index, h.term, h.kind, shared_bytes{rec}}}};
+    drv.vote(job);
+    last_at = drv.flush({job})->results.at(0).placed.at(0).first;
+    std::vector<slot_id> changed;
+    return *storage::apply(replica(), rec, last_at, changed);
+  }
+
+  void cut() {
+    EXPECT_TRUE(drv.flush_cut(replica().seal()));
+    replica().done(storage::state_change::kind::cut);
+  }
+
+  /// Changes the store behind its back.
+  void sql(const std::string& text) const {
+    EXPECT_TRUE(storage::connection::open({.path = tables.path})->run(text));
+  }
+
+  void damage(position pos) const {
+    sql("UPDATE log SET rec = x'00' WHERE pos = " + std::to_string(pos));
+  }
+
+  /// Makes the next entry a message, whose id is its index.
+  byte_vector message(std::string_view number) {
+    command::append_message x;
+    x.client_msg_no = number;
+    x.message_id = make.head().index + 1;
+    x.channel_id = x.from_uid = x.payload = "x";
+    return make(x);
+  }
+
+  byte_vector window(duplicate_window x) {
+    return make(*command::decode(record_of(x)));
+  }
+
+  /// Makes the next entry one that has nodes 1 to 3 vote, this one among them.
+  byte_vector founding() {
+    auto me = drv.report.node_id;
+    raft::membership all{
+      make.head().index + 1,
+      {{1, me % 3 + 1}, {2, (me + 1) % 3 + 1}, {start().row.replica_id, me}}};
+    return make.other(record::kind::membership, encode(all));
+  }
+
+  temp_folder folder;
+  store_driver drv{folder.path()};
+  storage::state_options tables;
+  entry_maker make;
+  position last_at = 0;
+
+private:
+  std::unique_ptr<storage::state_store> state_;
+};
+
+/// Expects that a text has these words.
+inline testing::AssertionResult says(const std::string& text,
+                                     const char* words) {
+  return testing::AssertionResult{text.find(words) != std::string::npos}
+         << text;
+}
+
+} // namespace jindou::test
