@@ -174,7 +174,7 @@ class replay {
 public:
   explicit replay(const replica_row& row)
       : memory(first_replica(row.group, {1}).cut, {}) {
-    // nop
+    memory.mark().members = {1, {{row.replica_id, 1}}};
   }
 
   void step(position pos, const byte_vector& rec) {

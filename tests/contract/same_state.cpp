@@ -130,6 +130,9 @@ void expect_same_mark(const both& twin) {
   ASSERT_EQ(there.log_time, here.log_time);
   ASSERT_EQ(there.feature_level, here.feature_level);
   ASSERT_EQ(there.members, here.members);
+  ASSERT_EQ(there.marks, here.marks);
+  ASSERT_EQ(there.window, here.window);
+  ASSERT_EQ(there.last_id, here.last_id);
   ASSERT_EQ(there.terms, here.terms);
   ASSERT_EQ(there.next_chan, here.next_chan);
 }

@@ -120,6 +120,23 @@ protected:
   group_life after = life;
 };
 
+/// Replaces all that group 1 has not committed by more than a write-ahead log
+/// has room for.
+log_job conflict_in(group_log& log) {
+  auto& head = log.make.head();
+  head.index = log.commit;
+  log.vote = {++head.term, 0};
+  log.records.resize(log.commit - 1);
+  log.records.push_back(
+    log.make.other(record::kind::noop, byte_vector(2 << 20)));
+  return {
+    1,
+    0,
+    log.vote,
+    head.index,
+    {{head.index, head.term, head.kind, shared_bytes{log.records.back()}}}};
+}
+
 } // namespace
 
 TEST_F(store_full_test, refuses_flushes_and_goes_on_reading) {
@@ -146,6 +163,31 @@ TEST_F(store_full_test, a_full_disk_may_lose_power_too) {
   for (int i = 0; i < 20; ++i)
     ASSERT_TRUE(write_one());
   ASSERT_NO_FATAL_FAILURE(expect_whole_after_restart());
+}
+
+TEST_F(store_full_test, keeps_a_suffix_until_what_replaces_it_has_space) {
+  auto& log = life.log(1);
+  for (auto restart : {false, true}) {
+    while (log.last() == log.commit)
+      ASSERT_TRUE(write_one());
+    auto wanted = log;
+    log_batch batch{{conflict_in(wanted)}};
+    const log_batch* batches[] = {&batch};
+    write_batch all;
+    all.batches = batches;
+    disk.quota(disk.used());
+    for (int i = 0; i < 2; ++i) {
+      auto refused = store->log->flush(all);
+      ASSERT_TRUE(!refused && refused.error().what == fault::full);
+    }
+    if (restart) {
+      ASSERT_NO_FATAL_FAILURE(expect_whole_after_restart());
+    }
+    disk.quota(std::nullopt);
+    ASSERT_TRUE(store->log->flush(all));
+    log = wanted;
+    ASSERT_NO_FATAL_FAILURE(expect_whole_after_restart());
+  }
 }
 
 // What the reserve of the data directory is for: a little space is enough for

@@ -83,7 +83,15 @@ private:
 
   raft::entry entry(group_log& to) {
     to.make.head().log_time += below(50);
-    return kept(to, record(to));
+    // Of few, so that some are in turn, and some repeated, early or stale.
+    to.make.head().proposal
+      = below(6) != 0 ? 0
+                      : proposal_number{static_cast<node_id>(1 + below(3)),
+                                        to.last() / 32 + below(2), 1 + below(2)}
+                          .packed();
+    auto res = kept(to, record(to));
+    to.make.head().proposal = 0;
+    return res;
   }
 
   static raft::entry kept(group_log& to, byte_vector rec) {
