@@ -345,6 +345,8 @@ struct start_report {
   jindou::node_id node_id = 0;
   std::string cluster_id;
   std::string data_uuid;
+  /// Of the directory whose log this one began to follow as a guest; or empty.
+  std::string founder_uuid;
   position next_position = 1;
   position clean_pos = 0;
   /// Rows up to here are from before the senders of messages were noted.

@@ -1,5 +1,6 @@
 #include "apps/node/backup_runner.hpp"
 
+#include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
@@ -11,6 +12,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <numeric>
 #include <sys/stat.h>
 
 namespace jindou::app {
@@ -20,6 +22,10 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::uint64_t page_bytes = 8'192;
+
+constexpr std::string_view behind_words
+  = "this member could not catch up with a majority: the backup may lack "
+    "acknowledged messages";
 
 std::string_view name_of(backup_state::step x) {
   switch (x) {
@@ -67,6 +73,8 @@ std::string backup_json(const backup_state& x) {
     out.text("reason", x.why);
   if (!x.damage.empty())
     out.text("damage", x.damage);
+  if (x.behind)
+    out.text("behind", behind_words);
   out.close();
   return std::string{as_text(bytes)};
 }
@@ -129,6 +137,7 @@ void backup_runner::run(const std::string& dir) {
 storage::result<void> backup_runner::make(const std::string& dir) {
   if (auto done = check_space(dir); !done)
     return done;
+  catch_up();
   if (auto done = copy(dir); !done)
     return done;
   if (auto done = storage::copy_secrets(data_dir_, dir); !done)
@@ -145,6 +154,25 @@ storage::result<void> backup_runner::make(const std::string& dir) {
   tell_damage(dir);
   show(backup_state::step::done, sealed->bytes, sealed->bytes);
   return {};
+}
+
+/// Without a majority the copy is made all the same: it is how the last member
+/// of a cluster goes on alone.
+void backup_runner::catch_up() {
+  if (!barrier_)
+    return;
+  auto done = await_reply<void>([this](reply_ptr<void> answer) {
+    auto all = std::make_shared<barrier>();
+    all->groups.resize(groups_);
+    std::iota(all->groups.begin(), all->groups.end(), group_id{0});
+    all->answer = std::move(answer);
+    barrier_(std::move(all));
+  });
+  if (done)
+    return;
+  spdlog::warn("[backup-behind] {}", behind_words);
+  std::lock_guard guard{mutex_};
+  state_.behind = true;
 }
 
 /// The copy is as good as the store, which an older one may be better than.

@@ -22,6 +22,8 @@ struct backup_state {
   std::string why;
   /// What is known to be damaged in the store that was copied, in words.
   std::string damage;
+  /// The other members did not say that this one had everything.
+  bool behind = false;
 };
 
 /// JSON of a state, as `GET /backup` answers.
@@ -49,6 +51,14 @@ public:
     stop();
   }
 
+  /// Has each backup of a member wait for all that the cluster has acknowledged
+  /// in its `groups` groups. Before the first one.
+  void wait_behind(std::function<void(barrier_ptr)> to_host,
+                   std::size_t groups) {
+    barrier_ = std::move(to_host);
+    groups_ = groups;
+  }
+
   /// Begins a backup into an absolute path. Returns why not; empty: it has
   /// begun. Any thread; does not block.
   std::string start(const std::string& dir);
@@ -65,6 +75,7 @@ private:
   storage::result<void> copy(const std::string& dir);
   storage::result<void> make(const std::string& dir);
   storage::result<void> await(storage::copy_order& order);
+  void catch_up();
   void tell_damage(const std::string& dir);
   void show(backup_state::step at, std::uint64_t done, std::uint64_t total);
 
@@ -73,6 +84,8 @@ private:
   log_writer_actor writer_;
   std::shared_ptr<storage::copy_queue> copies_;
   std::function<std::string()> damage_;
+  std::function<void(barrier_ptr)> barrier_;
+  std::size_t groups_ = 0;
   mutable std::mutex mutex_;
   backup_state state_;
   std::thread thread_;

@@ -4,6 +4,7 @@
 #include "apps/node/store_fault.hpp"
 #include "configs/address.hpp"
 #include "configs/command_line.hpp"
+#include "messages/peer_address.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/restore.hpp"
@@ -190,7 +191,7 @@ result<flat_object, refusal> ask(const configs::options& chosen,
 
 /// Of one that is done; returns the exit code.
 int report_backup(const std::string& dir, std::uint64_t total,
-                  const std::string& damage) {
+                  const flat_object& state) {
   std::error_code unseen;
   if (!std::filesystem::exists(dir, unseen) && !unseen)
     std::fprintf(stderr,
@@ -199,8 +200,12 @@ int report_backup(const std::string& dir, std::uint64_t total,
                  dir.c_str());
   std::printf("backup of %llu bytes in %s\n",
               static_cast<unsigned long long>(total), dir.c_str());
+  auto behind = state.text_of("behind");
+  if (!behind.empty())
+    complain(behind);
+  auto damage = state.text_of("damage");
   if (damage.empty())
-    return configs::exit_ok;
+    return behind.empty() ? configs::exit_ok : configs::exit_damaged;
   complain("the store that was copied is damaged, keep older backups: "
            + damage);
   return configs::exit_damaged;
@@ -228,7 +233,7 @@ int follow(const configs::options& chosen, const std::string& token,
     if (at != "done")
       continue;
     line.end();
-    return report_backup(dir, total, state->text_of("damage"));
+    return report_backup(dir, total, *state);
   }
 }
 
@@ -256,11 +261,14 @@ int backup_to(const configs::options& chosen) {
 int restore_from(const configs::options& chosen) {
   progress_line line;
   auto& dir = chosen.node.data_dir;
-  auto done = storage::restore(chosen.maintenance.restore_from, dir,
-                               [&](std::uint64_t x, std::uint64_t all) {
-                                 line.show("copies", x, all);
-                                 return true;
-                               });
+  auto show = [&](std::uint64_t x, std::uint64_t all) {
+    line.show("copies", x, all);
+    return true;
+  };
+  storage::restore_target to{chosen.node.id, chosen.cluster.id,
+                             peer::member_ids(chosen.cluster.members),
+                             chosen.maintenance.alone};
+  auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
   line.end();
   if (!done) {
     complain(words_of(done.error()));

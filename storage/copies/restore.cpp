@@ -1,7 +1,6 @@
 #include "storage/copies/restore.hpp"
 
 #include "messages/record.hpp"
-#include "storage/columns.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
@@ -73,41 +72,17 @@ result<void> copy_store(const std::string& from, const std::string& to,
   return target->sync();
 }
 
-/// The only voter of its group, under a new id.
-bool rename_member(raft::membership& x, raft::replica_id before,
-                   raft::replica_id after) {
-  if (x.all.size() != 1 || x.all[0].id != before)
-    return false;
-  x.all[0].id = after;
-  return true;
-}
-
-/// A copy must not vote as the replica that it was made from.
-result<void> rename_replica(row_writer& rows, replica_start& x,
-                            raft::replica_id offset) {
-  auto before = x.row.replica_id;
-  auto after = before + offset;
-  if (!rename_member(x.row.first_members, before, after)
-      || !rename_member(x.cut.members, before, after))
-    return error{fault::foreign, 0, 0,
-                 "group " + std::to_string(x.row.group)
-                   + " has other voters; a cluster is not restored this way"};
-  x.row.replica_id = after;
-  x.row.hard_state.vote = 0;
-  if (auto done = rows.put(put_of(x.row)); !done)
-    return done;
-  return rows.put(put_of(x.cut));
-}
-
 std::int64_t now_ms() {
   using namespace std::chrono;
   return duration_cast<milliseconds>(system_clock::now().time_since_epoch())
     .count();
 }
 
-result<std::string> give_identity(connection& db) {
+result<std::string> give_identity(connection& db, const restore_target& to) {
   start_report report;
-  if (auto done = read_store(db, {}, report); !done)
+  store_options how;
+  how.any_owner = true;
+  if (auto done = read_store(db, how, report); !done)
     return done.error();
   auto tx = transaction::begin(db);
   if (!tx)
@@ -115,33 +90,24 @@ result<std::string> give_identity(connection& db) {
   auto uuid = random_name();
   if (!uuid)
     return uuid;
-  row_writer rows{db};
-  if (auto done = rows.put({table::store_meta, {"data_uuid", *uuid}}); !done)
+  auto rows = new_identity(report, to, *uuid, now_ms());
+  if (!rows)
+    return rows.error();
+  if (auto done = row_writer{db}.write(*rows); !done)
     return done.error();
-  if (auto done = rows.put({table::store_meta, {"restored_at", now_ms()}});
-      !done)
-    return done.error();
-  // Above every id that a node has given out by itself, different each time.
-  auto offset = (std::stoull(uuid->substr(0, 10), nullptr, 16) + 1) << 16;
-  for (auto& x : report.replicas) {
-    if (!x.healthy())
-      continue; // stays what it is: damaged
-    if (auto done = rename_replica(rows, x, offset); !done)
-      return done.error();
-  }
   if (auto done = tx->commit(); !done)
     return done.error();
   return uuid;
 }
 
-result<std::string> adopt(const std::string& path) {
+result<std::string> adopt(const std::string& path, const restore_target& to) {
   start_report report;
   auto db = open_store(path, {}, report);
   if (!db)
     return db.error();
   if (report.created)
     return error{fault::corrupt, 0, 0, "the backup is empty"};
-  auto uuid = give_identity(*db);
+  auto uuid = give_identity(*db, to);
   if (!uuid)
     return uuid;
   auto moved = db->checkpoint(checkpoint_mode::truncate);
@@ -195,7 +161,8 @@ result<void> finish(data_folder& folder, const std::string& backup_dir,
 
 result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
                             const std::string& data_dir,
-                            const progress_fun& progress) {
+                            const progress_fun& progress,
+                            const restore_target& to) {
   auto manifest = read_manifest(backup_dir);
   if (!manifest)
     return manifest.error();
@@ -204,7 +171,7 @@ result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
     = copy_store(copy_store_path(backup_dir), path, *manifest, progress);
   if (!done)
     return done.error();
-  auto uuid = adopt(path);
+  auto uuid = adopt(path, to);
   if (!uuid)
     return uuid.error();
   if (done = finish(folder, backup_dir, data_dir); !done)
@@ -216,7 +183,8 @@ result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
 
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,
-                               const progress_fun& progress) {
+                               const progress_fun& progress,
+                               const restore_target& to) {
   auto folder = data_folder::open(data_dir);
   if (!folder)
     return folder.error();
@@ -226,7 +194,7 @@ result<restored_store> restore(const std::string& backup_dir,
   auto path = folder->restoring_path();
   if (auto done = begin(path, data_dir); !done)
     return done.error();
-  auto res = fill(*folder, backup_dir, data_dir, progress);
+  auto res = fill(*folder, backup_dir, data_dir, progress, to);
   if (!res) { // the sign stays, but takes no space
     drop_log(path);
     std::error_code ignored;

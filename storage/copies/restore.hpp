@@ -1,5 +1,6 @@
 #pragma once
 
+#include "storage/copies/copy_identity.hpp"
 #include "storage/copies/copy_manifest.hpp"
 
 #include <string>
@@ -17,10 +18,11 @@ struct restored_store {
 /// backup. The store gets its name last; until then, and when it fails, a file
 /// says that there is to be one: starts refuse, another restore takes over.
 /// Errors: `fault::corrupt` for a backup that is not whole, `foreign` for a
-///         directory with a store, `newer_schema`, `locked`, `full` and those
-///         of the disk.
+///         directory with a store, `newer_schema`, `locked`, `full`,
+///         `membership` and those of the disk.
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,
-                               const progress_fun& progress);
+                               const progress_fun& progress,
+                               const restore_target& to = {});
 
 } // namespace jindou::storage

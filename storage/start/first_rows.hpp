@@ -25,4 +25,7 @@ void name_replica(replica_start& x, const replica_origin& as);
 /// Returns a replica without entries. Every node begins at index 1, term 1.
 replica_start first_replica(group_id group, const replica_origin& as);
 
+/// Returns the row that keeps `start_report::founder_uuid`.
+row_put founder_row(std::string_view data_uuid);
+
 } // namespace jindou::storage

@@ -113,6 +113,8 @@ result<void> read_identity(connection& db, start_report& report) {
     auto bits = static_cast<std::uint64_t>(rows.integer(1));
     if (name == "data_uuid")
       report.data_uuid = rows.text(1);
+    else if (name == "founder_uuid")
+      report.founder_uuid = rows.text(1);
     else if (name == "cluster_id")
       report.cluster_id = rows.text(1);
     else if (name == "node_id")

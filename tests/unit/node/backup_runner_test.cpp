@@ -56,4 +56,21 @@ TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
   EXPECT_EQ(end_of_it().at, backup_state::step::failed);
 }
 
+TEST_F(backup_runner_test, copies_behind_a_barrier_and_says_if_that_failed) {
+  for (auto majority : {false, true}) {
+    runner->wait_behind(
+      [&](const barrier_ptr& x) {
+        EXPECT_EQ(x->groups, (std::vector<group_id>{0, 1, 2}));
+        if (majority)
+          x->answer->answer({});
+      },
+      3);
+    ASSERT_EQ(runner->start(folder / (majority ? "a" : "b")), "");
+    auto order = next_order();
+    EXPECT_EQ(runner->state().behind, !majority);
+    order->done.set_value({});
+    end_of_it();
+  }
+}
+
 } // namespace jindou::app

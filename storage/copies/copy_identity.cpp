@@ -1,0 +1,118 @@
+#include "storage/copies/copy_identity.hpp"
+
+#include "messages/command_parts.hpp"
+#include "storage/columns.hpp"
+#include "storage/start/first_rows.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+bool joins(const restore_target& x) {
+  return !x.members.empty() && x.members.front() != x.node;
+}
+
+bool has_company(const replica_start& x) {
+  return x.healthy() && x.members().all.size() != 1;
+}
+
+/// Says whether no message behind the cut is left to the options of who applies
+/// it.
+bool says_its_window(const replica_start& x) {
+  if (x.cut.window.known())
+    return true;
+  for (const auto& t : x.tail) {
+    if (window_in(t.entry.bytes.span()))
+      return true;
+    if (command::decode_append(t.entry.bytes.span()))
+      return false;
+  }
+  return false;
+}
+
+std::string objection_to_joining(const start_report& copy,
+                                 const restore_target& to) {
+  if (copy.cluster_id != to.cluster_id)
+    return "the backup is of cluster " + copy.cluster_id
+           + ", but cluster.id is " + to.cluster_id;
+  if (copy.node_id != to.members.front())
+    return "the backup is of node " + std::to_string(copy.node_id)
+           + ", which cluster.members must list first";
+  for (const auto& x : copy.replicas) {
+    if (!x.healthy())
+      return "group " + std::to_string(x.row.group)
+             + " of the backup is damaged; no member can begin with it";
+    if (!says_its_window(x))
+      return "the backup is too old for a new member: make one when this "
+             "version has run on the founder for a few seconds";
+  }
+  return "";
+}
+
+std::string objection_to(const start_report& copy, const restore_target& to) {
+  if (to.alone && joins(to))
+    return "--alone makes a new cluster: remove cluster.members, or list this "
+           "node first";
+  if (to.alone && to.cluster_id == copy.cluster_id)
+    return "--alone makes a new cluster: remove cluster.id, or choose another";
+  if (to.alone)
+    return "";
+  if (std::ranges::any_of(copy.replicas, has_company))
+    return "the backup is of a member of a cluster, whose place no copy can "
+           "take; --alone makes a new cluster of one from it";
+  return joins(to) ? objection_to_joining(copy, to) : "";
+}
+
+/// Nobody may meet the founding entry of the former cluster again: neither this
+/// replica in its tail, nor a later guest in the log.
+void leave_cluster(replica_start& x, state_change& out) {
+  if (x.cut.members.at > x.row.first_index)
+    x.cut.apply_schema = state_by_copy;
+  for (const auto& t : x.tail) {
+    if (t.entry.kind != record::kind::membership)
+      continue;
+    auto head = record::peek(t.entry.bytes.span());
+    head.kind = record::kind::noop;
+    byte_vector noop(record::head_bytes);
+    record::stamp(noop, head);
+    out.drops.push_back({table::log, {number(t.pos)}});
+    out.puts.push_back({table::log, {number(t.pos), std::move(noop)}});
+  }
+}
+
+} // namespace
+
+result<state_change> new_identity(const start_report& copy,
+                                  const restore_target& to,
+                                  const std::string& data_uuid,
+                                  std::int64_t now_ms) {
+  if (auto why = objection_to(copy, to); !why.empty())
+    return error{fault::membership, 0, 0, std::move(why)};
+  replica_origin as{to.alone || joins(to) ? to.node : copy.node_id, joins(to),
+                    replica_offset_of(data_uuid)};
+  state_change res;
+  auto put = [&res](const char* name, value x) {
+    res.puts.push_back({table::store_meta, {name, std::move(x)}});
+  };
+  put("data_uuid", data_uuid);
+  put("node_id", number(as.node));
+  res.puts.push_back(founder_row(as.guest ? copy.data_uuid : ""));
+  if (!as.guest) // who follows the founder takes back nothing that clients saw
+    put("restored_at", now_ms);
+  if (to.alone)
+    put("cluster_id", to.cluster_id.empty() ? data_uuid : to.cluster_id);
+  for (auto x : copy.replicas) {
+    if (!x.healthy())
+      continue; // stays what it is: damaged
+    leave_cluster(x, res);
+    name_replica(x, as);
+    res.puts.push_back(put_of(x.row));
+    res.puts.push_back(put_of(x.cut));
+  }
+  return res;
+}
+
+} // namespace jindou::storage

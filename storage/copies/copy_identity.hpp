@@ -1,0 +1,31 @@
+#pragma once
+
+#include "storage/work.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Whom a backup is restored for. With members of which another one founds, it
+/// becomes a guest that gets the log behind the copy.
+struct restore_target {
+  node_id node = 1;
+  /// As configured; may be empty.
+  std::string cluster_id = {};
+  /// The founder first; nobody for a node alone.
+  std::vector<node_id> members = {};
+  /// It leaves the cluster of the backup and becomes a new one.
+  bool alone = false;
+};
+
+/// Returns what makes of a copy the directory `data_uuid`, with replicas that
+/// cannot vote as those that it was made from.
+/// Errors: `fault::membership`, with what to do instead.
+result<state_change> new_identity(const start_report& copy,
+                                  const restore_target& to,
+                                  const std::string& data_uuid,
+                                  std::int64_t now_ms);
+
+} // namespace jindou::storage
