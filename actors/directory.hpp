@@ -45,12 +45,21 @@ public:
 
   /// Delivers or answers `errc::busy`; `errc::stopping` after `close`.
   void deliver(std::string_view key, const delivery_ptr<Batch>& x) {
+    deliver(key, x, [](lease&) {});
+  }
+
+  /// The same; calls `entered(lease)` once it is sure which actor gets `x`, and
+  /// before that does.
+  template <class F>
+  void deliver(std::string_view key, const delivery_ptr<Batch>& x,
+               const F& entered) {
     for (;;) {
       auto r = find_or_spawn(key);
       if (!r.lease)
         return x->answer(errc::stopping);
       switch (x->enter(r.lease, steady_ns(), options_.queue_max)) {
       case lease::admission::open:
+        entered(*r.lease);
         caf::anon_send(r.handle, x);
         return;
       case lease::admission::full:

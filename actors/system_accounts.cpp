@@ -1,5 +1,7 @@
 #include "actors/system_accounts.hpp"
 
+#include "messages/command.hpp"
+
 #include <mutex>
 
 namespace jindou::actors {
@@ -18,14 +20,29 @@ bool system_accounts::contains(std::string_view uid) const {
 }
 
 void system_accounts::add(const std::vector<std::string>& uids) {
-  std::lock_guard guard{mx_};
-  uids_.insert(uids.begin(), uids.end());
-  any_ = !uids_.empty();
+  change(false, uids, {});
 }
 
-void system_accounts::remove(const std::vector<std::string>& uids) {
+void system_accounts::follow(const command::any& x) {
+  auto is_theirs = [](auto* one) {
+    return one != nullptr && one->list == command::list::allow
+           && one->channel == kept_in();
+  };
+  if (auto* more = std::get_if<command::members_add>(&x); is_theirs(more))
+    change(more->reset, more->uids, {});
+  if (auto* fewer = std::get_if<command::members_remove>(&x); is_theirs(fewer))
+    change(false, {}, fewer->uids);
+  if (is_theirs(std::get_if<command::members_clear>(&x)))
+    change(true, {}, {});
+}
+
+void system_accounts::change(bool reset, const std::vector<std::string>& more,
+                             const std::vector<std::string>& fewer) {
   std::lock_guard guard{mx_};
-  for (auto& uid : uids)
+  if (reset)
+    uids_.clear();
+  uids_.insert(more.begin(), more.end());
+  for (auto& uid : fewer)
     uids_.erase(uid);
   any_ = !uids_.empty();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/command_parts.hpp"
 #include "messages/ids.hpp"
 
 #include <atomic>
@@ -22,9 +23,14 @@ public:
   bool contains(std::string_view uid) const;
 
   void add(const std::vector<std::string>& uids);
-  void remove(const std::vector<std::string>& uids);
+
+  /// Does what a command that was applied has done to their list, if anything.
+  void follow(const command::any& x);
 
 private:
+  void change(bool reset, const std::vector<std::string>& more,
+              const std::vector<std::string>& fewer);
+
   mutable std::shared_mutex mx_;
   std::set<std::string, std::less<>> uids_;
   /// Most nodes have none; then a SEND takes no lock.

@@ -98,6 +98,15 @@ struct fetch_conversations {
 };
 using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
 
+/// Asks who of `uids` has no conversation with a channel.
+/// Shape: 1 to `limits::uids_per_command_max` uids, all of one group.
+struct fetch_unopened {
+  channel_key channel;
+  std::vector<std::string> uids;
+  reply_ptr<std::vector<std::string>> answer;
+};
+using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
+
 using history_request_ptr = std::shared_ptr<history_request>;
 
 /// Rows to be read by position, with what the applier knows of them.
@@ -178,6 +187,7 @@ using read_port = caf::typed_actor<
   caf::reacts_to<fetch_user_ptr>, caf::reacts_to<fetch_channel_ptr>,
   caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_conversations_ptr>,
   caf::reacts_to<fetch_ends_ptr>, caf::reacts_to<fetch_members_ptr>,
+  caf::reacts_to<fetch_unopened_ptr>,
   // Resolves seqs to positions and lets a READER fetch the rows.
   caf::reacts_to<history_request_ptr>>;
 
@@ -278,9 +288,10 @@ using user_actor = caf::typed_actor<
   // Conforms to the STATUS and PROPOSER protocols.
   ::extend_with<status_actor>::extend_with<proposer_actor>;
 
-/// The ordered queue of one channel. Lives on the node that leads its slot.
+/// The ordered queue of one channel. Lives on each node that needs it.
 using channel_actor = caf::typed_actor<
-  // Submits, orders, history requests and subscriptions, in one order.
+  // Submits, orders, history requests and subscriptions, in one order; news of
+  // the applier and pushes of other nodes.
   caf::reacts_to<channel_delivery_ptr>,
   // INTERNAL: answers to its own `fetch_channel` and `fetch_person`.
   caf::reacts_to<channel_fetched>, caf::reacts_to<person_fetched>,
@@ -319,6 +330,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_person_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_conversations_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_unopened_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::history_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_rows_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_entries_ptr)

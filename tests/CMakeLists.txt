@@ -36,7 +36,8 @@ set_tests_properties(vectors PROPERTIES LABELS unit)
 # Broken on purpose: the campaigns of tests/contract must notice.
 jindou_mutant_room(storage)
 target_compile_definitions(test_mutants PRIVATE JINDOU_MUTANTS)
-target_sources(test_mutants PRIVATE $<TARGET_OBJECTS:jindou_storage_mutant>)
+target_sources(test_mutants PRIVATE $<TARGET_OBJECTS:jindou_storage_mutant>
+                                    ../actors/channel/view_reader.cpp)
 
 # The crash campaign, and the program in which it must find the faults.
 jindou_mutant(jindou-node-mutant jindou-node storage)

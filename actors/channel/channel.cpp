@@ -1,11 +1,10 @@
 #include "actors/channel/channel.hpp"
 
 #include "actors/channel/list_effects.hpp"
+#include "actors/channel/unopened.hpp"
 #include "actors/inspection/hold.hpp"
 #include "actors/log.hpp"
-#include "messages/channel_id.hpp"
 #include "messages/command.hpp"
-#include "messages/hash.hpp"
 #include "messages/limits.hpp"
 
 #include <caf/send.hpp>
@@ -19,7 +18,12 @@ channel(channel_pointer self, channel_services_ptr services, channel_key key) {
   self->state.start(self, std::move(services), std::move(key));
   return {
     [self](const channel_delivery_ptr& x) {
-      self->guarded(1, [&] { self->state.on_delivery(x); });
+      auto take = [&] { self->state.on_delivery(x); };
+      auto* news = std::get_if<channel_news>(&x->content);
+      if (news == nullptr || news->pushed)
+        self->guarded(1, take);
+      else // what nobody here gets keeps no channel alive
+        self->reminded(take);
     },
     [self](const channel_fetched& x) {
       self->guarded(0, [&] { self->state.on_channel(x); });
@@ -45,23 +49,18 @@ void channel_state::start(channel_pointer self, channel_services_ptr services,
                           channel_key key) {
   self_ = self;
   services_ = std::move(services);
-  key_ = std::move(key);
-  lists_.key = {key_.type, std::string{without_command_suffix(key_.id)}};
-  hash_ = hash_of_channel(key_.type, key_.id);
-  owns_lists_ = key_ == lists_.key;
-  reader_.start(self, *services_->slots);
-  pushes_.start(services_, hash_);
+  follower_.start(self, services_, std::move(key));
   self->set_quarantine([this](std::string_view why) { on_fault(why); });
 }
 
 void channel_state::on_idle() {
   if (self_->lease()->depth() != 0 || !in_flight_.empty()
-      || pushes_.has_gathered() || lists_.has_listeners()
+      || follower_.pushes.has_gathered() || follower_.lists.has_listeners()
       || inspection::is_held(*self_->lease()))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
     return;
-  services_->forget(directory_key(key_), self_->lease().get());
+  services_->forget(directory_key(follower_.key()), self_->lease().get());
   self_->quit();
 }
 
@@ -69,10 +68,15 @@ void channel_state::on_tick() {
   auto now = services_->steady_ms();
   auto limit
     = now - std::chrono::milliseconds{limits::request_deadline}.count();
+  refuse_late(now, limit);
+  follower_.drop_late(limit);
+  // The host of a member has the same deadline, and withdraws what it gives up.
+  // An answer in front of that could be overtaken by what the sender does next.
+  if (services_->slots->barrier)
+    limit -= 1'000;
   for (auto& x : in_flight_)
     if (x->since_ms < limit)
       x->refuse(errc::unknown, *services_);
-  refuse_late(now, limit);
   if (order_)
     order_->answer_if_late(limit);
   if (!followed_.empty())
@@ -118,27 +122,41 @@ void channel_state::refuse_late(std::int64_t now_ms, std::int64_t limit_ms) {
 }
 
 std::string channel_state::on_status() const {
-  auto waits_for = reader_.busy()                  ? "its record and lists"
+  auto waits_for = follower_.reader.busy()         ? "its record and lists"
                    : order_ || !in_flight_.empty() ? "the log"
                                                    : "nothing";
   return fmt::format("{}waits_for {}\nbatches_in_log {}\nbatches_behind {}\n",
-                     lists_.describe(), waits_for, in_flight_.size(),
+                     follower_.lists.describe(), waits_for, in_flight_.size(),
                      waiting_.size());
 }
 
 // -- messages -----------------------------------------------------------------
 
 void channel_state::on_delivery(const channel_delivery_ptr& x) {
-  waiting_.push_back({x});
+  if (auto* news = std::get_if<channel_news>(&x->content))
+    on_news(*news);
+  else if (std::holds_alternative<remote_push>(x->content))
+    follower_.hold(x);
+  else
+    waiting_.push_back({x});
   work();
+}
+
+void channel_state::on_news(const channel_news& x) {
+  if (x.request != 0)
+    told_request_ = x.request;
+  follower_.take(x, [&](std::size_t place) -> connection_id {
+    for (auto& one : in_flight_)
+      if (one->request == x.request && place < one->first + one->ends.size())
+        return one->origin;
+    return 0;
+  });
+  note_if_made_up();
 }
 
 void channel_state::on_applied(const applied_ptr& x) {
   if (order_ && order_->settle(*x, services_->steady_ms())) {
-    if (x->error == errc::none && order_->has_more_parts())
-      advance_order();
-    else
-      finish_order(x->error);
+    settle_order(*x);
   } else if (!followed_.empty()
              && followed_.front()->settle(*x, services_->steady_ms())) {
     propose_effects();
@@ -155,23 +173,15 @@ void channel_state::on_applied(const applied_ptr& x) {
 }
 
 void channel_state::on_channel(const channel_fetched& x) {
-  reader_.settle(x);
-  if (x.view && (x.last_seq_only || owns_lists_)) {
-    last_seq_ = std::max(last_seq_, x.view->last_seq);
-    knows_last_seq_ = true;
-  }
-  if (x.view && !x.last_seq_only) {
-    pushes_.flush(lists_); // to those who were receivers then
-    lists_.assign(*x.view, pushes_.quiet());
-    if (owns_lists_)
-      chan_no_ = x.view->chan_no;
-  }
+  follower_.take(x);
+  if (x.view && !x.last_seq_only)
+    self_->lease()->lists_mark = lists_mark_of(x.version);
   resume();
   work();
 }
 
 void channel_state::on_person(const person_fetched& x) {
-  reader_.settle(x);
+  follower_.reader.settle(x);
   resume();
   work();
 }
@@ -183,7 +193,7 @@ void channel_state::work() {
     return;
   take_waiting();
   send_proposal();
-  pushes_.flush(lists_);
+  follower_.flush();
 }
 
 void channel_state::take_waiting() {
@@ -227,7 +237,7 @@ void channel_state::resume() {
 void channel_state::on_fault(std::string_view why) {
   log().error("[event-failed] channel failed on an event: {}", why);
   send_proposal(); // what stood before the event that failed
-  pushes_.flush(lists_);
+  follower_.pushes.flush(follower_.lists);
   if (order_ && !order_->part_in_flight())
     finish_order(errc::quarantined);
   // The queue goes on behind the event that failed.
@@ -235,13 +245,16 @@ void channel_state::on_fault(std::string_view why) {
 }
 
 /// Numbers a proposal, unless that was done while it was built.
-propose_fun channel_state::proposer() {
-  return [this](propose_ptr x) {
+propose_fun channel_state::proposer(bool only_unopened) {
+  return [this, only_unopened](propose_ptr x) {
     auto request = x->request == 0 ? ++last_request_ : x->request;
     x->request = request;
     x->from = channel_actor{self_};
     auto& ports = services_->slots->groups[x->group];
-    self_->send(ports.host, std::move(x));
+    if (only_unopened)
+      propose_unopened(ports, x);
+    else
+      self_->send(ports.host, std::move(x));
     return request;
   };
 }
@@ -250,7 +263,7 @@ propose_fun channel_state::proposer() {
 /// stay for its idle time, but who comes back finds the rate as it was.
 void channel_state::note_if_made_up() {
   self_->lease()->passing
-    = chan_no_ == 0 && lists_.flags() == 0
+    = follower_.chan_no() == 0 && follower_.lists.flags() == 0
       && bucket_.full(services_->send_rate(), services_->steady_ms());
 }
 
@@ -264,7 +277,7 @@ void channel_state::begin_history(const channel_delivery_ptr& x) {
       services->sync.ended(came, began, 1, failed ? 1 : 0);
       to->answer(std::move(got));
     });
-  self_->send(services_->slots->ports_of_hash(hash_).applier,
+  self_->send(services_->slots->ports_of_hash(follower_.hash()).applier,
               std::move(request));
   x->answer(errc::none);
 }
@@ -272,15 +285,17 @@ void channel_state::begin_history(const channel_delivery_ptr& x) {
 /// Stops the queue until the view is there, as a batch of submits does.
 void channel_state::begin_subscription(waiting_batch next) {
   auto& what = std::get<subscription>(next.x->content);
-  auto asks_lists = what.wanted || key_.type != channel_type::data;
-  if (asks_lists && !reader_.has_view(lists_.key, owns_lists_)) {
-    if (auto e = reader_.ask_channel(lists_.key, false).error; e != errc::none)
-      return next.x->answer(e);
+  auto asks_lists = what.wanted || follower_.key().type != channel_type::data;
+  auto view
+    = asks_lists ? follower_.need_lists(next.x->arrived_ns()) : step::next();
+  if (view.what == step::kind::stop)
+    return next.x->answer(view.error);
+  if (view.what == step::kind::pending) {
     blocked_subscription_ = std::move(next);
     return;
   }
-  what.verdict
-    = what.wanted ? lists_.subscribe(what) : lists_.unsubscribe(what);
+  what.verdict = what.wanted ? follower_.lists.subscribe(what)
+                             : follower_.lists.unsubscribe(what);
   next.x->answer(errc::none);
   note_if_made_up();
 }
@@ -291,44 +306,45 @@ void channel_state::begin_order(channel_delivery_ptr x) {
   send_proposal(); // the order of the queue is the order of the log
   order_ = std::make_unique<list_change>(std::move(x), services_->steady_ms());
   order_began_ns_ = steady_ns();
-  reader_.forget_failure();
+  if (services_->slots->barrier)
+    order_->name_resets([this] { return services_->next_id(); });
   advance_order();
 }
 
-/// Proposes once it is known how far the channel is, if that matters: nothing
-/// can be stored in between.
+/// Proposes once it is known how far the channel is, if that matters: it hears
+/// of all that is stored from then on.
 void channel_state::advance_order() {
-  auto group = services_->slots->group_of_hash(hash_);
-  auto e = knows_last_seq_ || !has_new_members(key_, order_->order().commands)
+  auto group = services_->slots->group_of_hash(follower_.hash());
+  auto known = has_new_members(follower_.key(), order_->order().commands)
+                 ? follower_.need_last_seq(order_->from().arrived_ns())
+                 : step::next();
+  auto e = known.what == step::kind::next
              ? order_->propose_part(group, proposer())
-             : reader_.ask_channel(key_, true).error;
+             : known.error;
   if (e != errc::none)
     finish_order(e);
 }
 
+/// The lists follow each part: what other nodes write may stand between two.
+void channel_state::settle_order(const applied_batch& x) {
+  if (x.error != errc::none)
+    return finish_order(x.error); // what is applied after all comes as news
+  if (x.request != told_request_)
+    follower_.edit(order_->last_applied(x.results.size()), x.results);
+  if (order_->has_more_parts())
+    advance_order();
+  else
+    finish_order(errc::none);
+}
+
 void channel_state::finish_order(errc outcome) {
-  pushes_.flush(lists_); // to those who were receivers before
   auto done = std::move(order_);
-  auto& commands = done->order().commands;
   services_->orders.at(done->order().event)
     .ended(done->from().arrived_ns(), order_began_ns_, 1,
            is_fault(outcome) ? 1 : 0);
-  if (outcome != errc::none) {
-    reader_.forget_view(); // what became of it is not known
+  if (outcome != errc::none)
     return done->answer(outcome);
-  }
-  auto loaded = reader_.has_view(lists_.key, true);
-  for (std::size_t i = 0; i < commands.size(); ++i) {
-    // A list that is added to often names those who are on it already.
-    auto adds = std::holds_alternative<command::members_add>(commands[i]);
-    if (done->results()[i].changed > 0)
-      services_->traces->listed(hash_, commands[i], [&](auto& uid) {
-        return !loaded || lists_.subscribers().contains(uid) != adds;
-      });
-  }
-  if (loaded && owns_lists_)
-    lists_.edit(commands, done->results(), pushes_.quiet());
-  done->plan_effects(last_seq_, services_->groups());
+  done->plan_effects(follower_.last_seq(), services_->groups());
   followed_.push_back(std::move(done));
   propose_effects();
 }

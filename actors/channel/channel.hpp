@@ -1,12 +1,10 @@
 #pragma once
 
-#include "actors/channel/channel_lists.hpp"
+#include "actors/channel/channel_follower.hpp"
 #include "actors/channel/channel_options.hpp"
 #include "actors/channel/conversation_opener.hpp"
 #include "actors/channel/distribution.hpp"
-#include "actors/channel/fan_out.hpp"
 #include "actors/channel/list_change.hpp"
-#include "actors/channel/view_reader.hpp"
 #include "actors/resident.hpp"
 #include "actors/waiting_line.hpp"
 #include "messages/actors.hpp"
@@ -26,7 +24,8 @@ using channel_pointer = resident_pointer<channel_actor, channel_state>;
 /// of a missing view: then the channel waits, so that nothing overtakes. Once
 /// proposed it is in flight: the next batch is taken up at once, and batches go
 /// on in the order in which they were proposed. What one turn of the scheduler
-/// brings is proposed together and pushed together.
+/// brings is proposed together and pushed together. What other nodes write
+/// passes the queue: it stands in the log already.
 class channel_state {
 public:
   /// Gives this actor its name in logs and in the shell.
@@ -65,6 +64,7 @@ private:
     bool failed = false;
   };
 
+  void on_news(const channel_news& x);
   void take_waiting();
   void resume();
   void refuse_late(std::int64_t now_ms, std::int64_t limit_ms);
@@ -72,7 +72,7 @@ private:
   void begin_subscription(waiting_batch next);
   void note_if_made_up();
   void on_fault(std::string_view why);
-  propose_fun proposer();
+  propose_fun proposer(bool only_unopened = false);
 
   void advance(std::unique_ptr<distribution> x);
   bool makes_conversations() const;
@@ -84,25 +84,15 @@ private:
 
   void begin_order(channel_delivery_ptr x);
   void advance_order();
+  void settle_order(const applied_batch& x);
   void finish_order(errc outcome);
   void propose_effects();
 
   channel_pointer self_ = nullptr;
   channel_services_ptr services_;
-  channel_key key_;
-  std::uint64_t hash_ = 0;
-  /// False of a command channel.
-  bool owns_lists_ = true;
-  bool knows_last_seq_ = false;
-  std::uint32_t chan_no_ = 0;
-  /// Of this channel's own messages, as far as they are applied; of a command
-  /// channel read when it is needed first.
-  message_seq last_seq_ = 0;
-  view_reader reader_;
-  channel_lists lists_;
+  channel_follower follower_;
   /// Null unless messages make conversations here.
   std::unique_ptr<conversation_opener> opener_;
-  fan_out pushes_;
   token_bucket bucket_;
 
   waiting_line<waiting_batch> waiting_;
@@ -120,6 +110,8 @@ private:
   propose proposal_;
   waiting_line<std::unique_ptr<distribution>> in_flight_;
   std::uint64_t last_request_ = 0;
+  /// The last one whose entries came as news: its answer only answers.
+  std::uint64_t told_request_ = 0;
 };
 
 /// Creates the behavior of one CHANNEL.

@@ -69,37 +69,40 @@ step channel_state::check_rate(distribution& x) {
 }
 
 step channel_state::check_view(distribution& x) {
-  auto& self = *x.self;
-  if (self.reader_.has_view(self.lists_.key, self.owns_lists_))
-    return step::next();
-  return self.reader_.ask_channel(self.lists_.key, false);
+  return x.self->follower_.need_lists(x.from->arrived_ns());
 }
 
 step channel_state::check_permission(distribution& x) {
   auto& self = *x.self;
-  auto& key = self.key_;
+  auto& key = self.follower_.key();
   // For HTTP v2 looks at the record of the command channel itself, which nobody
   // sets: commands of back ends go on where messages do not.
   auto by_http = x.batch().system_device;
-  auto flags = by_http && !self.owns_lists_ ? 0 : self.lists_.flags();
+  auto flags = by_http && !self.follower_.owns_lists()
+                 ? 0
+                 : self.follower_.lists.flags();
   if (auto e = permission::of_channel(key.type, flags); e != errc::none)
     return step::stop(e);
+  auto came = x.from->arrived_ns();
+  auto sure = by_http || self.follower_.reader.knows_accounts(came);
   permission::sender who{x.from_uid, by_http,
                          self.services_->is_system(x.from_uid)};
   auto person = permission::person_to_ask(who, key.type, key.id);
-  if (!person.empty() && !self.services_->is_system(person)) {
-    auto* lists = self.reader_.person(person, x.from_uid);
+  auto to_system = !person.empty() && self.services_->is_system(person);
+  auto verdict = errc::none;
+  if (!person.empty() && !to_system) {
+    auto* lists = self.follower_.reader.person(person, x.from_uid, came);
     if (lists == nullptr)
-      return self.reader_.ask_person(person, x.from_uid);
-    permission::person_facts facts{
-      key.type, self.services_->config->auth.whitelist_off_of_person,
-      self.lists_.subscribers().contains(x.from_uid)};
-    if (auto e = permission::of_person(*lists, facts); e != errc::none)
-      return step::stop(e);
+      return self.follower_.reader.ask_person(person, x.from_uid, came);
+    verdict = permission::of_person(
+      *lists, {key.type, self.services_->config->auth.whitelist_off_of_person,
+               self.follower_.lists.subscribers().contains(x.from_uid)});
   }
-  if (!permission::asks_channel(who, key.type, key.id))
-    return step::next();
-  auto verdict = self.lists_.ask_as_sender(x.from_uid);
+  if (verdict == errc::none && permission::asks_channel(who, key.type, key.id))
+    verdict = self.follower_.lists.ask_as_sender(x.from_uid);
+  // Who passes without them does not wait for the group of the accounts.
+  if (!sure && (who.system_account || to_system || verdict != errc::none))
+    return self.follower_.reader.ask_accounts(came);
   return verdict == errc::none ? step::next() : step::stop(verdict);
 }
 
@@ -108,11 +111,11 @@ step channel_state::check_permission(distribution& x) {
 /// those of subscribers, or with allow lists between persons those.
 bool channel_state::makes_conversations() const {
   using namespace channel_type;
-  if (!owns_lists_)
-    return key_.type != data && key_.type != live;
-  return (last_seq_ == 0 || (opener_ && opener_->refused()))
-         && (key_.type == customer_service
-             || (key_.type == person
+  if (!follower_.owns_lists())
+    return follower_.key().type != data && follower_.key().type != live;
+  return (follower_.last_seq() == 0 || (opener_ && opener_->refused()))
+         && (follower_.key().type == customer_service
+             || (follower_.key().type == person
                  && services_->config->auth.whitelist_off_of_person));
 }
 
@@ -122,24 +125,32 @@ bool channel_state::makes_conversations() const {
 step channel_state::open_conversations(distribution& x) {
   auto& self = *x.self;
   auto& opener = self.opener_;
-  if (x.asked_for_conversations && self.owns_lists_
-      && self.key_.type == channel_type::person && opener && opener->refused())
+  if (x.asked_for_conversations && self.follower_.owns_lists()
+      && self.follower_.key().type == channel_type::person && opener
+      && opener->refused())
     return step::stop(errc::unavailable);
   if (x.asked_for_conversations || !x.has_stored_items()
       || !self.makes_conversations())
     return step::next();
   // Whoever has no conversation yet is told of no command from before.
-  if (!self.knows_last_seq_)
-    return self.reader_.ask_channel(self.key_, true);
+  if (auto known = self.follower_.need_last_seq(x.from->arrived_ns());
+      known.what != step::kind::next)
+    return known;
+  // Most conversations of a command channel may stem from another node.
+  auto only_unopened
+    = self.services_->slots->barrier && !self.follower_.owns_lists();
   if (!opener)
     opener = std::make_unique<conversation_opener>(
-      self.key_, self.services_->groups(), self.proposer());
+      self.follower_.key(), self.services_->groups(),
+      self.proposer(only_unopened));
   if (opener->busy()) // asked for by one that waited for too long
     return step::retry();
-  auto receivers = x.receivers ? std::vector{x.receivers}
-                               : self.lists_.receivers(self.pushes_.quiet());
-  x.asked_for_conversations
-    = opener->open(receivers, self.lists_.subscribers(), self.last_seq_);
+  auto receivers
+    = x.receivers
+        ? std::vector{x.receivers}
+        : self.follower_.lists.receivers(self.follower_.pushes.quiet());
+  x.asked_for_conversations = opener->open(
+    receivers, self.follower_.lists.subscribers(), self.follower_.last_seq());
   return opener->busy() ? step::retry() : step::next();
 }
 
@@ -157,11 +168,11 @@ step channel_state::build_records(distribution& x) {
       self.send_proposal();
   }
   if (!to.block) {
-    to.group = self.services_->slots->group_of_hash(self.hash_);
+    to.group = self.services_->slots->group_of_hash(self.follower_.hash());
     to.request = ++self.last_request_;
     to.block = std::make_shared<byte_vector>();
   }
-  x.build(*self.services_, self.chan_no_, to.block);
+  x.build(*self.services_, self.follower_.chan_no(), to.block);
   return step::next();
 }
 
@@ -191,15 +202,15 @@ void channel_state::settle_submits(const applied_ptr& x) {
   auto i = std::find_if(in_flight_.begin(), in_flight_.end(), same);
   if (x->request == 0 || i == in_flight_.end())
     return;
-  if (!x->results.empty() && chan_no_ == 0) {
-    chan_no_ = x->results.front().chan_no;
+  auto first = follower_.chan_no() == 0 && !x->results.empty();
+  follower_.count(x->results);
+  if (first)
     note_if_made_up();
-  }
-  for (auto& one : x->results)
-    last_seq_ = std::max(last_seq_, one.seq);
   for (; i != in_flight_.end(); ++i) // those without records stand between
-    if (same(*i))
+    if (same(*i)) {
+      (*i)->came_as_news = x->request == told_request_;
       (*i)->settle(x, *services_);
+    }
   while (!in_flight_.empty() && in_flight_.front()->done)
     advance(in_flight_.pop_front());
 }
@@ -214,14 +225,9 @@ step channel_state::post_process(distribution& x) {
   }
   x.answer(*self.services_);
   auto content = x.pushed ? x.content(self.services_->now_ms()) : nullptr;
-  if (content && x.receivers) {
-    self.pushes_.flush(self.lists_);
-    // As many parts for every list: a uid that is in two has one lane.
-    subscriber_set given{limits::lanes_of_given_receivers};
-    given.assign_in_place(*x.receivers);
-    self.pushes_.push_to(content, given.parts());
-  } else if (content) {
-    self.pushes_.gather(std::move(content), self.lists_);
+  if (content) {
+    self.follower_.pass_on(*content, x.receivers);
+    self.follower_.push(std::move(content), x.receivers);
   }
   return step::next();
 }
@@ -243,9 +249,9 @@ void channel_state::try_again_or_set_aside(std::unique_ptr<distribution> x,
   log().error("[event-quarantined] channel failed twice on a SEND: {}", why);
   services_->stats->add(counter::events_quarantined, x->size);
   auto bytes = x->from->answered() ? byte_vector{} : x->frames_of_items();
-  services_->quarantine({fmt::format("channel {}:{}", key_.type, key_.id),
-                         event_type::distribute, std::string{why},
-                         std::move(bytes)});
+  services_->quarantine(
+    {fmt::format("channel {}:{}", follower_.key().type, follower_.key().id),
+     event_type::distribute, std::string{why}, std::move(bytes)});
   x->refuse(errc::quarantined, *services_);
 }
 

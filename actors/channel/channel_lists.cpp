@@ -16,10 +16,6 @@ subscriber_set::part one_part(std::vector<std::string> uids) {
   return std::make_shared<const std::vector<std::string>>(std::move(uids));
 }
 
-bool has_two_ends(const channel_key& x) {
-  return x.type == channel_type::person || x.type == channel_type::agent;
-}
-
 void replace_list(subscriber_set& list, std::vector<std::string> uids,
                   bool may_move) {
   if (may_move)

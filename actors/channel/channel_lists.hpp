@@ -14,6 +14,16 @@
 
 namespace jindou::actors {
 
+/// Whether the receivers of a channel are the two uids in its id.
+inline bool has_two_ends(const channel_key& x) {
+  return x.type == channel_type::person || x.type == channel_type::agent;
+}
+
+/// The `lease::lists_mark` of lists that were read at a version of their slot.
+constexpr std::uint32_t lists_mark_of(std::uint64_t version) {
+  return static_cast<std::uint32_t>(version << 1 | 1);
+}
+
 /// The record and the lists of a channel, and the sessions that listen: who may
 /// send, and who receives. A command channel has those of its base. Pure.
 ///

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/by_group.hpp"
+#include "actors/channel/subscriber_set.hpp"
 #include "actors/handler_chain.hpp"
 #include "actors/inspection/traces.hpp"
 #include "actors/rate_limit.hpp"
@@ -17,6 +18,7 @@
 #include <map>
 #include <memory>
 #include <string_view>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -37,6 +39,13 @@ struct channel_services {
   std::function<bool(std::string_view)> is_system;
   /// Hands a part of a fan-out to the pusher pool.
   std::function<void(const push_delivery_ptr&)> push;
+  /// Takes to other nodes what the log does not. Empty on a node alone.
+  std::function<void(const remote_push&)> relay;
+  /// Hears of the same with all receivers, at the node where it was sent. May
+  /// be empty.
+  std::function<void(std::shared_ptr<const push_content>,
+                     std::vector<subscriber_set::part>)>
+    report_unlogged;
   /// Drops a retired channel from its directory.
   std::function<void(std::string_view key, const lease*)> forget;
   /// Keeps an event that cannot be handled.

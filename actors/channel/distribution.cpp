@@ -1,7 +1,9 @@
 #include "actors/channel/distribution.hpp"
 
 #include "actors/channel/channel_options.hpp"
+#include "actors/channel/push_items.hpp"
 #include "messages/command.hpp"
+#include "messages/sent_id.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>
@@ -12,8 +14,10 @@ namespace {
 
 command::append_message record_of(const submit_batch& batch,
                                   const submit_item& item,
-                                  std::uint32_t chan_no) {
+                                  std::uint32_t chan_no,
+                                  std::string_view sent_id) {
   command::append_message m;
+  m.sent_id = sent_id;
   m.message_id = item.message_id;
   m.chan_no = chan_no;
   m.expire = item.expire;
@@ -22,13 +26,25 @@ command::append_message record_of(const submit_batch& batch,
   m.flags = wire::to_bits(item.flags);
   if (batch.system_device)
     m.flags |= command::append_flags::no_duplicate_check;
+  if (batch.receivers || batch.event == event_type::store)
+    m.flags |= command::append_flags::no_fan_out;
   m.from_uid = batch.from_uid;
   m.client_msg_no = item.client_msg_no;
   if (chan_no == 0)
     m.channel_id = batch.channel.id;
   m.topic = item.topic;
+  m.stream_no = item.stream_no;
   m.payload = item.payload;
   return m;
+}
+
+/// The id as it was sent; empty if the stored one tells it.
+std::string_view unusual_id_of(const submit_batch& batch) {
+  command::append_message m;
+  m.from_uid = batch.from_uid;
+  if (sent_id_of(batch.channel, m) == batch.channel_id)
+    return {};
+  return batch.channel_id;
 }
 
 /// Cuts record `i` out of `block`.
@@ -38,20 +54,10 @@ shared_bytes cut(const mutable_block& block,
   return {block, block->data() + begin, ends[i] - begin};
 }
 
-bool push_record(push_content& out, shared_bytes record, message_seq seq,
-                 std::uint64_t time, connection_id origin,
-                 std::string_view stream) {
-  auto body = command::decode_append(record.span());
-  if (!body)
-    return false;
-  read_mark_ptr mark;
-  if (seq != 0 && (body->flags & command::append_flags::sync_once) != 0)
-    mark = std::make_shared<const read_mark>(read_mark{out.channel, seq});
-  out.items.push_back({{std::move(record), *body, seq, time},
-                       origin,
-                       std::string{stream},
-                       std::move(mark)});
-  return true;
+void push_record(push_content& out, shared_bytes record, message_seq seq,
+                 std::uint64_t time, connection_id origin) {
+  if (auto body = command::decode_append(record.span()))
+    add_item(out, {std::move(record), *body, seq, time}, origin);
 }
 
 } // namespace
@@ -81,20 +87,16 @@ void distribution::build(const channel_services& services,
   live = std::make_shared<byte_vector>();
   ends.clear(); // may run once more after a fault
   live_ends.clear();
-  streams.clear();
   is_stored.clear();
   is_stored.reserve(size);
+  auto sent_id = unusual_id_of(b);
   for (auto& item : b.items) {
     auto stored = !item.flags.no_persist;
     item.message_id = stored ? 0 : services.next_id();
     auto& to = stored ? block : live;
-    item.verdict = command::encode(record_of(b, item, chan_no), *to);
+    item.verdict = command::encode(record_of(b, item, chan_no, sent_id), *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
-    if (!item.stream_no.empty()) { // seldom: the others need no memory
-      streams.resize(size);
-      streams[is_stored.size()] = item.stream_no;
-    }
     is_stored.push_back(stored);
     (stored ? ends : live_ends)
       .push_back(static_cast<std::uint32_t>((stored ? block : live)->size()));
@@ -181,21 +183,19 @@ std::shared_ptr<push_content> distribution::content(std::int64_t now_ms) const {
   res->items.reserve(size);
   std::size_t stored = 0;
   std::size_t passing = 0;
-  for (std::size_t n = 0; n < is_stored.size(); ++n) {
-    std::string_view stream;
-    if (!streams.empty())
-      stream = streams[n];
-    if (!is_stored[n]) {
+  auto pushed_already = came_as_news && !receivers;
+  for (bool in_log : is_stored) {
+    if (!in_log) {
       push_record(*res, cut(live, live_ends, passing++), 0,
-                  static_cast<std::uint64_t>(now_ms), origin, stream);
+                  static_cast<std::uint64_t>(now_ms), origin);
       continue;
     }
     auto i = stored++;
-    if (results.empty() || results[i].error != errc::none
+    if (pushed_already || results.empty() || results[i].error != errc::none
         || results[i].duplicate)
       continue;
     push_record(*res, applied->entries.get()[first + i].record, results[i].seq,
-                results[i].time, origin, stream);
+                results[i].time, origin);
   }
   return res->items.empty() ? nullptr : res;
 }

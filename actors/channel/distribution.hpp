@@ -79,14 +79,14 @@ struct distribution {
   std::vector<std::uint32_t> live_ends;
   /// For each message: stored or live, in the order of the sender.
   std::vector<bool> is_stored;
-  /// Likewise; empty as long as no message names a stream.
-  std::vector<std::string> streams;
 
   bool asked_for_conversations = false;
   std::uint64_t request = 0;
   std::int64_t since_ms = 0;
   /// Applied, refused, or nothing to wait for.
   bool done = false;
+  /// Its records came as news, and were pushed to the subscribers then.
+  bool came_as_news = false;
   /// The ids that the sender was told while the log was silent.
   std::vector<message_id> told_ids;
   /// A handler threw once already.

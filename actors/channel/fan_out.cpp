@@ -20,10 +20,28 @@ std::size_t record_bytes_of(const push_content& x) {
 
 } // namespace
 
+bool fan_out::fits(const kind& x) const {
+  return gathered_ && gathered_->channel_id == x.channel_id
+         && gathered_->foreign == x.foreign
+         && gathered_->items.size() < limits::frames_per_batch_max
+         && gathered_bytes_ + x.bytes <= limits::push_bytes_max;
+}
+
+push_content& fan_out::place_for(const kind& x, channel_lists& to) {
+  if (!fits(x)) {
+    flush(to);
+    gathered_ = std::make_shared<push_content>();
+    gathered_->channel = x.channel;
+    gathered_->channel_id = x.channel_id;
+    gathered_->foreign = x.foreign;
+  }
+  gathered_bytes_ += x.bytes;
+  return *gathered_;
+}
+
 void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
   auto bytes = record_bytes_of(*content);
-  if (gathered_ && gathered_->channel_id == content->channel_id
-      && gathered_bytes_ + bytes <= limits::push_bytes_max) {
+  if (fits({content->channel, content->channel_id, content->foreign, bytes})) {
     auto& items = gathered_->items;
     items.insert(items.end(), std::make_move_iterator(content->items.begin()),
                  std::make_move_iterator(content->items.end()));

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <string_view>
 #include <vector>
 
 namespace jindou::actors {
@@ -22,6 +23,17 @@ public:
 
   /// Keeps messages for the next `flush`, as far as one push holds them.
   void gather(std::shared_ptr<push_content> content, channel_lists& to);
+
+  /// What decides whether messages can share a push.
+  struct kind {
+    const channel_key& channel;
+    std::string_view channel_id;
+    bool foreign = false;
+    std::size_t bytes = 0;
+  };
+
+  /// The same for one message, which the caller adds to what is returned.
+  push_content& place_for(const kind& x, channel_lists& to);
 
   /// Pushes what was gathered: at the end of a turn, and before `to` changes.
   void flush(channel_lists& to);
@@ -40,6 +52,7 @@ public:
   }
 
 private:
+  bool fits(const kind& x) const;
   void push_in_pieces(push_batch all);
   void push_part(push_batch part, std::int64_t places = 1);
 

@@ -9,6 +9,8 @@
 namespace jindou::actors {
 
 errc list_change::propose_part(group_id group, const propose_fun& send) {
+  if (late_)
+    return errc::unknown;
   auto part = proposal_of(group, std::span{order().commands}.subspan(proposed_),
                           limits::flush_bytes_max - limits::command_bytes_max);
   if (!part)
@@ -20,6 +22,24 @@ errc list_change::propose_part(group_id group, const propose_fun& send) {
 
 bool list_change::has_more_parts() const {
   return proposed_ < order().commands.size();
+}
+
+std::span<const command::any> list_change::last_applied(std::size_t n) const {
+  return std::span{order().commands}.subspan(results_.size() - n, n);
+}
+
+void list_change::name_resets(const std::function<std::uint64_t()>& next_id) {
+  command::members_add* reset = nullptr;
+  for (auto& x : std::get<channel_order>(from_->content).commands) {
+    auto* add = std::get_if<command::members_add>(&x);
+    if (add == nullptr || add->reset) {
+      reset = add;
+    } else if (reset != nullptr && reset->list == add->list) {
+      if (reset->reset_id == 0)
+        reset->reset_id = next_id();
+      add->reset_id = reset->reset_id;
+    }
+  }
 }
 
 void list_change::plan_effects(message_seq last_seq,
@@ -58,8 +78,10 @@ bool list_change::settle(const applied_batch& x, std::int64_t now_ms) {
 void list_change::answer_if_late(std::int64_t limit_ms) {
   constexpr std::int64_t ms_per_command = 100;
   auto commands = static_cast<std::int64_t>(proposed_ - results_.size());
-  if (since_ms_ + commands * ms_per_command < limit_ms)
-    order().answer->answer(errc::unknown);
+  if (since_ms_ + commands * ms_per_command >= limit_ms)
+    return;
+  late_ = true;
+  order().answer->answer(errc::unknown);
 }
 
 void list_change::answer(errc failure) {

@@ -5,6 +5,8 @@
 #include "messages/channel.hpp"
 
 #include <cstdint>
+#include <functional>
+#include <span>
 #include <vector>
 
 namespace jindou::actors {
@@ -34,7 +36,8 @@ public:
   }
 
   /// Proposes as much as one proposal may have: only an order that is longer
-  /// may end half done. Errors: `errc::too_large`.
+  /// may end half done.
+  /// Errors: `errc::too_large`; `errc::unknown` once it has been answered so.
   errc propose_part(group_id group, const propose_fun& send);
 
   bool part_in_flight() const {
@@ -42,6 +45,13 @@ public:
   }
 
   bool has_more_parts() const;
+
+  /// The commands of the last `n` results.
+  std::span<const command::any> last_applied(std::size_t n) const;
+
+  /// Marks the commands that replace a list as belonging together: apply
+  /// refuses the rest once another node has replaced that list, too.
+  void name_resets(const std::function<std::uint64_t()>& next_id);
 
   /// Works out the conversations, once all parts are applied.
   void plan_effects(message_seq last_seq, const group_of_user& group_of);
@@ -57,8 +67,8 @@ public:
     since_ms_ = now_ms;
   }
 
-  /// Answers `errc::unknown` if nothing has gone on since `limit_ms`, and goes
-  /// on all the same.
+  /// Answers `errc::unknown` if nothing has gone on since `limit_ms`. No
+  /// further part is proposed then: it could undo what the back end does next.
   void answer_if_late(std::int64_t limit_ms);
 
   /// Ends it: with `failure`, with the error of a group, or with the results.
@@ -71,6 +81,7 @@ private:
   std::size_t proposed_ = 0;  // commands, with that part
   std::vector<command::applied> results_;
   proposal_window effects_;
+  bool late_ = false;
   errc outcome_ = errc::none;
 };
 

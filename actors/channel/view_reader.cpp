@@ -1,6 +1,8 @@
 #include "actors/channel/view_reader.hpp"
 
+#include "actors/steady_ms.hpp"
 #include "messages/hash.hpp"
+#include "messages/mutant.hpp"
 
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -9,25 +11,71 @@
 
 namespace jindou::actors {
 
-bool view_reader::has_view(const channel_key& key, bool own) const {
-  return loaded_
-         && (own || version_of(hash_of_channel(key.type, key.id)) == version_);
+bool view_reader::holds(std::uint64_t hash, asked as_of,
+                        std::int64_t arrived_ns) const {
+  return arrived_ns < as_of.at_ns
+         || (slots_->standing->trusted(slots_->group_of_hash(hash))
+             && version_of(hash) == as_of.version);
+}
+
+/// Own lists are read once. A change of them may still lie in the mailbox,
+/// though, if the event came while this node was behind: the answer to any
+/// question stands behind that.
+step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
+  auto told = loaded_ && own_;
+  if (told && !slots_->barrier)
+    return step::next();
+  if (loaded_ && holds(hash_of_channel(key.type, key.id), lists_, arrived_ns))
+    return step::next();
+  return ask_channel(key, told, arrived_ns);
 }
 
 const person_view* view_reader::person(std::string_view owner,
-                                       std::string_view sender) const {
-  auto now = version_of(hash_of_channel(channel_type::person, owner));
+                                       std::string_view sender,
+                                       std::int64_t arrived_ns) const {
+  auto hash = hash_of_channel(channel_type::person, owner);
   auto i = persons_.find(sender);
-  return i != persons_.end() && i->second.version == now ? &i->second.view
-                                                         : nullptr;
+  return i != persons_.end() && holds(hash, i->second.as_of, arrived_ns)
+           ? &i->second.view
+           : nullptr;
 }
 
-step view_reader::ask_channel(const channel_key& key, bool last_seq_only) {
-  if (std::exchange(failed_, false))
+bool view_reader::knows_accounts(std::int64_t arrived_ns) const {
+  if (!slots_->barrier)
+    return true;
+  auto hash = hash_of_channel(channel_type::person, well_known::system_uid);
+  return slots_->standing->trusted(slots_->group_of_hash(hash))
+         || person(well_known::system_uid, {}, arrived_ns) != nullptr;
+}
+
+/// They follow the applier, so any read of the channel that keeps them will do.
+step view_reader::ask_accounts(std::int64_t arrived_ns) {
+  return ask_person(well_known::system_uid, {}, arrived_ns);
+}
+
+/// Says `next` if the question is to be sent.
+step view_reader::begin_read(std::uint64_t hash, std::int64_t arrived_ns) {
+  if (failed_.hash == hash && arrived_ns < failed_.at_ns)
     return step::stop(errc::unavailable);
   if (std::exchange(busy_, true))
     return step::retry();
+  begun_ = {hash, steady_ns()};
+  return step::next();
+}
+
+view_reader::asked view_reader::end_read(std::uint64_t version, errc outcome) {
+  busy_ = false;
+  if (outcome != errc::none)
+    failed_ = {begun_.hash, steady_ns()};
+  JINDOU_MUTANT_POINT("version-behind-view", version = version_of(begun_.hash));
+  return {version, begun_.at_ns};
+}
+
+step view_reader::ask_channel(const channel_key& key, bool last_seq_only,
+                              std::int64_t arrived_ns) {
   auto hash = hash_of_channel(key.type, key.id);
+  if (auto res = begin_read(hash, arrived_ns); res.what != step::kind::next)
+    return res;
   auto version = version_of(hash);
   channel_actor to{asker_};
   auto answer = make_reply<channel_view>([=](result<channel_view> x) {
@@ -44,12 +92,11 @@ step view_reader::ask_channel(const channel_key& key, bool last_seq_only) {
   return step::retry();
 }
 
-step view_reader::ask_person(std::string_view owner, std::string_view sender) {
-  if (std::exchange(failed_, false))
-    return step::stop(errc::unavailable);
-  if (std::exchange(busy_, true))
-    return step::retry();
+step view_reader::ask_person(std::string_view owner, std::string_view sender,
+                             std::int64_t arrived_ns) {
   auto hash = hash_of_channel(channel_type::person, owner);
+  if (auto res = begin_read(hash, arrived_ns); res.what != step::kind::next)
+    return res;
   auto version = version_of(hash);
   channel_actor to{asker_};
   auto answer = make_reply<person_view>(
@@ -64,23 +111,21 @@ step view_reader::ask_person(std::string_view owner, std::string_view sender) {
 }
 
 void view_reader::settle(const channel_fetched& x) {
-  busy_ = false;
-  failed_ = x.error != errc::none;
-  if (failed_ || x.last_seq_only)
+  auto as_of = end_read(x.version, x.error);
+  if (x.error != errc::none || (x.last_seq_only && !own_))
     return;
-  loaded_ = true;
-  version_ = x.version;
+  loaded_ = loaded_ || !x.last_seq_only;
+  lists_ = as_of;
 }
 
 void view_reader::settle(const person_fetched& x) {
   constexpr std::size_t persons_max = 1'000; // of a customer service channel
-  busy_ = false;
-  failed_ = x.error != errc::none;
-  if (failed_)
+  auto as_of = end_read(x.version, x.error);
+  if (x.error != errc::none)
     return;
   if (persons_.size() >= persons_max)
     persons_.clear(); // they are asked again
-  persons_[x.sender] = {x.version, x.view};
+  persons_[x.sender] = {as_of, x.view};
 }
 
 } // namespace jindou::actors

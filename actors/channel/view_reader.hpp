@@ -11,37 +11,48 @@
 namespace jindou::actors {
 
 /// Reads the applied state for one channel, one read at a time, and knows
-/// whether what it has read still holds. To ask returns what a handler says
-/// meanwhile: `retry`, or `stop` once behind a read that has failed.
+/// whether what it has read may be used for an event that came at `arrived_ns`:
+/// if it was asked for later than that, or if its group is trusted and the
+/// version of its slot has not moved. To ask returns what a handler says
+/// meanwhile: `retry`, or `stop` if that read has failed since the event came.
 class view_reader {
 public:
-  /// The answers go to `asker`, which brings them to `settle`.
-  void start(channel_actor::pointer asker, const slot_map& slots) {
+  /// The answers go to `asker`, which brings them to `settle`. It is told every
+  /// change of its `own` lists, and none of those of its base.
+  void start(channel_actor::pointer asker, const slot_map& slots, bool own) {
     asker_ = asker;
     slots_ = &slots;
+    own_ = own;
   }
 
-  /// Whether record and lists of `key` are as they were read. A channel's `own`
-  /// change only through its actor; those of its base change elsewhere.
-  bool has_view(const channel_key& key, bool own) const;
+  /// Says `next` if record and lists of `key` may be used, or asks.
+  step need_lists(const channel_key& key, std::int64_t arrived_ns);
+
+  step ask_last_seq(const channel_key& key, std::int64_t arrived_ns) {
+    return ask_channel(key, true, arrived_ns);
+  }
 
   /// What the lists of `owner` say of `sender`; null: they must be asked.
-  const person_view* person(std::string_view owner,
-                            std::string_view sender) const;
+  const person_view* person(std::string_view owner, std::string_view sender,
+                            std::int64_t arrived_ns) const;
+  step ask_person(std::string_view owner, std::string_view sender,
+                  std::int64_t arrived_ns);
 
-  step ask_channel(const channel_key& key, bool last_seq_only);
-  step ask_person(std::string_view owner, std::string_view sender);
+  /// Whether the system accounts that this node knows from now on are in force.
+  bool knows_accounts(std::int64_t arrived_ns) const;
+  step ask_accounts(std::int64_t arrived_ns);
+
   void settle(const channel_fetched& x);
   void settle(const person_fetched& x);
 
-  /// Has record and lists read again.
-  void forget_view() {
-    loaded_ = false;
+  /// The lists have come without a question.
+  void given_lists(std::uint64_t version) {
+    loaded_ = true;
+    lists_.version = version;
   }
 
-  /// For who has not waited for the read that failed.
-  void forget_failure() {
-    failed_ = false;
+  bool has_lists() const {
+    return loaded_;
   }
 
   bool busy() const {
@@ -49,21 +60,41 @@ public:
   }
 
 private:
-  struct cached_person {
+  /// When a view was asked for, and the version of its slot before that.
+  struct asked {
     std::uint64_t version = 0;
+    std::int64_t at_ns = 0;
+  };
+
+  struct cached_person {
+    asked as_of;
     person_view view;
+  };
+
+  /// A read, by the hash of its channel.
+  struct read {
+    std::uint64_t hash = 0;
+    std::int64_t at_ns = 0;
   };
 
   std::uint64_t version_of(std::uint64_t hash) const {
     return slots_->standing->version_of(slot_of(hash));
   }
 
+  bool holds(std::uint64_t hash, asked as_of, std::int64_t arrived_ns) const;
+  step ask_channel(const channel_key& key, bool last_seq_only,
+                   std::int64_t arrived_ns);
+  step begin_read(std::uint64_t hash, std::int64_t arrived_ns);
+  asked end_read(std::uint64_t version, errc outcome);
+
   channel_actor::pointer asker_ = nullptr;
   const slot_map* slots_ = nullptr;
+  bool own_ = true;
   bool loaded_ = false;
   bool busy_ = false;
-  bool failed_ = false;
-  std::uint64_t version_ = 0;
+  asked lists_;
+  read begun_;
+  read failed_;
   /// What the person in the id says, by sender.
   std::map<std::string, cached_person, std::less<>> persons_;
 };

@@ -148,7 +148,6 @@ actors::http::http_options node::impl::http_options_of() {
     x.demo_folder = find_demo();
   x.counters = stats_;
   x.traces = traces_;
-  x.accounts = accounts_;
   x.node = node_functions_of();
   return x;
 }

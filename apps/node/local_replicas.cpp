@@ -1,5 +1,6 @@
 #include "apps/node/local_replicas.hpp"
 
+#include "actors/barrier_port.hpp"
 #include "apps/node/proposer.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
@@ -162,7 +163,8 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
 result<std::unique_ptr<local_replicas>, start_error>
 local_replicas::open(caf::actor_system& system, const shared_options& config,
                      metrics_ptr stats,
-                     std::shared_ptr<cluster::link::hub_port> peers) {
+                     std::shared_ptr<cluster::link::hub_port> peers,
+                     std::shared_ptr<applied_listener> listener) {
   auto report = std::make_shared<storage::start_report>();
   auto store_options = store_options_of(config);
   auto store = storage::log_store::open(store_options, *report);
@@ -170,6 +172,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
     return store_fault(store_options.dir, store.error());
   std::unique_ptr<local_replicas> x{new local_replicas};
   x->peers_ = std::move(peers);
+  x->listener_ = std::move(listener);
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));
@@ -239,6 +242,7 @@ void local_replicas::introduce(caf::actor_system& system,
   auto options = applier_options_of(config, report_, versions, stats);
   options.groups = group_of_slot_;
   options.writer = writer_;
+  options.listener = listener_;
   options.readers = readers_;
   options.state.damage = damage_;
   applier_ = system.spawn<caf::detached + caf::hidden>(storage::applier,
@@ -262,6 +266,7 @@ void local_replicas::introduce(caf::actor_system& system,
   map->group_of = *group_of_slot_;
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   map->standing = std::move(versions);
+  actors::add_barrier_port(system, *map);
   slots_ = std::move(map);
 }
 

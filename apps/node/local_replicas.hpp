@@ -4,6 +4,7 @@
 #include "apps/node/start_error.hpp"
 #include "cluster/link/hub_port.hpp"
 #include "messages/actors.hpp"
+#include "messages/applied_listener.hpp"
 #include "messages/cluster.hpp"
 #include "messages/id_generator.hpp"
 #include "messages/metrics.hpp"
@@ -40,7 +41,8 @@ public:
   /// ready.
   static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const shared_options& config,
-       metrics_ptr stats, std::shared_ptr<cluster::link::hub_port> peers);
+       metrics_ptr stats, std::shared_ptr<cluster::link::hub_port> peers,
+       std::shared_ptr<applied_listener> listener = nullptr);
 
   const slot_map_ptr& slots() const {
     return slots_;
@@ -126,6 +128,7 @@ private:
   std::shared_ptr<storage::damage_list> damage_;
   /// Null on a node alone.
   std::shared_ptr<cluster::link::hub_port> peers_;
+  std::shared_ptr<applied_listener> listener_;
   slot_map_ptr slots_;
   raft_host_actor host_;
   applier_actor applier_;

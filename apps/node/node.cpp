@@ -1,7 +1,7 @@
 #include "actors/steady_ms.hpp"
+#include "apps/node/channel_links.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
-#include "apps/node/start_deadline.hpp"
 #include "configs/logging.hpp"
 #include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"
@@ -57,7 +57,8 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_store(); !ok)
     return ok;
   build_pools();
-  if (auto ok = read_system_accounts(); !ok)
+  if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
+      !ok)
     return ok;
   if (auto ok = open_listeners(); !ok)
     return ok;
@@ -78,7 +79,8 @@ void node::impl::look_at_open_files() {
 
 result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
-  auto replicas = local_replicas::open(*system_, config_, stats_, peers_);
+  auto replicas
+    = local_replicas::open(*system_, config_, stats_, peers_, news_);
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
@@ -110,6 +112,8 @@ actors::channel_services node::impl::channel_services_of() {
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
+  if (peers_)
+    x.relay = link_pushes(*peers_, news_, online_, stats_);
   x.forget = [this](std::string_view key, const lease* who) {
     channels_->forget(key, who);
   };
@@ -151,6 +155,7 @@ void node::impl::build_pools() {
   channels_ = actors::make_channel_directory(
     *system_, config_->channel.queue_max, stats_,
     [this] { return channel_services_; });
+  news_->open(channels_, sessions_, replicas_->slots());
   user_services_ = std::make_shared<actors::user_services>(user_services_of());
   users_
     = actors::make_user_directory(*system_, config_->user.queue_max, stats_,
@@ -160,34 +165,6 @@ void node::impl::build_pools() {
     sweeper_options{users_, channels_, pushers_, config_, stats_, watch_});
   proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
   probe_ = std::make_unique<scheduler_probe>(*system_);
-}
-
-/// Before anybody sends. Shape: a group that cannot be read has none.
-result<void, start_error> node::impl::read_system_accounts() {
-  auto read = node_functions_of().fetch_members;
-  std::string last;
-  for (auto more = true; more;) {
-    auto got = await_reply<std::vector<list_member>>([&](auto answer) {
-      read(std::make_shared<fetch_members>(
-        fetch_members{actors::system_accounts::kept_in(), command::list::allow,
-                      last, limits::uids_per_command_max, std::move(answer)}));
-    });
-    if (!got && got.error() == errc::unknown)
-      return start_error{.text = "the store does not answer in time"};
-    if (!got) {
-      spdlog::warn("[no-system-accounts] nobody but ____system is one: "
-                   "{}",
-                   to_string(got.error()));
-      break;
-    }
-    std::vector<std::string> uids;
-    for (auto& x : *got)
-      uids.push_back(x.uid);
-    accounts_->add(uids);
-    more = uids.size() == limits::uids_per_command_max;
-    last = more ? uids.back() : "";
-  }
-  return {};
 }
 
 bool node::impl::lives() {
@@ -277,6 +254,7 @@ void node::impl::stop() {
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);
+  news_->close();
   end_all(users_);
   end_all(channels_);
   proposer_ = nullptr;

@@ -3,6 +3,7 @@
 // The inside of `node`: shared by its sources, included by nobody else.
 
 #include "actors/channel/channel_directory.hpp"
+#include "actors/channel/news_router.hpp"
 #include "actors/gateway/gateway.hpp"
 #include "actors/http/api/http_options.hpp"
 #include "actors/inspection/node_parts.hpp"
@@ -10,6 +11,7 @@
 #include "actors/inspection/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
+#include "actors/system_accounts.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/banner.hpp"
 #include "apps/node/local_replicas.hpp"
@@ -57,7 +59,6 @@ public:
 private:
   result<void, start_error> open_store();
   void build_pools();
-  result<void, start_error> read_system_accounts();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
   result<void, start_error> open_listeners();
@@ -94,6 +95,8 @@ private:
     = peer::member_ids(config_->cluster.members).empty()
         ? nullptr
         : std::make_shared<cluster::link::hub_port>();
+  std::shared_ptr<actors::news_router> news_
+    = std::make_shared<actors::news_router>();
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<id_generator> ids_;

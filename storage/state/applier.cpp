@@ -36,10 +36,11 @@ applier_actor::behavior_type applier_state::handlers() {
     },
     [this](const fetch_ends_ptr& x) { reads_.on_fetch_ends(*x); },
     [this](const fetch_members_ptr& x) { reads_.on_fetch_members(*x); },
+    [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(*x); },
     [this](const history_request_ptr& x) { reads_.on_history(x); },
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
-    [this](atom::tick) { cuts_.on_tick(); },
+    [this](atom::tick) { on_tick(); },
     [this](atom::status) { return on_status(); },
   };
 }
@@ -55,10 +56,15 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
   });
   options_.state.dedupe = window_of(*options_.config);
   replicas_.open();
-  options_.report.reset();
   orders_.start();
+  options_.report.reset();
   cuts_.start();
   return handlers();
+}
+
+void applier_state::on_tick() {
+  orders_.resume();
+  cuts_.on_tick();
 }
 
 void applier_state::on_durable(const cut_work& work) {

@@ -24,6 +24,7 @@ public:
 
 private:
   applier_actor::behavior_type handlers();
+  void on_tick();
   void on_durable(const cut_work& work);
   std::string on_status() const;
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/actors.hpp"
+#include "messages/applied_listener.hpp"
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/standing.hpp"
@@ -28,6 +29,8 @@ struct applier_options {
   metrics_ptr counters;
   log_writer_actor writer;
   std::vector<reader_actor> readers;
+  /// Hears what is applied; may be null.
+  std::shared_ptr<applied_listener> listener;
   /// Called once when the disk failed or a handler threw, and nothing may be
   /// answered any more; the node ends the process in it.
   std::function<void(const error&)> fatal;

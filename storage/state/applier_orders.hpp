@@ -1,10 +1,13 @@
 #pragma once
 
 #include "storage/state/applier_cuts.hpp"
+#include "storage/state/news_teller.hpp"
 #include "storage/state/order_progress.hpp"
 
 #include <cstddef>
 #include <deque>
+#include <memory>
+#include <optional>
 #include <vector>
 
 namespace jindou::storage {
@@ -18,13 +21,16 @@ public:
     // nop
   }
 
-  /// Shape: the replicas are open.
+  /// Shape: the replicas are open, and the options still have their report.
   void start();
 
   void on_order(const apply_order_ptr& order);
 
   /// Works off what waits for one replica, until that must wait for its cut.
   void carry_out(std::size_t i);
+
+  /// Goes on if channels had too much news, and have worked it off.
+  void resume();
 
   /// What was committed and is not applied here has an outcome nobody knows.
   void refuse_all(std::size_t i);
@@ -36,6 +42,7 @@ private:
   struct open_order {
     order_progress progress;
     raft_host_actor host;
+    news_teller::cursor told = {};
   };
 
   /// What waits for one replica.
@@ -44,9 +51,11 @@ private:
     proposal_parts parts;
   };
 
-  bool apply_items(std::size_t i, order_progress& x);
-  void answer(const open_order& x, proposal_parts& parts);
-  void refuse(const apply_order& x, errc why);
+  bool apply_items(std::size_t i, open_order& order);
+  void answer(open_order& x, proposal_parts& parts);
+  void refuse(const apply_order& x, errc why, std::size_t answered = 0);
+  std::optional<channel_key> key_of(group_id group, std::uint32_t chan_no);
+  std::shared_ptr<const channel_view> lists_of(const channel_key& key);
 
   applier_actor::pointer self_;
   const applier_options& options_;
@@ -54,6 +63,9 @@ private:
   applier_cuts& cuts_;
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
+  news_teller teller_;
+  /// The replica that found the teller crowded first.
+  std::optional<std::size_t> paused_at_;
 };
 
 } // namespace jindou::storage

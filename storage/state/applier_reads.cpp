@@ -73,6 +73,10 @@ void applier_reads::on_fetch_members(const fetch_members& what) {
   answer_fetch(what, hash_of(what.channel));
 }
 
+void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
+  answer_fetch(what, hash_of_user(what.uids.front()));
+}
+
 /// A damaged group costs its channels, not the answer.
 void applier_reads::on_fetch_ends(const fetch_ends& what) {
   std::vector<channel_end> res;

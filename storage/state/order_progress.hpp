@@ -23,6 +23,10 @@ public:
     return results_.size();
   }
 
+  const std::vector<command::applied>& results() const {
+    return results_;
+  }
+
   bool done() const {
     return next() == order_->items.size();
   }

@@ -125,6 +125,19 @@ result<std::vector<list_member>> view_of(const fetch_members& what, state& of) {
                             what.limit);
 }
 
+result<std::vector<std::string>> view_of(const fetch_unopened& what,
+                                         state& of) {
+  std::vector<std::string> res;
+  for (auto& uid : what.uids) {
+    auto row = of.users().conversation(uid, what.channel);
+    if (!row)
+      return row.error();
+    if (!*row)
+      res.push_back(uid);
+  }
+  return res;
+}
+
 result<channel_end> end_of(const channel_key& key, state& of) {
   auto found = of.channels().find(key.type, key.id);
   if (!found)

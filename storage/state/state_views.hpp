@@ -3,6 +3,7 @@
 #include "messages/actors.hpp"
 #include "storage/state/replica_store.hpp"
 
+#include <string>
 #include <vector>
 
 namespace jindou::storage {
@@ -14,6 +15,7 @@ result<person_view> view_of(const fetch_person& what, state& of);
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of);
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
+result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
 
 /// Returns the last seq of a channel, and where that message lies.
 result<channel_end> end_of(const channel_key& key, state& of);

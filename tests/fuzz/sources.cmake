@@ -2,7 +2,7 @@
 set(targets
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    proxy records rows websocket_request websocket_stream)
+    proxy records remote_pushes rows websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
   list(APPEND sources ${target}.cpp)
@@ -11,7 +11,7 @@ endforeach()
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
     actors/net/address_list.cpp actors/net/forwarded_client.cpp
-    actors/gateway/inbox.cpp
+    actors/channel/push_codec.cpp actors/gateway/inbox.cpp
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
@@ -38,7 +38,7 @@ list(APPEND decoders
      storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
      storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
-     storage/work.cpp)
+     messages/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)

@@ -12,6 +12,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct replica_script {
   /// (owner, sender)
   std::map<std::pair<std::string, std::string>, person_view> persons;
   std::map<std::string, user_view> users;
+  /// Who has a conversation with whatever channel.
+  std::set<std::string> opened;
   /// Answers every proposal with this error.
   errc refuse = errc::none;
   /// Keeps proposals back until `release`.
@@ -120,6 +123,11 @@ inline read_port::behavior_type fake_applier(read_port::pointer,
     },
     [](const fetch_conversations_ptr& x) { x->answer->answer(errc::lost); },
     [](const fetch_ends_ptr& x) { x->answer->answer(errc::lost); },
+    [script](const fetch_unopened_ptr& x) {
+      std::erase_if(x->uids,
+                    [&](auto& u) { return script->opened.contains(u); });
+      x->answer->answer(x->uids);
+    },
     [](const fetch_members_ptr& x) { x->answer->answer(errc::lost); },
     [](const history_request_ptr& x) { x->answer->answer(history{}); },
   };

@@ -3,7 +3,6 @@
 #include "actors/http/server/http_listener.hpp"
 #include "actors/inspection/traces.hpp"
 #include "actors/presence/online_users.hpp"
-#include "actors/system_accounts.hpp"
 #include "messages/channel.hpp"
 #include "messages/session.hpp"
 #include "messages/user.hpp"
@@ -91,9 +90,6 @@ struct http_options : server_options {
   std::string demo_folder;
   /// Remembers what became of messages.
   inspection::traces_ptr traces = inspection::no_traces();
-  /// Shared with the channels that ask them.
-  std::shared_ptr<system_accounts> accounts
-    = std::make_shared<system_accounts>();
   node_functions node;
 };
 

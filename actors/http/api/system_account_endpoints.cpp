@@ -3,7 +3,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/system_accounts.hpp"
 
-// The accounts of the back end. A change is in force only once it is durable.
+// The accounts of the back end. Each node follows their list as it applies it.
 
 namespace jindou::actors::http {
 
@@ -18,21 +18,13 @@ account_uids parse_accounts(json_fields& x) {
   return x.names("uids");
 }
 
-waiting<result<void>> add_accounts(http_call& call, const account_uids& uids) {
-  auto order = add_order(system_accounts::kept_in(), kept_as, uids);
-  auto done = co_await carry_out(call, std::move(order));
-  if (done)
-    call.options.accounts->add(uids);
-  co_return done;
+auto add_accounts(http_call& call, const account_uids& uids) {
+  return carry_out(call, add_order(system_accounts::kept_in(), kept_as, uids));
 }
 
-waiting<result<void>> remove_accounts(http_call& call,
-                                      const account_uids& uids) {
-  auto order = remove_order(system_accounts::kept_in(), kept_as, uids);
-  auto done = co_await carry_out(call, std::move(order));
-  if (done)
-    call.options.accounts->remove(uids);
-  co_return done;
+auto remove_accounts(http_call& call, const account_uids& uids) {
+  return carry_out(call,
+                   remove_order(system_accounts::kept_in(), kept_as, uids));
 }
 
 auto read_accounts(http_call& call, std::monostate) {

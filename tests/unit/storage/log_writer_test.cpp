@@ -37,6 +37,7 @@ applier_actor::behavior_type fake_applier(applier_actor::pointer, heard* to) {
     [](const fetch_person_ptr&) {},
     [](const fetch_conversations_ptr&) {},
     [](const fetch_ends_ptr&) {},
+    [](const fetch_unopened_ptr&) {},
     [](const fetch_members_ptr&) {},
     [](const history_request_ptr&) {},
     [](const search_own_ptr&) {},

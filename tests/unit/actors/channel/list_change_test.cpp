@@ -75,5 +75,14 @@ TEST_F(list_change_test, gives_each_command_time_and_answers_once_when_late) {
   EXPECT_EQ(answers, std::vector{errc::unknown});
 }
 
+TEST_F(list_change_test, proposes_no_further_part_once_it_has_said_unknown) {
+  auto aut = adding(std::vector(100, std::string(1'000, 'u')), 40);
+  aut.answer_if_late(60'000);
+  aut.settle(sent.answer(1), 60'000);
+  ASSERT_TRUE(aut.has_more_parts());
+  EXPECT_EQ(aut.propose_part(1, sent.send), errc::unknown);
+  EXPECT_EQ(sent.all.size(), 1u);
+}
+
 } // namespace
 } // namespace jindou::actors

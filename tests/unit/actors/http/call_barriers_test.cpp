@@ -36,7 +36,7 @@ protected:
 
 TEST_F(call_barriers_test, a_read_catches_up_first) {
   post("/channel/messagesync",
-       R"({"login_uid":"a","channel_id":"g","channel_type":2})");
+       R"({"login_uid":"a","channel_id":"g","channel_type":2,"limit":1})");
   EXPECT_EQ(barriers, "caught up 0");
   EXPECT_EQ(node.channels.size(), 1u);
 }

@@ -290,7 +290,7 @@ TEST_F(endpoints_test, answered_200_for_a_command_that_found_nothing) {
   for (auto path : {"/channel/blacklist_add", "/user/systemuids_add"})
     expect_failure(path, R"({"channel_id":"g","channel_type":2,"uids":["a"]})",
                    "not_found");
-  EXPECT_FALSE(options.accounts->contains("a"));
+  EXPECT_FALSE(node.accounts.contains("a"));
 }
 
 TEST_F(endpoints_test, subscriber_add_makes_a_missing_record_of_a_group) {
@@ -379,7 +379,7 @@ TEST_F(endpoints_test, whitelist_shows_who_is_on_it_since_when) {
 // -- accounts of the back end -------------------------------------------------
 
 TEST_F(endpoints_test, system_accounts_are_stored_and_in_force_at_once) {
-  auto& known = *options.accounts;
+  auto& known = node.accounts;
   expect_ok("/user/systemuids_add", R"({"uids":["notice","shop"]})");
   EXPECT_EQ(node.order().channel, actors::system_accounts::kept_in());
   auto add = first_command<command::members_add>();

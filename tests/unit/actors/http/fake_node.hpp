@@ -2,6 +2,7 @@
 
 #include "actors/http/api/http_options.hpp"
 #include "actors/session/session_table.hpp"
+#include "actors/system_accounts.hpp"
 #include "messages/actors.hpp"
 #include "messages/command.hpp"
 
@@ -104,6 +105,7 @@ public:
   std::size_t longest_look = 0;
   std::vector<proposal> proposals;
   std::size_t longest_proposal = 0;
+  system_accounts accounts;
 
   const channel_order& order(std::size_t i = 0) {
     return std::get<channel_order>(channels.at(i)->content);
@@ -201,6 +203,9 @@ private:
   void fill(channel_order& x) {
     command::applied one;
     one.error = applied_error;
+    if (applied_error == errc::none)
+      for (auto& what : x.commands)
+        accounts.follow(what);
     x.answer->answer(applied_list(x.commands.size(), one));
   }
 

@@ -1,0 +1,85 @@
+#include "actors/barrier_port.hpp"
+
+#include "messages/hash.hpp"
+
+#include <caf/actor_cast.hpp>
+#include <caf/actor_system.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
+
+#include <initializer_list>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+namespace {
+
+std::vector<group_id> untrusted_of(const slot_map& slots,
+                                   std::initializer_list<std::uint64_t> keys) {
+  std::vector<group_id> res;
+  for (auto hash : keys) {
+    auto group = slots.group_of_hash(hash);
+    if (!slots.standing->trusted(group) && (res.empty() || res[0] != group))
+      res.push_back(group);
+  }
+  return res;
+}
+
+/// Shape: `keys` are the hashes of the one or two keys that are read.
+template <class Question>
+void ask_behind_barrier(const slot_map& slots, const Question& x,
+                        std::initializer_list<std::uint64_t> keys) {
+  auto& applier = slots.groups.front().applier;
+  auto groups = untrusted_of(slots, keys);
+  if (groups.empty())
+    return caf::anon_send(applier, x);
+  auto passed = make_reply<void>([applier, x](const result<void>& outcome) {
+    if (outcome)
+      caf::anon_send(applier, x);
+    else
+      x->answer->answer(outcome.error());
+  });
+  slots.barrier(std::make_shared<barrier>(
+    barrier{std::move(groups), false, std::move(passed)}));
+}
+
+/// Untyped, so that it need not know the questions that it only passes on.
+caf::behavior barrier_port(caf::event_based_actor* self,
+                           const slot_map_ptr& direct) {
+  auto applier = caf::actor_cast<caf::actor>(direct->groups.front().applier);
+  self->set_default_handler(
+    [applier](caf::scheduled_actor*,
+              caf::message_view& x) -> caf::result<caf::message> {
+      caf::anon_send(applier, x.move_content_to_message());
+      return caf::delegated<caf::message>{};
+    });
+  return {
+    [direct](const fetch_user_ptr& x) {
+      ask_behind_barrier(
+        *direct, x,
+        {hash_of_user(x->uid), hash_of_channel(channel_type::person, x->uid)});
+    },
+    [direct](const fetch_channel_ptr& x) {
+      ask_behind_barrier(*direct, x,
+                         {hash_of_channel(x->channel.type, x->channel.id)});
+    },
+    [direct](const fetch_person_ptr& x) {
+      ask_behind_barrier(*direct, x,
+                         {hash_of_channel(channel_type::person, x->owner)});
+    },
+  };
+}
+
+} // namespace
+
+void add_barrier_port(caf::actor_system& system, slot_map& slots) {
+  if (!slots.barrier)
+    return;
+  auto port = caf::actor_cast<read_port>(system.spawn<caf::hidden>(
+    barrier_port, std::make_shared<const slot_map>(slots)));
+  for (auto& group : slots.groups)
+    group.applier = port;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "messages/push.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace jindou::actors {
+
+/// Adds a message to a push. Connection `origin` is left out.
+inline void add_item(push_content& to, stored_message&& x,
+                     connection_id origin = 0) {
+  read_mark_ptr mark;
+  if (x.seq != 0 && (x.body.flags & command::append_flags::sync_once) != 0)
+    mark = std::make_shared<const read_mark>(read_mark{to.channel, x.seq});
+  auto stream = x.body.stream_no;
+  to.items.push_back(
+    {std::move(x), origin, std::string{stream}, std::move(mark)});
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,55 @@
+#include "actors/channel/view_reader.hpp"
+#include "actors/steady_ms.hpp"
+#include "tests/support/actor_fixture.hpp"
+#include "tests/support/fake_replica.hpp"
+#include "tests/support/turns_red.hpp"
+
+#include <cstdlib>
+
+namespace jindou::test {
+namespace {
+
+class view_reader_test : public actor_fixture {
+protected:
+  /// Ben's lists change while the answer about them is on its way.
+  void change_behind_a_read() {
+    auto slots = fake_slots(sys, std::make_shared<replica_script>());
+    actors::view_reader aut;
+    auto answers = 0;
+    sys.spawn([&](channel_actor::pointer asker) {
+      aut.start(asker, *slots, true);
+      aut.ask_person("ben", "mal", 0);
+      return channel_actor::behavior_type{
+        [&](const person_fetched& x) {
+          slots->standing->raise(slot_of(hash_of_channel(1, "ben")));
+          aut.settle(x);
+          ++answers;
+        },
+        [](const channel_delivery_ptr&) {},
+        [](const channel_fetched&) {},
+        [](const applied_ptr&) {},
+        [](atom::tick) {},
+        [](atom::idle) {},
+        [](atom::status) { return std::string{}; },
+      };
+    });
+    settle();
+    EXPECT_EQ(answers, 1);
+    EXPECT_EQ(aut.person("ben", "mal", actors::steady_ns()), nullptr);
+  }
+
+  outcome with_fault(const char* name) {
+    return outcome_of([&] {
+      ::setenv("JINDOU_MUTANT", name, 1);
+      change_behind_a_read();
+    });
+  }
+};
+
+TEST_F(view_reader_test, a_version_that_is_read_behind_the_view_is_found) {
+  EXPECT_EQ(with_fault(""), outcome::green);
+  EXPECT_EQ(with_fault("version-behind-view"), outcome::red);
+}
+
+} // namespace
+} // namespace jindou::test

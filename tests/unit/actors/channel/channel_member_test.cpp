@@ -1,0 +1,338 @@
+#include "actors/barrier_port.hpp"
+#include "actors/channel/news_router.hpp"
+#include "tests/unit/actors/channel/channel_fixture.hpp"
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace jindou::actors {
+namespace {
+
+/// Channels of a node that is one of several.
+class channel_member_test : public test::channel_fixture {
+protected:
+  using texts = std::vector<std::string>;
+  static constexpr auto members = command::list::subscriber;
+
+  channel_member_test() {
+    auto map = std::make_shared<slot_map>(*slots);
+    map->barrier = [this](const barrier_ptr& x) { barriers.push_back(x); };
+    add_barrier_port(sys, *map);
+    shared->slots = map;
+    shared->relay = [this](const remote_push& x) { relayed.push_back(x); };
+    router.open(channels, sessions, map);
+    group(g, {"a", "b"});
+  }
+
+  session_ptr log_in(const std::string& uid, connection_id id = 1) {
+    auto res = std::make_shared<test::recording_session>(id, io);
+    session_identity who;
+    who.uid = uid;
+    res->establish(who);
+    sessions->add(res);
+    return res;
+  }
+
+  static channel_news news_of(const channel_key& to, const command::any& x,
+                              message_seq seq = 0) {
+    byte_vector bytes;
+    EXPECT_EQ(command::encode(x, bytes), errc::none);
+    channel_news res;
+    res.channel = to;
+    res.entries = {{shared_bytes{std::move(bytes)}}};
+    res.results = {{.chan_no = 1, .seq = seq}};
+    res.changes = seq == 0;
+    res.pushed = seq != 0;
+    return res;
+  }
+
+  static command::append_message from_a(std::string_view text) {
+    command::append_message res;
+    res.from_uid = "a";
+    res.payload = text;
+    return res;
+  }
+
+  void tell(channel_news x) {
+    if (x.changes)
+      raise(x.channel);
+    router.on_news(std::move(x), [this](const channel_key& key) {
+      ++lists_read;
+      return std::make_shared<const channel_view>(script->channels[key]);
+    });
+  }
+
+  void raise(const channel_key& x) {
+    slots->standing->raise(slot_of(hash_of_channel(x.type, x.id)));
+  }
+
+  void distrust(const channel_key& x) {
+    slots->standing->publish(
+      slots->group_of_hash(hash_of_channel(x.type, x.id)), 0, false);
+  }
+
+  void end_barriers(const result<void>& how = {}) {
+    for (auto& x : std::exchange(barriers, {}))
+      x->answer->answer(how);
+    settle();
+  }
+
+  /// A message that is not stored comes from another node.
+  std::shared_ptr<errc> push_behind(message_seq after, std::string_view text) {
+    auto content = std::make_shared<push_content>();
+    content->items.push_back({{{}, from_a(text)}});
+    auto res = std::make_shared<errc>(errc::unknown);
+    router.on_push(std::make_shared<channel_delivery>(
+      remote_push{g, content, nullptr, after}, 1,
+      [res](auto&, errc e) { *res = e; }));
+    settle();
+    return res;
+  }
+
+  command::any proposed(std::size_t proposal, std::size_t place = 0) const {
+    auto& x = *script->proposals.at(proposal);
+    return *command::decode(byte_span{*x.block}
+                              .first(x.ends.at(place))
+                              .subspan(place == 0 ? 0 : x.ends[place - 1]));
+  }
+
+  std::shared_ptr<session_table> sessions = std::make_shared<session_table>();
+  news_router router;
+  std::vector<barrier_ptr> barriers;
+  std::vector<remote_push> relayed;
+  int lists_read = 0;
+  channel_key ab{1, person_channel_id("a", "b")};
+  channel_key commands{2, "g____cmd"};
+};
+
+// -- who applies, pushes ------------------------------------------------------
+
+TEST_F(channel_member_test, is_not_woken_for_what_nobody_here_can_get) {
+  tell(news_of(g, from_a("1"), 1));
+  log_in("c");
+  tell(news_of(ab, from_a("1"), 1));
+  tell(news_of(g, command::members_clear{g}));
+  EXPECT_EQ(channels->size(), 0u);
+}
+
+TEST_F(channel_member_test, pushes_to_the_members_at_that_point_of_the_log) {
+  log_in("b");
+  distrust(g);
+  tell(news_of(g, from_a("1"), 1));
+  group(g, {"a"});
+  tell(news_of(g, command::members_remove{g, members, {"b"}}));
+  tell(news_of(g, from_a("2"), 2));
+  settle();
+  ASSERT_EQ(pushed_texts(), (texts{"1", "2"}));
+  EXPECT_EQ(*pushes.at(0).receivers, (texts{"a", "b"}));
+  EXPECT_EQ(*pushes.at(1).receivers, texts{"a"});
+  EXPECT_TRUE(pushes[0].content->foreign);
+  EXPECT_EQ(lists_read, 1);
+  EXPECT_EQ(script->reads + barriers.size(), 0u);
+}
+
+TEST_F(channel_member_test, gets_the_lists_of_its_base_when_they_have_changed) {
+  log_in("b");
+  tell(news_of(commands, from_a("1"), 1));
+  tell(news_of(commands, from_a("2"), 2));
+  group(g, {"c"});
+  raise(g);
+  tell(news_of(commands, from_a("3"), 3));
+  settle();
+  EXPECT_EQ(*pushes.at(1).receivers, texts{"c"});
+  EXPECT_EQ(pushes[1].content->channel_id, "g");
+  EXPECT_EQ(lists_read, 2);
+}
+
+TEST_F(channel_member_test, shows_stream_and_id_as_the_sender_wrote_them) {
+  log_in("b");
+  auto one = message("1");
+  one.stream_no = "s";
+  script->opened = {"a", "b"};
+  settled(send("a", commands, {one}));
+  tell(news_of(commands, proposed(0), 2));
+  tell(news_of(ab, from_a("2"), 1));
+  settle();
+  EXPECT_EQ(pushes.at(1).content->channel_id, "g____cmd");
+  EXPECT_EQ(pushes.at(1).content->items[0].stream_no, "s");
+  EXPECT_EQ(pushes.at(2).content->channel_id, "b");
+}
+
+TEST_F(channel_member_test, pushes_a_parted_proposal_once_and_in_log_order) {
+  script->hold = true;
+  auto by = event_type::distribute;
+  send("a", g, {message("1")}, false, by, log_in("a", 7));
+  auto last = settled(send("b", g, {message("3")}, false, by, log_in("b", 8)));
+  auto tell_own = [&](std::size_t place, message_seq seq) {
+    auto x = news_of(g, proposed(0, place), seq);
+    x.request = script->proposals[0]->request;
+    x.first = place;
+    tell(x);
+  };
+  tell_own(0, 1);
+  tell(news_of(g, from_a("2"), 2));
+  tell_own(1, 3);
+  test::release(*script);
+  settle();
+  EXPECT_EQ(last->answers, 1);
+  ASSERT_EQ(pushed_texts(), (texts{"1", "2", "3"}));
+  EXPECT_EQ(pushes.front().content->items[0].origin, 7u);
+  EXPECT_EQ(pushes.back().content->items[0].origin, 8u);
+  EXPECT_EQ(lists_read, 0) << "it had them";
+}
+
+TEST_F(channel_member_test, does_not_repeat_a_parted_order_over_a_later_one) {
+  settled(send("a", g, {message("1")}));
+  script->hold = true;
+  settled(order(g, command::members_add{g, members, false, {"c"}}));
+  auto own = news_of(g, proposed(1));
+  own.request = script->proposals[1]->request;
+  tell(own);
+  tell(news_of(g, command::members_remove{g, members, {"c"}}));
+  script->hold = false;
+  test::release(*script);
+  EXPECT_EQ(settled(send("c", g, {message("2")}))->items.at(0).verdict,
+            errc::not_subscribed);
+}
+
+TEST_F(channel_member_test, counts_messages_that_nobody_here_gets) {
+  settled(send("a", g, {message("1")}));
+  tell(news_of(g, from_a("2"), 2));
+  settled(order(g, command::members_add{g, members, false, {"c"}}));
+  EXPECT_EQ(std::get<command::conversations_open>(proposed(2)).read_to, 2u);
+  EXPECT_EQ(pushed_texts(), texts{"1"});
+}
+
+// -- trust --------------------------------------------------------------------
+
+TEST_F(channel_member_test, waits_for_one_barrier_while_it_has_no_trust) {
+  settled(send("a", g, {message("1")}));
+  EXPECT_TRUE(barriers.empty());
+  distrust(g);
+  group(g, {}); // would show if the lists were read again
+  auto removed = send("a", g, {message("2")});
+  auto other = settled(send("b", g, {message("3")}));
+  auto later = settled(send("b", g, {message("4")}));
+  EXPECT_EQ(removed->answers, 0);
+  tell(news_of(g, command::members_remove{g, members, {"a"}}));
+  end_barriers();
+  EXPECT_EQ(removed->items.at(0).verdict, errc::not_subscribed);
+  EXPECT_EQ(other->items.at(0).verdict, errc::none);
+  EXPECT_EQ(later->answers, 0) << "it came behind the question";
+  end_barriers();
+  EXPECT_EQ(later->answers, 1);
+}
+
+TEST_F(channel_member_test, asks_when_a_change_is_applied_and_not_yet_heard) {
+  settled(send("a", g, {message("1")}));
+  raise(g);
+  auto res = send("a", g, {message("2")});
+  sched.try_run_once();
+  tell(news_of(g, command::members_remove{g, members, {"a"}}));
+  EXPECT_EQ(settled(res)->items.at(0).verdict, errc::not_subscribed);
+}
+
+TEST_F(channel_member_test, refuses_all_that_wait_when_the_barrier_fails) {
+  settled(send("a", ab, {message("1")}));
+  distrust({1, "b"});
+  auto first = settled(send("a", ab, {message("2")}));
+  auto second = settled(send("a", ab, {message("3")}));
+  end_barriers(errc::unavailable);
+  EXPECT_EQ(first->items.at(0).verdict, errc::unavailable);
+  EXPECT_EQ(second->items.at(0).verdict, errc::unavailable);
+}
+
+TEST_F(channel_member_test, waits_for_system_accounts_only_where_they_decide) {
+  std::set<std::string, std::less<>> accounts{"old"};
+  shared->is_system = [&](auto uid) { return accounts.contains(uid); };
+  distrust({1, "____system"});
+  EXPECT_EQ(settled(send("a", g, {message("1")}))->answers, 1);
+  auto former = settled(send("old", g, {message("2")}));
+  accounts.clear();
+  end_barriers();
+  EXPECT_EQ(former->items.at(0).verdict, errc::not_subscribed);
+  auto fresh = settled(send("new", g, {message("3")}));
+  accounts = {"new"};
+  end_barriers();
+  EXPECT_EQ(fresh->items.at(0).verdict, errc::none);
+}
+
+TEST_F(channel_member_test, a_user_waits_for_the_group_of_its_record_too) {
+  distrust({1, "a"});
+  auto answers = 0;
+  caf::anon_send(
+    shared->slots->groups[1].applier,
+    std::make_shared<fetch_user>(fetch_user{
+      "a", -1, make_reply<user_view>([&](const auto&) { ++answers; })}));
+  settle();
+  EXPECT_EQ(answers, 0);
+  end_barriers();
+  EXPECT_EQ(answers, 1);
+}
+
+// -- proposals ----------------------------------------------------------------
+
+TEST_F(channel_member_test, opens_no_conversation_that_another_node_has) {
+  script->opened = {"a"};
+  EXPECT_EQ(settled(send("a", commands, {message("1")}))->answers, 1);
+  ASSERT_EQ(script->proposals.size(), 2u);
+  EXPECT_EQ(std::get<command::conversations_open>(proposed(0)).uids,
+            texts{"b"});
+}
+
+TEST_F(channel_member_test, names_the_reset_in_each_of_its_commands) {
+  using command::members_add;
+  settled(order(g, {members_add{g, members, true, {"c"}},
+                    members_add{g, members, false, {"d"}}}));
+  auto id = std::get<members_add>(proposed(0, 0)).reset_id;
+  EXPECT_NE(id, 0u);
+  EXPECT_EQ(std::get<members_add>(proposed(0, 1)).reset_id, id);
+}
+
+TEST_F(channel_member_test, lets_the_host_give_up_first) {
+  script->hold = true;
+  auto res = settled(send("a", g, {message("1")}));
+  pass(5'500);
+  EXPECT_EQ(res->answers, 0);
+  pass(1'000);
+  EXPECT_EQ(res->items.at(0).verdict, errc::unknown);
+}
+
+// -- what is in no log --------------------------------------------------------
+
+TEST_F(channel_member_test, relays_and_reports_only_what_is_not_stored) {
+  texts reported;
+  shared->report_unlogged
+    = [&](const auto&, const auto& parts) { reported = *parts.at(0); };
+  settled(send("a", g, {message("1")}));
+  EXPECT_TRUE(reported.empty());
+  settled(send("a", g, {message("2"), message("live", true)}));
+  ASSERT_EQ(relayed.size(), 1u);
+  ASSERT_EQ(relayed[0].content->items.size(), 1u);
+  EXPECT_EQ(relayed[0].content->items[0].stored.body.payload, "live");
+  EXPECT_EQ(relayed[0].after, 2u);
+  EXPECT_EQ(reported, (texts{"a", "b"}));
+}
+
+TEST_F(channel_member_test, a_remote_push_waits_for_the_message_in_front) {
+  log_in("b");
+  auto res = push_behind(1, "live");
+  tell(news_of(g, from_a("1"), 1));
+  tell(news_of(g, from_a("2"), 2));
+  settle();
+  EXPECT_EQ(pushed_texts(), (texts{"1", "live", "2"}));
+  EXPECT_EQ(*res, errc::none);
+}
+
+TEST_F(channel_member_test, gives_up_a_remote_push_whose_turn_does_not_come) {
+  log_in("b");
+  auto res = push_behind(9, "never");
+  pass(6'000);
+  EXPECT_EQ(*res, errc::unavailable);
+  push_behind(0, "next");
+  EXPECT_EQ(pushed_texts(), texts{"next"});
+}
+
+} // namespace
+} // namespace jindou::actors

@@ -1,0 +1,125 @@
+#include "actors/channel/push_items.hpp"
+#include "actors/channel/push_relay.hpp"
+#include "messages/command.hpp"
+#include "messages/counter.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors {
+namespace {
+
+/// A relay that gets back what it sends. Uids begin with their node.
+class push_relay_test : public testing::Test {
+protected:
+  using names = std::vector<std::string>;
+  using nodes = std::vector<node_id>;
+
+  push_relay_test() {
+    for (auto node : {2U, 3U})
+      aut.on_link({node, 5, true, 1, {}, {true, true, true, true}});
+  }
+
+  /// Returns the nodes to which something went.
+  nodes send(const channel_key& to, const names& receivers = {},
+             const std::string& payload = "hello") {
+    command::append_message message;
+    message.flags = command::append_flags::sync_once;
+    message.payload = payload;
+    byte_vector bytes;
+    EXPECT_EQ(command::encode(message, bytes), errc::none);
+    remote_push x{to, std::make_shared<push_content>(), nullptr, 7};
+    x.content->channel = to;
+    x.content->channel_id = "as sent";
+    add_item(*x.content, {shared_bytes{bytes}, message, 3, 4});
+    if (!receivers.empty())
+      x.receivers = std::make_shared<const names>(receivers);
+    sent.clear();
+    aut.send(x);
+    nodes res;
+    res.reserve(sent.size());
+    for (auto& one : sent) {
+      res.push_back(one.node);
+      aut.on_parcel(one);
+    }
+    return res;
+  }
+
+  const remote_push& got(std::size_t i) const {
+    return std::get<remote_push>(delivered.at(i)->content);
+  }
+
+  std::uint64_t dropped() const {
+    return stats->value(counter::remote_pushes_dropped);
+  }
+
+  metrics_ptr stats = std::make_shared<metrics>();
+  std::vector<peer::parcel> sent;
+  std::vector<channel_delivery_ptr> delivered;
+  push_relay aut{
+    {[this](const auto& xs) { sent.push_back(xs.at(0)); },
+     [](std::string_view uid) {
+       return uid[0] == '1' ? nodes{} : nodes{uid[0] == '2' ? 2U : 3U};
+     },
+     [this](const auto& x) { delivered.push_back(x); }, stats, 1 << 20}};
+};
+
+TEST_F(push_relay_test, takes_a_message_of_a_group_whole_to_all_nodes) {
+  EXPECT_EQ(send({2, "g"}), (nodes{2, 3}));
+  EXPECT_EQ(sent.at(0).epoch, 5u);
+  EXPECT_EQ(got(0).channel, (channel_key{2, "g"}));
+  EXPECT_EQ(got(0).after, 7u);
+  EXPECT_EQ(got(0).content->channel_id, "as sent");
+  auto& item = got(0).content->items.at(0);
+  EXPECT_EQ(item.stored.body.payload, "hello");
+  EXPECT_EQ(item.stored.time, 4u);
+  EXPECT_EQ(item.mark->seq, 3u);
+}
+
+TEST_F(push_relay_test, takes_a_chat_only_to_where_one_of_the_two_is) {
+  EXPECT_EQ(send({1, "1a@1b"}), nodes{});
+  EXPECT_EQ(send({1, "3a@3b____cmd"}), nodes{3});
+}
+
+TEST_F(push_relay_test, names_to_each_node_its_own_receivers_once) {
+  EXPECT_EQ(send({8, "t"}, {"3a", "1b", "2c", "3d", "3a"}), (nodes{2, 3}));
+  EXPECT_EQ(*got(0).receivers, names{"2c"});
+  EXPECT_EQ(*got(1).receivers, (names{"3a", "3d"}));
+}
+
+TEST_F(push_relay_test, sends_a_long_list_in_pieces) {
+  names all(300, std::string(1'000, '2'));
+  for (std::size_t i = 0; i < all.size(); ++i)
+    all[i] += std::to_string(i);
+  EXPECT_EQ(send({8, "t"}, all), (nodes{2, 2}));
+  EXPECT_EQ(got(0).receivers->size() + got(1).receivers->size(), all.size());
+}
+
+TEST_F(push_relay_test, sends_nothing_without_a_link_or_credit) {
+  aut.on_link({2, 5, false});
+  aut.on_link({3, 5, true, 1, {}, {true, true, false, true}});
+  EXPECT_EQ(send({2, "g"}), nodes{});
+  EXPECT_EQ(dropped(), 1u);
+}
+
+TEST_F(push_relay_test, drops_what_comes_while_too_much_waits) {
+  std::string large(600'000, 'x');
+  send({2, "g"}, {}, large);
+  ASSERT_EQ(delivered.size(), 1u);
+  EXPECT_EQ(dropped(), 1u);
+  delivered[0]->answer(errc::none);
+  send({2, "g"}, {}, large);
+  EXPECT_EQ(delivered.size(), 2u);
+}
+
+TEST_F(push_relay_test, drops_a_push_that_is_cut_short_anywhere) {
+  send({8, "t"}, {"2a"});
+  auto whole = sent.at(0).records.at(0).body;
+  for (std::size_t n = 0; n < whole.size(); ++n) {
+    sent[0].records[0].body = whole.window(0, n);
+    aut.on_parcel(sent[0]);
+  }
+  EXPECT_EQ(dropped(), whole.size());
+}
+
+} // namespace
+} // namespace jindou::actors
