@@ -2,6 +2,7 @@
 set(targets
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
+    presence_updates
     proxy records remote_pushes rows websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
@@ -39,6 +40,9 @@ list(APPEND decoders
      storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
+list(APPEND decoders
+     actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
+     actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)
