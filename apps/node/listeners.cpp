@@ -17,6 +17,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.files_max = client_files(open_files_);
   x.node = replicas_->node();
   x.boot = replicas_->boot();
+  x.senders = senders_;
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };
   x.stats = stats_;

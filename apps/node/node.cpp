@@ -130,6 +130,7 @@ actors::user_services node::impl::user_services_of() {
   x.ids = ids_;
   x.sessions = sessions_;
   x.online = online_;
+  x.member = presence_ ? presence_->parts() : nullptr;
   x.now_ms = wall_clock_ms;
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();
@@ -144,7 +145,19 @@ actors::user_services node::impl::user_services_of() {
   return x;
 }
 
+void node::impl::share_presence() {
+  presence_ = std::make_unique<member_presence>(
+    *system_, *replicas_->slots(),
+    actors::presence_options{sessions_, peers_->sender(), stats_, wall_clock_ms,
+                             actors::steady_ms, senders_});
+  peers_->subscribe(peer::service::presence, presence_->receiver());
+  news_->watch(presence_->watcher());
+  online_ = actors::online_users{sessions_, presence_->parts()->presence};
+}
+
 void node::impl::build_pools() {
+  if (peers_)
+    share_presence();
   ids_ = replicas_->ids();
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,
                               replicas_->quarantine(), traces_};
@@ -257,6 +270,7 @@ void node::impl::stop() {
   news_->close();
   end_all(users_);
   end_all(channels_);
+  presence_ = nullptr;
   proposer_ = nullptr;
   probe_ = nullptr;
   if (pushers_)

@@ -15,6 +15,7 @@
 #include "actors/user/user_directory.hpp"
 #include "apps/node/banner.hpp"
 #include "apps/node/local_replicas.hpp"
+#include "apps/node/member_presence.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/proposer.hpp"
 #include "apps/node/scheduler_probe.hpp"
@@ -58,6 +59,7 @@ public:
 
 private:
   result<void, start_error> open_store();
+  void share_presence();
   void build_pools();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
@@ -104,6 +106,10 @@ private:
     = std::make_shared<actors::session_table>();
   /// Knows the other nodes before the pools are built.
   actors::online_users online_{sessions_};
+  /// Null on a node alone.
+  std::unique_ptr<member_presence> presence_;
+  std::shared_ptr<actors::light_senders> senders_
+    = std::make_shared<actors::light_senders>();
   /// Shared with channels, which may still run when this lets go.
   std::shared_ptr<actors::pusher_pool> pushers_;
   std::shared_ptr<actors::system_accounts> accounts_
