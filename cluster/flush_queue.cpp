@@ -19,16 +19,21 @@ void flush_queue::add(log_job job) {
   batch.entries += entries;
   batch.bytes += bytes;
   batch.jobs.push_back(std::move(job));
+  ++added_;
 }
 
 std::optional<log_batch> flush_queue::next() {
   if (full_ || waiting_.empty() || in_flight_.size() >= limits_.in_flight_max)
     return {};
   notes sent;
-  for (const auto& job : waiting_.front().jobs)
-    sent.push_back({job.group, job.job, job.vote,
+  sent.reserve(waiting_.front().jobs.size());
+  for (const auto& job : waiting_.front().jobs) {
+    sent.push_back({{job.group, job.job, job.vote, job.cut_from, {}},
                     job.append.empty() ? 0 : job.append.front().index,
                     static_cast<std::uint32_t>(job.append.size())});
+    if (keeps_entries_)
+      sent.back().job.append = job.append;
+  }
   in_flight_.push_back(std::move(sent));
   auto batch = std::move(waiting_.front());
   waiting_.pop_front();
@@ -39,6 +44,7 @@ flush_queue::notes flush_queue::succeeded() {
   JINDOU_ASSERT(!in_flight_.empty());
   auto done = std::move(in_flight_.front());
   in_flight_.pop_front();
+  durable_ += done.size();
   if (full_ && failed_.empty() && in_flight_.empty())
     full_ = false;
   probing_ = false;

@@ -19,21 +19,21 @@ struct flush_limits {
 };
 
 /// Jobs on their way to the log writer: packed into batches, a few under way
-/// at a time, and those that found the disk full. Entries are not kept here but
-/// by the cores, from whose logs a failed batch is made again.
+/// at a time, and those that found the disk full.
 class flush_queue {
 public:
-  /// What a job said, without its entries.
+  /// A job that is not durable yet, and which entries it has.
   struct note {
-    group_id group = 0;
-    std::uint64_t job = 0;
-    std::optional<raft::hard_state> vote;
+    log_job job;
     raft::log_index first = 0;
     std::uint32_t count = 0;
   };
   using notes = std::vector<note>;
 
-  explicit flush_queue(flush_limits limits) : limits_(limits) {
+  /// With `keeps_entries` a note has the whole job, for a log may be cut before
+  /// it is handed over again. That of a node alone never is, and has them.
+  flush_queue(flush_limits limits, bool keeps_entries)
+      : limits_(limits), keeps_entries_(keeps_entries) {
     // nop
   }
 
@@ -70,8 +70,20 @@ public:
     return waiting_.size();
   }
 
+  /// Jobs since the start; they become durable in the order of `add`.
+  std::uint64_t jobs_added() const {
+    return added_;
+  }
+
+  std::uint64_t jobs_durable() const {
+    return durable_;
+  }
+
 private:
   flush_limits limits_;
+  bool keeps_entries_;
+  std::uint64_t added_ = 0;
+  std::uint64_t durable_ = 0;
   std::deque<log_batch> waiting_;
   std::deque<notes> in_flight_;
   std::deque<notes> failed_; // in the order in which they must become durable

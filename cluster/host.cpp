@@ -1,26 +1,18 @@
 #include "cluster/host.hpp"
 
+#include "cluster/member.hpp"
+#include "cluster/replica_set.hpp"
+#include "cluster/snapshot.hpp"
 #include "messages/assert.hpp"
-#include "messages/command.hpp"
-#include "messages/little_endian.hpp"
 #include "messages/log_time.hpp"
 #include "messages/record.hpp"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 namespace jindou::cluster {
 
 namespace {
-
-std::vector<raft::entry> entries_of(std::vector<tail_record>& tail) {
-  std::vector<raft::entry> res;
-  res.reserve(tail.size());
-  for (auto& x : tail)
-    res.push_back(std::move(x.entry));
-  return res;
-}
 
 /// Whether `ends` cuts the block into records that a store would take.
 errc shape_of(const propose& what, const flush_limits& max) {
@@ -55,52 +47,25 @@ errc code_of(raft::refused why) {
   return errc::unavailable;
 }
 
-/// Gives a message its id, the first field of its body, unless it has brought
-/// one. Returns the time in the id given, or 0.
-std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
-                       std::uint64_t now) {
-  auto body = rec.subspan(record::head_bytes);
-  if (body.size() < sizeof(message_id) || load_le<message_id>(body.data()) != 0)
-    return 0;
-  auto id = ids.next(static_cast<std::int64_t>(now));
-  store_le(body.data(), id);
-  return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
-}
-
-/// Ids may run ahead of the clock, and the next start begins above the latest
-/// `log_time`, so that follows them. Not from afar: ids of a clock that was
-/// wrong once would end the window of duplicates in every group.
-std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
-  constexpr std::uint64_t step_ms_max = 60'000;
-  return id_time > log_time + step_ms_max ? log_time
-                                          : std::max(log_time, id_time);
-}
-
 } // namespace
 
 // -- life ---------------------------------------------------------------------
 
-host::replica::replica(const raft::config& cfg, restored_group from)
-    : core(cfg, from.state, entries_of(from.tail)), group(cfg.group) {
-  for (const auto& x : from.tail)
-    placed.push_back({group, x.entry.index, x.pos, 1});
+host::host(host_limits limits, std::vector<restored_group> groups,
+           std::shared_ptr<id_generator> ids, const member_options& cluster)
+    : replicas_(std::make_unique<replica_set>(limits, std::move(ids),
+                                              cluster.members.size() > 1)) {
+  if (cluster.members.size() > 1) {
+    member_ = std::make_unique<member>(*replicas_, cluster, std::move(groups));
+    return;
+  }
+  for (auto& x : groups)
+    replicas_->add(std::move(x), {}, 0);
 }
 
-host::host(host_limits limits, std::vector<restored_group> groups,
-           std::shared_ptr<id_generator> ids)
-    : limits_(limits), ids_(std::move(ids)), queue_(limits.flush) {
-  replicas_.reserve(groups.size());
-  for (auto& x : groups) {
-    auto group = x.state.group;
-    raft::config cfg{group, x.state.self, limits_.core};
-    replicas_.emplace_back(cfg, std::move(x));
-    if (place_of_.size() <= group)
-      place_of_.resize(group + 1);
-    JINDOU_ASSERT(place_of_[group] == 0);
-    place_of_[group] = static_cast<std::uint32_t>(replicas_.size());
-    touch(replicas_.back());
-  }
-}
+host::host(host&&) noexcept = default;
+
+host::~host() = default;
 
 void host::close() {
   closed_ = true;
@@ -110,18 +75,17 @@ void host::close() {
 
 void host::abandon() {
   close();
-  for (auto& x : replicas_)
-    for (auto& who : std::exchange(x.origins, {}))
-      out_.answers.push_back(
-        {std::move(who.from),
-         std::make_shared<const applied_batch>(
-           applied_batch{who.request, errc::unknown, {}})});
+  for (auto x : replicas_->all())
+    x->abandon(replicas_->out());
+  if (member_)
+    member_->abandon();
 }
 
 bool host::idle() const {
-  return inbox_.empty() && queue_.idle()
-         && std::all_of(replicas_.begin(), replicas_.end(),
-                        [](const replica& x) { return x.origins.empty(); });
+  if (member_) // what it writes for others never ends
+    return inbox_.empty() && !member_->proposals().awaited();
+  return inbox_.empty() && replicas_->queue().idle()
+         && std::ranges::none_of(replicas_->all(), &hosted_replica::awaited);
 }
 
 // -- proposals ----------------------------------------------------------------
@@ -132,255 +96,173 @@ void host::enqueue(propose_ptr what) {
   inbox_.push_back(std::move(what));
 }
 
-void host::flush(std::uint64_t now) {
-  now = std::min(now, log_time_max); // a clock may stand anywhere
-  for (const auto& x : inbox_)
-    work_off(x, now);
+void host::flush(std::uint64_t wall, std::int64_t steady) {
+  wall = std::min(wall, log_time_max); // a clock may stand anywhere
+  if (member_)
+    member_->begin_flush({wall, steady});
+  for (const auto& x : inbox_) {
+    if (auto why = admit(x, wall); why != errc::none)
+      refuse(*x, why);
+    else
+      replicas_->out().proposals += x->ends.size();
+  }
   inbox_.clear();
-  pump();
+  if (member_)
+    member_->end_flush();
+  pump_alone();
 }
 
-void host::work_off(const propose_ptr& what, std::uint64_t now) {
-  auto to = find(what->group);
-  if (auto why = verdict(*what, to); why != errc::none)
-    return refuse(*what, why);
-  auto open = to->core.inspect();
-  if (open.open_entries + what->ends.size() > limits_.round_entries_max
-      || open.open_bytes + what->block->size() > limits_.round_bytes_max)
-    drain(*to);
-  stamp(*what, *to, now);
-  auto count = static_cast<std::uint32_t>(what->ends.size());
-  auto got = to->core.propose(to->core.term(), windows_);
-  JINDOU_ASSERT(got.why == raft::refused::no);
-  to->origins.push_back({what->from, what->request, got.first, count});
-  out_.proposals += count;
-  touch(*to);
-}
-
-errc host::verdict(const propose& what, replica* to) {
-  if (auto why = shape_of(what, limits_.flush); why != errc::none)
+errc host::admit(const propose_ptr& what, std::uint64_t wall) {
+  if (auto why = shape_of(*what, replicas_->limits().flush); why != errc::none)
     return why;
+  if (member_)
+    return member_->proposals().add(what);
+  auto to = replicas_->find(what->group);
   if (to == nullptr)
     return errc::not_leader;
   if (store_full() || to->aside)
     return errc::unavailable;
-  auto why = to->core.admits(to->core.term(), what.block->size());
+  auto why = to->core.admits(to->core.term(), what->block->size());
   if (why != raft::refused::no)
     return code_of(why);
-  if (unapplied_entries_ + what.ends.size() > limits_.unapplied_entries_max
-      || unapplied_bytes_ + what.block->size() > limits_.unapplied_bytes_max)
+  if (!replicas_->has_room(what->ends.size(), what->block->size()))
     return errc::busy;
+  replicas_->append(*to, what->block, what->ends, wall);
+  to->await(*what);
   return errc::none;
 }
 
-/// Fills the heads and then cuts the block into immutable windows.
-void host::stamp(propose& what, replica& to, std::uint64_t now) {
-  record::head h;
-  h.group = to.group;
-  h.kind = record::kind::command;
-  h.index = to.core.last();
-  h.term = to.core.term();
-  h.log_time = std::max(now, to.core.log_time());
-  windows_.clear();
-  std::size_t start = 0;
-  for (auto end : what.ends) {
-    auto rec = std::span{*what.block}.subspan(start, end - start);
-    auto built = record::peek(rec);
-    h.op = built.op;
-    h.flags = built.flags;
-    h.proposal = built.proposal;
-    h.time = built.time == 0 ? now : built.time; // may have brought its own
-    if (h.op == static_cast<std::uint8_t>(command::op::append_message))
-      h.log_time = covering(h.log_time, stamp_id(rec, *ids_, now));
-    ++h.index;
-    record::stamp(rec, h);
-    windows_.emplace_back(what.block, rec.data(), rec.size());
-    start = end;
-  }
-}
-
 void host::refuse(const propose& what, errc why) {
-  out_.refused += what.ends.size();
-  out_.answers.push_back({what.from, std::make_shared<const applied_batch>(
-                                       applied_batch{what.request, why, {}})});
+  replicas_->out().refused += what.ends.size();
+  replicas_->out().fail(what.from, what.request, why);
 }
 
-// -- the store ----------------------------------------------------------------
+/// A member waits for the end of its turn: it needs the time, and says all that
+/// it has to say to a peer at once.
+void host::pump_alone() {
+  if (!member_)
+    replicas_->pump();
+}
+
+// -- the store, and time ------------------------------------------------------
 
 void host::flushed(const flush_result& result) {
-  if (result.error != errc::none) {
-    ticks_to_retry_ = limits_.retry_ticks;
-    queue_.failed();
-    return;
-  }
-  for (const auto& x : result.finished)
-    if (auto to = find(x.group); to != nullptr)
-      to->finished = std::max(to->finished, x.job);
-  for (const auto& run : result.placed) {
-    auto to = find(run.group);
-    JINDOU_ASSERT(to != nullptr);
-    to->placed.push_back(run);
-  }
-  for (const auto& x : queue_.succeeded()) {
-    auto to = find(x.group);
-    JINDOU_ASSERT(x.job <= to->finished);
-    JINDOU_ASSERT(x.job == to->core.persisted_job() + 1); // in order
-    to->core.persisted(x.job);
-    touch(*to);
-  }
-  if (queue_.full())
-    hand_over_again(); // one was accepted: try the next at once
-  pump();
+  replicas_->flushed(result);
+  pump_alone();
 }
 
-void host::hand_over_again() {
-  auto notes = queue_.again();
-  if (!notes)
-    return;
-  log_batch batch;
-  for (const auto& x : *notes) {
-    log_job job;
-    job.group = x.group;
-    job.job = x.job;
-    job.vote = x.vote;
-    for (std::uint32_t i = 0; i < x.count; ++i) {
-      job.append.push_back(find(x.group)->core.entry_at(x.first + i));
-      batch.bytes += job.append.back().bytes.size();
-    }
-    batch.entries += x.count;
-    batch.jobs.push_back(std::move(job));
-  }
-  out_.write.push_back(std::move(batch));
+void host::applied(const applied_to& what) {
+  replicas_->applied(what.group, what.index);
+  if (member_)
+    member_->applied(what);
+  pump_alone();
 }
 
-void host::pump() {
-  for (auto x : dirty_) {
-    x->dirty = false;
-    drain(*x);
-  }
-  dirty_.clear();
-  while (auto batch = queue_.next())
-    out_.write.push_back(std::move(*batch));
+void host::fetched(const group_fetch& asked,
+                   const result<stored_entries>& got) {
+  JINDOU_ASSERT(member_);
+  member_->fetched(asked, got);
 }
 
-void host::drain(replica& x) {
-  auto got = x.core.take();
-  for (auto& job : got.persist)
-    queue_.add(std::move(job));
-  if (got.apply.first != 0)
-    order(x, got.apply);
-  for (const auto& e : got.events) {
-    if (e.what == raft::event::what::ready && !x.aside && !x.ready) {
-      x.ready = true;
-      ++ready_;
-    }
-    out_.events.push_back({x.group, e});
-  }
-}
-
-// -- applying -----------------------------------------------------------------
-
-void host::order(replica& x, raft::apply_range range) {
-  auto res = std::make_shared<apply_order>();
-  res->group = x.group;
-  res->first = range.first;
-  res->items.reserve(range.last - range.first + 1);
-  for (auto i = range.first; i <= range.last; ++i) {
-    JINDOU_ASSERT(!x.placed.empty());
-    auto& run = x.placed.front();
-    JINDOU_ASSERT(i >= run.first_index && i - run.first_index < run.count);
-    auto offset = i - run.first_index;
-    res->items.push_back({x.core.entry_at(i).bytes, run.first + offset});
-    if (offset + 1 == run.count)
-      x.placed.pop_front();
-  }
-  while (!x.origins.empty() && x.origins.front().first <= range.last) {
-    auto& who = x.origins.front();
-    // A commit covers whole jobs, and a proposal is inside one job.
-    JINDOU_ASSERT(who.first >= range.first);
-    JINDOU_ASSERT(who.first + who.count - 1 <= range.last);
-    res->origins.push_back({std::move(who.from), who.request,
-                            static_cast<std::uint32_t>(who.first - range.first),
-                            who.count});
-    x.origins.pop_front();
-  }
-  out_.apply.push_back(std::move(res));
-}
-
-void host::applied(group_id group, raft::log_index index) {
-  auto to = find(group);
-  JINDOU_ASSERT(to != nullptr);
-  to->core.applied(index);
-  touch(*to);
-  pump();
+void host::disk_space(bool there) {
+  replicas_->disk_space(there);
 }
 
 void host::set_aside(group_id group) {
-  auto to = find(group);
-  if (to == nullptr || std::exchange(to->aside, true))
-    return;
-  ++aside_;
-  if (to->ready)
-    --ready_;
-  touch(*to); // nobody will apply what it holds
+  if (auto x = replicas_->find(group); x != nullptr)
+    replicas_->set_aside(*x);
 }
-
-// -- time ---------------------------------------------------------------------
 
 void host::tick() {
-  for (auto& x : replicas_) {
-    x.core.tick();
-    touch(x);
-  }
-  if (queue_.full() && queue_.in_flight() == 0) {
-    if (ticks_to_retry_ > 0) {
-      --ticks_to_retry_;
-    } else {
-      ticks_to_retry_ = limits_.retry_ticks;
-      hand_over_again();
-    }
-  }
-  pump();
+  replicas_->tick();
+  if (member_)
+    return member_->tick();
+  for (auto x : replicas_->all())
+    x->core.tick();
+  replicas_->pump();
 }
 
-// -- the rest -----------------------------------------------------------------
+// -- other nodes --------------------------------------------------------------
 
-host::replica* host::find(group_id group) {
-  if (group >= place_of_.size() || place_of_[group] == 0)
-    return nullptr;
-  return &replicas_[place_of_[group] - 1];
+void host::await(const barrier& what) {
+  if (member_)
+    return member_->await(what);
+  replicas_->out().outcomes.push_back({what.answer, errc::none});
 }
 
-/// Counts what a core holds after it was told something (unsigned arithmetic:
-/// the difference may be negative; what is set aside holds back nobody), and
-/// remembers to ask it what it wants.
-void host::touch(replica& x) {
-  auto entries = x.aside ? 0 : x.core.last() - x.core.applied_index();
-  auto bytes = x.aside ? 0 : x.core.unapplied_bytes();
-  unapplied_entries_ += entries - std::exchange(x.entries, entries);
-  unapplied_bytes_ += bytes - std::exchange(x.bytes, bytes);
-  if (!x.dirty) {
-    x.dirty = true;
-    dirty_.push_back(&x);
-  }
+void host::transfer(group_id group, node_id to, reply_ptr<void> done) {
+  if (member_)
+    return member_->leads().transfer(group, to, std::move(done));
+  replicas_->out().outcomes.push_back(
+    {std::move(done), errc::invalid_argument});
 }
+
+void host::hand_over(reply_ptr<void> done) {
+  if (member_)
+    return member_->leads().hand_over(std::move(done));
+  replicas_->out().outcomes.push_back({std::move(done), errc::none});
+}
+
+void host::link(const peer::link_state& state) {
+  if (member_)
+    member_->link(state);
+}
+
+void host::receive(const peer::parcel& what) {
+  if (member_)
+    member_->receive(what);
+}
+
+// -- output and observation ---------------------------------------------------
 
 host::output host::take() {
-  return std::exchange(out_, {});
+  return std::exchange(replicas_->out(), {});
+}
+
+std::size_t host::ready_groups() const {
+  return member_ ? member_->ready_groups() : replicas_->led_groups();
+}
+
+std::size_t host::aside_groups() const {
+  return replicas_->aside_groups();
+}
+
+bool host::writer_busy() const {
+  return replicas_->queue().in_flight()
+         >= replicas_->limits().flush.in_flight_max;
+}
+
+bool host::store_full() const {
+  return replicas_->store_full();
+}
+
+std::size_t host::unapplied_entries() const {
+  return replicas_->unapplied_entries();
+}
+
+const raft::core* host::core_of(group_id group) const {
+  auto x = replicas_->find(group);
+  return x != nullptr ? &x->core : nullptr;
+}
+
+raft_snapshot host::snapshot() const {
+  return member_ ? member_->snapshot() : snapshot_of(*replicas_);
 }
 
 std::string host::describe() const {
   auto line = [](std::string_view name, auto value) {
     return std::string{name} + ' ' + std::to_string(value) + '\n';
   };
-  auto res = line("groups", groups()) + line("ready", ready_)
-             + line("unapplied_entries", unapplied_entries_)
-             + line("flushes_in_flight", queue_.in_flight())
-             + line("flushes_waiting", queue_.waiting())
-             + line("store_full", queue_.full() ? 1 : 0);
-  for (const auto& x : replicas_) {
-    auto v = x.core.inspect();
-    auto name = "group." + std::to_string(x.group) + '.';
+  const auto& queue = replicas_->queue();
+  auto res = line("groups", replicas_->all().size())
+             + line("ready", ready_groups())
+             + line("unapplied_entries", unapplied_entries())
+             + line("flushes_in_flight", queue.in_flight())
+             + line("flushes_waiting", queue.waiting())
+             + line("store_full", queue.full() ? 1 : 0);
+  for (auto x : replicas_->all()) {
+    auto v = x->core.inspect();
+    auto name = "group." + std::to_string(x->group()) + '.';
     res += line(name + "term", v.term) + line(name + "applied", v.applied)
            + line(name + "commit", v.commit) + line(name + "last", v.last);
   }

@@ -1,107 +1,93 @@
 #pragma once
 
-#include "cluster/flush_queue.hpp"
+#include "cluster/host_options.hpp"
+#include "cluster/host_output.hpp"
 #include "cluster/raft/core.hpp"
 #include "messages/id_generator.hpp"
-#include "messages/limits.hpp"
+#include "messages/peer.hpp"
 #include "messages/raft_host.hpp"
+#include "messages/raft_snapshot.hpp"
 #include "messages/store.hpp"
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <string>
 #include <vector>
 
 namespace jindou::cluster {
 
-/// An entry of the log that was not applied when the process ended.
-struct tail_record {
-  raft::entry entry;
-  position pos = 0;
-};
-
-/// One replica as the store gives it back at start.
-struct restored_group {
-  raft::restored state;
-  std::vector<tail_record> tail; // above state.applied, in order
-};
-
-struct host_limits {
-  flush_limits flush;
-  /// One round of a group; a longer proposal goes into a round of its own.
-  std::size_t round_entries_max = limits::proposal_batch_entries_max;
-  std::size_t round_bytes_max = limits::proposal_batch_bytes_max;
-  /// Proposed and not yet applied, all groups together.
-  std::size_t unapplied_entries_max = limits::proposals_in_flight_max;
-  std::size_t unapplied_bytes_max = 64 << 20;
-  /// Ticks between two attempts while the disk is full.
-  std::uint32_t retry_ticks = 10;
-  raft::core_limits core;
-};
+class member;
+class replica_set;
 
 /// The replicas of many groups and their one stream of writes: gives proposals
 /// their places, packs the jobs of all groups into flushes, and says what may
 /// be applied. Pure: no actor, clock or disk; handles are carried, never used.
 ///
-/// Every proposal is answered once: here by an error, or by the applier.
+/// A turn is any inputs, `flush`, `take`. A node alone needs `flush` only for
+/// proposals. Every proposal is answered once: here by an error, or by the
+/// applier.
 class host {
 public:
-  struct answer {
-    proposer_actor to;
-    applied_ptr what;
-  };
-
-  struct group_event {
-    group_id group = 0;
-    raft::event event;
-  };
-
-  /// Everything produced since the last `take`.
-  struct output {
-    std::vector<log_batch> write; // in this order, each answered once
-    std::vector<std::shared_ptr<apply_order>> apply;
-    std::vector<answer> answers;
-    std::vector<group_event> events;
-    std::size_t proposals = 0; // commands
-    std::size_t refused = 0;
-  };
+  using answer = host_output::answer;
+  using output = host_output;
 
   host(host_limits limits, std::vector<restored_group> groups,
-       std::shared_ptr<id_generator> ids
-       = std::make_shared<id_generator>(0, 0));
+       std::shared_ptr<id_generator> ids = std::make_shared<id_generator>(0, 0),
+       const member_options& cluster = {});
+  host(host&&) noexcept;
+  ~host();
 
-  // -- inputs -----------------------------------------------------------------
+  // -- inputs from this node --------------------------------------------------
 
   /// Keeps a proposal for the next `flush`. Its block is the host's from here.
   void enqueue(propose_ptr what);
 
-  /// Works off everything enqueued. Units: `now` in ms since the epoch.
-  void flush(std::uint64_t now);
+  /// Ends a turn. Units: as in `moment`; both read behind the turn's inputs.
+  void flush(std::uint64_t wall, std::int64_t steady = 0);
 
   /// Takes the writer's word for the oldest batch under way.
   void flushed(const flush_result& result);
 
-  /// Hears that the applier is at `index`.
-  void applied(group_id group, raft::log_index index);
+  /// Hears how far the applier is.
+  void applied(const applied_to& what);
 
-  /// One step of logical time.
+  /// Takes the store's answer to one of `output::fetch`.
+  void fetched(const group_fetch& asked, const result<stored_entries>& got);
+
+  /// One step of logical time, 50 ms. A pause may cost ticks and gives none.
   void tick();
 
   /// Hears whether the store takes anything new.
-  void disk_space(bool there) {
-    disk_space_ = there;
-  }
+  void disk_space(bool there);
 
   /// A replica is damaged: refuses whatever is for its group from now on.
   void set_aside(group_id group);
 
-  /// Refuses everything that comes from now on.
+  /// Takes a barrier; answered in `output::outcomes`, as are the next two.
+  void await(const barrier& what);
+
+  /// Has `to` lead a group, whoever leads it now, for as long as it can.
+  /// Errors: `not_found` (group), `invalid_argument` (no voter), `unavailable`
+  ///         after `limits::request_deadline`.
+  void transfer(group_id group, node_id to, reply_ptr<void> done);
+
+  /// Gives all leads away and takes none again; everything else goes on.
+  /// Errors: `unavailable` if nobody can take one, at the latest after 2 s.
+  void hand_over(reply_ptr<void> done);
+
+  /// Refuses every proposal that comes from now on.
   void close();
 
   /// Gives up everything that is not with the applier yet.
   void abandon();
+
+  // -- inputs from the HUB ----------------------------------------------------
+
+  void link(const peer::link_state& state);
+
+  /// Takes any bytes. Keeps the credit until the entries in them are durable.
+  void receive(const peer::parcel& what);
 
   // -- output -----------------------------------------------------------------
 
@@ -112,87 +98,38 @@ public:
   /// Nothing is on its way to the disk and nobody waits for the host.
   bool idle() const;
 
-  std::size_t groups() const {
-    return replicas_.size();
-  }
-
-  /// Groups that take proposals.
-  std::size_t ready_groups() const {
-    return ready_;
-  }
+  /// Groups that take proposals, whoever leads them.
+  std::size_t ready_groups() const;
 
   /// Groups that were set aside.
-  std::size_t aside_groups() const {
-    return aside_;
-  }
+  std::size_t aside_groups() const;
 
   /// As much is under way as the writer gets at a time: nothing leaves before
   /// `flushed`.
-  bool writer_busy() const {
-    return queue_.in_flight() >= limits_.flush.in_flight_max;
-  }
+  bool writer_busy() const;
 
-  bool store_full() const {
-    return queue_.full() || !disk_space_;
-  }
+  bool store_full() const;
 
   /// Entries that are in a log and not applied.
-  std::size_t unapplied_entries() const {
-    return unapplied_entries_;
-  }
+  std::size_t unapplied_entries() const;
+
+  /// Returns the core of a group, for checkers; null if it is not here.
+  const raft::core* core_of(group_id group) const;
+
+  /// As of the last `flush`.
+  raft_snapshot snapshot() const;
 
   /// One "name value" per line.
   std::string describe() const;
 
 private:
-  struct origin {
-    proposer_actor from;
-    std::uint64_t request = 0;
-    raft::log_index first = 0;
-    std::uint32_t count = 0;
-  };
-
-  struct replica {
-    replica(const raft::config& cfg, restored_group from);
-
-    raft::core core;
-    group_id group = 0;
-    std::deque<origin> origins;    // not with the applier yet
-    std::deque<placed_run> placed; // durable, not with the applier yet
-    std::uint64_t finished = 0;    // job, as the writer says
-    std::size_t entries = 0;       // not applied, as counted in the sum
-    std::size_t bytes = 0;         // likewise
-    bool dirty = false;            // may have something to take
-    bool ready = false;
-    bool aside = false;
-  };
-
-  replica* find(group_id group);
-  void work_off(const propose_ptr& what, std::uint64_t now);
-  errc verdict(const propose& what, replica* to);
-  void stamp(propose& what, replica& to, std::uint64_t now);
+  errc admit(const propose_ptr& what, std::uint64_t wall);
   void refuse(const propose& what, errc why);
-  void drain(replica& x);
-  void order(replica& x, raft::apply_range range);
-  void touch(replica& x);
-  void pump();
-  void hand_over_again();
+  void pump_alone();
 
-  host_limits limits_;
-  std::shared_ptr<id_generator> ids_;
-  std::vector<replica> replicas_;
-  std::vector<std::uint32_t> place_of_; // group -> 1 + place in replicas_
-  flush_queue queue_;
+  std::unique_ptr<replica_set> replicas_;
+  std::unique_ptr<member> member_; // null: a node alone
   std::vector<propose_ptr> inbox_;
-  std::vector<replica*> dirty_;
-  std::vector<shared_bytes> windows_; // kept for its memory
-  output out_;
-  std::size_t unapplied_entries_ = 0;
-  std::size_t unapplied_bytes_ = 0;
-  std::size_t ready_ = 0;
-  std::size_t aside_ = 0;
-  std::uint32_t ticks_to_retry_ = 0;
-  bool disk_space_ = true;
   bool closed_ = false;
 };
 

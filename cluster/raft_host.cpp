@@ -11,6 +11,19 @@
 
 namespace jindou::cluster {
 
+namespace {
+
+/// Ticks between two snapshots while nothing happens to leaders or members.
+constexpr std::uint64_t snapshot_ticks = 4;
+
+void answer_outcomes(const host::output& out) {
+  for (const auto& x : out.outcomes)
+    if (x.to)
+      x.to->answer(x.error == errc::none ? result<void>{} : x.error);
+}
+
+} // namespace
+
 raft_host_actor::behavior_type
 raft_host(caf::stateful_actor<raft_host_state, raft_host_base>* self,
           raft_host_options options) {
@@ -37,7 +50,13 @@ void raft_host_state::start(raft_host_options options) {
   options_ = std::move(options);
   for (auto& x : options_.groups)
     groups_.push_back(x.state.group);
-  host_.emplace(options_.limits, std::move(options_.groups), options_.ids);
+  host_.emplace(options_.limits, std::move(options_.groups), options_.ids,
+                options_.cluster);
+  if (has_peers()) // a node alone looks at its ticks
+    options_.port->open([to = self_->address()] {
+      if (auto hdl = caf::actor_cast<raft_host_actor>(to))
+        caf::anon_send(hdl, atom::flush::value);
+    });
   self_->set_exit_handler([this](const caf::exit_msg& m) { stop(m.reason); });
   self_->set_exception_handler([this](std::exception_ptr&) -> caf::error {
     options_.fatal("exception in the raft host");
@@ -50,9 +69,12 @@ raft_host_state::~raft_host_state() {
   if (!host_)
     return;
   host_->abandon(); // killed, or the drain took too long
-  for (const auto& x : host_->take().answers)
+  auto out = host_->take();
+  for (const auto& x : out.answers)
     if (x.to)
       caf::anon_send(x.to, x.what);
+  answer_outcomes(out);
+  options_.port->close();
 }
 
 void raft_host_state::stop(const caf::error& why) {
@@ -76,36 +98,40 @@ void raft_host_state::quit_if_idle() {
 
 void raft_host_state::on_propose(const propose_ptr& what) {
   host_->enqueue(what);
-  if (!std::exchange(flush_sent_, true))
-    self_->send(static_cast<raft_host_actor>(self_), atom::flush::value);
+  plan_flush();
 }
 
 void raft_host_state::on_flush() {
   flush_sent_ = false;
-  host_->disk_space(options_.has_space());
-  host_->flush(options_.now());
-  dispatch();
+  if (has_peers())
+    take_inputs();
+  flush();
   quit_if_idle();
 }
 
 void raft_host_state::on_flushed(const flush_result_ptr& what) {
   self_->let_in();
   host_->flushed(*what);
-  dispatch();
-  quit_if_idle();
+  after_input();
 }
 
 void raft_host_state::on_applied(const applied_to& what) {
-  host_->applied(what.group, what.index);
-  dispatch();
-  quit_if_idle();
+  host_->applied(what);
+  after_input();
 }
 
 void raft_host_state::on_tick() {
   look_at_store();
   self_->let_in();
+  take_inputs(); // first: after a pause, peers are heard before they are missed
   host_->tick();
-  dispatch();
+  if (has_peers())
+    flush();
+  else
+    dispatch();
+  if (ticks_++ % snapshot_ticks == 0
+      || (has_peers() && !options_.port->snapshot()->not_ready.empty()))
+    publish();
   if (stopping_ && options_.drain_ticks-- == 0)
     return self_->quit(*stopping_);
   self_->delayed_send(static_cast<raft_host_actor>(self_), options_.tick,
@@ -126,6 +152,30 @@ void raft_host_state::look_at_store() {
 
 // -- helpers ------------------------------------------------------------------
 
+/// Ends the turn behind all that is in the mailbox.
+void raft_host_state::plan_flush() {
+  if (!std::exchange(flush_sent_, true))
+    self_->send(static_cast<raft_host_actor>(self_), atom::flush::value);
+}
+
+void raft_host_state::after_input() {
+  if (has_peers())
+    return plan_flush();
+  dispatch();
+  quit_if_idle();
+}
+
+void raft_host_state::take_inputs() {
+  for (const auto& input : options_.port->take())
+    input(*host_);
+}
+
+void raft_host_state::flush() {
+  host_->disk_space(options_.has_space());
+  host_->flush(options_.now(), has_peers() ? options_.steady() : 0);
+  dispatch();
+}
+
 void raft_host_state::dispatch() {
   auto out = host_->take();
   for (auto& batch : out.write) { // first: the disk is what everybody waits for
@@ -134,6 +184,12 @@ void raft_host_state::dispatch() {
     order->batch = std::move(batch);
     self_->send(options_.writer, log_order_ptr{std::move(order)});
   }
+  if (!out.events.empty())
+    publish(); // first: a greeting must not lag behind what peers were told
+  if (!out.send.empty())
+    options_.send(std::move(out.send));
+  for (const auto& x : out.fetch)
+    fetch(x);
   for (auto& order : out.apply) {
     JINDOU_ASSERT(order->group < options_.appliers.size());
     const auto& to = options_.appliers[order->group];
@@ -142,9 +198,33 @@ void raft_host_state::dispatch() {
   for (const auto& x : out.answers)
     if (x.to)
       self_->send(x.to, x.what);
+  answer_outcomes(out);
+  for (const auto& x : out.alarms) {
+    host_log::note(x);
+    if (x.kind == host_alarm::what::digest_odd)
+      options_.diverged(x.group);
+  }
   report(out);
   if (!stopping_ && host_->writer_busy())
     self_->coalesce();
+}
+
+void raft_host_state::fetch(const group_fetch& what) {
+  auto answer = make_reply<stored_entries>([port = options_.port,
+                                            what](result<stored_entries> x) {
+    port->post([what, got = std::move(x)](host& to) { to.fetched(what, got); });
+  });
+  self_->send(options_.appliers[what.group],
+              std::make_shared<fetch_entries>(
+                fetch_entries{what.group, what.need.first, what.need.last,
+                              what.need.bytes, std::move(answer)}));
+}
+
+void raft_host_state::publish() {
+  auto now = std::make_shared<const raft_snapshot>(host_->snapshot());
+  if (has_peers() && !stopping_)
+    log_.note(*now, options_.cluster.standing->serves(), options_.steady());
+  options_.port->publish(std::move(now));
 }
 
 void raft_host_state::report(const host::output& out) {

@@ -2,6 +2,8 @@
 
 #include "cluster/coalescing_actor.hpp"
 #include "cluster/host.hpp"
+#include "cluster/host_log.hpp"
+#include "cluster/host_port.hpp"
 #include "messages/actors.hpp"
 #include "messages/metrics.hpp"
 
@@ -52,6 +54,14 @@ struct raft_host_options {
   /// the thread of the host.
   std::function<bool()> has_space = [] { return true; };
   std::function<bool(group_id)> damaged = [](group_id) { return false; };
+  std::shared_ptr<host_port> port = std::make_shared<host_port>();
+  /// The rest is needed by members of a cluster only.
+  member_options cluster;
+  peer::sender send;
+  /// The clock of `cluster.standing`.
+  std::function<std::int64_t()> steady = boot_clock_ms;
+  /// Has the store note that a replica differs from those of the others.
+  std::function<void(group_id)> diverged = [](group_id) {};
 };
 
 /// What the RAFT HOST is built on.
@@ -80,7 +90,17 @@ public:
   void stop(const caf::error& why);
 
 private:
+  bool has_peers() const {
+    return options_.cluster.members.size() > 1;
+  }
+
+  void plan_flush();
+  void after_input();
+  void take_inputs();
+  void flush();
   void dispatch();
+  void fetch(const group_fetch& what);
+  void publish();
   void look_at_store();
   void report(const host::output& out);
   void quit_if_idle();
@@ -89,6 +109,8 @@ private:
   raft_host_options options_;
   std::optional<host> host_;
   std::vector<group_id> groups_;
+  host_log log_;
+  std::uint64_t ticks_ = 0;
   bool flush_sent_ = false;
   bool full_ = false;
   std::optional<caf::error> stopping_;

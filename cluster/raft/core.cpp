@@ -36,7 +36,9 @@ refused core::admits(term_t expected, std::size_t bytes) const {
     return refused::not_leader;
   if (expected != term())
     return refused::stale_term;
-  if (!lead->ready(self_) || lead->transferring())
+  auto ready = lead->ready(self_);
+  JINDOU_MUTANT_POINT("propose-before-ready", ready = true);
+  if (!ready || lead->transferring())
     return refused::not_ready;
   auto held = unapplied_bytes();
   if (held > 0 && held + bytes > self_.cfg().limits.unapplied_bytes_max)
@@ -57,8 +59,7 @@ proposed core::propose(term_t expected, std::span<shared_bytes> commands) {
     JINDOU_ASSERT(h.group == self_.cfg().group);
     JINDOU_ASSERT(h.term == term() && h.index == last() + 1);
     JINDOU_ASSERT(h.log_time >= log_time());
-    self_.append({h.index, h.term, entry_kind::command, std::move(x)},
-                 h.log_time);
+    self_.append({h.index, h.term, h.kind, std::move(x)}, h.log_time);
   }
   return {refused::no, first, last()};
 }
@@ -99,6 +100,28 @@ bool core::transfer(replica_id to) {
 }
 
 // -- inputs from other replicas -----------------------------------------------
+
+bool core::plausible(const message& x) const {
+  using what = message::what;
+  if (x.kind == what::append_ok || x.kind == what::append_no)
+    return true;
+  if (self_.sole_voter())
+    return false; // its guests neither campaign nor lead
+  if (x.term < term())
+    return true;
+  auto commands = x.kind == what::append || x.kind == what::timeout_now;
+  if (commands && x.term == term() && leads())
+    return false;
+  if (x.kind != what::append)
+    return true;
+  auto following = x.term == term() ? std::get_if<follower>(&role_) : nullptr;
+  return (following != nullptr ? *following : follower{}).can_take(self_, x);
+}
+
+bool core::plausible(replica_id from, const beat_row& row) const {
+  return row.leader != from
+         || !(self_.sole_voter() || (leads() && row.term == term()));
+}
 
 void core::step(message x) {
   using what = message::what;
@@ -258,6 +281,11 @@ std::optional<log_index> core::read_index() const {
   if (!lead->ready(self_))
     return {};
   return self_.commit();
+}
+
+log_index core::match(replica_id peer) const {
+  auto lead = std::get_if<leader>(&role_);
+  return lead != nullptr ? lead->match(self_, peer) : 0;
 }
 
 view core::inspect() const {

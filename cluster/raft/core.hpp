@@ -92,8 +92,14 @@ public:
 
   // -- inputs from other replicas ---------------------------------------------
 
+  /// Says whether a peer that keeps the rules can have sent this. What is not
+  /// plausible may break an invariant, and must not be taken.
+  /// Shape:  entries are consecutive records of this group, with checked crc
+  ///         and terms that rise up to that of the message.
+  bool plausible(const message& x) const;
+  bool plausible(replica_id from, const beat_row& row) const;
+
   /// Takes a message for this replica.
-  /// Shape:  entries are consecutive records of this group, with checked crc.
   void step(message x);
 
   /// Takes a beat. A sole voter sends its log to whomever it hears: a guest.
@@ -125,6 +131,23 @@ public:
   /// Returns an entry that is not applied yet, or one of the cached.
   const entry& entry_at(log_index index) const {
     return self_.log().at(index);
+  }
+
+  /// Returns how far a peer's log is known to match; 0 unless this one leads.
+  log_index match(replica_id peer) const;
+
+  /// Returns what all roles share.
+  const replica& shared() const {
+    return self_;
+  }
+
+  /// The leader of this term while it is heard, or 0.
+  replica_id leader_id() const {
+    return leader_;
+  }
+
+  bool leads() const {
+    return leader_ == self_.id();
   }
 
   term_t term() const {

@@ -1,5 +1,6 @@
 #include "cluster/raft/follower.hpp"
 
+#include "messages/membership.hpp"
 #include "messages/mutant.hpp"
 #include "messages/record.hpp"
 
@@ -28,7 +29,37 @@ void refuse_append(replica& self, const message& x) {
              .commit = self.commit()});
 }
 
+bool is_founding(const entry& x, replica_id of) {
+  auto members = decode_membership(record::body_of(x.bytes.span()));
+  if (!members || members->at != x.index || members->all.size() < 2)
+    return false;
+  replica_id before = 0;
+  for (const auto& m : members->all)
+    if (m.role != member_role::voter || m.id <= std::exchange(before, m.id))
+      return false;
+  return quorum{std::move(*members)}.is_voter(of);
+}
+
 } // namespace
+
+bool follower::can_take(const replica& self, const message& x) const {
+  auto fresh = std::find_if(x.entries.begin(), x.entries.end(), [&](auto& e) {
+    return !has_entry(self, e.index, e.term);
+  });
+  if (fresh == x.entries.end() || !has_entry(self, x.index, x.log_term))
+    return true; // changes no log
+  const auto& log = self.log();
+  if (fresh->index <= verified_ || fresh->term < log.term_at(fresh->index - 1))
+    return false;
+  for (auto i = fresh->index; i <= log.last(); ++i)
+    if (log.at(i).kind == entry_kind::membership)
+      return false;
+  auto founded = self.founding_at() != 0 || self.quorum().is_voter(self.id());
+  return std::all_of(fresh, x.entries.end(), [&](const entry& e) {
+    return e.kind != entry_kind::membership
+           || (!std::exchange(founded, true) && is_founding(e, self.id()));
+  });
+}
 
 void follower::on_append(replica& self, message x) {
   if (!has_entry(self, x.index, x.log_term))

@@ -11,6 +11,10 @@ namespace jindou::raft {
 /// most, and so does what it knows.
 class follower {
 public:
+  /// Says whether an append keeps what no leader takes back: entries of its
+  /// own, the order of terms, the members.
+  bool can_take(const replica& self, const message& x) const;
+
   /// Takes an append of this term's leader and answers it.
   void on_append(replica& self, message x);
 

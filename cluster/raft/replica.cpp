@@ -137,6 +137,7 @@ output replica::take() {
   // before the term is: after a crash this replica could follow an earlier
   // leader, whose log differs from what it has applied.
   auto upto = std::min(commit_, log_.durable());
+  JINDOU_MUTANT_POINT("apply-before-durable", upto = commit_);
   auto allowed = hard_state_durable();
   JINDOU_MUTANT_POINT("apply-before-term", allowed = true);
   if (allowed && upto > ordered_) {

@@ -119,6 +119,8 @@ const std::vector<exception> exceptions{
    "answers of actors enter the loop of sockets, which may have gone"},
   {"cluster/coalescing_actor.hpp", "std::mutex",
    "proposers leave messages beside the mailbox while the host may sleep"},
+  {"cluster/host_port.hpp", "std::mutex",
+   "parcels and barriers gather, so that many wake the host once"},
   {"cluster/link/hub_port.hpp", "std::mutex",
    "any thread leaves parcels for the one of the network"},
   {"storage/copies/copy_queue.hpp", "std::mutex",

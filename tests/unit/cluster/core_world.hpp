@@ -49,6 +49,10 @@ public:
   void execute(const log_job& job) {
     if (job.vote)
       state_.hs = *job.vote;
+    if (auto from = job.cut_from) {
+      std::erase_if(entries_, [&](auto& x) { return x.index >= *from; });
+      std::erase_if(state_.terms, [&](auto& x) { return x.first >= *from; });
+    }
     for (const auto& x : job.append) {
       entries_.push_back(x);
       state_.last = x.index;

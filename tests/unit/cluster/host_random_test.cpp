@@ -15,16 +15,16 @@ namespace jindou::cluster {
 
 namespace {
 
-constexpr group_id groups = 4;
+constexpr group_id group_count = 4;
 
 /// A whole node in small: the host, a disk that is full at times, an applier,
 /// proposers, and a process that dies between any two steps.
 class world {
 public:
   explicit world(std::uint64_t seed) : rng_(seed) {
-    for (group_id g = 0; g < groups; ++g)
+    for (group_id g = 0; g < group_count; ++g)
       disks_.emplace_back(test::first_mark(g));
-    places_.resize(groups);
+    places_.resize(group_count);
     start();
   }
 
@@ -67,7 +67,7 @@ public:
         apply();
     }
     EXPECT_TRUE(host_->idle());
-    EXPECT_EQ(host_->ready_groups(), groups);
+    EXPECT_EQ(host_->ready_groups(), group_count);
     EXPECT_EQ(host_->unapplied_entries(), 0u);
     EXPECT_TRUE(waiting_.empty());
   }
@@ -77,7 +77,7 @@ public:
 private:
   void start() {
     std::vector<restored_group> from;
-    for (group_id g = 0; g < groups; ++g) {
+    for (group_id g = 0; g < group_count; ++g) {
       restored_group x{disks_[g].state(), {}};
       for (auto& e : disks_[g].tail())
         x.tail.push_back({e, places_[g][e.index]});
@@ -113,7 +113,7 @@ private:
     std::vector<std::string> bodies;
     for (auto n = 1 + rng_() % 4; n > 0; --n)
       bodies.push_back("b" + std::to_string(++bodies_));
-    auto group = static_cast<group_id>(rng_() % groups);
+    auto group = static_cast<group_id>(rng_() % group_count);
     auto request = ++requests_;
     waiting_[request] = bodies;
     host_->enqueue(test::proposal(group, request, bodies));
@@ -191,7 +191,7 @@ private:
     }
     for (const auto& who : order->origins)
       answer(*order, who);
-    host_->applied(g, applied_[g]);
+    host_->applied({g, applied_[g]});
     take();
   }
 

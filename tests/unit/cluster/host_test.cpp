@@ -38,7 +38,7 @@ protected:
       for (const auto& batch : std::exchange(writes, {}))
         x.flushed(writer.execute(batch));
       for (auto& order : std::exchange(applies, {})) {
-        x.applied(order->group, order->first + order->items.size() - 1);
+        x.applied({order->group, order->first + order->items.size() - 1});
         res.push_back(std::move(order));
       }
     }

@@ -1,0 +1,64 @@
+#include "cluster/beat_exchange.hpp"
+
+#include <cstddef>
+
+namespace jindou::cluster {
+
+namespace {
+
+constexpr unsigned alive_ticks_max = 10;
+
+/// More than leave within one lease, receipts at full speed included.
+constexpr std::size_t unanswered_beats_max = 1'024;
+
+} // namespace
+
+void beat_exchange::restart() {
+  unanswered_.clear();
+  asked_ = echoed_ = heard_ = 0;
+  echoed_at_ = long_ago;
+  alive_ticks_ = 0;
+  ask();
+}
+
+void beat_exchange::tick() {
+  if (alive_ticks_ > 0)
+    --alive_ticks_;
+}
+
+void beat_exchange::send(beat& x, std::int64_t now) {
+  x.echo = heard_;
+  x.urgent = std::exchange(asks_, false);
+  x.report = std::exchange(asks_report_, false);
+  due_ = false;
+  sent_ = x.number;
+  if (x.urgent)
+    asked_ = x.number;
+  if (unanswered_.size() == unanswered_beats_max)
+    unanswered_.pop_front();
+  unanswered_.emplace_back(x.number, now);
+}
+
+bool beat_exchange::take(const beat& x) {
+  if (x.echo > sent_ || x.echo < echoed_)
+    return false;
+  if (std::exchange(echoed_, x.echo) != x.echo)
+    alive_ticks_ = alive_ticks_max;
+  for (; !unanswered_.empty() && unanswered_.front().first <= x.echo;
+       unanswered_.pop_front())
+    echoed_at_ = unanswered_.front().second;
+  heard_ = x.number;
+  heard_wall_ = x.wall;
+  undated_ = true;
+  due_ = due_ || x.urgent;
+  return true;
+}
+
+void beat_exchange::date(moment now) {
+  if (!std::exchange(undated_, false))
+    return;
+  heard_at_ = now.steady;
+  clock_lead_ = static_cast<std::int64_t>(now.wall - heard_wall_);
+}
+
+} // namespace jindou::cluster

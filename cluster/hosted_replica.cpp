@@ -1,0 +1,131 @@
+#include "cluster/hosted_replica.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/command.hpp"
+#include "messages/little_endian.hpp"
+#include "messages/record.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+namespace {
+
+std::vector<raft::entry> entries_of(std::vector<tail_record>& tail) {
+  std::vector<raft::entry> res;
+  res.reserve(tail.size());
+  for (auto& x : tail)
+    res.push_back(std::move(x.entry));
+  return res;
+}
+
+/// Gives a message its id, the first field of its body, unless it has brought
+/// one. Returns the time in the id given, or 0.
+std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
+                       std::uint64_t now) {
+  auto body = rec.subspan(record::head_bytes);
+  if (body.size() < sizeof(message_id) || load_le<message_id>(body.data()) != 0)
+    return 0;
+  auto id = ids.next(static_cast<std::int64_t>(now));
+  store_le(body.data(), id);
+  return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
+}
+
+/// Ids may run ahead of the clock, and the next start begins above the latest
+/// `log_time`, so that follows them. Not from afar: ids of a clock that was
+/// wrong once would end the window of duplicates in every group.
+std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
+  constexpr std::uint64_t step_ms_max = 60'000;
+  return id_time > log_time + step_ms_max ? log_time
+                                          : std::max(log_time, id_time);
+}
+
+} // namespace
+
+hosted_replica::hosted_replica(const raft::config& cfg, restored_group from)
+    : core(cfg, from.state, entries_of(from.tail)), window(from.state.window) {
+  for (const auto& x : from.tail)
+    placed_.push_back({cfg.group, x.entry.index, x.pos, 1});
+}
+
+void hosted_replica::append(const mutable_block& block,
+                            std::span<const std::uint32_t> ends,
+                            id_generator& ids, std::uint64_t wall) {
+  record::head h;
+  h.group = group();
+  h.index = core.last();
+  h.term = core.term();
+  h.log_time = std::max(wall, core.log_time());
+  stamped_.clear();
+  std::size_t start = 0;
+  for (auto end : ends) {
+    auto rec = std::span{*block}.subspan(start, end - start);
+    auto built = record::peek(rec);
+    auto expired = built.kind == record::kind::noop;
+    h.kind = expired ? record::kind::noop : record::kind::command;
+    h.op = built.op;
+    h.flags = built.flags;
+    h.proposal = built.proposal;
+    h.time = built.time == 0 ? wall : built.time; // may have brought its own
+    if (h.op == static_cast<std::uint8_t>(command::op::append_message))
+      h.log_time = covering(h.log_time, stamp_id(rec, ids, wall));
+    ++h.index;
+    record::stamp(rec, h);
+    stamped_.emplace_back(block, rec.data(), rec.size());
+    start = end;
+  }
+  auto got = core.propose(core.term(), stamped_);
+  JINDOU_ASSERT(got.why == raft::refused::no);
+}
+
+void hosted_replica::await(const propose& what) {
+  auto count = static_cast<std::uint32_t>(what.ends.size());
+  origins_.push_back({what.from, what.request, core.last() + 1 - count, count});
+}
+
+void hosted_replica::abandon(host_output& out) {
+  for (const auto& who : std::exchange(origins_, {}))
+    out.fail(who.from, who.request, errc::unknown);
+}
+
+void hosted_replica::placed(const placed_run& run) {
+  while (!placed_.empty() && placed_.back().first_index >= run.first_index)
+    placed_.pop_back();
+  placed_.push_back(run);
+}
+
+position hosted_replica::position_of(raft::log_index index) {
+  while (placed_.size() > 1 && placed_[1].first_index <= index)
+    placed_.pop_front();
+  JINDOU_ASSERT(!placed_.empty());
+  const auto& run = placed_.front();
+  JINDOU_ASSERT(index - run.first_index < run.count);
+  return run.first + (index - run.first_index);
+}
+
+std::shared_ptr<apply_order> hosted_replica::order(raft::apply_range range) {
+  auto res = std::make_shared<apply_order>();
+  res->group = group();
+  res->first = range.first;
+  res->items.reserve(range.last - range.first + 1);
+  for (auto i = range.first; i <= range.last; ++i) {
+    const auto& rec = core.entry_at(i).bytes;
+    res->items.push_back({rec, position_of(i)});
+    window = window_in(rec.span()).value_or(window);
+  }
+  ordered_ = range.last;
+  while (!origins_.empty() && origins_.front().first <= range.last) {
+    auto& who = origins_.front();
+    // A node alone commits whole jobs, and a proposal is inside one job.
+    JINDOU_ASSERT(who.first >= range.first);
+    JINDOU_ASSERT(who.first + who.count - 1 <= range.last);
+    res->origins.push_back({std::move(who.from), who.request,
+                            static_cast<std::uint32_t>(who.first - range.first),
+                            who.count});
+    origins_.pop_front();
+  }
+  return res;
+}
+
+} // namespace jindou::cluster

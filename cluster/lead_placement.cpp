@@ -1,0 +1,190 @@
+#include "cluster/lead_placement.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// Longer than it takes all members to notice that one is silent.
+constexpr std::uint64_t steady_ticks = 20;
+
+/// A disk hangs. A little later the cores would step down without a successor.
+constexpr unsigned hanging_ticks = 15;
+
+constexpr std::uint64_t transfer_retry_ticks = 80;
+constexpr std::int64_t hand_over_ms = 2'000;
+
+} // namespace
+
+lead_placement::lead_placement(roster& all, const catch_up& old_entries)
+    : roster_(all), catch_up_(old_entries), groups_(all.options.groups) {
+  // nop
+}
+
+// -- requests -----------------------------------------------------------------
+
+void lead_placement::transfer(group_id group, node_id to,
+                              reply_ptr<void> done) {
+  auto refuse = [&](errc why) {
+    roster_.replicas.out().outcomes.push_back({std::move(done), why});
+  };
+  auto x = roster_.replicas.find(group);
+  if (x == nullptr)
+    return refuse(errc::not_found);
+  const auto& voters = x->core.shared().quorum().members();
+  if (std::ranges::count(voters, to, &raft::member::node) == 0)
+    return refuse(errc::invalid_argument);
+  auto p = roster_.peer_of(to);
+  if (p != nullptr ? !p->beats.alive() || p->last.unfit : unfit_)
+    return refuse(errc::unavailable);
+  wish(group, to);
+  requests_.push_back({std::move(done), group, to});
+}
+
+void lead_placement::wish(group_id group, node_id node) {
+  auto& x = groups_[group].wish;
+  x = {x.serial + 1, node};
+  for (auto& p : roster_.peers)
+    p.beats.tell();
+}
+
+void lead_placement::hand_over(reply_ptr<void> done) {
+  leaving_ = roster_.round;
+  for (auto& x : groups_)
+    x.retry = 0;
+  requests_.push_back({std::move(done)});
+}
+
+std::optional<errc> lead_placement::outcome_of(request& x) {
+  auto now = roster_.now.steady;
+  if (!x.deadline)
+    x.deadline = now + (x.to == 0 ? hand_over_ms : request_deadline_ms);
+  auto late = now >= *x.deadline;
+  if (x.to == 0) {
+    if (handed_over())
+      return errc::none;
+    late = late || std::ranges::none_of(roster_.peers, [](const auto& p) {
+             return p.beats.alive() && !p.last.unfit;
+           });
+  } else {
+    auto& of = *roster_.replicas.find(x.group);
+    if (roster_.leader_of(of) == x.to
+        && (of.core.read_index() || roster_.ready_leader(of) != nullptr))
+      return errc::none;
+    if (late && groups_[x.group].wish.node == x.to)
+      wish(x.group, 0); // it must not happen when nobody expects it any more
+  }
+  return late ? std::optional{errc::unavailable} : std::nullopt;
+}
+
+/// Others lead, and know that they must not hand anything back.
+bool lead_placement::handed_over() {
+  auto knows = [this](const peer_node& p) {
+    return !p.beats.alive() || p.beats.echoed() >= leaving_;
+  };
+  auto settled = [this](const hosted_replica* x) {
+    return x->aside || x->core.shared().sole_voter() || is_guest(*x)
+           || roster_.ready_leader(*x) != nullptr;
+  };
+  return std::ranges::all_of(roster_.peers, knows)
+         && std::ranges::all_of(roster_.replicas.all(), settled);
+}
+
+void lead_placement::abandon() {
+  for (auto& x : std::exchange(requests_, {}))
+    roster_.replicas.out().outcomes.push_back(
+      {std::move(x.done), errc::stopping});
+}
+
+// -- beats --------------------------------------------------------------------
+
+void lead_placement::heard(const peer_node& from) {
+  for (std::size_t g = 0; g < groups_.size(); ++g)
+    groups_[g].wish = std::max(groups_[g].wish, from.last.rows[g].wish);
+}
+
+void lead_placement::fill(const hosted_replica& x, group_row& row) const {
+  row.wish = groups_[x.group()].wish;
+  row.declines = declines(x);
+}
+
+bool lead_placement::declines(const hosted_replica& x) const {
+  return x.aside || is_guest(x) || catch_up_.failed(x.group());
+}
+
+// -- a turn -------------------------------------------------------------------
+
+void lead_placement::tick() {
+  ++ticks_;
+  due_ = true;
+}
+
+void lead_placement::settle() {
+  if (!std::exchange(due_, false) && requests_.empty())
+    return;
+  assess();
+  for (auto x : roster_.replicas.all())
+    if (x->core.leads())
+      place(*x);
+  std::erase_if(requests_, [this](request& x) {
+    auto outcome = outcome_of(x);
+    if (outcome)
+      roster_.replicas.out().outcomes.push_back({std::move(x.done), *outcome});
+    return outcome.has_value();
+  });
+}
+
+void lead_placement::assess() {
+  const auto& replicas = roster_.replicas;
+  auto unfit = leaving_ != 0 || replicas.store_full()
+               || replicas.writer_silence() >= hanging_ticks
+               || roster_.clock_error() != 0;
+  auto changed = std::exchange(unfit_, unfit) != unfit;
+  auto note = [this](member_place who, int hears) {
+    if (steady_[who].hears != hears)
+      steady_[who] = {hears, ticks_};
+  };
+  note(roster_.place, roster_.hears());
+  for (auto& p : roster_.peers) {
+    note(p.place, p.beats.alive() && !p.last.unfit ? p.last.hears : -1);
+    if (changed)
+      p.beats.ask();
+  }
+}
+
+contender lead_placement::contender_of(const hosted_replica& x,
+                                       const peer_node& p) const {
+  const auto& row = p.last.rows[x.group()];
+  auto since = std::max(steady_[p.place].since, steady_[roster_.place].since);
+  return {.rank = roster_.rank(p.place, x.group()),
+          .hears = p.last.hears,
+          .willing = p.beats.alive() && !p.last.unfit && !row.declines
+                     && p.last.hears >= roster_.size() / 2
+                     && row.raft.leader == x.core.leader_id(),
+          .wished = groups_[x.group()].wish.node == p.node,
+          .current = row.trusted,
+          .steady = ticks_ - since >= steady_ticks};
+}
+
+void lead_placement::place(hosted_replica& x) {
+  auto& of = groups_[x.group()];
+  if ((of.tried_in == x.core.term() && ticks_ < of.retry)
+      || (!x.aside && !x.core.read_index()))
+    return;
+  contender self{.hears = roster_.hears(),
+                 .willing = !unfit_ && !declines(x),
+                 .wished = of.wish.node == roster_.options.self};
+  std::array<contender, members_max> others;
+  for (std::size_t i = 0; i < roster_.peers.size(); ++i)
+    others[i] = contender_of(x, roster_.peers[i]);
+  auto heir = choose_successor(self, others, leaving_ != 0 || x.aside);
+  if (!heir || !x.core.transfer(roster_.peers[*heir].replicas[x.group()]))
+    return;
+  of.tried_in = x.core.term();
+  of.retry = ticks_ + transfer_retry_ticks;
+  roster_.replicas.touch(x);
+}
+
+} // namespace jindou::cluster

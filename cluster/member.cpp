@@ -1,0 +1,353 @@
+#include "cluster/member.hpp"
+
+#include "cluster/founding.hpp"
+#include "cluster/lead_choice.hpp"
+#include "cluster/snapshot.hpp"
+#include "messages/assert.hpp"
+
+#include <algorithm>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// Returns the replica that a greeting names, or 0 if it cannot be that node's.
+raft::replica_id greeted_replica(const hosted_replica& x,
+                                 const peer::link_state& link) {
+  auto id = x.group() < link.replicas.size() ? link.replicas[x.group()] : 0;
+  const auto& self = x.core.shared();
+  if (id == self.id() || id > INT64_MAX) // the store has signed numbers
+    return 0;
+  auto listed
+    = std::ranges::count(self.quorum().members(), raft::member{id, link.node});
+  return listed > 0 || self.sole_voter() || is_guest(x) ? id : 0;
+}
+
+} // namespace
+
+member::member(replica_set& replicas, const member_options& options,
+               std::vector<restored_group> groups)
+    : roster_(replicas, options),
+      readiness_(options.groups),
+      proposals_(roster_),
+      views_(roster_, readiness_),
+      catch_up_(roster_),
+      leads_(roster_, catch_up_),
+      groups_(options.groups, {{roster_.size(), roster_.place}}) {
+  options.standing->serve(false);
+  replicas.observe(*this);
+  for (auto& x : groups) {
+    JINDOU_ASSERT(x.state.group < options.groups);
+    proposals_.restore(x);
+    auto ticks = timeouts_of_rank(roster_.rank(roster_.place, x.state.group));
+    replicas.add(std::move(x), ticks, options.seed);
+  }
+}
+
+void member::abandon() {
+  proposals_.expire(INT64_MAX);
+  views_.expire(INT64_MAX, errc::stopping);
+  leads_.abandon();
+}
+
+/// A replica that is set aside goes on only to hand over its lead.
+bool member::takes_part(const hosted_replica& x) const {
+  return !x.aside
+         || (x.core.leads()
+             && groups_[x.group()].aside_ticks < raft::timeouts{}.transfer);
+}
+
+// -- what comes ---------------------------------------------------------------
+
+void member::link(const peer::link_state& state) {
+  auto p = roster_.peer_of(state.node);
+  if (p == nullptr)
+    return;
+  for (auto x : roster_.replicas.all())
+    roster_.replicas.touch(*x); // a lane may have opened
+  if (!p->stream.update(state))
+    return;
+  p->beats.restart();
+  p->blamed = false;
+  for (auto x : roster_.replicas.all()) {
+    auto& row = p->last.rows[x->group()];
+    row.raft.leader = 0;
+    row.ready = false;
+    auto& id = p->replicas[x->group()];
+    x->core.unreachable(id);
+    if (state.up)
+      id = greeted_replica(*x, state);
+  }
+}
+
+void member::receive(const peer::parcel& what) {
+  auto from = roster_.peer_of(what.node);
+  if (from == nullptr || !from->stream.link().up
+      || from->stream.link().epoch != what.epoch)
+    return;
+  auto has_entries = false;
+  for (const auto& x : what.records) {
+    from->stream.read(x);
+    has_entries = has_entries || x.lane != peer::lane::control;
+    auto kind = static_cast<raft_record>(x.kind);
+    if (kind == raft_record::proposals)
+      proposals_.receive(*from, x.body);
+    if ((kind == raft_record::beat && !on_beat(*from, x.body.span()))
+        || (kind == raft_record::messages
+            && !on_messages(*from, x.body.span())))
+      roster_.blame(*from);
+  }
+  if (has_entries && what.credit)
+    new_credit_.push_back(what.credit);
+}
+
+bool member::on_messages(const peer_node& from, byte_span bytes) {
+  auto sound = true;
+  for (le_reader in{bytes}; in.left() > 0;) {
+    group_message item;
+    if (!decode(in, item) || item.group >= groups_.size())
+      return false;
+    auto x = roster_.replicas.find(item.group);
+    if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0)
+      continue;
+    item.message.from = from.replicas[item.group];
+    item.message.to = x->core.shared().id();
+    if (x->core.plausible(item.message))
+      x->core.step(std::move(item.message));
+    else
+      sound = false;
+    roster_.replicas.touch(*x);
+  }
+  return sound;
+}
+
+bool member::on_beat(peer_node& from, byte_span bytes) {
+  if (!decode(bytes, scratch_) || scratch_.rows.size() != groups_.size()
+      || !from.beats.take(scratch_))
+    return false;
+  std::swap(from.last, scratch_);
+  from.stream.confirmed(from.last);
+  auto sound = true;
+  for (auto x : roster_.replicas.all())
+    sound = on_row(from, *x) && sound;
+  views_.heard(from);
+  leads_.heard(from);
+  return sound;
+}
+
+/// Empties a row that does not count, so that no other part sees it.
+bool member::on_row(peer_node& from, hosted_replica& x) {
+  auto& row = from.last.rows[x.group()];
+  auto id = from.replicas[x.group()];
+  auto counts = id != 0 && row.raft.term != 0 && takes_part(x);
+  if (!counts || !x.core.plausible(id, row.raft)
+      || (row.ready && row.raft.leader != id)) {
+    row = {};
+    return !counts;
+  }
+  x.core.heard(id, row.raft);
+  roster_.replicas.touch(x);
+  if (row.ready && row.raft.term == x.core.term())
+    proposals_.heard(x, from);
+  compare(from.place, {x.group(), row.applied, row.digest_index, row.digest});
+  return true;
+}
+
+// -- digests ------------------------------------------------------------------
+
+void member::applied(const applied_to& what) {
+  if (what.digest_index != 0)
+    groups_[what.group].digested = what;
+  compare(roster_.place, what);
+}
+
+void member::compare(member_place who, const applied_to& what) {
+  auto index = what.digest_index;
+  if (index == 0)
+    return;
+  auto found = groups_[what.group].digests.note(who, index, what.digest);
+  auto& alarms = roster_.replicas.out().alarms;
+  if (found.differs) {
+    ++roster_.total.digests_differing;
+    alarms.push_back({host_alarm::what::digest_differs, what.group,
+                      roster_.options.members[*found.differs], index});
+  }
+  if (auto& x = *roster_.replicas.find(what.group); found.odd && !x.aside) {
+    roster_.replicas.set_aside(x);
+    alarms.push_back({host_alarm::what::digest_odd, what.group, 0, index});
+  }
+}
+
+// -- a turn -------------------------------------------------------------------
+
+void member::tick() {
+  ticked_ = true;
+  ++ticks_;
+  for (auto x : roster_.replicas.all()) {
+    if (!takes_part(*x))
+      continue;
+    x->core.tick();
+    groups_[x->group()].aside_ticks += x->aside ? 1 : 0;
+  }
+  for (auto& p : roster_.peers) {
+    p.beats.tick();
+    if (ticks_ % 2 == 0)
+      p.beats.tell();
+  }
+  proposals_.tick();
+  catch_up_.tick();
+  leads_.tick();
+}
+
+void member::begin_flush(moment now) {
+  roster_.now = now;
+  for (auto& p : roster_.peers)
+    p.beats.date(now);
+  if (!ticked_)
+    return;
+  proposals_.expire(now.steady);
+  views_.expire(now.steady, errc::unavailable);
+  found_groups(roster_, catch_up_);
+}
+
+void member::end_flush() {
+  proposals_.route();
+  catch_up_.deliver();
+  leads_.settle();
+  views_.settle();
+  // No group is always the last when a lane has little room.
+  roster_.replicas.pump(roster_.round);
+  catch_up_.read();
+  for (auto& p : roster_.peers) {
+    if (p.stream.link().up && (p.beats.due() || p.stream.owes_receipt()))
+      send_beat(p);
+    p.stream.seal(roster_.replicas.out().send);
+  }
+  ++roster_.round;
+  return_credit();
+  if (std::exchange(ticked_, false))
+    judge();
+}
+
+/// Peers are held back by a slow disk, and by a slow applier. Not by entries
+/// that wait for their commit: that comes in the same lane.
+void member::return_credit() {
+  const auto& replicas = roster_.replicas;
+  for (auto& x : new_credit_)
+    credit_.emplace_back(replicas.queue().jobs_added(), std::move(x));
+  new_credit_.clear();
+  const auto& max = replicas.limits();
+  auto applying = [](auto x) { return x->applying() && !x->aside; };
+  if (!replicas.has_room(max.unapplied_entries_max / 2,
+                         max.unapplied_bytes_max / 2)
+      && std::ranges::any_of(replicas.all(), applying))
+    return;
+  while (!credit_.empty()
+         && credit_.front().first <= replicas.queue().jobs_durable())
+    credit_.pop_front();
+}
+
+void member::judge() {
+  auto now = roster_.now.steady;
+  for (group_id g = 0; g < groups_.size(); ++g) {
+    auto x = roster_.replicas.find(g);
+    if (x == nullptr || x->aside) {
+      readiness_.note(g, {.aside = true}, now);
+      continue;
+    }
+    auto leader = roster_.ready_leader(*x);
+    auto follows = [g](const peer_node& p) {
+      return p.beats.alive() && p.last.rows[g].raft.leader != 0;
+    };
+    readiness_.note(
+      g,
+      {.guest = is_guest(*x),
+       .sole_voter = x->core.shared().sole_voter(),
+       .has_leader = x->core.leader_id() != 0
+                     || std::ranges::any_of(roster_.peers, follows),
+       .trusted = views_.trusted(g),
+       .commit = leader != nullptr ? leader->last.rows[g].raft.commit
+                                   : x->core.shared().commit(),
+       .applied = x->core.applied_index()},
+      now);
+  }
+  readiness_.judge(now);
+  roster_.options.standing->serve(readiness_.serves());
+}
+
+// -- what leaves --------------------------------------------------------------
+
+void member::before_take(hosted_replica& x) {
+  if (!x.core.leads())
+    return;
+  for (const auto& m : x.core.shared().quorum().members())
+    if (m.id != x.core.leader_id() && roster_.peer_of(x, m.id) == nullptr)
+      x.core.credit(m.id, false); // has not greeted
+  for (const auto& p : roster_.peers) {
+    // A full disk keeps its reserve for votes, unless it is needed for a
+    // majority: then nothing is proposed, and leaders must still get ready.
+    auto spared = p.last.full && !roster_.out_of_space(x);
+    x.core.credit(p.replicas[x.group()], p.stream.open(peer::lane::append)
+                                           && !spared && takes_part(x));
+  }
+}
+
+void member::after_take(hosted_replica& x, const raft::output& got) {
+  auto& of = groups_[x.group()];
+  for (const auto& m : got.send) {
+    // The word of a commit needs no answer. Beats repeat one that was lost.
+    std::pair now{m.term, m.index};
+    if (m.kind == raft::message::what::append_ok
+        && std::exchange(of.acknowledged, now) == now)
+      continue;
+    if (auto to = roster_.peer_of(x, m.to); to != nullptr)
+      to->stream.send(x.group(), m);
+  }
+  for (const auto& need : got.fetch)
+    catch_up_.need(x, need);
+  if (x.core.leader_id() != 0 && of.led_in != x.core.term()
+      && std::exchange(of.led_in, x.core.term()) != 0)
+    ++roster_.total.leader_changes;
+}
+
+bool member::on_order(hosted_replica& x, apply_order& order) {
+  if (!x.aside)
+    proposals_.committed(order);
+  return !x.aside;
+}
+
+void member::send_beat(peer_node& to) {
+  scratch_.number = roster_.round;
+  scratch_.wall = roster_.now.wall;
+  scratch_.hears = roster_.hears();
+  scratch_.unfit = leads_.unfit();
+  scratch_.full = roster_.replicas.store_full();
+  scratch_.rows.assign(groups_.size(), {});
+  for (auto x : roster_.replicas.all()) {
+    if (!takes_part(*x))
+      continue;
+    auto& row = scratch_.rows[x->group()];
+    row.raft = x->core.beat();
+    row.applied = x->core.applied_index();
+    row.digest_index = groups_[x->group()].digested.digest_index;
+    row.digest = groups_[x->group()].digested.digest;
+    row.ready = !x->aside && x->core.read_index();
+    row.taken = row.ready ? proposals_.taken(*x, to.node) : 0;
+    views_.fill(*x, to, row);
+    leads_.fill(*x, row);
+  }
+  to.beats.send(scratch_, roster_.now.steady);
+  to.stream.send(scratch_);
+}
+
+raft_snapshot member::snapshot() const {
+  auto res = snapshot_of(roster_);
+  for (auto& x : res.groups) {
+    x.trusted = views_.trusted(x.id);
+    x.waiting = proposals_.waiting(x.id);
+  }
+  res.not_ready = readiness_.not_ready();
+  return res;
+}
+
+} // namespace jindou::cluster

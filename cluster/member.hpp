@@ -1,0 +1,103 @@
+#pragma once
+
+#include "cluster/catch_up.hpp"
+#include "cluster/digest_table.hpp"
+#include "cluster/lead_placement.hpp"
+#include "cluster/proposal_router.hpp"
+#include "cluster/readiness.hpp"
+#include "cluster/replica_set.hpp"
+#include "cluster/roster.hpp"
+#include "cluster/view_guard.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace jindou::cluster {
+
+/// What a host has only among others. Connects the cores with their peers, and
+/// runs the parts that build on them in the order of a turn.
+class member : replica_set::observer {
+public:
+  /// Adds `groups` to `replicas`.
+  member(replica_set& replicas, const member_options& options,
+         std::vector<restored_group> groups);
+
+  member(const member&) = delete;
+  member& operator=(const member&) = delete;
+
+  /// Between the two, proposals are added.
+  void begin_flush(moment now);
+  void end_flush();
+
+  proposal_router& proposals() {
+    return proposals_;
+  }
+
+  lead_placement& leads() {
+    return leads_;
+  }
+
+  // -- as in `host` -----------------------------------------------------------
+
+  void link(const peer::link_state& state);
+  void receive(const peer::parcel& what);
+  void applied(const applied_to& what);
+  void tick();
+  void abandon();
+  raft_snapshot snapshot() const;
+
+  void await(const barrier& what) {
+    views_.await(what);
+  }
+
+  void fetched(const group_fetch& asked, const result<stored_entries>& got) {
+    catch_up_.fetched(asked, got);
+  }
+
+  std::size_t ready_groups() const {
+    return readiness_.ready_groups();
+  }
+
+private:
+  struct of_group {
+    digest_table digests;
+    applied_to digested = {};
+    /// Term and index of the last `append_ok`.
+    std::pair<raft::term_t, raft::log_index> acknowledged = {};
+    raft::term_t led_in = 0; // the last term that had a leader
+    unsigned aside_ticks = 0;
+  };
+
+  void before_take(hosted_replica& x) override;
+  void after_take(hosted_replica& x, const raft::output& got) override;
+  bool on_order(hosted_replica& x, apply_order& order) override;
+
+  bool takes_part(const hosted_replica& x) const;
+  bool on_messages(const peer_node& from, byte_span bytes);
+  bool on_beat(peer_node& from, byte_span bytes);
+  bool on_row(peer_node& from, hosted_replica& x);
+  void compare(member_place who, const applied_to& what);
+  void send_beat(peer_node& to);
+  void judge();
+  void return_credit();
+
+  roster roster_;
+  readiness readiness_;
+  proposal_router proposals_;
+  view_guard views_;
+  catch_up catch_up_;
+  lead_placement leads_;
+  std::vector<of_group> groups_;
+  /// Of this turn; then each until so many jobs are durable.
+  std::vector<std::shared_ptr<const void>> new_credit_;
+  std::deque<std::pair<std::uint64_t, std::shared_ptr<const void>>> credit_;
+  beat scratch_; // kept for its memory
+  std::uint64_t ticks_ = 0;
+  bool ticked_ = false;
+};
+
+} // namespace jindou::cluster

@@ -1,0 +1,164 @@
+#include "cluster/peer_codec.hpp"
+
+#include "messages/limits.hpp"
+#include "messages/log_time.hpp"
+#include "messages/proposal_marks.hpp"
+#include "messages/record.hpp"
+
+#include <cstring>
+#include <optional>
+#include <tuple>
+#include <type_traits>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// Terms and indexes stay below, so that no sum of them wraps.
+constexpr std::uint64_t wire_count_end = std::uint64_t{1} << 62;
+
+auto beat_fields(auto& x) {
+  return std::tie(x.number, x.echo, x.wall, x.appends_read, x.requests_read,
+                  x.hears, x.urgent, x.report, x.unfit, x.full);
+}
+
+auto row_fields(auto& x) {
+  return std::tie(x.raft.term, x.raft.leader, x.raft.match, x.raft.commit,
+                  x.applied, x.digest_index, x.digest, x.wish.serial,
+                  x.wish.node, x.trusted, x.declines, x.ready, x.leased,
+                  x.taken, x.trust_ms, x.excused);
+}
+
+auto message_fields(auto& x) {
+  return std::tie(x.kind, x.term, x.index, x.hint, x.log_term, x.commit,
+                  x.granted, x.transfer);
+}
+
+template <class... Ts>
+void put_fields(byte_vector& out, std::tuple<Ts&...> fields) {
+  auto size = out.size();
+  out.resize(size + (sizeof(Ts) + ...));
+  auto put = [to = out.data() + size](const auto& x) mutable {
+    std::memcpy(to, &x, sizeof(x));
+    to += sizeof(x);
+  };
+  std::apply([&](auto&... x) { (put(x), ...); }, fields);
+}
+
+template <class... Ts>
+void take_fields(le_reader& in, std::tuple<Ts&...> fields) {
+  auto from = in.take((sizeof(Ts) + ...)).data();
+  auto take = [&]<class T>(T& x) {
+    if (std::is_same_v<T, bool> && *from > std::byte{1})
+      in.refuse();
+    else
+      std::memcpy(&x, from, sizeof(x));
+    from += sizeof(x);
+  };
+  if (in.good())
+    std::apply([&](auto&... x) { (take(x), ...); }, fields);
+}
+
+/// Shape: bytes of all u32, then of each record its bytes u32 and itself.
+void put_records(byte_vector& out, const auto& all, auto bytes_of) {
+  std::size_t size = 0;
+  for (const auto& x : all)
+    size += sizeof(std::uint32_t) + bytes_of(x).size();
+  append_le(out, static_cast<std::uint32_t>(size));
+  for (const auto& x : all) {
+    append_le(out, static_cast<std::uint32_t>(bytes_of(x).size()));
+    append_text(out, as_text(bytes_of(x)));
+  }
+}
+
+byte_span take_sized(le_reader& in) {
+  return in.take(in.number<std::uint32_t>());
+}
+
+std::optional<record::head> checked_head(byte_span rec, group_id group) {
+  auto h = record::read(rec);
+  if (!h || h->group != group || rec.size() > limits::command_bytes_max
+      || h->log_time >= log_time_end)
+    return {};
+  return *h;
+}
+
+bool take_entries(byte_span bytes, group_id group, raft::message& x) {
+  shared_bytes block{byte_vector{bytes.begin(), bytes.end()}};
+  auto term = x.log_term;
+  for (le_reader in{block.span()}; in.left() > 0;) {
+    auto rec = take_sized(in);
+    auto h = checked_head(rec, group);
+    if (!h || h->index != x.index + 1 + x.entries.size() || h->term < term
+        || h->term > x.term)
+      return false;
+    term = h->term;
+    auto end = block.size() - in.left();
+    x.entries.push_back(
+      {h->index, term, h->kind, block.window(end - rec.size(), end)});
+  }
+  return true;
+}
+
+} // namespace
+
+void encode(const beat& x, byte_vector& out) {
+  out.reserve(out.size() + sizeof(beat) + x.rows.size() * sizeof(group_row));
+  put_fields(out, beat_fields(x));
+  for (const auto& row : x.rows)
+    put_fields(out, row_fields(row));
+}
+
+bool decode(byte_span bytes, beat& x) {
+  le_reader in{bytes};
+  take_fields(in, beat_fields(x));
+  x.rows.clear();
+  while (in.good() && in.left() > 0 && x.rows.size() <= limits::slots) {
+    auto& row = x.rows.emplace_back();
+    take_fields(in, row_fields(row));
+    if ((row.raft.term | row.raft.match | row.raft.commit) >= wire_count_end)
+      return false;
+  }
+  return in.done() && x.wall <= log_time_max;
+}
+
+void encode(group_id group, const raft::message& x, byte_vector& out) {
+  append_le(out, group);
+  put_fields(out, message_fields(x));
+  put_records(out, x.entries, [](auto& e) { return e.bytes.span(); });
+}
+
+bool decode(le_reader& in, group_message& x) {
+  using what = raft::message::what;
+  auto& m = x.message = {};
+  x.group = in.number<group_id>();
+  take_fields(in, message_fields(m));
+  auto entries = take_sized(in);
+  if (!in.good() || m.kind > what::timeout_now || m.term == 0
+      || (m.term | m.index | m.hint | m.log_term | m.commit) >= wire_count_end)
+    return false;
+  return entries.empty()
+         || (m.kind == what::append && take_entries(entries, x.group, m));
+}
+
+void encode(group_id group, std::span<const byte_span> proposals,
+            byte_vector& out) {
+  append_le(out, group);
+  put_records(out, proposals, [](byte_span rec) { return rec; });
+}
+
+bool decode(le_reader& in, node_id from, group_proposals& x) {
+  x.group = in.number<group_id>();
+  x.records.clear();
+  for (le_reader all{take_sized(in)}; all.left() > 0;) {
+    auto h = checked_head(x.records.emplace_back(take_sized(all)), x.group);
+    if (!h || h->kind > record::kind::command)
+      return false;
+    auto number = proposal_number::of(h->proposal);
+    if (number.node != from || number.count == 0)
+      return false;
+  }
+  return !x.records.empty();
+}
+
+} // namespace jindou::cluster

@@ -1,0 +1,95 @@
+#include "cluster/peer_stream.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// A record of this size gets no more items: the peer can begin with it.
+constexpr std::size_t stream_record_bytes = 64 << 10;
+
+} // namespace
+
+bool peer_stream::update(const peer::link_state& state) {
+  auto lost = state.epoch != link_.epoch || state.up != link_.up;
+  if (lost)
+    *this = peer_stream{unread_max_};
+  link_ = state;
+  return lost;
+}
+
+bool peer_stream::open(peer::lane lane) const {
+  auto i = static_cast<std::size_t>(lane);
+  const auto& x = lanes_[i];
+  return link_.up && link_.open[i]
+         && x.sent + x.open.size() - x.confirmed < unread_max_;
+}
+
+void peer_stream::send(group_id group, const raft::message& x) {
+  // Also an append without entries: it would be refused if it overtook others.
+  auto appends = x.kind == raft::message::what::append;
+  encode(group, x, room_in(appends ? peer::lane::append : peer::lane::control));
+}
+
+void peer_stream::send(group_id group, std::span<const byte_span> proposals) {
+  encode(group, proposals, room_in(peer::lane::request));
+}
+
+void peer_stream::send(beat& x) {
+  x.appends_read = at(peer::lane::append).read;
+  x.requests_read = at(peer::lane::request).read;
+  untold_ = 0;
+  byte_vector bytes;
+  encode(x, bytes);
+  close(peer::lane::control);
+  records_.push_back({static_cast<std::uint8_t>(raft_record::beat),
+                      peer::lane::control, shared_bytes{std::move(bytes)}});
+}
+
+byte_vector& peer_stream::room_in(peer::lane lane) {
+  auto& x = at(lane);
+  if (x.open.size() >= stream_record_bytes)
+    close(lane);
+  x.open.reserve(std::min(x.last_size, stream_record_bytes));
+  return x.open;
+}
+
+void peer_stream::close(peer::lane lane) {
+  auto& x = at(lane);
+  if (x.open.empty())
+    return;
+  x.last_size = x.open.size();
+  x.sent += x.open.size();
+  auto kind = lane == peer::lane::request ? raft_record::proposals
+                                          : raft_record::messages;
+  records_.push_back({static_cast<std::uint8_t>(kind), lane,
+                      shared_bytes{std::exchange(x.open, {})}});
+}
+
+void peer_stream::seal(std::vector<peer::parcel>& out) {
+  close(peer::lane::control);
+  close(peer::lane::append);
+  close(peer::lane::request);
+  auto records = std::exchange(records_, {});
+  if (link_.up && !records.empty())
+    out.push_back(
+      {link_.node, link_.epoch, peer::service::raft, std::move(records)});
+}
+
+void peer_stream::read(const peer::record& x) {
+  if (x.lane != peer::lane::append && x.lane != peer::lane::request)
+    return;
+  at(x.lane).read += x.body.size();
+  untold_ += x.body.size();
+}
+
+void peer_stream::confirmed(const beat& x) {
+  auto& appends = at(peer::lane::append);
+  auto& requests = at(peer::lane::request);
+  appends.confirmed = std::min(x.appends_read, appends.sent);
+  requests.confirmed = std::min(x.requests_read, requests.sent);
+}
+
+} // namespace jindou::cluster

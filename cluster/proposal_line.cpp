@@ -1,0 +1,172 @@
+#include "cluster/proposal_line.hpp"
+
+#include "messages/mutant.hpp"
+#include "messages/record.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace jindou::cluster {
+
+namespace {
+
+std::span<std::byte> record_at(const propose& what, std::size_t i) {
+  std::size_t start = i == 0 ? 0 : what.ends[i - 1];
+  return std::span{*what.block}.subspan(start, what.ends[i] - start);
+}
+
+/// Item `at` of `order` is record `i` of `what`.
+void name_origin(const propose& what, std::uint32_t i, apply_order& order,
+                 std::uint32_t at) {
+  auto behind = static_cast<std::uint32_t>(what.ends.size() - i - 1);
+  auto& all = order.origins;
+  if (i == 0 || all.empty() || all.back().first + all.back().count != at)
+    all.push_back({what.from, what.request, at, 0, i, 0});
+  ++all.back().count;
+  all.back().behind = behind;
+}
+
+} // namespace
+
+proposal_line::proposal_line(node_id node, std::uint64_t boot, unsigned stall)
+    : last_(proposal_number::of(proposal_number{node, boot, 0}.packed())),
+      stall_(stall) {
+  JINDOU_MUTANT_POINT("number-without-boot", last_.boot = 0);
+}
+
+void proposal_line::add(propose_ptr what, std::int64_t deadline) {
+  auto first = last_.count + 1;
+  number(*what, first, record::kind::command);
+  last_.count += what->ends.size();
+  bytes_ += what->block->size();
+  items_.push_back({std::move(what), first, deadline});
+}
+
+void proposal_line::number(propose& what, std::uint64_t first,
+                           record::kind kind) const {
+  for (std::size_t i = 0; i < what.ends.size(); ++i) {
+    auto rec = record_at(what, i);
+    auto h = record::peek(rec);
+    h.group = what.group;
+    h.kind = kind;
+    h.proposal = proposal_number{last_.node, last_.boot, first + i}.packed();
+    record::stamp(rec, h);
+  }
+}
+
+std::shared_ptr<const propose> proposal_line::expire(std::int64_t now) {
+  if (!awaited() || items_[expired_].deadline > now)
+    return nullptr;
+  auto& x = items_[expired_++];
+  auto noops = std::make_shared<propose>();
+  noops->group = x.what->group;
+  noops->ends.resize(x.what->ends.size());
+  std::uint32_t size = 0;
+  for (auto& end : noops->ends)
+    end = size += record::head_bytes;
+  noops->block = std::make_shared<byte_vector>(size);
+  number(*noops, x.first, record::kind::noop);
+  bytes_ -= x.what->block->size() - size;
+  return std::exchange(x.what, std::move(noops));
+}
+
+// -- the way to the leader ----------------------------------------------------
+
+void proposal_line::aim(route to) {
+  if (std::exchange(route_, to) == to)
+    return;
+  sent_ = taken_ = committed_;
+  stalled_ = 0;
+}
+
+void proposal_line::peek(std::size_t entries_max, std::size_t bytes_max,
+                         std::vector<byte_span>& out) const {
+  JINDOU_MUTANT_POINT("resend-first-only",
+                      entries_max = sent_ < furthest_ ? 1 : entries_max);
+  out.clear();
+  auto next = sent_ + 1;
+  auto x = std::partition_point(items_.begin(), items_.end(), [&](auto& y) {
+    return y.first + y.what->ends.size() <= next;
+  });
+  for (std::size_t bytes = 0; x != items_.end();) {
+    auto rec = record_at(*x->what, next - x->first);
+    bytes += rec.size();
+    if (!out.empty() && (out.size() >= entries_max || bytes > bytes_max))
+      return;
+    out.emplace_back(rec);
+    if (++next == x->first + x->what->ends.size())
+      ++x;
+  }
+}
+
+void proposal_line::sent(std::size_t count) {
+  sent_ += count;
+  JINDOU_MUTANT_POINT("resend-first-only", {
+    if (sent_ < furthest_)
+      taken_ = sent_ = furthest_;
+  });
+  furthest_ = std::max(furthest_, sent_);
+}
+
+void proposal_line::taken(std::uint64_t number) {
+  auto x = proposal_number::of(number);
+  auto count = x.boot == last_.boot ? std::min(x.count, furthest_) : 0;
+  if (count > taken_) {
+    taken_ = count;
+    sent_ = std::max(sent_, count);
+    stalled_ = 0;
+  } else if (stalled_ >= stall_) {
+    sent_ = taken_;
+    stalled_ = 0;
+  }
+}
+
+void proposal_line::tick() {
+  stalled_ = sent_ > taken_ ? std::min(stalled_ + 1, stall_) : 0;
+}
+
+void keep_next(proposal_marks& appended, std::vector<byte_span>& records) {
+  std::erase_if(records, [&](byte_span rec) {
+    auto number = record::peek(rec).proposal;
+    JINDOU_MUTANT_POINT("repeats-appended", {
+      auto mark = appended.of(proposal_number::of(number).node).packed();
+      number = std::max(number, mark + 1);
+    });
+    return !appended.take(number);
+  });
+}
+
+// -- the way back -------------------------------------------------------------
+
+std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
+                                                     apply_order& order,
+                                                     std::uint32_t at) {
+  auto next = proposal_number{last_.node, last_.boot, committed_ + 1}.packed();
+  JINDOU_MUTANT_POINT("known-by-index", number = next); // what has its place
+  if (number != next || committed_ == furthest_)
+    return {};
+  if (++committed_ > taken_)
+    taken(number);
+  const auto& x = items_.front();
+  auto i = static_cast<std::uint32_t>(committed_ - x.first);
+  if (!overdue())
+    name_origin(*x.what, i, order, at);
+  if (i + 1 < x.what->ends.size())
+    return {};
+  auto deadline = x.deadline;
+  bytes_ -= x.what->block->size();
+  items_.pop_front();
+  if (!overdue())
+    return deadline;
+  --expired_;
+  return {};
+}
+
+bool proposal_line::usurped_by(std::uint64_t number) const {
+  return proposal_number::of(number).node == last_.node
+         && number
+              > proposal_number{last_.node, last_.boot, furthest_}.packed();
+}
+
+} // namespace jindou::cluster

@@ -1,0 +1,223 @@
+#include "cluster/proposal_router.hpp"
+
+#include "messages/command.hpp"
+#include "messages/little_endian.hpp"
+#include "messages/mutant.hpp"
+#include "messages/record.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <variant>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// Returns the id that a leader has given to this entry, or 0.
+message_id given_id(byte_span rec) {
+  auto body = record::body_of(rec);
+  if (record::peek(rec).op
+        != static_cast<std::uint8_t>(command::op::append_message)
+      || body.size() < sizeof(message_id))
+    return 0;
+  auto decoded = command::decode(rec);
+  auto x = decoded ? std::get_if<command::append_message>(&*decoded) : nullptr;
+  if (x != nullptr && (x->flags & command::append_flags::moved) != 0)
+    return 0;
+  return load_le<message_id>(body.data());
+}
+
+/// Has the ids to come lie more than `margin_ms` above `id`.
+void pass_id(id_generator& ids, message_id id, std::int64_t margin_ms) {
+  if (id != 0)
+    ids.next(id_generator::milliseconds_of(id) + margin_ms + 1);
+}
+
+} // namespace
+
+proposal_router::proposal_router(roster& all)
+    : roster_(all),
+      groups_(all.options.groups, {{all.options.self, all.options.boot}}) {
+  // nop
+}
+
+void proposal_router::restore(const restored_group& from) {
+  auto& x = groups_[from.state.group];
+  x.committed = from.state.marks;
+  x.last_id = from.state.last_id;
+  // Others may have committed ids of this node that its own disk never got.
+  constexpr std::int64_t unwritten_ms = 1'000;
+  auto highest = x.last_id;
+  for (const auto& t : from.tail)
+    highest = std::max(highest, given_id(t.entry.bytes.span()));
+  pass_id(roster_.replicas.ids(), highest, unwritten_ms);
+}
+
+// -- the own lines ------------------------------------------------------------
+
+errc proposal_router::add(const propose_ptr& what) {
+  if (what->group >= groups_.size())
+    return errc::not_leader;
+  auto& x = groups_[what->group];
+  auto to = roster_.replicas.find(what->group);
+  if (to == nullptr || to->aside || x.line.overdue()
+      || roster_.replicas.store_full() || roster_.out_of_space(*to))
+    return errc::unavailable;
+  const auto& max = roster_.replicas.limits();
+  auto bytes = what->block->size();
+  if (x.line.bytes() + bytes > max.line_bytes_max
+      || entries_ + what->ends.size() > max.unapplied_entries_max
+      || bytes_ + bytes > max.unapplied_bytes_max)
+    return errc::busy;
+  x.line.add(what, roster_.now.steady + request_deadline_ms);
+  count(x);
+  return errc::none;
+}
+
+void proposal_router::count(of_group& x) {
+  entries_ += x.line.entries() - std::exchange(x.entries, x.line.entries());
+  bytes_ += x.line.bytes() - std::exchange(x.bytes, x.line.bytes());
+}
+
+void proposal_router::heard(const hosted_replica& x, const peer_node& leader) {
+  auto& line = groups_[x.group()].line;
+  line.aim({x.core.term(), leader.stream.link().epoch});
+  line.taken(leader.last.rows[x.group()].taken);
+}
+
+void proposal_router::tick() {
+  for (auto& x : groups_)
+    x.line.tick();
+}
+
+void proposal_router::expire(std::int64_t now) {
+  if (entries_ == 0)
+    return;
+  auto why = errc::unknown;
+  JINDOU_MUTANT_POINT("refused-with-number", why = errc::unavailable);
+  for (auto of : roster_.replicas.all()) {
+    auto& x = groups_[of->group()];
+    while (auto late = x.line.expire(of->aside ? INT64_MAX : now)) {
+      roster_.replicas.out().fail(late->from, late->request, why);
+      ++roster_.total.proposals_expired;
+    }
+    count(x);
+  }
+}
+
+bool proposal_router::awaited() const {
+  return std::ranges::any_of(groups_, [](auto& x) { return x.line.awaited(); });
+}
+
+void proposal_router::committed(apply_order& order) {
+  auto& x = groups_[order.group];
+  for (std::uint32_t i = 0; i < order.items.size(); ++i) {
+    auto number = record::peek(order.items[i].record.span()).proposal;
+    if (number == 0 || !x.committed.take(number))
+      continue;
+    if (auto deadline = x.line.committed(number, order, i)) {
+      ++roster_.total.commits;
+      roster_.total.commit_ms += static_cast<std::uint64_t>(
+        roster_.now.steady + request_deadline_ms - *deadline);
+    } else if (x.line.usurped_by(number) && !std::exchange(usurped_, true)) {
+      roster_.replicas.out().alarms.push_back(
+        {host_alarm::what::boot_behind, order.group, roster_.options.self,
+         proposal_number::of(number).boot});
+    }
+  }
+  count(x);
+  message_id last = 0; // they rise along the log
+  for (auto i = order.items.size(); i > 0 && last == 0; --i)
+    last = given_id(order.items[i - 1].record.span());
+  x.last_id = std::max(x.last_id, last);
+}
+
+// -- the way into the log -----------------------------------------------------
+
+void proposal_router::route() {
+  for (const auto& [from, body] : received_) {
+    for (le_reader in{body.span()}; in.left() > 0;) {
+      if (!decode(in, from->node, scratch_)) {
+        roster_.blame(*from);
+        break;
+      }
+      // What is not appended comes again: its line sees that in the beats.
+      if (auto to = roster_.replicas.find(scratch_.group); to != nullptr)
+        append(*to, scratch_.records);
+    }
+  }
+  received_.clear();
+  if (entries_ == 0)
+    return;
+  const auto& all = roster_.replicas.all();
+  ++turn_; // no group is always the last when room is short
+  for (std::size_t i = 0; i < all.size(); ++i)
+    route(*all[(turn_ + i) % all.size()]);
+}
+
+void proposal_router::route(hosted_replica& x) {
+  auto& line = groups_[x.group()].line;
+  if (line.entries() == 0 || x.aside)
+    return;
+  if (x.core.leads())
+    line.aim({x.core.term(), 0});
+  const auto& max = roster_.replicas.limits();
+  while (line.has_unsent()) {
+    auto leader = roster_.ready_leader(x);
+    if (leader != nullptr
+          ? !leader->stream.open(peer::lane::request)
+          : x.core.admits(x.core.term(), 0) != raft::refused::no)
+      return;
+    line.peek(max.round_entries_max, max.round_bytes_max, scratch_.records);
+    auto count = scratch_.records.size();
+    if (leader != nullptr)
+      leader->stream.send(x.group(), scratch_.records);
+    else if (!append(x, scratch_.records))
+      return;
+    line.sent(count);
+  }
+}
+
+/// Returns false if this node cannot append now. Stamps a copy: a line keeps
+/// its records as they are for the next leader.
+bool proposal_router::append(hosted_replica& to,
+                             std::vector<byte_span>& records) {
+  std::size_t bytes = 0;
+  for (auto rec : records)
+    bytes += rec.size();
+  auto& replicas = roster_.replicas;
+  if (to.aside || to.core.admits(to.core.term(), bytes) != raft::refused::no
+      || replicas.store_full() || !replicas.has_room(0, 0))
+    return false;
+  keep_next(appended(to), records);
+  if (records.empty())
+    return true;
+  auto block = std::make_shared<byte_vector>();
+  block->reserve(bytes);
+  ends_.clear();
+  for (auto rec : records) {
+    append_text(*block, as_text(rec));
+    ends_.push_back(static_cast<std::uint32_t>(block->size()));
+  }
+  auto wall = roster_.now.wall;
+  replicas.append(to, block, ends_,
+                  wall - std::min(wall, roster_.clock_error()));
+  return true;
+}
+
+/// A ready leader has seen all of its log committed, but what it appends
+/// itself.
+proposal_marks& proposal_router::appended(const hosted_replica& x) {
+  auto& of = groups_[x.group()];
+  if (std::exchange(of.led, x.core.term()) != x.core.term()) {
+    of.appended = of.committed;
+    pass_id(roster_.replicas.ids(), of.last_id, 0);
+  }
+  return of.appended;
+}
+
+std::uint64_t proposal_router::taken(const hosted_replica& x, node_id node) {
+  return appended(x).of(node).packed();
+}
+
+} // namespace jindou::cluster

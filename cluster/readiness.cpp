@@ -1,0 +1,86 @@
+#include "cluster/readiness.hpp"
+
+#include "cluster/host_options.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// Longer than an election: when one node dies, a balancer must not hear from
+/// all others that they are not ready.
+constexpr std::int64_t unready_after_ms = 2'000;
+
+} // namespace
+
+void readiness::note(group_id group, const sample& x, std::int64_t now) {
+  auto& of = groups_[group];
+  of.last = x;
+  if (x.trusted)
+    of.trusted_at = now;
+  if (x.applied >= of.named) {
+    of.named = x.commit;
+    of.named_at = now;
+    of.behind = of.behind && !x.trusted && x.applied < x.commit;
+  } else if (now - of.named_at >= request_deadline_ms) {
+    of.behind = true;
+  }
+}
+
+void readiness::judge(std::int64_t now) {
+  now_ = now;
+  if (started_at_ == long_ago)
+    started_at_ = now;
+  std::size_t trusted = 0;
+  auto alone = true; // then there is no other node for clients to go to
+  auto hindered = false;
+  ready_ = 0;
+  for (const auto& x : groups_) {
+    trusted += x.last.trusted ? 1 : 0;
+    ready_ += lack_of(x) == lack::none ? 1U : 0U;
+    alone = alone && (x.last.sole_voter || x.last.aside);
+    hindered = hindered || x.last.aside || x.last.guest || x.behind;
+  }
+  if (trusted > groups_.size() / 2)
+    mostly_trusted_at_ = now;
+  serves_ = alone ? trusted > 0
+                  : !hindered && now - mostly_trusted_at_ < request_deadline_ms;
+}
+
+readiness::lack readiness::lack_of(const of_group& x) const {
+  if (x.last.aside)
+    return lack::aside;
+  if (x.last.guest)
+    return lack::guest;
+  if (!x.behind && now_ - x.trusted_at < unready_after_ms)
+    return lack::none;
+  return x.last.has_leader ? lack::entries : lack::leader;
+}
+
+bool readiness::given_up(group_id group) const {
+  const auto& x = groups_[group];
+  auto waited = now_ - std::max(x.trusted_at, started_at_);
+  return serves_
+         && (x.last.aside
+             || (!x.last.has_leader && waited >= request_deadline_ms));
+}
+
+std::string readiness::not_ready() const {
+  std::string res;
+  for (auto [what, words] : {std::pair{lack::aside, "set aside"},
+                             {lack::guest, "not yet a member"},
+                             {lack::leader, "no leader"},
+                             {lack::entries, "catching up"}}) {
+    auto count = std::ranges::count(
+      groups_, what, [this](const of_group& x) { return lack_of(x); });
+    if (count > 0)
+      res += std::string{res.empty() ? "" : ", "} + words + " in "
+             + std::to_string(count) + " of " + std::to_string(groups_.size())
+             + " groups";
+  }
+  return res.empty() && !serves_ ? "no steady contact with the leaders" : res;
+}
+
+} // namespace jindou::cluster

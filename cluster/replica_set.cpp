@@ -1,0 +1,171 @@
+#include "cluster/replica_set.hpp"
+
+#include "messages/assert.hpp"
+#include "messages/mutant.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+replica_set::replica_set(const host_limits& limits,
+                         std::shared_ptr<id_generator> ids, bool with_peers)
+    : limits_(limits), ids_(std::move(ids)), queue_(limits.flush, with_peers) {
+  // nop
+}
+
+hosted_replica& replica_set::add(restored_group from, raft::timeouts ticks,
+                                 std::uint64_t seed) {
+  auto group = from.state.group;
+  JINDOU_ASSERT(find(group) == nullptr);
+  raft::config cfg{group, from.state.self, limits_.core, ticks, seed};
+  if (slots_.size() <= group)
+    slots_.resize(group + 1);
+  auto& x = slots_[group].replica;
+  x = std::make_unique<hosted_replica>(cfg, std::move(from));
+  all_.push_back(x.get());
+  touch(*x);
+  return *x;
+}
+
+void replica_set::append(hosted_replica& to, const mutable_block& block,
+                         std::span<const std::uint32_t> ends,
+                         std::uint64_t wall) {
+  const auto& jobs = to.core.shared().jobs();
+  if (jobs.open_entries() + ends.size() > limits_.round_entries_max
+      || jobs.open_bytes() + block->size() > limits_.round_bytes_max)
+    drain(to);
+  to.append(block, ends, *ids_, wall);
+  touch(to);
+}
+
+/// Unsigned arithmetic: the difference may be negative. What is set aside holds
+/// back nobody.
+void replica_set::touch(hosted_replica& x) {
+  auto& counted = slots_[x.group()];
+  auto entries = x.aside ? 0 : x.core.last() - x.core.applied_index();
+  auto bytes = x.aside ? 0 : x.core.unapplied_bytes();
+  unapplied_entries_ += entries - std::exchange(counted.entries, entries);
+  unapplied_bytes_ += bytes - std::exchange(counted.bytes, bytes);
+  if (!std::exchange(counted.touched, true))
+    touched_.push_back(&x);
+}
+
+void replica_set::pump(std::size_t first) {
+  for (std::size_t i = 0; i < touched_.size(); ++i) {
+    auto& x = *touched_[(first + i) % touched_.size()];
+    drain(x);
+    slots_[x.group()].touched = false;
+  }
+  touched_.clear();
+  while (auto batch = queue_.next())
+    out_.write.push_back(std::move(*batch));
+}
+
+void replica_set::drain(hosted_replica& x) {
+  if (observer_ != nullptr)
+    observer_->before_take(x);
+  auto got = x.core.take();
+  if (observer_ != nullptr)
+    observer_->after_take(x, got);
+  for (auto& job : got.persist)
+    queue_.add(std::move(job));
+  if (got.apply.first != 0) {
+    auto order = x.order(got.apply);
+    if (observer_ == nullptr || observer_->on_order(x, *order))
+      out_.apply.push_back(std::move(order));
+  }
+  for (const auto& e : got.events)
+    out_.events.push_back({x.group(), e});
+}
+
+// -- the writer ---------------------------------------------------------------
+
+void replica_set::flushed(const flush_result& result) {
+  writer_silence_ = 0;
+  if (result.error != errc::none) {
+    ticks_to_retry_ = limits_.retry_ticks;
+    queue_.failed();
+    return;
+  }
+  for (const auto& x : result.finished)
+    if (x.group < slots_.size())
+      slots_[x.group].finished = std::max(slots_[x.group].finished, x.job);
+  for (const auto& run : result.placed) {
+    auto to = find(run.group);
+    JINDOU_ASSERT(to != nullptr);
+    to->placed(run);
+  }
+  for (const auto& x : queue_.succeeded()) {
+    auto to = find(x.job.group);
+    JINDOU_ASSERT(x.job.job <= slots_[x.job.group].finished);
+    JINDOU_ASSERT(x.job.job == to->core.persisted_job() + 1); // in order
+    to->core.persisted(x.job.job);
+    touch(*to);
+  }
+  if (queue_.full())
+    hand_over_again(); // one was accepted: try the next at once
+}
+
+void replica_set::hand_over_again() {
+  auto notes = queue_.again();
+  if (!notes)
+    return;
+  log_batch batch;
+  for (auto& [job, first, count] : *notes) {
+    JINDOU_MUTANT_POINT("flush-again-without-cut", job.cut_from.reset();
+                        job.append.clear());
+    for (auto i = job.append.size(); i < count; ++i)
+      job.append.push_back(find(job.group)->core.entry_at(first + i));
+    for (const auto& x : job.append)
+      batch.bytes += x.bytes.size();
+    batch.entries += count;
+    batch.jobs.push_back(std::move(job));
+  }
+  out_.write.push_back(std::move(batch));
+}
+
+void replica_set::tick() {
+  for (auto x : all_)
+    touch(*x);
+  if (queue_.in_flight() > 0) {
+    ++writer_silence_;
+  } else if (queue_.full() && ticks_to_retry_-- == 0) {
+    ticks_to_retry_ = limits_.retry_ticks;
+    hand_over_again();
+  }
+}
+
+// -- the applier --------------------------------------------------------------
+
+void replica_set::applied(group_id group, raft::log_index index) {
+  auto x = find(group);
+  JINDOU_ASSERT(x != nullptr);
+  x->core.applied(index);
+  if (slots_[group].led != x->core.term() && !x->aside && x->core.read_index())
+    begin_lead(*x);
+  touch(*x);
+}
+
+/// The window is dated as the no-op in front of it, and like that one is
+/// written also when the disk is nearly full.
+void replica_set::begin_lead(hosted_replica& x) {
+  if (std::exchange(slots_[x.group()].led, x.core.term()) == 0)
+    ++led_;
+  if (!limits_.window || *limits_.window == x.window)
+    return;
+  auto block = std::make_shared<byte_vector>(record_of(*limits_.window));
+  auto end = static_cast<std::uint32_t>(block->size());
+  x.append(block, {&end, 1}, *ids_, x.core.log_time());
+}
+
+void replica_set::set_aside(hosted_replica& x) {
+  if (std::exchange(x.aside, true))
+    return;
+  ++aside_;
+  if (slots_[x.group()].led != 0)
+    --led_;
+  touch(x); // nobody will apply what it holds
+}
+
+} // namespace jindou::cluster

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "cluster/replica_set.hpp"
+#include "cluster/roster.hpp"
+#include "messages/raft_snapshot.hpp"
+
+namespace jindou::cluster {
+
+/// Returns what the cores show: all there is to say of a node alone.
+raft_snapshot snapshot_of(const replica_set& replicas);
+
+/// Returns that, with leaders, peers and totals.
+raft_snapshot snapshot_of(const roster& all);
+
+} // namespace jindou::cluster

@@ -1,0 +1,118 @@
+#include "cluster/trust.hpp"
+
+#include "messages/mutant.hpp"
+
+#include <algorithm>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// As many regular beats as come within one lease.
+constexpr std::size_t pending_grants_max = 8;
+
+} // namespace
+
+trust::trust(std::size_t members, member_place self, trust_times times)
+    : times_(times), self_(self), members_(members) {
+  JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.lease);
+}
+
+// -- of a leader --------------------------------------------------------------
+
+void trust::lead(raft::term_t term, std::int64_t now) {
+  if (std::exchange(term_, term) == term)
+    return;
+  JINDOU_MUTANT_POINT("wait-not-from-votes", now = long_ago);
+  for (auto& x : members_)
+    x = {.applied = x.applied, .in_force = x.in_force, .trusted = now};
+}
+
+void trust::answered(member_place from, std::int64_t sent) {
+  members_[from].answered = std::max(members_[from].answered, sent);
+}
+
+std::int64_t trust::lease() const {
+  auto sent = long_ago;
+  for (const auto& x : members_) {
+    std::size_t agreeing = 1; // the leader
+    for (const auto& y : members_)
+      agreeing += y.answered >= x.answered ? 1 : 0;
+    if (agreeing > members_.size() / 2)
+      sent = std::max(sent, x.answered);
+  }
+  return sent + times_.lease;
+}
+
+void trust::renew(raft::log_index commit, std::int64_t now) {
+  until_ = std::max(until_, lease());
+  excuse(untrusted(now), commit);
+}
+
+grant trust::give(member_place to, raft::log_index commit, std::int64_t heard,
+                  std::int64_t now) {
+  JINDOU_MUTANT_POINT("trust-unanswered", answered(to, now));
+  auto& x = members_[to];
+  if (x.applied >= x.owed) {
+    x.owed = commit;
+    x.owed_since = now;
+  }
+  auto lags = now - x.owed_since > times_.lag;
+  grant res{term_, commit, lags ? 0 : std::max<std::int64_t>(lease() - now, 0),
+            untrusted(now)};
+  if (res.ms > 0)
+    x.trusted = std::max(x.trusted, heard);
+  return res;
+}
+
+std::uint8_t trust::untrusted(std::int64_t now) const {
+  unsigned res = 0;
+  for (std::size_t i = 0; i < members_.size(); ++i)
+    if (i != self_ && now - members_[i].trusted >= times_.silence)
+      res |= 1U << i;
+  return static_cast<std::uint8_t>(res);
+}
+
+// -- of everybody -------------------------------------------------------------
+
+void trust::take(const grant& x, raft::term_t term, std::int64_t sent) {
+  // Before a restart this node may have reported more than that leader knows.
+  JINDOU_MUTANT_POINT("trust-of-old-term", term = x.term);
+  if (x.term < term)
+    return;
+  excuse(x.excused, x.commit);
+  if (x.ms <= 0)
+    return;
+  if (pending_.size() == pending_grants_max)
+    pending_.pop_back();
+  pending_.emplace_back(x.commit, sent + std::min(x.ms, times_.lease));
+  JINDOU_MUTANT_POINT("trust-before-applied", pending_.back().first = 0);
+  applied(self_, members_[self_].applied);
+}
+
+void trust::applied(member_place who, raft::log_index index) {
+  members_[who].applied = index;
+  members_[who].in_force = std::max(members_[who].in_force, index);
+  if (who != self_)
+    return;
+  for (auto [needed, until] : pending_)
+    if (needed <= index)
+      until_ = std::max(until_, until);
+  std::erase_if(pending_, [index](auto x) { return x.first <= index; });
+}
+
+void trust::excuse(std::uint8_t who, raft::log_index index) {
+  for (std::size_t i = 0; i < members_.size(); ++i)
+    if ((who >> i & 1) != 0)
+      members_[i].in_force = std::max(members_[i].in_force, index);
+}
+
+raft::log_index trust::in_force() const {
+  auto res = members_[self_].applied;
+  JINDOU_MUTANT_POINT("in-force-when-committed", return res);
+  for (const auto& x : members_)
+    res = std::min(res, x.in_force);
+  return res;
+}
+
+} // namespace jindou::cluster

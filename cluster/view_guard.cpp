@@ -1,0 +1,179 @@
+#include "cluster/view_guard.hpp"
+
+#include "messages/mutant.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster {
+
+view_guard::view_guard(roster& all, readiness& ready)
+    : roster_(all),
+      readiness_(ready),
+      groups_(all.options.groups, {{all.size(), all.place}}),
+      barriers_(all.options.groups) {
+  for (group_id g = 0; g < groups_.size(); ++g)
+    all.options.standing->publish(g, long_ago, false);
+}
+
+// -- beats --------------------------------------------------------------------
+
+void view_guard::heard(const peer_node& from) {
+  if (from.last.report)
+    reports_[from.place].asked = true;
+  for (auto x : roster_.replicas.all()) {
+    const auto& row = from.last.rows[x->group()];
+    auto& of = groups_[x->group()];
+    auto sent = from.beats.echoed_at();
+    of.trust.applied(from.place, row.applied);
+    if (x->core.leads() && row.raft.term == x->core.term()
+        && row.raft.leader == x->core.leader_id())
+      of.trust.answered(from.place, sent);
+    if (!row.ready)
+      continue;
+    JINDOU_MUTANT_POINT("trust-from-receipt", sent = roster_.now.steady);
+    of.trust.take({row.raft.term, row.raft.commit, row.trust_ms, row.excused},
+                  x->core.term(), sent);
+    if (row.leased && from.last.echo > of.progress.round) {
+      of.progress.round = from.last.echo;
+      of.progress.commit = row.raft.commit;
+    }
+  }
+}
+
+void view_guard::fill(const hosted_replica& x, const peer_node& to,
+                      group_row& row) {
+  row.trusted = trusted(x.group());
+  if (!row.ready)
+    return;
+  auto& of = groups_[x.group()];
+  auto now = roster_.now.steady;
+  // Guests take no clients, so they need no trust and nobody waits for them.
+  auto alone = x.core.shared().sole_voter();
+  row.leased = alone || now < of.trust.lease();
+  if (alone)
+    return;
+  // One that has set its replica aside would only be waited for.
+  auto takes_part = to.last.rows[x.group()].raft.term != 0;
+  auto given = of.trust.give(to.place, row.raft.commit,
+                             takes_part ? to.beats.heard_at() : long_ago, now);
+  row.trust_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
+  row.excused = given.excused;
+}
+
+void view_guard::send_report(peer_node& to) {
+  auto& [owed, asked] = reports_[to.place];
+  if (owed.empty() && !asked)
+    return;
+  if (owed.empty()) {
+    asked = false;
+    owed.resize(groups_.size());
+    std::ranges::transform(to.last.rows, owed.begin(), &group_row::applied);
+  }
+  for (; !owed.empty(); owed.pop_back()) {
+    auto x = roster_.replicas.find(static_cast<group_id>(owed.size() - 1));
+    if (x != nullptr && !x->aside && x->core.applied_index() < owed.back())
+      return;
+  }
+  to.beats.tell();
+}
+
+// -- a turn -------------------------------------------------------------------
+
+void view_guard::settle() {
+  for (auto& x : asked_)
+    admit(x);
+  asked_.clear();
+  for (auto x : roster_.replicas.touched())
+    settle(*x);
+  for (auto& p : roster_.peers)
+    send_report(p);
+  answer();
+}
+
+void view_guard::settle(const hosted_replica& x) {
+  auto& of = groups_[x.group()];
+  of.trust.applied(roster_.place, x.core.applied_index());
+  if (x.core.leads())
+    of.trust.lead(x.core.term(), roster_.now.steady);
+  auto commit = x.aside ? std::nullopt : x.core.read_index();
+  if (commit)
+    lead(x, *commit);
+  else
+    of.leased = false;
+  auto until = x.aside ? long_ago : of.trust.until();
+  if (commit && x.core.shared().sole_voter())
+    until = standing::for_ever;
+  if (until != of.until || commit.has_value() != of.leads) {
+    of.until = until;
+    of.leads = commit.has_value();
+    roster_.options.standing->publish(x.group(), until, of.leads);
+  }
+  if (!barriers_.empty() && !x.aside)
+    advance_barriers(x);
+}
+
+void view_guard::lead(const hosted_replica& x, raft::log_index commit) {
+  auto& of = groups_[x.group()];
+  auto now = roster_.now.steady;
+  of.trust.renew(commit, now);
+  auto leased = x.core.shared().sole_voter() || now < of.trust.lease();
+  // Lines wait for a ready leader, barriers for one that has a lease.
+  if (!of.leads || (leased && !of.leased))
+    for (auto& p : roster_.peers)
+      p.beats.ask();
+  of.leased = leased;
+}
+
+// -- barriers -----------------------------------------------------------------
+
+void view_guard::admit(barrier& what) {
+  auto& replicas = roster_.replicas;
+  if (what.groups.empty())
+    for (group_id g = 0; g < groups_.size(); ++g)
+      if (!readiness_.given_up(g))
+        what.groups.push_back(g);
+  auto usable = [&](group_id g) {
+    return replicas.find(g) != nullptr && !replicas.find(g)->aside;
+  };
+  if (what.groups.empty() || !std::ranges::all_of(what.groups, usable)) {
+    replicas.out().outcomes.push_back({what.answer, errc::unavailable});
+    return;
+  }
+  for (auto g : what.groups)
+    replicas.touch(*replicas.find(g));
+  barriers_.add(what.groups, what.in_force, std::move(what.answer),
+                roster_.round, roster_.now.steady + request_deadline_ms);
+}
+
+void view_guard::advance_barriers(const hosted_replica& x) {
+  auto& of = groups_[x.group()];
+  auto now = of.progress;
+  if (of.leased)
+    now = {roster_.round, x.core.shared().commit()};
+  now.applied = x.core.applied_index();
+  now.in_force
+    = x.core.shared().sole_voter() ? now.applied : of.trust.in_force();
+  if (barriers_.advance(x.group(), now))
+    for (auto& p : roster_.peers)
+      p.beats.ask_for_report();
+  if (!barriers_.asks(x.group(), roster_.round))
+    return;
+  // Without such a leader the regular beats ask.
+  if (auto leader = roster_.ready_leader(x); leader != nullptr)
+    leader->beats.ask();
+}
+
+void view_guard::expire(std::int64_t now, errc why) {
+  for (auto& x : std::exchange(asked_, {}))
+    admit(x);
+  roster_.total.barriers_expired += barriers_.expire(now, why);
+  answer();
+}
+
+void view_guard::answer() {
+  for (auto& [to, error] : barriers_.take())
+    roster_.replicas.out().outcomes.push_back({std::move(to), error});
+}
+
+} // namespace jindou::cluster

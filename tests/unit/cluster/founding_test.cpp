@@ -1,0 +1,150 @@
+#include "tests/unit/cluster/member_world.hpp"
+
+#include <gtest/gtest.h>
+
+#include <cstddef>
+
+namespace jindou::cluster {
+
+namespace {
+
+/// A founder that has served alone, and keeps no old entry in memory.
+class founding_test : public ::testing::Test {
+protected:
+  static host_limits without_cache() {
+    host_limits res;
+    res.core.cache_bytes_max = 0;
+    return res;
+  }
+
+  founding_test() {
+    world.start(1);
+    world.propose(1, 1, {"a", "b"});
+    world.run(100);
+  }
+
+  std::size_t voters(node_id at, group_id group = 1) {
+    return world[at].host->snapshot().groups[group].members.size();
+  }
+
+  test::member_world world{3, without_cache()};
+};
+
+} // namespace
+
+TEST_F(founding_test, serves_alone_while_nobody_comes) {
+  auto change = world.await(1, {}, true);
+  world.settle();
+  EXPECT_EQ(*change, errc::none);
+  EXPECT_EQ(world.history(1, 1), "ab");
+  EXPECT_TRUE(world[1].standing->serves());
+  auto x = world[1].host->snapshot();
+  EXPECT_EQ(x.not_ready, "");
+  EXPECT_EQ(x.missing, "node 2 is not linked, node 3 is not linked");
+}
+
+TEST_F(founding_test, keeps_one_that_has_caught_up_as_a_guest) {
+  world.start(2);
+  world.run(2'000);
+  EXPECT_EQ(world.history(2, 1), "ab");
+  EXPECT_EQ(voters(1), 1U);
+  EXPECT_FALSE(world[2].standing->serves());
+  EXPECT_FALSE(world[2].standing->trusted(1));
+  EXPECT_EQ(world[2].host->snapshot().not_ready,
+            "not yet a member in 3 of 3 groups");
+}
+
+TEST_F(founding_test, makes_voters_of_both_and_is_trusted_all_the_while) {
+  world.start(2);
+  world.start(3);
+  for (int i = 0; i < 40; ++i) {
+    world.run(50);
+    EXPECT_TRUE(world[1].standing->trusted(1));
+  }
+  for (node_id id : {1U, 2U, 3U}) {
+    EXPECT_EQ(voters(id), 3U);
+    EXPECT_EQ(world.history(id, 1), "ab");
+    EXPECT_TRUE(world[id].standing->serves());
+    EXPECT_EQ(world[id].host->snapshot().missing, "");
+  }
+}
+
+TEST_F(founding_test, is_alone_again_after_a_crash_that_loses_the_entry) {
+  world[1].disk_hangs = true;
+  world.start(2);
+  world.start(3);
+  world.run(500);
+  ASSERT_FALSE(world[1].writes.empty());
+  world.kill(1);
+  world.run(3'000);
+  EXPECT_EQ(world.leaders(), "---");
+  world[1].disk_hangs = false;
+  world.found();
+}
+
+TEST_F(founding_test, needs_the_guests_after_a_crash_behind_the_entry) {
+  world[1].disk_hangs = true;
+  world.start(2);
+  world.start(3);
+  world.run(500);
+  world[1].disk_hangs = false;
+  world.turn(1);
+  for (node_id id : {1U, 2U, 3U})
+    world.kill(id);
+  world.start(1);
+  world.run(3'000);
+  EXPECT_EQ(world.leaders(), "---");
+  world.start(2);
+  world.run(2'000);
+  EXPECT_EQ(voters(2), 3U);
+}
+
+TEST_F(founding_test, lets_former_guests_lead_without_the_founder) {
+  world.start(2);
+  world.start(3);
+  while (voters(2) == 0)
+    world.run(50);
+  world.kill(1);
+  world.propose(3, 1, {"c"});
+  world.run(2'000);
+  EXPECT_EQ(world.history(2, 1), "abc");
+}
+
+TEST_F(founding_test, reads_no_old_entry_for_guests_with_a_copy) {
+  for (node_id id : {2U, 3U}) {
+    for (group_id g = 0; g < 3; ++g) {
+      const auto& from = world[1].disks[g];
+      raft::hard_state term{from.state().hs.term, 0};
+      world[id].disks[g].execute({g, 1, term, {}, from.entries()});
+    }
+  }
+  world.found();
+  EXPECT_EQ(world[1].fetches, 0U);
+  EXPECT_EQ(world.history(3, 1), "ab");
+}
+
+TEST_F(founding_test, founds_nothing_while_its_log_cannot_be_read) {
+  world[1].unreadable = true;
+  world.start(2);
+  world.start(3);
+  world.run(3'000);
+  EXPECT_EQ(voters(1, 0), 1U);
+  EXPECT_LE(world[1].fetches, 4 * 2 * 3U) << "once a second, peer and group";
+  EXPECT_EQ(world[1].alarms.size(), 3U);
+  world[1].unreadable = false;
+  world.found();
+}
+
+TEST_F(founding_test, later_leaves_old_entries_to_who_can_read_them) {
+  world.found();
+  world.kill(3);
+  world.propose(1, 0, {"c", "d"});
+  world.settle();
+  world[1].unreadable = true;
+  world.start(3);
+  world.run(3'000);
+  EXPECT_EQ(world.history(3, 0), "cd");
+  EXPECT_EQ(world.leaders(), "223");
+}
+
+} // namespace jindou::cluster

@@ -1,0 +1,145 @@
+#include "tests/unit/cluster/member_world.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::cluster {
+
+namespace {
+
+class lead_placement_test : public ::testing::Test {
+protected:
+  void SetUp() override {
+    world.found();
+  }
+
+  test::member_world world;
+};
+
+} // namespace
+
+TEST_F(lead_placement_test, keeps_a_lead_where_an_operator_has_put_it) {
+  auto done = world.transfer(2, 0, 3);
+  world.run(50);
+  EXPECT_EQ(*done, errc::none);
+  world.run(10'000);
+  EXPECT_EQ(world.leaders(), "323");
+  world.transfer(3, 0, 1);
+  world.settle();
+  EXPECT_EQ(world.leaders(), "123");
+}
+
+TEST_F(lead_placement_test, answers_at_once_what_needs_or_allows_no_transfer) {
+  world.kill(3);
+  auto itself = world.transfer(1, 0, 1);
+  auto nobody = world.transfer(1, 0, 9);
+  auto nothing = world.transfer(1, 9, 2);
+  auto dead = world.transfer(1, 0, 3);
+  world.settle();
+  EXPECT_EQ(*itself, errc::none);
+  EXPECT_EQ(*nobody, errc::invalid_argument);
+  EXPECT_EQ(*nothing, errc::not_found);
+  EXPECT_EQ(*dead, errc::unavailable);
+}
+
+TEST_F(lead_placement_test, lets_proposals_wait_for_a_target_that_is_behind) {
+  world.lanes(1, 3, false);
+  world.propose(1, 0, {"a"});
+  auto done = world.transfer(1, 0, 3);
+  world.settle();
+  world.propose(2, 0, {"b"});
+  world.run(200);
+  EXPECT_FALSE(*done);
+  world.lanes(1, 3, true);
+  world.settle();
+  EXPECT_EQ(*done, errc::none);
+  EXPECT_EQ(world.history(2, 0), "ab");
+}
+
+TEST_F(lead_placement_test, leads_on_and_forgets_a_target_that_dies) {
+  world.lanes(1, 3, false);
+  world.propose(1, 0, {"a"});
+  auto done = world.transfer(1, 0, 3);
+  world.turn(1);
+  world.propose(2, 0, {"b"});
+  world.kill(3);
+  world.run(1'300);
+  EXPECT_EQ(world.history(2, 0), "ab");
+  world.run(4'000);
+  EXPECT_EQ(*done, errc::unavailable);
+  world.found();
+}
+
+TEST_F(lead_placement_test, restarts_one_after_the_other_without_a_pause) {
+  for (node_id id : {1U, 2U, 3U}) {
+    auto own = world.propose(id, id - 1, {"a"});
+    auto done = world.hand_over(id);
+    world.settle();
+    EXPECT_EQ(*done, errc::none);
+    EXPECT_EQ(*own, errc::none);
+    world.kill(id);
+    for (group_id g = 0; g < 3; ++g) {
+      auto next = world.propose(id % 3 + 1, g, {"b"});
+      world.settle();
+      EXPECT_EQ(*next, errc::none);
+    }
+    world.start(id);
+    world.run(300);
+    EXPECT_EQ(world[id].host->snapshot().not_ready, "");
+  }
+  world.found();
+}
+
+TEST_F(lead_placement_test, gives_nothing_back_to_a_node_that_stops) {
+  world.hand_over(1);
+  world.run(3'000);
+  EXPECT_EQ(world.leaders(), "223");
+  EXPECT_TRUE(world[1].standing->serves());
+}
+
+TEST_F(lead_placement_test, keeps_nobody_waiting_when_all_stop) {
+  auto all = {world.hand_over(1), world.hand_over(2), world.hand_over(3)};
+  world.settle();
+  for (const auto& done : all)
+    EXPECT_TRUE(*done);
+}
+
+TEST_F(lead_placement_test, moves_leads_off_a_full_disk_and_spares_it) {
+  world[1].host->disk_space(false);
+  world.propose(3, 0, {"a"});
+  world.run(100);
+  EXPECT_EQ(world.leaders(), "223");
+  EXPECT_EQ(world.history(3, 0), "a");
+  EXPECT_EQ(world.history(1, 0), "");
+  world[1].host->disk_space(true);
+  world.found();
+  EXPECT_EQ(world.history(1, 0), "a");
+}
+
+TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {
+  world[1].disk_hangs = true;
+  world.propose(3, 0, {"a"});
+  world.run(900);
+  EXPECT_EQ(world.leaders(), "223");
+}
+
+TEST_F(lead_placement_test, moves_leads_off_a_clock_that_is_hours_ahead) {
+  world[1].clock_lead = 7'200'000;
+  world.run(200);
+  EXPECT_EQ(world.leaders(), "223");
+  EXPECT_TRUE(world[1].host->snapshot().clock_ahead);
+  world[2].clock_lead = 7'200'000; // now it is the third that is wrong
+  world.found();
+}
+
+TEST_F(lead_placement_test, moves_leads_to_the_one_that_both_others_reach) {
+  world.link(1, 2, false);
+  auto across = world.propose(1, 1, {"a"});
+  world.run(2'000);
+  EXPECT_EQ(*across, errc::none);
+  world.run(5'000);
+  EXPECT_EQ(world.leaders(), "333");
+  world.link(1, 2, true);
+  world.found();
+}
+
+} // namespace jindou::cluster
