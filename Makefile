@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz deb deb-test format lint clean
+.PHONY: build run test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -48,6 +48,9 @@ cluster-campaign: ## SEEDS=50000 simulated raft groups from FIRST=1; searches, m
 
 fuzz: ## every decoder for SECONDS=60 with hostile bytes; TARGETS="..."
 	@scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
+
+api-fuzz: ## EXAMPLES=100 generated requests to each HTTP call
+	@scripts/api-fuzz.sh $(EXAMPLES)
 
 deb: ## a Debian package, in build/package
 	@scripts/deb.sh

@@ -107,6 +107,9 @@ struct fetch_unopened {
 };
 using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
 
+struct look_up; // messages/look_up.hpp
+using look_up_ptr = std::shared_ptr<look_up>;
+
 using history_request_ptr = std::shared_ptr<history_request>;
 
 /// Rows to be read by position, with what the applier knows of them.
@@ -235,6 +238,8 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<cut_work_ptr>,
   // Resolves indexes to positions and lets a READER fetch the entries.
   caf::reacts_to<fetch_entries_ptr>,
+  // Answers what back ends ask about single messages.
+  caf::reacts_to<look_up_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
   // INTERNAL: looks which replica is due for a cut or a fold.
@@ -330,6 +335,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_person_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_conversations_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::look_up_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_unopened_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::history_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_rows_ptr)

@@ -60,6 +60,10 @@ public:
     return sized<std::uint32_t>(x);
   }
 
+  writer& value(const byte_vector& x) {
+    return value(as_text(x));
+  }
+
   writer& channel(const channel_key& x) {
     return number(x.type).name(x.id);
   }
@@ -125,6 +129,8 @@ bool write_body(const append_message& x, byte_vector& bytes) {
   for (auto text : {x.from_uid, x.client_msg_no, id, x.topic, x.stream_no,
                     x.sent_id, x.payload})
     append_text(bytes, text);
+  if ((x.flags & append_flags::moved) != 0)
+    out.number(x.moved_seq);
   return true;
 }
 
@@ -185,6 +191,12 @@ public:
     return *this;
   }
 
+  body_reader& value(byte_vector& x) {
+    auto bytes = as_bytes(in_.text(in_.number<std::uint32_t>()));
+    x.assign(bytes.begin(), bytes.end());
+    return *this;
+  }
+
   body_reader& channel(channel_key& x) {
     return number(x.type).name(x.id);
   }
@@ -240,6 +252,8 @@ result<append_message> read_append(byte_span rec) {
     res.sent_id = texts.text(load_le<std::uint16_t>(p + 34));
   }
   res.payload = texts.text(load_le<std::uint32_t>(p + 24));
+  if ((res.flags & append_flags::moved) != 0)
+    res.moved_seq = texts.number<std::uint32_t>();
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;

@@ -33,6 +33,7 @@ enum class op : std::uint8_t {
   conversations_open = 12,
   conversation_read = 13,
   conversations_drop = 14,
+  event_put = 15,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -229,12 +230,39 @@ struct conversations_drop {
   bool operator==(const conversations_drop&) const = default;
 };
 
+/// Applies an event to a stream of the message with that number.
+/// Errors: `not_allowed` for a delta behind the end, `too_large` beyond the
+///         bounds of a message.
+struct event_put {
+  channel_key channel;
+  std::string client_msg_no;
+  event_effect effect = event_effect::record;
+  stream_state event;
+  /// These are only passed on to receivers.
+  std::string sent_id;
+  std::string from_uid;
+  jindou::message_id message_id = 0;
+  std::string payload;
+
+  static void fields(auto& x, auto& f) {
+    auto& e = x.event;
+    f.channel(x.channel).name(x.client_msg_no);
+    f.up_to(x.effect, event_effect::restore).name(e.key);
+    f.up_to(e.status, stream_status::cancelled).number(e.end_reason);
+    f.number(e.seq).name(e.event_id).name(e.event_type).name(e.visibility);
+    f.number(e.occurred_at).name(e.error).value(e.snapshot).value(e.text);
+    f.name(x.sent_id).name(x.from_uid).number(x.message_id).value(x.payload);
+  }
+
+  bool operator==(const event_put&) const = default;
+};
+
 /// One of them, in the order of `op`. A struct can be declared ahead.
-struct any
-    : std::variant<append_message, channel_put, channel_disband, members_add,
-                   members_remove, members_clear, user_put, device_put,
-                   conversation_put, conversation_drop, control_put,
-                   conversations_open, conversation_read, conversations_drop> {
+struct any : std::variant<append_message, channel_put, channel_disband,
+                          members_add, members_remove, members_clear, user_put,
+                          device_put, conversation_put, conversation_drop,
+                          control_put, conversations_open, conversation_read,
+                          conversations_drop, event_put> {
   using variant::variant;
 };
 

@@ -2,6 +2,7 @@
 
 #include "messages/bytes.hpp"
 #include "messages/ids.hpp"
+#include "messages/message_event.hpp"
 #include "messages/result.hpp"
 
 #include <cstdint>
@@ -56,6 +57,8 @@ struct append_message {
   std::uint8_t channel_type = 0;
   std::uint8_t setting = 0;
   std::uint16_t flags = 0;
+  /// With `append_flags::moved` its place, a u32 behind the payload.
+  std::uint32_t moved_seq = 0;
   std::string_view from_uid;
   std::string_view client_msg_no;
   std::string_view channel_id;
@@ -110,8 +113,9 @@ struct applied {
   message_seq seq = 0;
   /// Milliseconds, the entry's own.
   std::uint64_t time = 0;
-  /// Rows that a list command changed.
+  /// Rows that a list command changed; of an event the seq of its stream.
   std::uint32_t changed = 0;
+  stream_status stream = stream_status::none;
 
   friend bool operator==(const applied&, const applied&) = default;
 };

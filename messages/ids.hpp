@@ -39,6 +39,11 @@ constexpr connection_id connection_id_of(node_id node, std::uint64_t boot,
          | (count & 0xf'ffff'ffff);
 }
 
+/// A connection id in JSON, beside its node: boot and count, exact in a double.
+constexpr std::uint64_t shown_connection_id(connection_id x) {
+  return x & ((std::uint64_t{1} << 53) - 1);
+}
+
 /// Kinds of channel as they stand on the wire. Never renumber.
 namespace channel_type {
 constexpr std::uint8_t person = 1;

@@ -25,6 +25,14 @@ struct push_item {
   read_mark_ptr mark = {};
 };
 
+/// The fields of an EVENT.
+struct pushed_event {
+  std::string id;
+  std::string type;
+  std::int64_t timestamp = 0;
+  std::string json;
+};
+
 /// Messages of one channel in their order, shared by all parts of a fan-out.
 struct push_content {
   /// The stored id.
@@ -34,6 +42,8 @@ struct push_content {
   std::vector<push_item> items;
   /// Sent at another node, which counts who is off line.
   bool foreign = false;
+  /// In place of `items`, if not null.
+  std::shared_ptr<const pushed_event> event = {};
 };
 
 /// Messages for one part of the receivers (events PushOnline, PushBatch and

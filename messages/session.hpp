@@ -81,6 +81,9 @@ struct session_load {
   std::size_t unacked = 0;
   /// SENDs and SUBs without an answer.
   std::size_t unanswered = 0;
+  /// Seconds since it was accepted, and since it was last heard.
+  std::uint32_t age_s = 0;
+  std::uint32_t idle_s = 0;
 };
 
 /// Port of one client connection: an object of its io thread, no actor. All

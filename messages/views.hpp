@@ -55,6 +55,8 @@ struct channel_end {
   /// Place of that message among those of all channels of this node: the
   /// greater, the newer.
   std::uint64_t last_at = 0;
+  /// Says the same on every node, and of moved messages; 0: it is damaged.
+  message_id last_id = 0;
 };
 
 /// Somebody on a list of a channel.

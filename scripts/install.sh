@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on Debian 12.
-# usage: scripts/install.sh build|test|peers|profile|fuzz|lint|package|root
+# usage: scripts/install.sh build|test|peers|profile|fuzz|python|lint|package|root
 set -euo pipefail
 
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
@@ -14,6 +14,7 @@ declare -A more_packages=(
   [peers]="mosquitto nats-server" # bench-peers.sh
   [profile]=valgrind              # instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
+  [python]=python3-venv           # api-fuzz.sh
   [lint]="clang-tidy-22 shellcheck" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh

@@ -24,7 +24,8 @@ constexpr std::array all_migrations{
             "INSERT INTO store_meta(name, value) "
             "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
   // Numbers of proposals, the duplicate window and resets of lists as state.
-  migration{4, 14},
+  // Events of messages; messages of another server.
+  migration{4, 15},
 };
 
 static_assert(std::ssize(all_migrations) == version);
@@ -66,20 +67,14 @@ std::array<shape, table_count> all_shapes() {
     {"store_meta", 1, {{"name", "TEXT"}, {"value", "ANY"}}},
     with<channel_row>({"channel", 1, {{"k"}, {"rep"}}, channel_index}),
     with<member_row>({"member", 3, {{"k"}, {"list"}}}),
-    {"msg_event",
-     3,
-     {{"k"},
-      {"client_msg_no", "TEXT"},
-      {"event_key", "TEXT"},
-      {"seq"},
-      {"status"},
-      {"body", "BLOB"}}},
+    with<stream_row>({"msg_event", 3, {{"k"}}}),
     with<user_row>({"user", 2, {{"rep"}}}),
     with<device_row>({"device", 3, {{"rep"}}}),
     with<conversation_row>({"conversation", 4, {{"rep"}}}),
     {"control", 2, {{"rep"}, {"name", "TEXT"}, {"value", "BLOB"}}},
     with<event_to_keep>({"quarantine", 1, {{"no"}}}),
     with<last_sent>({"sender", 2, {{"k"}, {"uid", "TEXT"}}, "", 4}),
+    with<moved_row>({"moved", 2, {{"k"}}, "", 5}),
   }};
 }
 

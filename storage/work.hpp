@@ -82,6 +82,7 @@ enum class table : std::uint8_t {
   control,
   quarantine,
   sender,
+  moved,
 };
 
 /// INTEGER, TEXT or BLOB.

@@ -1,5 +1,6 @@
 #include "actors/channel/channel_follower.hpp"
 
+#include "actors/channel/event_push.hpp"
 #include "actors/channel/push_items.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/command.hpp"
@@ -99,8 +100,11 @@ void channel_follower::push_entries(const channel_news& x,
     last_seq_ = std::max(last_seq_, x.results[i].seq);
     auto& bytes = x.entries[i].record;
     auto body = command::decode_append(bytes.span());
-    if (!body)
+    if (!body) {
+      if (auto event = event_push(bytes.span(), x.results[i]))
+        pushes.push_alone(std::move(event), lists);
       continue;
+    }
     auto& to = pushes.place_for(
       {key_, sent_id_of(key_, *body), foreign, bytes.size()}, lists);
     add_item(to, {bytes, *body, x.results[i].seq, x.results[i].time},

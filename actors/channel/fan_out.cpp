@@ -12,7 +12,7 @@ namespace jindou::actors {
 namespace {
 
 std::size_t record_bytes_of(const push_content& x) {
-  std::size_t res = 0;
+  std::size_t res = x.event ? x.event->json.size() : 0;
   for (auto& item : x.items)
     res += item.stored.record.size();
   return res;
@@ -52,6 +52,13 @@ void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
   gathered_bytes_ += bytes;
   if (gathered_->items.size() >= limits::frames_per_batch_max)
     flush(to);
+}
+
+void fan_out::push_alone(std::shared_ptr<push_content> content,
+                         channel_lists& to) {
+  flush(to);
+  gathered_ = std::move(content);
+  flush(to);
 }
 
 void fan_out::flush(channel_lists& to) {

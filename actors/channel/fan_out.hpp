@@ -38,6 +38,9 @@ public:
   /// Pushes what was gathered: at the end of a turn, and before `to` changes.
   void flush(channel_lists& to);
 
+  /// Pushes behind what was gathered, and merges it with nothing.
+  void push_alone(std::shared_ptr<push_content> content, channel_lists& to);
+
   /// Pushes at once.
   void push_to(const std::shared_ptr<const push_content>& content,
                const std::vector<subscriber_set::part>& parts);

@@ -33,13 +33,23 @@ void note_removed(const command::members_remove& x, bool person, people& to) {
     append(to.forgiven, x.uids);
 }
 
+/// Says whether an order only names who is to get the next messages of a
+/// temporary channel. Real subscribers come behind a record.
+bool names_receivers(const channel_key& channel,
+                     std::span<const command::any> order) {
+  if (channel.type != channel_type::temp || order.empty())
+    return false;
+  auto* add = std::get_if<command::members_add>(&order.front());
+  return add && add->reset && add->list == command::list::subscriber;
+}
+
 /// In a live channel nobody has a conversation, and the deny list of a person
 /// does not name the one that it is about.
 people people_of(const channel_key& channel,
                  std::span<const command::any> order) {
   people res;
   auto person = channel.type == channel_type::person;
-  if (channel.type == channel_type::live)
+  if (channel.type == channel_type::live || names_receivers(channel, order))
     return res;
   auto set = false; // an allow list as a whole befriends nobody
   for (const auto& x : order) {

@@ -17,8 +17,19 @@ client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
                                listener_kind kind)
     : session_port(std::move(loop), id),
       socket_(std::move(socket)),
-      link_{byte_stream{socket_->native_handle()}, {}, {}, {}} {
+      link_{byte_stream{socket_->native_handle()}, {}, {}, {}},
+      accepted_s_(static_cast<std::uint32_t>(steady_ms() / 1'000)) {
   handshake_ = std::make_unique<client_handshake>(*loop_, link_, peer, kind);
+}
+
+session_load client_session::load() const {
+  auto res = session_port::load();
+  auto heard = last_input_ms_.load();
+  auto now = steady_ms();
+  res.age_s = static_cast<std::uint32_t>(now / 1'000) - accepted_s_;
+  res.idle_s
+    = std::min(res.age_s, static_cast<std::uint32_t>((now - heard) / 1'000));
+  return res;
 }
 
 void client_session::start() {
@@ -51,7 +62,7 @@ void client_session::on_readable() {
   if (x.what != byte_stream::verdict::done)
     return on_no_bytes(x.what);
   read_us_ = steady_us();
-  last_input_ms_ = read_us_ / 1'000;
+  last_input_ms_.store(read_us_ / 1'000, std::memory_order_relaxed);
   loop_->stats().add(counter::socket_reads);
   loop_->stats().add(counter::bytes_in, x.bytes);
   if (ending)

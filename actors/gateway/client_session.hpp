@@ -5,6 +5,7 @@
 #include "actors/gateway/send_pace.hpp"
 #include "actors/gateway/session_port.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -25,6 +26,9 @@ public:
   const session_transport& transport() const override {
     return link_.transport;
   }
+
+  /// Any thread.
+  session_load load() const override;
 
   /// Begins the handshake.
   void start();
@@ -99,10 +103,11 @@ private:
   client_link link_;
   std::unique_ptr<client_handshake> handshake_; // in that phase only
   std::int64_t deadline_ms_ = 0; // of a later phase, if it has one
-  std::int64_t last_input_ms_ = 0;
+  std::atomic<std::int64_t> last_input_ms_{0};
   std::int64_t read_us_ = 0; // the same by a finer clock
   std::int64_t last_output_ms_ = 0;
   send_pace pace_;
+  const std::uint32_t accepted_s_;
   phase phase_ = phase::handshake;
   std::uint8_t version_ = 0; // of the protocol, once it is open
   bool read_armed_ = false;

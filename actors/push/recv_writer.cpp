@@ -79,6 +79,8 @@ void recv_writer::fill(recv_block& x, std::string_view receiver,
   for (auto& item : content_->items)
     if (item.origin == 0 || item.origin != to.id())
       append(x, item, receiver, to.transport().websocket, who);
+  if (content_->event)
+    append_event(x, to.transport().websocket, who);
   x.bytes = {};
   if (out_.empty())
     return;
@@ -103,6 +105,17 @@ void recv_writer::append(recv_block& x, const push_item& item,
   if (append_frame(who, websocket, f, out_) == errc::none)
     x.frames.push_back({item.stored.body.message_id, begin, out_.size(),
                         !f.flags.no_persist, item.mark});
+}
+
+/// Web clients of versions 1 and 2 would connect anew at an EVENT.
+void recv_writer::append_event(recv_block& x, bool websocket,
+                               const session_identity& who) {
+  if (!who.json_rpc && who.version <= 2)
+    return;
+  const auto& event = *content_->event;
+  wire::event_frame f{{}, event.id, event.type, event.timestamp, event.json};
+  if (append_frame(who, websocket, f, out_) == errc::none)
+    x.frames.push_back({0, 0, out_.size(), false, nullptr});
 }
 
 } // namespace jindou::actors

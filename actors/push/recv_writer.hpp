@@ -60,6 +60,7 @@ private:
             const session_identity& who);
   void append(recv_block& x, const push_item& item, std::string_view receiver,
               bool websocket, const session_identity& who);
+  void append_event(recv_block& x, bool websocket, const session_identity& who);
 
   std::shared_ptr<const push_content> content_;
   std::vector<std::pair<dialect, recv_block>> shared_;

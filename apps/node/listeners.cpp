@@ -1,8 +1,10 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
+#include "actors/http/api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
 #include "apps/node/told_address.hpp"
+#include "messages/peer_address.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -72,12 +74,37 @@ std::uint64_t hash_of(const channel_key& key) {
   return hash_of_channel(key.type, key.id);
 }
 
+propose_ptr routed(const slot_map& slots, actors::http::keyed_records x) {
+  auto res = std::make_shared<propose>();
+  res->group = slots.group_of_hash(x.key_hash);
+  res->block = std::make_shared<byte_vector>(std::move(x.block));
+  res->ends = std::move(x.ends);
+  return res;
+}
+
 /// Sends questions to whoever applies the group of what they are about.
 template <class Question, class Hash>
 auto to_applier(const local_replicas& replicas, Hash hash) {
   return [&replicas, hash](std::shared_ptr<Question> x) {
     auto applier = replicas.slots()->ports_of_hash(hash(*x)).applier;
     caf::anon_send(applier, std::move(x));
+  };
+}
+
+void add_reads(const local_replicas& replicas,
+               actors::http::node_functions& x) {
+  auto channel = [](const auto& f) { return hash_of(f.channel); };
+  auto user = [](const auto& f) { return hash_of_user(f.uid); };
+  auto range = [](const auto& f) { return hash_of(f.range.channel); };
+  x.fetch_channel = to_applier<fetch_channel>(replicas, channel);
+  x.fetch_history = to_applier<history_request>(replicas, range);
+  x.fetch_user = to_applier<fetch_user>(replicas, user);
+  x.fetch_conversations = to_applier<fetch_conversations>(replicas, user);
+  x.fetch_members = to_applier<fetch_members>(replicas, channel);
+  // One applier keeps all groups of a node.
+  x.fetch_ends = to_applier<fetch_ends>(replicas, [](auto&) { return 0; });
+  x.look_up = [&replicas](look_up_ptr f) {
+    caf::anon_send(replicas.applier(), std::move(f));
   };
 }
 
@@ -99,16 +126,12 @@ actors::http::node_functions node::impl::node_functions_of() {
   actors::http::node_functions x;
   x.deliver_user = [this](const user_delivery_ptr& d) { deliver(d); };
   x.deliver_channel = [this](const channel_delivery_ptr& d) { deliver(d); };
-  auto channel = [](const auto& f) { return hash_of(f.channel); };
-  auto user = [](const auto& f) { return hash_of_user(f.uid); };
-  auto range = [](const auto& f) { return hash_of(f.range.channel); };
-  x.fetch_channel = to_applier<fetch_channel>(*replicas_, channel);
-  x.fetch_history = to_applier<history_request>(*replicas_, range);
-  x.fetch_user = to_applier<fetch_user>(*replicas_, user);
-  x.fetch_conversations = to_applier<fetch_conversations>(*replicas_, user);
-  x.fetch_members = to_applier<fetch_members>(*replicas_, channel);
-  // One applier keeps all groups of a node.
-  x.fetch_ends = to_applier<fetch_ends>(*replicas_, [](auto&) { return 0; });
+  add_reads(*replicas_, x);
+  x.propose = [this](actors::http::keyed_records&& records, auto answer) {
+    proposer_->propose(routed(*replicas_->slots(), std::move(records)),
+                       std::move(answer));
+  };
+  x.sessions = sessions_;
   x.propose_for_user
     = [this](const std::string& uid, auto commands, auto answer) {
         proposer_->propose(hash_of_user(uid), std::move(commands),
@@ -143,6 +166,9 @@ actors::http::http_options node::impl::http_options_of() {
     = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
   x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
+  x.version = configs::version;
+  x.own_id = replicas_->node();
+  x.members = peer::member_ids(config_->cluster.members);
   x.manager_token = token_;
   x.addresses = addresses();
   if (config_->demo.on)

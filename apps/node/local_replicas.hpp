@@ -62,6 +62,10 @@ public:
     return ids_;
   }
 
+  const applier_actor& applier() const {
+    return applier_;
+  }
+
   /// Why the node may not take traffic, or not all of it; empty: it may.
   std::string not_ready() const;
 

@@ -1,5 +1,7 @@
 #include "apps/node/proposer.hpp"
 
+#include "actors/proposals.hpp"
+
 #include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -23,14 +25,7 @@ public:
   }
 
   void on_order(const proposal_order_ptr& x) {
-    auto msg = std::make_shared<propose>();
-    msg->block = std::make_shared<byte_vector>();
-    for (auto& cmd : x->commands) {
-      if (auto e = command::encode(cmd, *msg->block); e != errc::none)
-        return x->answer->answer(e);
-      msg->ends.push_back(static_cast<std::uint32_t>(msg->block->size()));
-    }
-    msg->group = x->group;
+    auto msg = std::move(x->records);
     msg->request = ++last_request_;
     msg->from = http_proposer_actor{self_};
     waiting_[msg->request] = x;
@@ -88,8 +83,16 @@ void http_proposer::propose(
 void http_proposer::propose_to(
   group_id group, std::vector<command::any> commands,
   reply_ptr<std::vector<command::applied>> answer) const {
+  auto records = actors::proposal_of(group, commands);
+  if (!records)
+    return answer->answer(records.error());
+  propose(*std::move(records), std::move(answer));
+}
+
+void http_proposer::propose(
+  propose_ptr records, reply_ptr<std::vector<command::applied>> answer) const {
   caf::anon_send(actor_, std::make_shared<proposal_order>(proposal_order{
-                           group, std::move(commands), std::move(answer)}));
+                           std::move(records), std::move(answer)}));
 }
 
 } // namespace jindou::app

@@ -13,8 +13,7 @@ namespace jindou::app {
 
 /// A proposal on behalf of the HTTP API.
 struct proposal_order {
-  group_id group = 0;
-  std::vector<command::any> commands;
+  propose_ptr records;
   reply_ptr<std::vector<command::applied>> answer;
 };
 using proposal_order_ptr = std::shared_ptr<proposal_order>;
@@ -38,6 +37,10 @@ public:
   /// Proposes to a group by number.
   void propose_to(group_id group, std::vector<command::any> commands,
                   reply_ptr<std::vector<command::applied>> answer) const;
+
+  /// The same with records that are encoded already.
+  void propose(propose_ptr records,
+               reply_ptr<std::vector<command::applied>> answer) const;
 
 private:
   slot_map_ptr slots_;

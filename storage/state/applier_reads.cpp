@@ -4,6 +4,7 @@
 #include "messages/hash.hpp"
 #include "storage/read_entries.hpp"
 #include "storage/state/entry_lookup.hpp"
+#include "storage/state/message_lookup.hpp"
 #include "storage/state/state_views.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -59,6 +60,16 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
 
 void applier_reads::on_fetch_channel(const fetch_channel& what) {
   answer_fetch(what, hash_of(what.channel));
+}
+
+void applier_reads::on_look_up(const look_up& x) {
+  auto answer = [this](const auto& what) {
+    if constexpr (requires { what.channel; })
+      answer_fetch(what, hash_of(what.channel));
+    else
+      answer_fetch(what, hash_of_user(what.name));
+  };
+  std::visit(answer, x.what);
 }
 
 void applier_reads::on_fetch_person(const fetch_person& what) {

@@ -73,6 +73,8 @@ result<channel*> applying::find(const command::append_message& x) {
 }
 
 result<void> applying::on(const command::append_message& x) {
+  if (x.moved_seq != 0)
+    return move_in(x);
   auto found = find(x);
   if (!found)
     return found.error();
@@ -175,6 +177,7 @@ void applying::store(channel& to, const command::append_message& x,
     to, pos_, hash.number == 0 ? std::uint16_t{0} : number_hint(hash.number),
     x.from_uid);
   stored_seq_ = to.head.last_seq;
+  to.last_id = x.message_id;
   if ((x.flags & command::append_flags::moved) == 0)
     state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
   if (hash.sent != 0) {

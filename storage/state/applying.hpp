@@ -41,6 +41,8 @@ private:
   done on(const command::conversations_open& x);
   done on(const command::conversation_read& x);
   done on(const command::conversations_drop& x);
+  done on(const command::event_put& x);
+  done move_in(const command::append_message& x);
 
   done refuse(errc why) {
     res_.error = why;

@@ -38,6 +38,8 @@ news_kind news_kind_of(const apply_item& x) {
     return {.told = true,
             .pushed = (message->flags & (moved | no_fan_out)) == 0,
             .by_channel = (message->flags & moved) == 0};
+  if (op_in(x) == command::op::event_put)
+    return {.told = true, .pushed = true};
   if (changes_channel(op_in(x)))
     return {.told = true, .changes = true, .by_channel = true};
   return {};

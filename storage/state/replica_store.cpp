@@ -15,6 +15,7 @@ replica_store::replica_store(const replica_context& shared,
       channels_(shared, mark_),
       members_(tables_, mark_.rep),
       users_(tables_, mark_.rep),
+      messages_(tables_, mark_.rep),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
   JINDOU_ASSERT(mark_.rep == from.row.rep);
@@ -52,7 +53,8 @@ void replica_store::put_control(const std::string& name, const std::string& x) {
 // -- cuts and folds -----------------------------------------------------------
 
 std::size_t replica_store::open_rows() const {
-  return channels_.open() + members_.open() + users_.open() + control_.open();
+  return channels_.open() + members_.open() + users_.open() + messages_.open()
+         + control_.open();
 }
 
 state_change replica_store::seal() {
@@ -66,6 +68,7 @@ state_change replica_store::seal() {
   channels_.seal(res);
   members_.seal(res);
   users_.seal(res);
+  messages_.seal(res);
   control_.seal([&](const auto& name, const auto& x) {
     res.puts.push_back(
       {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
@@ -103,6 +106,7 @@ void replica_store::done(state_change::kind what) {
   channels_.done();
   members_.done();
   users_.done();
+  messages_.done();
   control_.done();
   while (!log_full_.empty() && log_full_.front().sealed)
     log_full_.pop_front();

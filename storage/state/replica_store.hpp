@@ -3,6 +3,7 @@
 #include "storage/state/channel_overlay.hpp"
 #include "storage/state/dedupe_rows.hpp"
 #include "storage/state/member_overlay.hpp"
+#include "storage/state/message_overlay.hpp"
 #include "storage/state/user_overlay.hpp"
 
 #include <deque>
@@ -78,6 +79,10 @@ public:
     return users_;
   }
 
+  message_overlay& messages() override {
+    return messages_;
+  }
+
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
   result<std::optional<std::string>> control(std::string_view name) override;
@@ -101,6 +106,7 @@ private:
   channel_overlay channels_;
   member_overlay members_;
   user_overlay users_;
+  message_overlay messages_;
   overlay<std::string, std::string> control_;
   dedupe_rows dedupe_;
   position_block log_open_;

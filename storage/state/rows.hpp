@@ -20,6 +20,8 @@ struct channel_row {
   channel_key key;
   /// `command::channel_flags`.
   std::uint32_t flags = 0;
+  /// Messages up to here have come from another server.
+  std::uint32_t moved_to = 0;
   /// Sizes of the lists, by `command::list`.
   std::array<std::uint64_t, 3> counts{};
   std::uint64_t list_version = 0;
@@ -43,6 +45,7 @@ struct channel_row {
     f({.name = "members_reset", .since = 5}, x.resets[0]);
     f({.name = "denied_reset", .since = 5}, x.resets[1]);
     f({.name = "allowed_reset", .since = 5}, x.resets[2]);
+    f({.name = "moved_to", .since = 5}, x.moved_to);
   }
 
   friend bool operator==(const channel_row&, const channel_row&) = default;
@@ -134,6 +137,41 @@ struct last_sent {
   }
 
   friend bool operator==(const last_sent&, const last_sent&) = default;
+};
+
+/// A stream of the message with that number.
+struct stream_row : stream_state {
+  std::string client_msg_no;
+
+  static constexpr auto in = table::msg_event;
+
+  static void columns(auto& x, auto&& f) {
+    f({"client_msg_no"}, x.client_msg_no);
+    f({"event_key"}, x.key);
+    f({"seq"}, x.seq);
+    f({.name = "status", .most = stream_status_names.size() - 1}, x.status);
+    f({"body"}, x.text);
+    f({.name = "snapshot", .since = 5}, x.snapshot);
+    f({.name = "event_id", .since = 5}, x.event_id);
+    f({.name = "event_type", .since = 5}, x.event_type);
+    f({.name = "visibility", .since = 5}, x.visibility);
+    f({.name = "occurred_at", .since = 5}, x.occurred_at);
+    f({.name = "end_reason", .since = 5}, x.end_reason);
+    f({.name = "error", .since = 5}, x.error);
+  }
+};
+
+/// Where a message of another server stands in its channel.
+struct moved_row {
+  message_id id = 0;
+  message_seq seq = 0;
+
+  static constexpr auto in = table::moved;
+
+  static void columns(auto& x, auto&& f) {
+    f({"id"}, x.id);
+    f({"seq"}, x.seq);
+  }
 };
 
 } // namespace jindou::storage

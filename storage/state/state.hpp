@@ -32,6 +32,8 @@ inline bool is_damage(const error& why) {
 struct channel {
   channel_row row;
   channel_head head;
+  /// Of the last message, if somebody has seen it since the channel was read.
+  message_id last_id = 0;
 };
 
 /// The channels of a replica and where their messages lie.
@@ -128,6 +130,21 @@ public:
     = 0;
 };
 
+/// What some messages of those channels have beside their records.
+class message_tables {
+public:
+  virtual ~message_tables() = default;
+
+  /// Returns the streams of a message, sorted by key.
+  virtual result<std::vector<stream_state>>
+  streams(chan_t chan_no, const std::string& client_msg_no) = 0;
+  virtual void put_stream(chan_t chan_no, const stream_row& x) = 0;
+
+  /// Returns 0 if no message with that id has come from another server.
+  virtual result<message_seq> moved_seq(chan_t chan_no, message_id id) = 0;
+  virtual void put_moved(chan_t chan_no, const moved_row& x) = 0;
+};
+
 /// The applied state of one replica, as `apply` changes it and reads see it.
 /// Implemented over the tables (`replica_store`) and over plain maps
 /// (`memory_tables`), which must agree in everything.
@@ -160,6 +177,7 @@ public:
   virtual channel_tables& channels() = 0;
   virtual member_tables& lists() = 0;
   virtual user_tables& users() = 0;
+  virtual message_tables& messages() = 0;
 
   /// The entry of the log that was applied last: channel 0.
   virtual void note_entry(raft::log_index index, position pos,

@@ -11,7 +11,7 @@ std::string rows_sql(table from, const char* where) {
          + schema::shape_of(from).name + " WHERE " + where;
 }
 
-/// These tables have no ranges and no blobs to decode, so nothing is misread.
+/// These tables have no blobs to decode; a number beyond its range reads 0.
 template <class Row>
 Row row_at(const statement& from) {
   Row res;
@@ -86,6 +86,9 @@ state_tables::state_tables(connection& db)
                                   "k = ?1 AND list = ?2 AND uid > ?3 "
                                   "ORDER BY uid LIMIT ?4")),
       last_of_(db, rows_sql(table::sender, "k = ?1 AND uid = ?2")),
+      streams_(db, rows_sql(table::msg_event, "k = ?1 AND client_msg_no = ?2 "
+                                              "ORDER BY event_key")),
+      moved_(db, rows_sql(table::moved, "k = ?1 AND id = ?2")),
       user_(db, rows_sql(table::user, "rep = ?1 AND uid = ?2")),
       device_(db,
               rows_sql(table::device, "rep = ?1 AND uid = ?2 AND flag = ?3")),
@@ -173,6 +176,18 @@ state_tables::members_after(std::int64_t chan, command::list list,
 result<std::optional<last_sent>>
 state_tables::last_of(rep_t rep, chan_t chan_no, std::string_view uid) {
   return one<last_sent>(last_of_.bind(chan_key(rep, chan_no), uid));
+}
+
+// -- single messages ----------------------------------------------------------
+
+result<std::vector<stream_state>>
+state_tables::streams(std::int64_t chan, std::string_view client_msg_no) {
+  return all_rows<stream_row, stream_state>(streams_.bind(chan, client_msg_no));
+}
+
+result<std::optional<moved_row>> state_tables::moved(std::int64_t chan,
+                                                     message_id id) {
+  return one<moved_row>(moved_.bind(chan, id));
 }
 
 // -- users and what belongs to them -------------------------------------------

@@ -56,6 +56,11 @@ public:
   result<std::optional<last_sent>> last_of(rep_t rep, chan_t chan_no,
                                            std::string_view uid);
 
+  /// Returns the streams of a message, by key.
+  result<std::vector<stream_state>> streams(std::int64_t chan,
+                                            std::string_view client_msg_no);
+  result<std::optional<moved_row>> moved(std::int64_t chan, message_id id);
+
   result<std::optional<user_row>> user(rep_t rep, std::string_view uid);
   result<std::optional<device_row>> device(rep_t rep, std::string_view uid,
                                            std::uint8_t flag);
@@ -100,6 +105,8 @@ private:
   statement has_member_;
   statement members_after_;
   statement last_of_;
+  statement streams_;
+  statement moved_;
   statement user_;
   statement device_;
   statement devices_;

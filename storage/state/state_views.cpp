@@ -148,7 +148,16 @@ result<channel_end> end_of(const channel_key& key, state& of) {
   auto last_at = of.channels().locate(**found, last_seq);
   if (!last_at)
     return last_at.error();
-  return channel_end{last_seq, *last_at};
+  auto& last_id = (*found)->last_id;
+  if (last_id == 0) {
+    auto rec = of.channels().record_at(*last_at);
+    if (!rec)
+      return rec.error();
+    // Without its crc: a damaged payload does not move a chat.
+    if (auto last = command::decode_append(*rec))
+      last_id = last->message_id;
+  }
+  return channel_end{last_seq, *last_at, last_id};
 }
 
 result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {

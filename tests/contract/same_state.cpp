@@ -112,6 +112,16 @@ void expect_same_user(const both& twin, const std::string& uid) {
     ASSERT_NO_FATAL_FAILURE(expect_same_conversations(twin, uid, kind));
 }
 
+void expect_same_messages(const both& twin) {
+  auto& there = twin.tables.messages();
+  auto& here = twin.memory.messages();
+  for (auto& [of, all] : here.by_number)
+    ASSERT_EQ(*there.streams(of.first, of.second),
+              *here.streams(of.first, of.second));
+  for (auto& [of, seq] : here.by_id)
+    ASSERT_EQ(*there.moved_seq(of.first, of.second), seq);
+}
+
 void expect_same_ring(const both& twin) {
   auto& there = twin.tables.ring();
   auto& here = twin.memory.ring();
@@ -143,6 +153,7 @@ void expect_same_state(replica_store& tables, memory_tables& memory) {
   both twin{tables, memory};
   ASSERT_NO_FATAL_FAILURE(expect_same_mark(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_ring(twin));
+  ASSERT_NO_FATAL_FAILURE(expect_same_messages(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_places(twin, 0));
   for (chan_t i = 1; i < memory.mark().next_chan; ++i)
     ASSERT_NO_FATAL_FAILURE(expect_same_channel(twin, i));

@@ -1,8 +1,13 @@
+#include "actors/http/api/connection_list.hpp"
 #include "actors/http/api/conversation_list.hpp"
 #include "actors/http/api/history_page.hpp"
+#include "actors/http/api/json_member.hpp"
+#include "actors/http/api/moved_history.hpp"
 #include "actors/http/api/newest_conversations.hpp"
 #include "actors/http/api/outgoing.hpp"
 #include "actors/http/api/requests.hpp"
+#include "actors/http/api/stream_json.hpp"
+#include "actors/http/api/wanted_messages.hpp"
 #include "messages/command.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"
@@ -36,6 +41,13 @@ void check(const channel_key& x) {
   check_name(x.id);
 }
 
+void check_command(const command::any& x) {
+  byte_vector record;
+  require(command::encode(x, record) == errc::none);
+  auto read = command::decode(record);
+  require(read && *read == x);
+}
+
 void check(const channel_order& x) {
   check(x.channel);
   for (auto& one : x.commands) {
@@ -43,10 +55,7 @@ void check(const channel_order& x) {
       check_names(added->uids);
     if (auto* removed = std::get_if<command::members_remove>(&one))
       check_names(removed->uids);
-    byte_vector record;
-    require(command::encode(one, record) == errc::none);
-    auto read = command::decode(record);
-    require(read && *read == one);
+    check_command(one);
   }
 }
 
@@ -115,6 +124,42 @@ void check(const conversation_request& x) {
   require(read_to_leave(x.unread, 9) <= 9);
 }
 
+void check(const command::event_put& x) {
+  check_command(x);
+  require(compact_json(x.payload) == x.payload);
+  auto shown = streams_json(x.client_msg_no, {x.event}, stream_detail::full);
+  require(!compact_json(shown).empty());
+}
+
+void check(const command::conversation_put& x) {
+  check_command(x);
+}
+
+void check(const moved_history& x) {
+  auto range = x.overlap();
+  require(range.last - range.first == x.messages.size());
+  for (auto& one : x.messages)
+    check_command(one.command_for(x.channel));
+}
+
+void check(const event_sync_request& x) {
+  require(!compact_json(event_sync_json(x, {})).empty());
+}
+
+void check(const wanted_messages& x) {
+  check_names(x.client_msg_nos);
+}
+
+void check(const connection_request& x) {
+  check(x.uid);
+}
+
+template <class T>
+void check(const std::vector<T>& all) {
+  for (auto& x : all)
+    check(x);
+}
+
 template <class T>
 void check(const result<T, bad_request>& x) {
   if (x)
@@ -150,7 +195,16 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_conversations_asked>,
                               parse<parse_conversation_request>,
                               parse<parse_uid>,
-                              parse<parse_names>};
+                              parse<parse_names>,
+                              parse<parse_event>,
+                              parse<parse_event_sync>,
+                              parse<parse_moved_streams>,
+                              parse<parse_moved_histories>,
+                              parse<parse_moved_conversations>,
+                              parse<parse_wanted_messages>,
+                              parse<parse_wanted_message>,
+                              parse<parse_connection>,
+                              parse<parse_temp_subscribers>};
 
 void run(byte_span input) {
   auto [which, body] = choose(input, std::size(parsers));
@@ -173,6 +227,13 @@ inputs seeds() {
     R"("channel_id":"a","channel_type":1,)"
     R"("channels":[{"channel_id":"g","channel_type":2}]})",
     R"(["a","b"])",
+    R"({"channel_id":"g","channel_type":2,"client_msg_no":"n","event_id":"e",)"
+    R"("event_type":"stream.close","uid":"u","conn_id":1,"message_ids":[1],)"
+    R"("payload":{"end_reason":"1","snapshot":{"kind":"text","text":"a"}}})",
+    R"({"channels":[{"channel_id":"g","messages":[{"message_seq":1,)"
+    R"("message_idstr":"5","timestamp":1}]}],"events":[{"channel_id":"g",)"
+    R"("client_msg_no":"n","status":"open","snapshot":"[1]"}],)"
+    R"("conversations":[{"uid":"u","channel_id":"g","type":1}]})",
     R"({"channel_id":"a\u0000\ud83d\ude00","CHANNEL_TYPE":1e2,"uids":[[]]})"};
   inputs res;
   for (unsigned which = 0; which < std::size(parsers); ++which)

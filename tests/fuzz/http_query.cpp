@@ -1,5 +1,7 @@
+#include "actors/http/api/connection_list.hpp"
 #include "actors/http/api/history_page.hpp"
 #include "actors/http/api/requests.hpp"
+#include "actors/http/api/wanted_messages.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"
@@ -28,6 +30,11 @@ void run(byte_span input) {
       require(value->size() <= parts.query.size());
   check_key(parse_channel_query(parts.query));
   check_key(parse_max_seq(parts.query));
+  if (auto x = parse_wanted_number(parts.query))
+    check_key(x->channel);
+  require(parse_connections(parts.query, "limit").limit > 0);
+  if (matches_path("/channel/{x}", parts.path))
+    require(path_value(parts.path, 1).find_first_of("/&") == std::string::npos);
 }
 
 inputs seeds() {

@@ -33,7 +33,25 @@ std::vector<command::any> some_commands() {
     c::control_put{"name", "value"},
     c::conversations_open{group, 1, 4, {"u1", "u2"}},
     c::conversation_read{"u1", group, 3, 9},
-    c::conversations_drop{group, {"u1", "u2"}}};
+    c::conversations_drop{group, {"u1", "u2"}},
+    c::event_put{group,
+                 "n",
+                 event_effect::append,
+                 {"k",
+                  stream_status::open,
+                  3,
+                  4,
+                  "i",
+                  "t",
+                  "v",
+                  5,
+                  "e",
+                  "1",
+                  {std::byte{6}}},
+                 "s",
+                 "f",
+                 7,
+                 "2"}};
 }
 
 byte_vector stamped(byte_span body, record::head h) {

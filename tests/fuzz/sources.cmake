@@ -20,6 +20,13 @@ set(decoders
     actors/http/api/json_body.cpp
     actors/http/api/message_json.cpp actors/http/api/newest_conversations.cpp
     actors/http/api/json_text.cpp
+    actors/http/api/connection_list.cpp
+    actors/http/api/event_requests.cpp
+    actors/http/api/json_member.cpp
+    actors/http/api/moved_history.cpp
+    actors/http/api/request_fields.cpp
+    actors/http/api/stream_json.cpp
+    actors/http/api/wanted_messages.cpp
     actors/http/api/outgoing.cpp actors/http/server/query.cpp
     actors/http/server/request_head.cpp actors/http/api/requests.cpp)
 list(APPEND decoders
@@ -37,6 +44,7 @@ list(APPEND decoders
      messages/wire/jsonrpc_scanner.cpp)
 list(APPEND decoders
      storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
+     storage/state/apply_moved.cpp storage/state/apply_streams.cpp
      storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)

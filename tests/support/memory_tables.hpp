@@ -9,6 +9,33 @@
 
 namespace jindou::storage {
 
+/// The part of `memory_tables` that is about single messages.
+struct memory_messages final : message_tables {
+  result<std::vector<stream_state>>
+  streams(chan_t chan_no, const std::string& client_msg_no) override {
+    std::vector<stream_state> res;
+    for (auto& [key, x] : by_number[{chan_no, client_msg_no}])
+      res.push_back(x);
+    return res;
+  }
+
+  void put_stream(chan_t chan_no, const stream_row& x) override {
+    by_number[{chan_no, x.client_msg_no}][x.key] = x;
+  }
+
+  result<message_seq> moved_seq(chan_t chan_no, message_id id) override {
+    return by_id[{chan_no, id}];
+  }
+
+  void put_moved(chan_t chan_no, const moved_row& x) override {
+    by_id[{chan_no, x.id}] = x.seq;
+  }
+
+  std::map<std::pair<chan_t, std::string>, std::map<std::string, stream_state>>
+    by_number;
+  std::map<std::pair<chan_t, message_id>, message_seq> by_id;
+};
+
 /// The twin of the tables: the same state over plain maps, without cuts and
 /// without a disk. What it does is what the tables must do.
 class memory_tables final : public state,
@@ -31,6 +58,10 @@ public:
 
   user_tables& users() override {
     return *this;
+  }
+
+  memory_messages& messages() override {
+    return messages_;
   }
 
   result<channel*> find(std::uint8_t type, std::string_view id) override;
@@ -88,6 +119,7 @@ public:
 private:
   using list_key = std::pair<chan_t, command::list>;
 
+  memory_messages messages_;
   std::deque<channel> channels_; // by number, from 1
   std::map<channel_key, chan_t, std::less<>> numbers_;
   std::map<chan_t, std::vector<place>> places_;

@@ -188,6 +188,8 @@ public:
       return command::channel_put{
         channel(), static_cast<std::uint32_t>(below(32)), below(2) == 0};
     case 9:
+      if (below(3) != 0)
+        return below(2) == 0 ? event() : moved();
       return command::channel_disband{channel()};
     case 10:
       return members();
@@ -216,6 +218,29 @@ public:
   std::mt19937_64 random;
 
 private:
+  command::any event() {
+    command::event_put x;
+    x.channel = {2, "g" + std::to_string(below(2))};
+    x.client_msg_no = std::to_string(below(2));
+    x.effect = static_cast<event_effect>(below(4));
+    x.event.key = std::to_string(below(3));
+    x.event.status = static_cast<stream_status>(below(3));
+    x.event.event_id = uid();
+    x.event.snapshot = std::string(below(2), '1');
+    x.event.text.resize(below(3));
+    return x;
+  }
+
+  command::any moved() {
+    command::append_message x;
+    x.flags = command::append_flags::moved;
+    x.moved_seq = static_cast<std::uint32_t>(1 + below(4));
+    x.message_id = 9 - x.moved_seq;
+    x.channel_type = channel_type::group;
+    x.channel_id = below(4) == 0 ? "g0" : "moved";
+    return x;
+  }
+
   command::list list() {
     return static_cast<command::list>(below(3));
   }

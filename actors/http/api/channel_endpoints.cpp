@@ -1,11 +1,8 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/server/query.hpp"
 #include "messages/hash.hpp"
-
-#include <spdlog/fmt/fmt.h>
-
-#include <chrono>
 
 // Channels, their subscribers, their deny and allow lists.
 
@@ -15,6 +12,8 @@ namespace {
 
 /// Who is banned by the flags of the record is thrown out before the answer.
 waiting<result<void>> put_channel(http_call& call, channel_order order) {
+  if (order.channel.id.empty())
+    co_return errc::invalid_argument; // as apply would, without an entry
   auto put = std::get<command::channel_put>(order.commands.front());
   auto done = co_await carry_out(call, std::move(order));
   if (!done || put.channel.type != channel_type::person
@@ -37,18 +36,24 @@ auto read_allow_list(http_call& call, channel_key channel) {
   return read_members(call, std::move(channel), command::list::allow);
 }
 
-/// A time of the log as Go writes it.
-std::string time_text(std::uint64_t ms) {
-  using namespace std::chrono;
-  sys_time<milliseconds> at{milliseconds{ms}};
-  auto day = floor<days>(at);
-  year_month_day date{day};
-  hh_mm_ss time{at - day};
-  return fmt::format(
-    "{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:03}Z", static_cast<int>(date.year()),
-    static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-    time.hours().count(), time.minutes().count(), time.seconds().count(),
-    time.subseconds().count());
+waiting<result<std::vector<list_member>, bad_request>>
+read_list_in_path(http_call& call, std::monostate) {
+  auto path = call.request.path;
+  auto key = parse_channel_query("channel_id=" + path_value(path, 2)
+                                 + "&channel_type=" + path_value(path, 3));
+  if (!key)
+    co_return key.error();
+  auto name = path_value(path, 4);
+  auto list = name == "denylist" ? command::list::deny : command::list::allow;
+  auto found = co_await read_members(
+    call, *key, name == "subscribers" ? command::list::subscriber : list);
+  if (!found)
+    co_return refusal_of(found.error(), call.options.node);
+  co_return *std::move(found);
+}
+
+std::string uids_json(const std::vector<list_member>& members) {
+  return json_array(members, [](auto& x) { return json_text(x.uid); });
 }
 
 std::string members_json(const std::vector<list_member>& members) {
@@ -95,6 +100,14 @@ std::span<const route> channel_routes() {
      steps<allow_list<parse_list_clear>, carry_out, ok_json>},
     {"GET", "/channel/whitelist",
      steps<parse_channel_query, read_allow_list, members_json>},
+    {"POST", "/tmpchannel/subscriber_set",
+     steps<parse_temp_subscribers, carry_out, ok_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/subscribers",
+     steps<parse_nothing, read_list_in_path, uids_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/denylist",
+     steps<parse_nothing, read_list_in_path, uids_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/allowlist",
+     steps<parse_nothing, read_list_in_path, uids_json>},
   };
   return rows;
 }

@@ -2,6 +2,7 @@
 #include "actors/http/api/message_json.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/synced_marks.hpp"
 
 #include <algorithm>
 #include <map>
@@ -42,17 +43,18 @@ struct missed_commands {
     return found.size() >= limit || bytes >= command_bytes_max;
   }
 
-  /// Ids rise with time, and within a channel with the seq.
+  /// Ids rise with time, and within a channel with the seq, but for a few
+  /// that another server has made.
   void sort_by_age() {
     std::ranges::sort(found, {},
                       [](const one& x) { return x.message.body.message_id; });
   }
 
-  /// The last message of each channel. Shape: sorted by age.
+  /// The last message of each channel.
   std::vector<read_mark> marks() const {
     std::map<channel_key, message_seq> last;
     for (const auto& x : found)
-      last[x.channel] = x.message.seq;
+      last[x.channel] = std::max(last[x.channel], x.message.seq);
     std::vector<read_mark> out;
     for (auto& [channel, seq] : last)
       out.push_back({channel, seq});
@@ -102,22 +104,15 @@ read_missed(http_call& call, const command_sync_request& request) {
       co_return e;
   }
   missed.sort_by_age();
-  call.synced.remember(request.uid, missed.marks());
+  auto kept = co_await keep_synced(call, request.uid, missed.marks());
+  if (!kept)
+    co_return kept.error();
   co_return missed;
 }
 
 std::string missed_json(const missed_commands& missed) {
   return json_array(missed.found,
                     [](auto& x) { return message_json(x.channel, x.message); });
-}
-
-waiting<result<void>> acknowledge_missed(http_call& call,
-                                         const std::string& uid) {
-  auto marks = call.synced.take(uid);
-  auto done = co_await note_read(call, uid, marks);
-  if (!done)
-    call.synced.remember(uid, std::move(marks)); // to be acknowledged again
-  co_return done;
 }
 
 } // namespace
@@ -127,7 +122,7 @@ std::span<const route> command_routes() {
     {"POST", "/message/sync",
      steps<parse_command_sync, read_missed, missed_json>},
     {"POST", "/message/syncack",
-     steps<parse_command_ack, acknowledge_missed, ok_json>},
+     steps<parse_command_ack, acknowledge_synced, ok_json>},
   };
   return rows;
 }

@@ -2,6 +2,7 @@
 #include "actors/http/api/newest_conversations.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/stream_calls.hpp"
 
 #include <algorithm>
 #include <map>
@@ -138,6 +139,22 @@ waiting<result<std::vector<history>>> read_wave(http_call& call,
   co_return out;
 }
 
+waiting<errc> add_element(http_call& call, std::string_view uid,
+                          const element& x, const history& found,
+                          std::string& out) {
+  auto show = x.show;
+  if (out.size() > messages_bytes_max)
+    show.count = 0;
+  auto shown = std::span{found.messages}.last(
+    std::min<std::size_t>(show.count, found.messages.size()));
+  auto streams = co_await read_streams(call, x.of.channel, shown);
+  if (!streams)
+    co_return streams.error();
+  out += out.size() > 1 ? "," : "";
+  out += conversation_json(uid, x.of, found, show, *streams);
+  co_return errc::none;
+}
+
 /// Answers with the texts of all; `also_empty`: even of channels without a
 /// message.
 waiting<result<std::string>> answer_list(http_call& call, std::string uid,
@@ -153,14 +170,12 @@ waiting<result<std::string>> answer_list(http_call& call, std::string uid,
     if (!found)
       co_return found.error();
     for (std::size_t i = 0; i < wave.size(); ++i) {
-      auto show = wave[i].show;
-      if (out.size() > messages_bytes_max)
-        show.count = 0;
-      if ((*found)[i].messages.empty() && !also_empty)
+      const auto& one = (*found)[i];
+      if (one.messages.empty() && one.missing.empty() && !also_empty)
         continue; // of a group that is down
-      auto one = conversation_json(uid, wave[i].of, (*found)[i], show);
-      out += out.size() > 1 ? "," : "";
-      out += one;
+      auto e = co_await add_element(call, uid, wave[i], one, out);
+      if (e != errc::none)
+        co_return e;
     }
   }
   out += ']';

@@ -114,12 +114,20 @@ struct reading {
   message_seq unread = 0;
 };
 
+/// The last message that can be read, or where all are damaged the last one.
+message_seq newest_of(const history& found) {
+  if (!found.messages.empty())
+    return found.messages.back().seq;
+  return found.missing.empty() ? 0 : found.missing.back();
+}
+
 /// Who has answered has read what came before.
 reading reading_of(const conversation_view& of, const history& found) {
   reading res;
-  auto own = std::min(found.own_seq, found.messages.back().seq);
-  res.read_to = std::max({of.read_to, of.deleted_at, own});
-  if (auto last = found.messages.back().seq; last > res.read_to)
+  auto last = newest_of(found);
+  res.read_to
+    = std::max({of.read_to, of.deleted_at, std::min(found.own_seq, last)});
+  if (last > res.read_to)
     res.unread = last - res.read_to;
   return res;
 }
@@ -205,11 +213,11 @@ message_seq shown_after(const conversation_sync_request& by,
 }
 
 std::string conversation_json(std::string_view uid, const conversation_view& of,
-                              const history& found, recent_messages show) {
-  auto none
-    = found.messages.empty() || found.messages.back().seq <= of.deleted_at;
-  auto read = none ? reading{std::max(of.read_to, of.deleted_at), 0}
-                   : reading_of(of, found);
+                              const history& found, recent_messages show,
+                              const shown_streams& streams) {
+  auto last = newest_of(found) > of.deleted_at ? newest_of(found) : 0;
+  auto none = last == 0 || found.messages.empty();
+  auto read = reading_of(of, found);
   auto seconds = none ? 0 : found.messages.back().time / 1'000;
   std::vector<const stored_message*> recents;
   for (auto i = found.messages.rbegin(); i != found.messages.rend(); ++i)
@@ -220,23 +228,20 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
     .number("channel_type", of.channel.type)
     .number("unread", read.unread)
     .number("timestamp", seconds)
-    .number("last_msg_seq", none ? 0 : found.messages.back().seq)
+    .number("last_msg_seq", last)
     .text("last_client_msg_no",
           none ? "" : found.messages.back().body.client_msg_no)
     .number("offset_msg_seq", 0)
     .number("readed_to_msg_seq", read.read_to)
     .number("version", none ? of.updated * 1'000'000 : seconds * 1'000'000'000)
     .array("recents", recents,
-           [&](auto* x) { return message_json(of.channel, *x); })
+           [&](auto* x) { return message_json(of.channel, *x, streams); })
     .end();
 }
 
 std::string channels_json(const std::vector<conversation_view>& all) {
   return json_array(all, [](const conversation_view& x) {
-    return json_object{}
-      .text("channel_id", x.channel.id)
-      .number("channel_type", x.channel.type)
-      .end();
+    return channel_json(x.channel).end();
   });
 }
 

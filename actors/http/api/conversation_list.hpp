@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
+#include "actors/http/api/message_json.hpp"
 #include "messages/history.hpp"
 #include "messages/ids.hpp"
 #include "messages/views.hpp"
@@ -89,7 +90,8 @@ message_seq shown_after(const conversation_sync_request& by,
 /// One element of the answers.
 /// Shape: `found` was read by `deciding_range`.
 std::string conversation_json(std::string_view uid, const conversation_view& of,
-                              const history& found, recent_messages show);
+                              const history& found, recent_messages show,
+                              const shown_streams& streams = {});
 
 /// Answer of /conversation/channels.
 std::string channels_json(const std::vector<conversation_view>& all);

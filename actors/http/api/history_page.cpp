@@ -95,6 +95,7 @@ sync_request parse_sync(json_fields& x) {
   out.limit = static_cast<std::uint32_t>(
     std::clamp<std::int64_t>(limit, 0, std::int64_t{limits::history_rows_max}));
   out.up = x.flag("pull_mode");
+  out.snapshots = x.name("event_summary_mode") != "basic";
   x.refuse_if(is_blank(out.login_uid), "login_uid must not be empty");
   x.refuse_if(is_blank(named.id), "channel_id must not be empty");
   out.channel
@@ -143,7 +144,7 @@ std::optional<history_range> range_of(const sync_request& request) {
 }
 
 std::string history_json(const sync_request& request, const history& found,
-                         std::size_t bytes_max) {
+                         std::size_t bytes_max, const shown_streams& streams) {
   auto page = page_of(request, found, bytes_max);
   auto used = found.last_seq > 0;
   json_object out;
@@ -153,7 +154,8 @@ std::string history_json(const sync_request& request, const history& found,
   if (!page.missing.empty())
     out.array("missing_seqs", page.missing,
               [](message_seq x) { return std::to_string(x); });
-  auto json_of = [&](auto& x) { return message_json(request.channel, x); };
+  auto json_of
+    = [&](auto& x) { return message_json(request.channel, x, streams); };
   return out.array("messages", page.messages, json_of).end();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
+#include "actors/http/api/message_json.hpp"
 #include "messages/history.hpp"
 #include "messages/ids.hpp"
 #include "messages/result.hpp"
@@ -23,6 +24,8 @@ struct sync_request {
   /// 0: nothing when pulling down, everything when pulling up.
   std::uint32_t limit = 0;
   bool up = false;
+  /// Whether streams are shown with them.
+  bool snapshots = true;
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.
@@ -39,6 +42,7 @@ std::optional<history_range> range_of(const sync_request& request);
 /// Shape: at most `bytes_max` of payloads and names together, but one message
 ///        at least; what is left out is announced by `more`.
 std::string history_json(const sync_request& request, const history& found,
-                         std::size_t bytes_max);
+                         std::size_t bytes_max,
+                         const shown_streams& streams = {});
 
 } // namespace jindou::actors::http

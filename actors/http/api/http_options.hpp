@@ -23,6 +23,7 @@ struct fetch_user;
 struct fetch_conversations;
 struct fetch_ends;
 struct fetch_members;
+struct look_up;
 using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
 using fetch_user_ptr = std::shared_ptr<fetch_user>;
 using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
@@ -33,6 +34,8 @@ using history_request_ptr = std::shared_ptr<history_request>;
 } // namespace jindou
 
 namespace jindou::actors::http {
+
+struct keyed_records;
 
 /// What GET /route tells clients.
 struct route_addresses {
@@ -59,6 +62,9 @@ struct node_functions {
   /// Reads history past the queue of its channel: for many channels at once,
   /// each of which would have to be made for it.
   std::function<void(history_request_ptr)> fetch_history;
+  std::function<void(std::shared_ptr<jindou::look_up>)> look_up;
+  std::function<void(keyed_records&&, reply_ptr<std::vector<command::applied>>)>
+    propose;
   /// Proposes commands to the group that keeps the user.
   std::function<void(const std::string& uid, std::vector<command::any>,
                      reply_ptr<std::vector<command::applied>>)>
@@ -66,6 +72,8 @@ struct node_functions {
   online_users online;
   /// Asks for a `barrier` on all groups. Empty on a node alone.
   std::function<void(bool in_force, reply_ptr<void>)> barrier;
+  /// Those of this node.
+  std::shared_ptr<const session_table> sessions;
   /// Returns why the node may not take traffic; empty: it may.
   std::function<std::string()> ready;
   /// The same for `/health`, which does not mind a full disk.
@@ -81,6 +89,11 @@ struct node_functions {
 
 /// Everything the HTTP side of a node is told.
 struct http_options : server_options {
+  /// Of the program.
+  std::string version;
+  node_id own_id = 1;
+  /// Of its cluster; none: it is alone.
+  std::vector<node_id> members;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.

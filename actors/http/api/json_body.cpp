@@ -1,5 +1,6 @@
 #include "actors/http/api/json_body.hpp"
 
+#include "actors/http/api/json_member.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"
@@ -26,6 +27,7 @@ struct json_value {
 };
 
 struct json_fields::document {
+  std::string_view text;
   json_value root;
   json_value absent;
   std::string fault;
@@ -67,10 +69,7 @@ public:
   }
 
   bool name(std::string_view x) override {
-    name_.assign(x);
-    for (auto& c : name_)
-      if (c >= 'A' && c <= 'Z')
-        c = static_cast<char>(c - 'A' + 'a');
+    name_ = lower_case(x);
     return true;
   }
 
@@ -112,6 +111,7 @@ private:
 json_fields::json_fields(std::string_view body)
     : body_(std::make_shared<document>()), object_(&body_->root) {
   using verdict = wire::json_extent::verdict;
+  body_->text = body;
   builder to{body_->root};
   auto read = wire::read_json(body, to);
   if (read.is == verdict::stopped)
@@ -176,6 +176,13 @@ std::string json_fields::bytes(std::string_view name, std::size_t bytes_max) {
     = wire::base64_decode(coded, reinterpret_cast<std::byte*>(out.data()));
   expect(size.has_value(), name, "is not base64");
   out.resize(size.value_or(0));
+  if (!expect(out.size() <= bytes_max, name, "is too long"))
+    out.clear();
+  return out;
+}
+
+std::string json_fields::json(std::string_view name, std::size_t bytes_max) {
+  auto out = good() ? json_member(body_->text, name) : "";
   if (!expect(out.size() <= bytes_max, name, "is too long"))
     out.clear();
   return out;

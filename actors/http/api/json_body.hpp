@@ -60,6 +60,10 @@ public:
   /// Bytes in base64, at most `bytes_max`.
   std::string bytes(std::string_view name, std::size_t bytes_max);
 
+  /// Any value as JSON, at most `bytes_max`; empty if it is absent.
+  /// Shape: of the outermost object, while the text of the body lives.
+  std::string json(std::string_view name, std::size_t bytes_max);
+
   /// The fields of an object within this one.
   json_fields object(std::string_view name);
 

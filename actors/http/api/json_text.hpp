@@ -12,6 +12,9 @@ namespace jindou::actors::http {
 /// U+FFFD, as in v2.
 std::string json_text(std::string_view text);
 
+/// A time as Go writes it, without quotes. Units: ms since 1970.
+std::string time_text(std::uint64_t ms);
+
 /// An array of what `json_of` makes of each element, appended to `out`.
 template <class Range, class Json>
 std::string json_array(const Range& all, Json json_of, std::string out = {}) {
@@ -31,6 +34,8 @@ public:
   json_object& base64(std::string_view name, std::string_view bytes);
   /// `value` is JSON already.
   json_object& json(std::string_view name, std::string_view value);
+  /// Shape: neither this object nor that one is empty.
+  json_object& members_of(std::string_view object);
 
   template <class Range, class Json>
   json_object& array(std::string_view name, const Range& all, Json json_of) {

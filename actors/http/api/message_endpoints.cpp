@@ -2,6 +2,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/stream_calls.hpp"
 #include "messages/channel_id.hpp"
 
 #include <algorithm>
@@ -64,10 +65,18 @@ waiting<result<accepted_message>> send_message(http_call& call,
     request.client_msg_no = random_number_text();
   std::vector<submit_batch> one;
   one.push_back(submit_of(request));
+  auto channel = request.stream ? one.front().channel : channel_key{};
   auto outcomes = co_await submit_all(call, std::move(one));
   const auto& got = outcomes.front();
   if (got.verdict != errc::none && !is_refusal(got.verdict))
     co_return got.verdict;
+  if (request.stream && !to_list) {
+    stream_origin origin{std::move(channel), request.from_uid, got.message_id};
+    call.renew_deadline();
+    auto kept = co_await keep_origin(call, request.client_msg_no, origin);
+    if (!kept)
+      co_return errc::unknown; // no refusal: the message stands
+  }
   co_return accepted_message{got.message_id, std::move(request.client_msg_no),
                              to_list};
 }
@@ -77,7 +86,7 @@ std::string accepted_json(const accepted_message& x) {
     return ok_json();
   json_object sent;
   sent.number("message_id", x.id).text("client_msg_no", x.client_msg_no);
-  return json_object{}.number("status", 200).json("data", sent.end()).end();
+  return ok_with(sent.end());
 }
 
 waiting<result<std::vector<failed_receiver>>>
@@ -116,6 +125,7 @@ std::string failed_json(const std::vector<failed_receiver>& failed) {
 struct page_read {
   sync_request request;
   history found;
+  shown_streams streams = {};
 };
 
 waiting<result<page_read>> read_page(http_call& call, sync_request request) {
@@ -134,11 +144,16 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     request.limit = range->limit; // the answer says that there are more
   if (!found)
     co_return found.error();
-  co_return page_read{std::move(request), *std::move(found)};
+  auto streams = co_await read_streams(call, request.channel, found->messages,
+                                       request.snapshots);
+  if (!streams)
+    co_return streams.error();
+  co_return page_read{std::move(request), *std::move(found),
+                      *std::move(streams)};
 }
 
 std::string page_json(const page_read& x) {
-  return history_json(x.request, x.found, history_bytes_max);
+  return history_json(x.request, x.found, history_bytes_max, x.streams);
 }
 
 std::string max_seq_json(const channel_view& x) {

@@ -30,7 +30,12 @@ std::string_view shown_channel_id(const channel_key& channel,
                                                             : ends->first;
 }
 
-std::string message_json(const channel_key& channel, const stored_message& x) {
+json_object channel_json(const channel_key& x) {
+  return json_object{}.text("channel_id", x.id).number("channel_type", x.type);
+}
+
+std::string message_json(const channel_key& channel, const stored_message& x,
+                         const shown_streams& streams) {
   const auto& body = x.body;
   auto from = body.from_uid == well_known::system_uid ? std::string_view{}
                                                       : body.from_uid;
@@ -40,8 +45,10 @@ std::string message_json(const channel_key& channel, const stored_message& x) {
     .number("setting", body.setting)
     .json("message_id", id)
     .text("message_idstr", id)
-    .text("client_msg_no", body.client_msg_no)
-    .number("message_seq", x.seq)
+    .text("client_msg_no", body.client_msg_no);
+  if (auto i = streams.find(x.seq); i != streams.end())
+    out.members_of(i->second);
+  out.number("message_seq", x.seq)
     .text("from_uid", from)
     .text("channel_id", shown_channel_id(channel, from))
     .number("channel_type", channel.type);

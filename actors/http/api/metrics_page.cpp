@@ -196,24 +196,21 @@ double count_open_files() {
 void add_process(families& to) {
   using std::chrono::steady_clock;
   thread_local open_files files;
-  // Numbers of proc(5), counted from the field after the name.
-  constexpr std::size_t utime = 11, stime = 12, start = 19, rss = 21;
-  auto stat = process_stat();
-  if (stat.size() <= rss)
+  auto process = read_process();
+  if (!process)
     return;
-  auto ticks = static_cast<double>(sysconf(_SC_CLK_TCK));
-  auto page = static_cast<double>(sysconf(_SC_PAGESIZE));
   auto gauge = [&to](const char* name, const char* help, double value) {
     add_value(add_family(to, name, help, MetricType::Gauge), value);
   };
-  gauge("process_resident_memory_bytes", "Resident memory.", stat[rss] * page);
+  gauge("process_resident_memory_bytes", "Resident memory.",
+        process->resident_bytes);
   gauge("process_open_fds", "Open file descriptors.",
         files.count(steady_clock::now()));
   gauge("process_start_time_seconds", "Start of the process since the epoch.",
-        boot_time() + stat[start] / ticks);
+        process->start_seconds);
   add_value(add_family(to, "process_cpu_seconds_total",
                        "User and system time used.", MetricType::Counter),
-            (stat[utime] + stat[stime]) / ticks);
+            process->cpu_seconds);
 }
 
 } // namespace
@@ -224,6 +221,18 @@ double open_files::count(std::chrono::steady_clock::time_point now) {
     last_ = count_open_files();
   }
   return last_;
+}
+
+std::optional<process_figures> read_process() {
+  // Numbers of proc(5), counted from the field after the name.
+  constexpr std::size_t utime = 11, stime = 12, start = 19, rss = 21;
+  auto stat = process_stat();
+  if (stat.size() <= rss)
+    return std::nullopt;
+  auto ticks = static_cast<double>(sysconf(_SC_CLK_TCK));
+  auto page = static_cast<double>(sysconf(_SC_PAGESIZE));
+  return process_figures{stat[rss] * page, boot_time() + stat[start] / ticks,
+                         (stat[utime] + stat[stime]) / ticks};
 }
 
 std::string metrics_page(const metrics& from) {

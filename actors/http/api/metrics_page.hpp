@@ -3,6 +3,7 @@
 #include "messages/metrics.hpp"
 
 #include <chrono>
+#include <optional>
 #include <string>
 
 namespace jindou::actors::http {
@@ -17,6 +18,15 @@ private:
   double last_ = 0;
   std::chrono::steady_clock::time_point again_at_{};
 };
+
+/// What the kernel says of this process.
+struct process_figures {
+  double resident_bytes = 0;
+  double start_seconds = 0; // since 1970
+  double cpu_seconds = 0;
+};
+
+std::optional<process_figures> read_process();
 
 /// Writes all counters, handler durations, gauges and what the kernel says of
 /// this process in the text form of Prometheus.

@@ -1,13 +1,15 @@
 #include "actors/http/api/newest_conversations.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::actors::http {
 
 namespace {
 
 bool is_newer(const listed_conversation& a, const listed_conversation& b) {
-  return a.end.last_at > b.end.last_at;
+  return std::pair{a.end.last_id, a.end.last_at}
+         > std::pair{b.end.last_id, b.end.last_at};
 }
 
 } // namespace

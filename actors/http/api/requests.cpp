@@ -1,5 +1,6 @@
 #include "actors/http/api/requests.hpp"
 
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/channel_id.hpp"
 #include "messages/limits.hpp"
@@ -54,15 +55,6 @@ std::uint32_t read_flags(json_fields& x) {
   return flags;
 }
 
-wire::header_flags read_header(json_fields& x) {
-  auto header = x.object("header");
-  wire::header_flags flags;
-  flags.no_persist = header.flag("no_persist");
-  flags.red_dot = header.flag("red_dot");
-  flags.sync_once = header.flag("sync_once");
-  return flags;
-}
-
 /// Calls `f(first part), f(second part), ...`.
 template <class F>
 void for_each_part(const std::vector<std::string>& uids, F f) {
@@ -96,11 +88,7 @@ void check_channel_of(json_fields& x, const send_request& request) {
                && request.channel_id.find_first_of("#&") == std::string::npos;
   x.refuse_if(!whole && has_special_characters(request.channel_id),
               "channel_id must not contain @, # or &");
-  // It becomes part of the channel's id.
-  auto named = request.channel_type == channel_type::person
-               || request.channel_type == channel_type::agent;
-  x.refuse_if(named && has_special_characters(request.from_uid),
-              "from_uid must not contain @, # or &");
+  need_plain_sender(x, request.channel_type, request.from_uid);
 }
 
 /// Bytes of the names that a RECV has beside the payload.
@@ -167,9 +155,7 @@ channel_key stored_channel(channel_key named, std::string_view uid,
 }
 
 std::string parse_uid(json_fields& x) {
-  auto uid = x.name("uid");
-  x.refuse_if(is_blank(uid), "uid must not be empty");
-  return uid;
+  return needed_name(x, "uid");
 }
 
 std::vector<std::string> parse_names(json_fields& x) {
@@ -297,6 +283,17 @@ channel_order parse_subscriber_remove_all(json_fields& x) {
   auto out = parse_list_clear(x, command::list::subscriber);
   need_no_person(x, out.channel);
   return out;
+}
+
+channel_order parse_temp_subscribers(json_fields& x) {
+  channel_key key{channel_type::temp, x.name("channel_id")};
+  auto uids = x.names("uids");
+  need_plain_id(x, key);
+  need_uids(x, uids);
+  // A command channel has the receivers of the channel before its suffix.
+  key.id.resize(without_command_suffix(key.id).size());
+  need_id(x, key);
+  return add_order(key, command::list::subscriber, uids, true);
 }
 
 channel_order parse_list_add(json_fields& x, command::list list) {

@@ -89,6 +89,9 @@ channel_order parse_subscriber_add(json_fields& x);
 channel_order parse_subscriber_remove(json_fields& x);
 channel_order parse_subscriber_remove_all(json_fields& x);
 
+/// POST /tmpchannel/subscriber_set.
+channel_order parse_temp_subscribers(json_fields& x);
+
 /// POST /channel/blacklist_* and whitelist_*. Setting no uids empties the list.
 channel_order parse_list_add(json_fields& x, command::list list);
 channel_order parse_list_set(json_fields& x, command::list list);

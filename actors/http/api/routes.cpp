@@ -1,6 +1,8 @@
 #include "actors/http/api/routes.hpp"
 
+#include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/json_text.hpp"
+#include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 
 #include <openssl/crypto.h>
@@ -44,10 +46,27 @@ std::string_view without_last_slash(std::string_view path) {
 const route* route_of(const http_request& head) {
   auto path = without_last_slash(head.path);
   for (const auto& x : routes())
-    if (x.path == path && x.method == head.method
+    if (x.method == head.method && matches_path(x.path, path)
         && listens_on(x.who, head.port))
       return &x;
   return nullptr;
+}
+
+http_answer refusal_with(unsigned status, std::string_view text) {
+  return {status,
+          json_object{}.text("msg", text).number("status", status).end()};
+}
+
+http_answer unauthorized(const http_request& head) {
+  return refusal_with(
+    401, head.token.empty()
+           ? "the header 'token' is missing: it must hold the manager token"
+           : "the header 'token' does not hold the manager token");
+}
+
+http_answer no_such_call(const http_request& head) {
+  auto advice = advice_for_absent(head.path);
+  return advice.empty() ? no_such_page() : refusal_with(404, advice);
 }
 
 /// Finds the endpoint of a request and checks its token.
@@ -69,9 +88,9 @@ public:
                       : head.port == http_port::monitor;
     if (!open && !options_.manager_token.empty()
         && !same_token(head.token, options_.manager_token))
-      return {.answer = {401, "", {}}};
+      return {.answer = unauthorized(head)};
     if (!found)
-      return {.answer = no_such_page()};
+      return {.answer = no_such_call(head)};
     return admit_to(found->handler, open);
   }
 
@@ -101,9 +120,10 @@ private:
 std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
-    for (auto some : {channel_routes(), command_routes(), conversation_routes(),
-                      message_routes(), state_routes(), system_account_routes(),
-                      user_routes()})
+    for (auto some : {channel_routes(), command_routes(), connection_routes(),
+                      conversation_routes(), event_routes(), import_routes(),
+                      message_routes(), search_routes(), state_routes(),
+                      system_account_routes(), user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();
@@ -130,18 +150,30 @@ std::string ok_json() {
   return R"({"status":200})";
 }
 
+std::string ok_with(const std::string& json) {
+  return json_object{}.number("status", 200).json("data", json).end();
+}
+
 std::string as_written(std::string json) {
   return json;
 }
 
 http_answer failure(std::string_view text) {
-  return {400, json_object{}.text("msg", text).number("status", 400).end()};
+  return refusal_with(400, text);
 }
 
 http_answer failure(errc e, const node_functions& node) {
+  return failure(refusal_of(e, node).text);
+}
+
+http_answer failure(const bad_request& why, const node_functions&) {
+  return failure(why.text);
+}
+
+bad_request refusal_of(errc e, const node_functions& node) {
   std::string text{to_string(e)};
   auto lacks = e == errc::unavailable ? node.lacks() : "";
-  return failure(lacks.empty() ? text : text + ": " + lacks);
+  return {lacks.empty() ? text : text + ": " + lacks};
 }
 
 http_answer no_such_page() {

@@ -32,6 +32,7 @@ using http_handler = waiting<http_answer> (*)(http_call&);
 /// One endpoint. Its handler is made by `steps` or `at_once`.
 struct route {
   std::string_view method;
+  /// `{name}` stands for one segment.
   std::string_view path;
   http_handler handler;
   access who = access::token;
@@ -40,8 +41,12 @@ struct route {
 /// The rows of each subject, at the end of its `*_endpoints.cpp`.
 std::span<const route> channel_routes();
 std::span<const route> command_routes();
+std::span<const route> connection_routes();
 std::span<const route> conversation_routes();
+std::span<const route> event_routes();
+std::span<const route> import_routes();
 std::span<const route> message_routes();
+std::span<const route> search_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();
 std::span<const route> user_routes();
@@ -66,6 +71,9 @@ bool same_token(std::string_view given, std::string_view wanted);
 /// `{"status":200}`.
 std::string ok_json();
 
+/// `{"status":200,"data":...}`.
+std::string ok_with(const std::string& json);
+
 /// For an action that writes its answer part by part.
 std::string as_written(std::string json);
 
@@ -75,6 +83,10 @@ http_answer failure(std::string_view text);
 /// 400 for a node that could not do it, with what keeps new messages out of the
 /// store if that is why.
 http_answer failure(errc e, const node_functions& node);
+
+/// The words of that one, for an action that has refusals of its own, too.
+bad_request refusal_of(errc e, const node_functions& node);
+http_answer failure(const bad_request& why, const node_functions& node);
 
 /// 404.
 http_answer no_such_page();
@@ -86,7 +98,7 @@ result<std::monostate, bad_request> parse_nothing(std::string_view query);
 
 /// What a call needs of the applied state.
 enum class reads : bool {
-  /// It only sends messages, and channels see to their own views.
+  /// It ends sessions, or sends messages: channels see to their own views.
   nothing,
   /// All that any node has acknowledged before the call.
   newest,
@@ -118,7 +130,8 @@ waiting<http_answer> run_steps(http_call& call,
 /// node of a cluster, and what it changes is in force on all before its 200.
 /// Shape:  `Request Parse(json_fields& body)`, or
 ///         `result<Request, bad_request> Parse(std::string_view query)`;
-///         `waiting<result<Outcome>> Action(http_call&, Request)`;
+///         `waiting<result<Outcome>> Action(http_call&, Request)`, whose
+///         error may be a `bad_request`;
 ///         `std::string Answer(Outcome)`, the JSON of a 200.
 /// Errors: all of parser and action reach the caller as a `failure`.
 template <auto Parse, auto Action, auto Answer, reads What = reads::newest>

@@ -76,6 +76,13 @@ http_answer route_batch(const http_call& call) {
   return {200, "[" + all + "]"};
 }
 
+http_answer openapi(const http_call&) {
+  constexpr std::string_view description{
+#include "actors/http/api/openapi.json.inc"
+  };
+  return {200, std::string{description}};
+}
+
 } // namespace
 
 std::span<const route> state_routes() {
@@ -88,6 +95,7 @@ std::span<const route> state_routes() {
     {"GET", "/backup", at_once<backup_state>, access::operation},
     {"GET", "/route", at_once<route_one>, access::open},
     {"POST", "/route/batch", at_once<route_batch>},
+    {"GET", "/docs/openapi.json", at_once<openapi>},
   };
   return rows;
 }

@@ -7,6 +7,7 @@
 #include "actors/request_start.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
+#include "messages/visible_text.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -275,13 +276,30 @@ std::string http_connection::head_of(const http_answer& answer,
   return out;
 }
 
+/// Without the query, and no refusal repeats a token or a payload.
+void http_connection::note_refusal(const http_answer& answer) {
+  constexpr std::size_t shown = 400;
+  auto phrase = phrase_of(answer.status);
+  shared_.complain(socket_, forwarded_, phrase);
+  if (!log().should_log(spdlog::level::debug))
+    return;
+  error_code ec;
+  auto peer = socket_.remote_endpoint(ec).address();
+  auto asked = request();
+  log().debug("[http-call-refused] {} {} of {} gets {}: {}",
+              asked.method.substr(0, shown),
+              visible(asked.path.substr(0, shown)),
+              client_of(peer, forwarded_, shared_.proxies), answer.status,
+              visible(answer.body.empty() ? phrase : answer.body));
+}
+
 waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
   receiving_ = false;
   shared_.options.counters->add(counter::http_requests);
   if (answer.status >= 400)
     shared_.options.counters->add(counter::http_errors);
   if (is_refusal(answer.status))
-    shared_.complain(socket_, forwarded_, phrase_of(answer.status));
+    note_refusal(answer);
   keep_alive = keep_alive && !shared_.stopping;
   auto head = head_of(answer, keep_alive);
   if (parser_->get().method() == wire_http::verb::head)

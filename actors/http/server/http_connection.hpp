@@ -75,6 +75,7 @@ private:
 
   // -- answers ----------------------------------------------------------------
   std::string head_of(const http_answer& answer, bool keep_alive) const;
+  void note_refusal(const http_answer& answer);
   waiting<bool> write(http_answer answer, bool keep_alive);
   waiting<bool> write_status(unsigned status);
   waiting<error_code> write_all(std::string_view head, std::string_view body);

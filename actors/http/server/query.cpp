@@ -79,4 +79,29 @@ std::optional<std::string> query_value(std::string_view query,
   return std::nullopt;
 }
 
+bool matches_path(std::string_view pattern, std::string_view path) {
+  for (auto at = pattern.find('{'); at != std::string_view::npos;
+       at = pattern.find('{')) {
+    if (!path.starts_with(pattern.substr(0, at)))
+      return false;
+    pattern.remove_prefix(pattern.find('}') + 1);
+    path.remove_prefix(std::min(path.find('/', at), path.size()));
+  }
+  return path == pattern;
+}
+
+std::string path_value(std::string_view path, std::size_t n) {
+  std::string out;
+  std::size_t slashes = 0;
+  for (auto c : path) {
+    if (c == '/')
+      ++slashes;
+    else if (slashes == n + 1 && (c == '+' || c == '&'))
+      out += c == '+' ? "%2B" : "%26";
+    else if (slashes == n + 1)
+      out += c;
+  }
+  return out;
+}
+
 } // namespace jindou::actors::http

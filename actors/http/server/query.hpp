@@ -20,4 +20,11 @@ target_parts split_target(std::string_view target);
 std::optional<std::string> query_value(std::string_view query,
                                        std::string_view name);
 
+/// Says whether a path is that of a pattern, in which `{name}` stands for one
+/// segment.
+bool matches_path(std::string_view pattern, std::string_view path);
+
+/// Returns segment `n` of a path, from 0, as it would stand in a query.
+std::string path_value(std::string_view path, std::size_t n);
+
 } // namespace jindou::actors::http

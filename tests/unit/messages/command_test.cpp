@@ -71,6 +71,27 @@ std::vector<golden> goldens() {
                                         "0900000000000000"},
     {conversations_drop{g1, {"a", "bc"}}, "0102020067310200010061020062"
                                           "63"},
+    {event_put{g1,
+               "n",
+               event_effect::append,
+               {"k",
+                stream_status::open,
+                3,
+                4,
+                "i",
+                "t",
+                "v",
+                5,
+                "e",
+                "1",
+                {std::byte{6}}},
+               "s",
+               "f",
+               7,
+               "2"},
+     "01020200673101006e0001006b010304000000010069010074010076"
+     "050000000000000001006501000000310100000006"
+     "01007301006607000000000000000100000032"},
   };
 }
 
@@ -125,7 +146,8 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
             command::op::conversations_open);
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
-  EXPECT_EQ(command::op_count, 14U);
+  EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
+  EXPECT_EQ(command::op_count, 15U);
 }
 
 TEST(command_test, refuses_every_shortened_and_every_lengthened_record) {

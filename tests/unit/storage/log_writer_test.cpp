@@ -41,6 +41,7 @@ applier_actor::behavior_type fake_applier(applier_actor::pointer, heard* to) {
     [](const fetch_members_ptr&) {},
     [](const history_request_ptr&) {},
     [](const search_own_ptr&) {},
+    [](const look_up_ptr&) {},
     [](const fetch_entries_ptr&) {},
     [](atom::tick) {},
     [](atom::status) { return std::string{}; },

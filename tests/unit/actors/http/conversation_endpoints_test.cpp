@@ -127,6 +127,18 @@ TEST_F(conversation_endpoints_test, left_out_a_chat_whose_end_is_damaged) {
   EXPECT_EQ(ids(sync(R"(,"only_unread":1)")), names{"g"});
 }
 
+TEST_F(conversation_endpoints_test, left_out_a_chat_of_one_damaged_message) {
+  has("g", {"a"});
+  auto& all = node.stored_in[{channel_type::group, "g"}];
+  all.messages.clear();
+  all.missing = {1};
+  auto list = sync("");
+  ASSERT_EQ(ids(list), names{"g"});
+  EXPECT_EQ(list[0]["last_msg_seq"], 1);
+  EXPECT_EQ(list[0]["unread"], 1);
+  EXPECT_TRUE(list[0]["recents"].empty());
+}
+
 TEST_F(conversation_endpoints_test, left_chats_out_behind_large_messages) {
   for (int i = 0; i < 60; ++i)
     has("g" + std::to_string(i), {"a", "a"}, 0, 1'000'000 / 2);

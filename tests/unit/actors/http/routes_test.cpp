@@ -1,6 +1,8 @@
 #include "actors/http/api/routes.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -49,13 +51,31 @@ TEST_F(routes_test, lists_every_endpoint_once) {
   }
 }
 
+TEST_F(routes_test, describes_the_endpoints_of_the_api_port_and_no_others) {
+  auto paths = nlohmann::json::parse(get("/docs/openapi.json").body)["paths"];
+  for (const auto& x : routes()) {
+    if (x.who == actors::http::access::operation)
+      continue;
+    auto& methods = paths[std::string{x.path}];
+    auto method = x.method == "GET" ? "get" : "post";
+    ASSERT_TRUE(methods.contains(method)) << x.path;
+    EXPECT_EQ(methods[method].contains("security"),
+              x.who == actors::http::access::open
+                || x.who == actors::http::access::open_monitor)
+      << x.path;
+    methods.erase(method);
+  }
+  for (const auto& left : paths)
+    EXPECT_TRUE(left.empty()) << left.dump();
+}
+
 TEST_F(routes_test, asks_for_the_token_everywhere_but_where_it_is_open) {
   std::set<std::string_view> open{"/health", "/healthz", "/readyz", "/route"};
   for (const auto& x : routes()) {
     auto got = without_token(x.method, x.path); // the other port has /backup
     EXPECT_EQ(got.status == 401, !open.contains(x.path)) << x.path;
     if (got.status == 401) {
-      EXPECT_EQ(got.body, "");
+      EXPECT_NE(got.body.find("'token' is missing"), std::string::npos);
     }
   }
   EXPECT_EQ(without_token("GET", "/nowhere").status, 401u);

@@ -1,0 +1,39 @@
+#include "actors/channel/event_push.hpp"
+
+#include "messages/command.hpp"
+#include "messages/wire/json_text.hpp"
+
+namespace jindou::actors {
+
+std::shared_ptr<push_content> event_push(byte_span record,
+                                         const command::applied& done) {
+  auto any = command::decode(record);
+  auto* x = any ? std::get_if<command::event_put>(&*any) : nullptr;
+  if (x == nullptr || done.error != errc::none
+      || x->effect == event_effect::restore)
+    return nullptr;
+  byte_vector json;
+  wire::json_writer told{json};
+  told.text("client_msg_no", x->client_msg_no);
+  told.text("channel_id", x->sent_id);
+  told.number("channel_type", x->channel.type);
+  told.text("from_uid", x->from_uid);
+  told.number("message_id", x->message_id);
+  told.text("event_key", x->event.key);
+  told.number("msg_event_seq", done.changed);
+  told.text("stream_status", name_of(done.stream));
+  if (!x->event.visibility.empty())
+    told.text("visibility", x->event.visibility);
+  if (!x->payload.empty())
+    told.json("payload", x->payload);
+  told.close();
+  auto res = std::make_shared<push_content>();
+  res->channel = x->channel;
+  res->event = std::make_shared<const pushed_event>(
+    pushed_event{x->event.event_id, x->event.event_type,
+                 static_cast<std::int64_t>(x->event.occurred_at),
+                 std::string{as_text(json)}});
+  return res;
+}
+
+} // namespace jindou::actors

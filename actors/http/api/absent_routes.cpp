@@ -1,0 +1,59 @@
+#include "actors/http/api/absent_routes.hpp"
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::string_view no_console
+  = "there is no web console: use jindou-shell, /varz, /connz and /metrics";
+constexpr std::string_view no_plugins
+  = "there are no plugins: use webhooks, and feed a search from msg.notify";
+constexpr std::string_view no_tags
+  = "there are no tags: use /cluster/channels/{id}/{type}/subscribers";
+constexpr std::string_view no_old_streams
+  = "use /message/send with is_stream, then /message/event";
+constexpr std::string_view no_account_cache
+  = "use /user/systemuids_add and /user/systemuids_remove, at any node";
+
+/// A path, with all below it.
+struct absent_route {
+  std::string_view path;
+  std::string_view advice;
+};
+
+constexpr absent_route all_absent[]{
+  {"/cluster", no_console},
+  {"/manager", no_console},
+  {"/web", no_console},
+  {"/metrics/app", no_console},
+  {"/metrics/cluster", no_console},
+  {"/metrics/system", no_console},
+  {"/plugin", no_plugins},
+  {"/plugins", no_plugins},
+  {"/pluginconfig", no_plugins},
+  {"/user/update_plugin_no", no_plugins},
+  {"/tag", no_tags},
+  {"/tags", no_tags},
+  {"/stream", no_old_streams},
+  {"/streamv2", no_old_streams},
+  {"/streammessage", no_old_streams},
+  {"/event", no_old_streams},
+  {"/user/systemuids_add_to_cache", no_account_cache},
+  {"/user/systemuids_remove_from_cache", no_account_cache},
+  {"/conversation/syncMessages", "use /channel/messagesync"},
+  {"/stress", "use jindou-bench"},
+  {"/migrate", "use jindou-move"},
+  {"/docs", "use /docs/openapi.json"},
+};
+
+} // namespace
+
+std::string_view advice_for_absent(std::string_view path) {
+  for (const auto& x : all_absent)
+    if (path.starts_with(x.path)
+        && (path.size() == x.path.size() || path[x.path.size()] == '/'))
+      return x.advice;
+  return {};
+}
+
+} // namespace jindou::actors::http

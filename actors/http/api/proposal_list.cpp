@@ -1,0 +1,59 @@
+#include "actors/http/api/proposal_list.hpp"
+
+#include "messages/command.hpp"
+#include "messages/hash.hpp"
+#include "messages/limits.hpp"
+#include "messages/record.hpp"
+
+namespace jindou::actors::http {
+
+namespace {
+
+bool fills_round(std::size_t entries, std::size_t bytes) {
+  return entries >= limits::proposal_batch_entries_max
+         || bytes >= limits::proposal_batch_bytes_max;
+}
+
+} // namespace
+
+void proposal_list::add(const channel_key& channel, const command::any& x,
+                        std::uint64_t time) {
+  append(hash_of_channel(channel.type, channel.id), x, time);
+}
+
+void proposal_list::add(std::string_view uid, const command::any& x) {
+  append(hash_of_user(uid), x, 0);
+}
+
+void proposal_list::append(std::uint64_t key_hash, const command::any& x,
+                           std::uint64_t time) {
+  if (all_.empty() || all_.back().key_hash != key_hash
+      || fills_round(all_.back().ends.size(), all_.back().block.size()))
+    all_.push_back({key_hash, {}, {}});
+  auto& to = all_.back();
+  auto begin = to.block.size();
+  if (auto e = command::encode(x, to.block); e != errc::none) {
+    error_ = e;
+    return;
+  }
+  to.ends.push_back(static_cast<std::uint32_t>(to.block.size()));
+  auto rec = std::span{to.block}.subspan(begin);
+  auto head = record::peek(rec);
+  head.time = time;
+  record::stamp(rec, head);
+}
+
+/// One round in all: SENDs wait behind what is being applied.
+std::vector<keyed_records> proposal_list::take_wave() {
+  std::vector<keyed_records> wave;
+  std::size_t entries = 0;
+  std::size_t bytes = 0;
+  while (taken_ < all_.size() && !fills_round(entries, bytes)) {
+    const auto& x = wave.emplace_back(std::move(all_[taken_++]));
+    entries += x.ends.size();
+    bytes += x.block.size();
+  }
+  return wave;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,51 @@
+#include "actors/http/api/request_fields.hpp"
+
+#include "messages/channel_id.hpp"
+#include "messages/limits.hpp"
+
+namespace jindou::actors::http {
+
+std::string needed_name(json_fields& x, std::string_view name) {
+  auto found = x.name(name);
+  if (is_blank(found))
+    x.refuse_if(true, std::string{name} + " must not be empty");
+  return found;
+}
+
+channel_key read_stored_channel(json_fields& x) {
+  constexpr auto both_ends
+    = 2 * limits::name_bytes_max + 1 + well_known::command_suffix.size();
+  channel_key key;
+  key.id = x.text("channel_id", both_ends);
+  key.type = static_cast<std::uint8_t>(x.number("channel_type", 0, UINT8_MAX));
+  x.refuse_if(is_blank(key.id), "channel_id must not be empty");
+  x.refuse_if(key.id.find('\0') != std::string::npos,
+              "field channel_id must not contain a NUL");
+  return key;
+}
+
+wire::header_flags read_header(json_fields& x) {
+  auto header = x.object("header");
+  wire::header_flags flags;
+  flags.no_persist = header.flag("no_persist");
+  flags.red_dot = header.flag("red_dot");
+  flags.sync_once = header.flag("sync_once");
+  return flags;
+}
+
+void need_plain_sender(json_fields& x, std::uint8_t type,
+                       std::string_view uid) {
+  auto named = type == channel_type::person || type == channel_type::agent;
+  x.refuse_if(named && has_special_characters(uid),
+              "from_uid must not contain @, # or &");
+}
+
+std::vector<json_fields> import_rows(json_fields& x, std::string_view name) {
+  auto rows = x.objects(name);
+  if (rows.size() <= import_rows_max)
+    return rows;
+  x.refuse_if(true, "one call takes at most 10000 " + std::string{name});
+  return {};
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,67 @@
+#include "actors/http/api/store_calls.hpp"
+
+#include "actors/http/api/answer_slots.hpp"
+
+namespace jindou::actors::http {
+
+namespace {
+
+template <class Question>
+auto start_look_up(const http_call& call, Question x) {
+  auto slots = expect_answer(call, x.answer);
+  call.options.node.look_up(std::make_shared<look_up>(look_up{std::move(x)}));
+  return only_answer(std::move(slots));
+}
+
+} // namespace
+
+waiting<result<std::vector<std::vector<stream_state>>>>
+ask_store(http_call& call, fetch_streams x) {
+  return start_look_up(call, std::move(x));
+}
+
+waiting<result<std::vector<seq_span>>> ask_store(http_call& call,
+                                                 fetch_id_spans x) {
+  return start_look_up(call, std::move(x));
+}
+
+waiting<result<number_candidates>> ask_store(http_call& call,
+                                             fetch_candidates x) {
+  return start_look_up(call, std::move(x));
+}
+
+waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
+                                                           proposal_list all) {
+  using outcomes = std::vector<command::applied>;
+  if (all.error() != errc::none)
+    co_return all.error();
+  outcomes out;
+  for (auto wave = all.take_wave(); !wave.empty(); wave = all.take_wave()) {
+    call.renew_deadline();
+    auto slots = make_slots<outcomes>(call, wave.size());
+    for (std::size_t i = 0; i < wave.size(); ++i)
+      call.options.node.propose(std::move(wave[i]),
+                                make_reply<outcomes>(answer_to(slots, i)));
+    co_await slots->wait();
+    for (std::size_t i = 0; i < wave.size(); ++i) {
+      auto done = slots->take(i);
+      if (auto good = first_error(done); !good)
+        co_return good.error();
+      out.insert(out.end(), done->begin(), done->end());
+    }
+  }
+  co_return out;
+}
+
+waiting<result<void>> keep_note(http_call& call, std::string name,
+                                std::string value) {
+  std::vector<command::any> one;
+  one.emplace_back(command::control_put{name, std::move(value)});
+  co_return co_await propose_for(call, name, std::move(one));
+}
+
+waiting<result<std::string>> read_note(http_call& call, std::string name) {
+  return start_look_up(call, fetch_note{std::move(name), {}});
+}
+
+} // namespace jindou::actors::http

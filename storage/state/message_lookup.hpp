@@ -1,0 +1,24 @@
+#pragma once
+
+#include "messages/look_up.hpp"
+#include "storage/state/replica_store.hpp"
+
+#include <string>
+#include <vector>
+
+/// What one replica answers to a `look_up`. No record of the log is read.
+namespace jindou::storage {
+
+result<std::vector<std::vector<stream_state>>>
+view_of(const fetch_streams& what, state& of);
+
+result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of);
+
+/// Goes by the fingerprints in the position blocks, and passes over a block
+/// that is damaged.
+result<number_candidates> view_of(const fetch_candidates& what,
+                                  replica_store& of);
+
+result<std::string> view_of(const fetch_note& what, state& of);
+
+} // namespace jindou::storage

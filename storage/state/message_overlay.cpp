@@ -1,0 +1,59 @@
+#include "storage/state/message_overlay.hpp"
+
+#include "storage/columns.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+result<std::vector<stream_state>>
+message_overlay::streams(chan_t chan_no, const std::string& client_msg_no) {
+  auto all = tables_.streams(chan_key(rep_, chan_no), client_msg_no);
+  if (!all)
+    return all;
+  auto& changes = streams_.changes(); // streams are never deleted
+  for (auto i = changes.lower_bound(stream_key{chan_no, client_msg_no, ""});
+       i != changes.end() && std::get<0>(i->first) == chan_no
+       && std::get<1>(i->first) == client_msg_no;
+       ++i) {
+    const stream_state& newer = *i->second.row;
+    auto at = std::ranges::lower_bound(*all, newer.key, {}, &stream_state::key);
+    if (at != all->end() && at->key == newer.key)
+      *at = newer;
+    else
+      all->insert(at, newer);
+  }
+  return all;
+}
+
+void message_overlay::put_stream(chan_t chan_no, const stream_row& x) {
+  streams_.set({chan_no, x.client_msg_no, x.key}, x);
+}
+
+result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
+  if (auto x = moved_.find(std::pair{chan_no, id}))
+    return (*x)->seq;
+  auto row = tables_.moved(chan_key(rep_, chan_no), id);
+  if (!row)
+    return row.error();
+  return row->value_or(moved_row{}).seq;
+}
+
+void message_overlay::put_moved(chan_t chan_no, const moved_row& x) {
+  moved_.set({chan_no, x.id}, x);
+}
+
+void message_overlay::seal(state_change& to) {
+  auto put = [&](const auto& key, const auto& row) {
+    to.puts.push_back(put_of(*row, chan_key(rep_, std::get<0>(key))));
+  };
+  streams_.seal(put);
+  moved_.seal(put);
+}
+
+void message_overlay::done() {
+  streams_.done();
+  moved_.done();
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,39 @@
+"""What schemathesis asks of each answer beside its own checks."""
+import os
+import re
+import urllib.request
+
+import schemathesis
+
+# These are said by the rule of a command, which stands in the log by then.
+REFUSED_BY_RULE = re.compile("stream closed|256 event keys")
+
+direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+grown = {}
+
+
+def entries():
+    """Nothing changes but by an entry of the log."""
+    with direct.open(os.environ["JINDOU_METRICS"], timeout=10) as page:
+        text = page.read().decode()
+    return float(re.search(r"^jindou_entries_appended_total (\S+)", text, re.M)[1])
+
+
+@schemathesis.hook
+def before_call(ctx, case, kwargs):
+    grown[case.id] = -entries()
+
+
+@schemathesis.hook
+def after_call(ctx, case, response):
+    grown[case.id] += entries()
+
+
+@schemathesis.check
+def refusal_is_clean(ctx, response, case):
+    if response.status_code < 400:
+        return
+    # As in v2, faults of the node and deadlines are a 400, too.
+    assert not re.search('"(internal error|unknown|lost)"', response.text), response.text
+    if not REFUSED_BY_RULE.search(response.text):
+        assert grown[case.id] == 0, "a refused request has written to the log"

@@ -1,0 +1,196 @@
+// The manual, the description and what WuKongIM v2 answered, against a node.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+
+import { Api, group } from './support/api.mjs';
+import { Client } from './support/client5.mjs';
+import { JsonClient } from './support/json_client.mjs';
+import { eventually, NodeProcess } from './support/node_process.mjs';
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const { answers } = JSON.parse(read('../golden/v2-answers.json'));
+const recorded = (request) =>
+  JSON.parse(answers.find((x) => x.request === request).answer);
+
+let node, api;
+
+before(async () => {
+  node = await NodeProcess.start('--auth.token-auth-on=false',
+    '--log.level=debug');
+  api = await Api.of(node);
+});
+
+after(() => node.discard());
+
+async function login(t, uid, changes) {
+  const x = new Client(uid, 't', changes);
+  t.after(() => x.close());
+  await x.login(node.tcp);
+  return x;
+}
+
+function holds(found, shown, where) {
+  if (shown === '…')
+    return assert.notEqual(found, undefined, where);
+  if (typeof shown !== 'object')
+    return assert.equal(found, shown, where);
+  assert.equal(found.length, shown.length, where);
+  for (const name of Object.keys(shown))
+    holds(found[name], shown[name], `${where} ${name}`);
+}
+
+test('the manual has a true example of each call', async (t) => {
+  await login(t, 'ben');
+  const seen = new Set();
+  for (const [, method, path, example = '', shown] of read('../../docs/http-api.md')
+    .matchAll(/^\| `(GET|POST) (\S+)` \|.*?\| (?:`(.*)`)? \| `(.*)` \|$/gm)) {
+    seen.add(path);
+    if (method === 'POST')
+      Api.check(JSON.parse(example), 'paths', path, 'post', 'requestBody',
+        'content', 'application/json');
+    const found = await (method === 'POST' ? api.ok(path, example)
+      : api.ok(example.startsWith('/') ? example : path + example));
+    holds(found, JSON.parse(shown), path);
+  }
+  assert.deepEqual(seen, new Set(Object.keys(Api.description.paths)));
+});
+
+/**
+ * Leaves out what the clock makes, the flags that v2 loses, the order of keys,
+ * which it does not define, and the id that it forgets before `stream.finish`.
+ */
+const comparable = (json) => JSON.parse(json, (name, x) => {
+  if (/^(header|message_id|message_idstr|timestamp|occurred_at)$/.test(name))
+    return typeof x;
+  if (name === 'event_meta')
+    x.events.sort((a, b) => a.event_key.localeCompare(b.event_key));
+  return x;
+});
+
+test('single messages and a whole stream are as v2 has shown them', async (t) => {
+  const [two, one, three] = recorded('POST /messages').messages;
+  await api.ok('/import/messages', { channels: [
+    { channel_id: 'bendpj@alicedpj', channel_type: 1, messages: [one, two, three] },
+    { ...group('teamdpj'), messages: [
+      recorded('GET /channel/last_message?channel_id=teamdpj&channel_type=2')] },
+  ] });
+  const ben = new JsonClient(`ws://${node.ws}`, 'bendpj', 't');
+  t.after(() => ben.close());
+  await ben.connect();
+  for (const x of answers.filter(({ request }) => /message/.test(request))) {
+    const res = await api.call(x.request.split(' ')[1], x.body);
+    assert.equal(res.status, x.status, x.request);
+    assert.deepEqual(comparable(JSON.stringify(res.body)), comparable(x.answer));
+  }
+  const frames = answers.flatMap((x) => x.receiver_gets ?? [])
+    .filter((x) => x.frame === 'EVENT');
+  await eventually(() => ben.events.length >= frames.length, 'the EVENTs');
+  const fields = (x) => [x.id, x.type, Number(x.timestamp), comparable(x.data)];
+  assert.deepEqual(ben.events.map(fields), frames.map(fields));
+});
+
+test('/varz and /connz have the fields of v2', async (t) => {
+  const x = await login(t, 'seen');
+  const types = (of) => Object.entries(of).map(([k, v]) => [k, typeof v]);
+  const varz = await api.ok('/varz');
+  assert.deepEqual(types(varz), types(recorded('GET /varz')));
+  assert.ok(varz.mem > 0 && varz.in_bytes > 0);
+  const [found] = (await api.ok('/connz?uid=see')).connections;
+  assert.deepEqual(types(found),
+    types(recorded('GET /connz?uid=alicedpj').connections[0]));
+  holds(found, { uid: 'seen', ip: '127.0.0.1', port: x.socket.localPort,
+    device: 'App(从)', device_id: x.deviceId, version: 5 }, '/connz');
+  assert.ok(Number.isSafeInteger(found.id));
+  assert.match(`${found.uptime} ${found.idle}`, /^\d+s \d+s$/);
+  await api.refuses(/another node/, '/varz?node_id=2');
+  await api.refuses(/no node/, '/connz?node_id=2');
+});
+
+test('/connz sorts and pages', async (t) => {
+  for (const version of [4, 2, 5, 3, 1])
+    await login(t, `paged-${version}`, { version });
+  const versions = async (query) => (await api.ok(`/connz?uid=paged&${query}`))
+    .connections.map((x) => x.version);
+  assert.deepEqual(await versions('limit=x'), [4, 2, 5, 3, 1]);
+  assert.deepEqual(await versions('sort=idDesc&limit=2'), [1, 3]);
+  assert.deepEqual(await versions('sort=protoVersion&offset=1&limit=1'), [2]);
+  assert.deepEqual(await versions('offset=9'), []);
+  assert.equal((await api.ok('/connz?limit=10001')).limit, 10_000);
+});
+
+test('one connection is kicked or removed, the others stay', async (t) => {
+  const uid = 'thrice';
+  const all = [await login(t, uid), await login(t, uid), await login(t, uid)];
+  const ids = (await api.ok(`/connz?uid=${uid}`)).connections.map((x) => x.id);
+  await api.refuses(/^conn_id is 0$/, '/conn/remove', { uid });
+  await api.refuses(/uid must/, '/conn/kick', { conn_id: ids[2] });
+  await api.refuses(/op_node_id/, '/conn/kick',
+    { uid, conn_id: ids[2], op_node_id: 9 });
+  await api.ok('/conn/remove', { uid: 'another', conn_id: ids[2] });
+  await api.ok('/conn/remove', { uid, conn_id: ids[2], node_id: 9 });
+  await api.ok('/conn/kick', { uid, conn_id: ids[0] });
+  await api.ok('/conn/remove', { uid, conn_id: ids[1], node_id: 1 });
+  await eventually(() => all[0].disconnect && all[1].closed, 'their ends');
+  assert.equal((await all[2].send('still here', 'ann')).reason, 1);
+  assert.deepEqual(all.map((x) => x.disconnect),
+    [{ reason: 12, text: 'server kick' }, undefined, undefined]);
+});
+
+test('a temporary channel has the last receivers, and no chats', async (t) => {
+  const [a, b] = [await login(t, 'tmp-a'), await login(t, 'tmp-b')];
+  const path = '/tmpchannel/subscriber_set';
+  for (const [channel_id, to] of [['t', a], ['t', b], ['u____cmd', a]]) {
+    await api.ok(path, { channel_id, uids: [to.uid] });
+    await api.ok('/message/send', { channel_id, channel_type: 8, payload: 'aGk=' });
+    await eventually(() => to.recvs.at(-1)?.channelId === channel_id, 'a RECV');
+  }
+  assert.deepEqual([a.recvs.length, b.recvs.length], [2, 1]);
+  assert.deepEqual(await api.ok('/conversation/channels', { uid: a.uid }), []);
+  await api.refuses(/one uid/, path, { channel_id: 't', uids: [] });
+  await api.refuses(/contain @/, path, { channel_id: 'a@b', uids: ['a'] });
+  await api.refuses(/empty/, path, { channel_id: '____cmd', uids: ['a'] });
+});
+
+test('lists are read whatever their names and lengths', async () => {
+  const uids = Array.from({ length: 1_001 }, (_, i) => `u${1_000 + i}`);
+  await api.ok('/channel/whitelist_set', { ...group('a/b+c&中'), uids });
+  const at = '/cluster/channels';
+  assert.deepEqual(await api.ok(`${at}/a%2Fb+c&中/2/allowlist`), uids);
+  assert.deepEqual(await api.ok(`${at}/never/2/subscribers`), []);
+  await api.refuses(/channel_type/, `${at}/a/256/denylist`);
+  for (const id of ['', '%00', '%f', 'x'.repeat(1_025)])
+    await api.refuses(/channel_id/, `${at}/${id}/2/denylist`);
+});
+
+test('flags of a channel without a name were refused behind the log', async () => {
+  const entries = await api.counter('entries_appended');
+  await api.refuses(/invalid_argument/, '/channel/info', {});
+  assert.equal(await api.counter('entries_appended'), entries);
+});
+
+test('what is left out of v2 says what to use', async () => {
+  for (const [path, advice] of [['/cluster/nodes', /jindou-shell/],
+    ['/cluster/channels/a/2/replicas', /jindou-shell/],
+    ['/manager/login', /jindou-shell/], ['/tags', /subscribers/],
+    ['/plugins/wk.plugin.search/usersearch', /msg.notify/]]) {
+    const res = await api.unchecked(path);
+    assert.equal(res.status, 404);
+    assert.match(res.body.msg, advice);
+  }
+  assert.equal((await api.unchecked('/clusters')).body, '404 page not found');
+});
+
+test('a refusal says why, to the caller and in the log', async () => {
+  for (const [headers, why] of [[{}, /'token' is missing/],
+    [{ token: 'hush' }, /'token' does not hold/]]) {
+    const res = await fetch(`http://${node.http}/varz?a=hush`, { headers });
+    assert.equal(res.status, 401);
+    assert.match((await res.json()).msg, why);
+  }
+  await api.refuses(/uid/, '/user/token', { token: 'hush' });
+  await eventually(() =>
+    /POST \/user\/token of 127.0.0.1 gets 400.*uid must/.test(node.output), 'a line');
+  assert.match(node.output, /GET \/varz of 127.0.0.1 gets 401.*is missing/);
+  assert.doesNotMatch(node.output, /hush/);
+});
