@@ -1,6 +1,6 @@
 #include "cluster/host.hpp"
 
-#include "cluster/member.hpp"
+#include "cluster/member/member.hpp"
 #include "cluster/replica_set.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/assert.hpp"

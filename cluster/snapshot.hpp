@@ -1,7 +1,7 @@
 #pragma once
 
+#include "cluster/member/roster.hpp"
 #include "cluster/replica_set.hpp"
-#include "cluster/roster.hpp"
 #include "messages/raft_snapshot.hpp"
 
 namespace jindou::cluster {

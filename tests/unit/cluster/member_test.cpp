@@ -1,4 +1,4 @@
-#include "cluster/peer_codec.hpp"
+#include "cluster/member/peer_codec.hpp"
 #include "messages/little_endian.hpp"
 #include "tests/unit/cluster/member_world.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/view_guard.hpp"
+#include "cluster/member/view_guard.hpp"
 
 #include "messages/mutant.hpp"
 

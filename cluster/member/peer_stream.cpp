@@ -1,4 +1,4 @@
-#include "cluster/peer_stream.hpp"
+#include "cluster/member/peer_stream.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "cluster/catch_up.hpp"
-#include "cluster/digest_table.hpp"
-#include "cluster/lead_placement.hpp"
-#include "cluster/proposal_router.hpp"
-#include "cluster/readiness.hpp"
+#include "cluster/member/catch_up.hpp"
+#include "cluster/member/digest_table.hpp"
+#include "cluster/member/lead_placement.hpp"
+#include "cluster/member/proposal_router.hpp"
+#include "cluster/member/readiness.hpp"
+#include "cluster/member/roster.hpp"
+#include "cluster/member/view_guard.hpp"
 #include "cluster/replica_set.hpp"
-#include "cluster/roster.hpp"
-#include "cluster/view_guard.hpp"
 
 #include <cstddef>
 #include <cstdint>

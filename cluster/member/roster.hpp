@@ -1,9 +1,9 @@
 #pragma once
 
-#include "cluster/beat_exchange.hpp"
 #include "cluster/host_options.hpp"
-#include "cluster/peer_codec.hpp"
-#include "cluster/peer_stream.hpp"
+#include "cluster/member/beat_exchange.hpp"
+#include "cluster/member/peer_codec.hpp"
+#include "cluster/member/peer_stream.hpp"
 #include "cluster/replica_set.hpp"
 #include "messages/raft_snapshot.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/roster.hpp"
+#include "cluster/member/roster.hpp"
 
 #include "messages/assert.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host_output.hpp"
-#include "cluster/roster.hpp"
+#include "cluster/member/roster.hpp"
 
 #include <cstddef>
 #include <cstdint>

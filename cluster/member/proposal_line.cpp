@@ -1,4 +1,4 @@
-#include "cluster/proposal_line.hpp"
+#include "cluster/member/proposal_line.hpp"
 
 #include "messages/mutant.hpp"
 #include "messages/record.hpp"

@@ -1,4 +1,4 @@
-#include "cluster/peer_codec.hpp"
+#include "cluster/member/peer_codec.hpp"
 
 #include "messages/limits.hpp"
 #include "messages/log_time.hpp"

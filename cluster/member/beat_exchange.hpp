@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/host_options.hpp"
-#include "cluster/peer_codec.hpp"
-#include "cluster/trust.hpp"
+#include "cluster/member/peer_codec.hpp"
+#include "cluster/member/trust.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/proposal_line.hpp"
-#include "cluster/roster.hpp"
+#include "cluster/member/proposal_line.hpp"
+#include "cluster/member/roster.hpp"
 
 #include <cstddef>
 #include <cstdint>

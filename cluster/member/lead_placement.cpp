@@ -1,4 +1,4 @@
-#include "cluster/lead_placement.hpp"
+#include "cluster/member/lead_placement.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "cluster/founding.hpp"
+#include "cluster/member/founding.hpp"
 
 #include <algorithm>
 #include <vector>

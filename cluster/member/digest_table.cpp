@@ -1,4 +1,4 @@
-#include "cluster/digest_table.hpp"
+#include "cluster/member/digest_table.hpp"
 
 #include <algorithm>
 #include <utility>

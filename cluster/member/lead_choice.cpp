@@ -1,4 +1,4 @@
-#include "cluster/lead_choice.hpp"
+#include "cluster/member/lead_choice.hpp"
 
 #include <tuple>
 

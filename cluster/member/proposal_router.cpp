@@ -1,4 +1,4 @@
-#include "cluster/proposal_router.hpp"
+#include "cluster/member/proposal_router.hpp"
 
 #include "messages/command.hpp"
 #include "messages/little_endian.hpp"

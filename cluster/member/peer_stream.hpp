@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/peer_codec.hpp"
+#include "cluster/member/peer_codec.hpp"
 #include "messages/peer.hpp"
 
 #include <array>

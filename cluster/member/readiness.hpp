@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/trust.hpp"
+#include "cluster/member/trust.hpp"
 #include "messages/ids.hpp"
 #include "messages/raft.hpp"
 

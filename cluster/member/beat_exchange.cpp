@@ -1,4 +1,4 @@
-#include "cluster/beat_exchange.hpp"
+#include "cluster/member/beat_exchange.hpp"
 
 #include <cstddef>
 

@@ -1,7 +1,7 @@
-#include "cluster/member.hpp"
+#include "cluster/member/member.hpp"
 
-#include "cluster/founding.hpp"
-#include "cluster/lead_choice.hpp"
+#include "cluster/member/founding.hpp"
+#include "cluster/member/lead_choice.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/assert.hpp"
 

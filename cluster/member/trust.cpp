@@ -1,4 +1,4 @@
-#include "cluster/trust.hpp"
+#include "cluster/member/trust.hpp"
 
 #include "messages/mutant.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/catch_up.hpp"
+#include "cluster/member/catch_up.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/catch_up.hpp"
-#include "cluster/roster.hpp"
+#include "cluster/member/catch_up.hpp"
+#include "cluster/member/roster.hpp"
 
 namespace jindou::cluster {
 

@@ -1,4 +1,4 @@
-#include "cluster/readiness.hpp"
+#include "cluster/member/readiness.hpp"
 
 #include "cluster/host_options.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/catch_up.hpp"
-#include "cluster/lead_choice.hpp"
-#include "cluster/roster.hpp"
+#include "cluster/member/catch_up.hpp"
+#include "cluster/member/lead_choice.hpp"
+#include "cluster/member/roster.hpp"
 
 #include <array>
 #include <cstdint>
