@@ -5,6 +5,7 @@
 #include "cluster/snapshot.hpp"
 #include "messages/assert.hpp"
 #include "messages/log_time.hpp"
+#include "messages/mutant.hpp"
 #include "messages/record.hpp"
 
 #include <algorithm>
@@ -93,6 +94,13 @@ bool host::idle() const {
 void host::enqueue(propose_ptr what) {
   if (closed_)
     return refuse(*what, errc::stopping);
+  JINDOU_MUTANT_POINT("proposals-reversed", {
+    auto& held = kept<propose_ptr>();
+    if (!held && one_of(5, [] {}))
+      return static_cast<void>(held = what);
+    if (held && (*held)->group == what->group)
+      inbox_.push_back(std::exchange(what, *std::exchange(held, {})));
+  });
   inbox_.push_back(std::move(what));
 }
 
@@ -174,6 +182,10 @@ void host::set_aside(group_id group) {
 }
 
 void host::tick() {
+  JINDOU_MUTANT_POINT("proposals-reversed", {
+    if (auto held = std::exchange(kept<propose_ptr>(), {}))
+      inbox_.push_back(*held);
+  });
   replicas_->tick();
   if (member_)
     return member_->tick();

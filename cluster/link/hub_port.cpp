@@ -1,5 +1,7 @@
 #include "cluster/link/hub_port.hpp"
 
+#include "messages/mutant.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -15,6 +17,10 @@ peer::sender hub_port::sender() {
 }
 
 void hub_port::subscribe(peer::service service, peer::receiver receiver) {
+  JINDOU_MUTANT_POINT("presence-dropped", {
+    if (service == peer::service::presence)
+      receiver.take = [](const peer::parcel&) {};
+  });
   std::lock_guard guard{mutex_};
   receivers_[static_cast<std::size_t>(service)] = std::move(receiver);
 }

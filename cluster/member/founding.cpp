@@ -1,5 +1,7 @@
 #include "cluster/member/founding.hpp"
 
+#include "messages/mutant.hpp"
+
 #include <algorithm>
 #include <vector>
 
@@ -22,6 +24,7 @@ std::vector<raft::member> members_to_be(const roster& all,
   res.push_back({x.core.shared().id(), all.options.self});
   for (const auto& p : all.peers)
     res.push_back({p.replicas[x.group()], p.node});
+  JINDOU_MUTANT_POINT("never-founds", if (x.group() == 0) res.clear());
   std::ranges::sort(res, {}, &raft::member::id);
   return res;
 }

@@ -20,7 +20,7 @@ raft::replica_id greeted_replica(const hosted_replica& x,
     return 0;
   auto listed
     = std::ranges::count(self.quorum().members(), raft::member{id, link.node});
-  return listed > 0 || self.sole_voter() || is_guest(x) ? id : 0;
+  return listed > 0 || self.quorum().members().size() < 2 ? id : 0;
 }
 
 } // namespace

@@ -26,7 +26,7 @@ auto row_fields(auto& x) {
   return std::tie(x.raft.term, x.raft.leader, x.raft.match, x.raft.commit,
                   x.applied, x.digest_index, x.digest, x.wish.serial,
                   x.wish.node, x.trusted, x.declines, x.ready, x.leased,
-                  x.taken, x.trust_ms, x.excused);
+                  x.taken, x.trust_ms, x.excused, x.in_force);
 }
 
 auto message_fields(auto& x) {

@@ -44,6 +44,7 @@ struct group_row {
   /// As in `grant`.
   std::uint16_t trust_ms = 0;
   std::uint8_t excused = 0;
+  raft::log_index in_force = 0;
 };
 
 /// What each node tells each other one, ten times a second and when asked.
@@ -67,7 +68,7 @@ struct beat {
   /// Its store takes nothing new.
   bool full = false;
   /// By group.
-  std::vector<group_row> rows;
+  std::vector<group_row> rows = {};
 };
 
 /// A message without `from` and `to`, which the link tells.

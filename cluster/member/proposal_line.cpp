@@ -133,6 +133,7 @@ void keep_next(proposal_marks& appended, std::vector<byte_span>& records) {
       auto mark = appended.of(proposal_number::of(number).node).packed();
       number = std::max(number, mark + 1);
     });
+    JINDOU_MUTANT_POINT("numbers-ignored", appended.take(number); return false);
     return !appended.take(number);
   });
 }

@@ -95,6 +95,7 @@ void proposal_router::expire(std::int64_t now) {
     return;
   auto why = errc::unknown;
   JINDOU_MUTANT_POINT("refused-with-number", why = errc::unavailable);
+  JINDOU_MUTANT_POINT("expired-is-busy", why = errc::busy);
   for (auto of : roster_.replicas.all()) {
     auto& x = groups_[of->group()];
     while (auto late = x.line.expire(of->aside ? INT64_MAX : now)) {

@@ -59,9 +59,13 @@ std::uint8_t roster::hears() const {
 
 bool roster::out_of_space(const hosted_replica& x) const {
   std::size_t full = replicas.store_full() ? 1 : 0;
-  for (const auto& p : peers)
+  std::size_t heard = hears();
+  for (const auto& p : peers) {
     full += p.last.full && p.beats.alive() ? 1U : 0U;
-  return full > 0 && hears() + 1U - full <= size() / 2
+    if (p.beats.alive() && p.replicas[x.group()] == x.core.leader_id())
+      heard = std::max<std::size_t>(heard, p.last.hears);
+  }
+  return full > 0 && heard + 1 - full <= size() / 2
          && !x.core.shared().sole_voter();
 }
 

@@ -5,6 +5,7 @@
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/peer_stream.hpp"
 #include "cluster/replica_set.hpp"
+#include "messages/mutant.hpp"
 #include "messages/raft_snapshot.hpp"
 
 #include <cstddef>
@@ -76,6 +77,7 @@ struct roster {
 
 /// Says whether a replica is among the voters in force here.
 inline bool votes(const hosted_replica& x, raft::replica_id id) {
+  JINDOU_MUTANT_POINT("never-founds", if (x.group() == 0) return true);
   return x.core.shared().quorum().is_voter(id);
 }
 

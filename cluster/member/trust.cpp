@@ -59,7 +59,7 @@ grant trust::give(member_place to, raft::log_index commit, std::int64_t heard,
   }
   auto lags = now - x.owed_since > times_.lag;
   grant res{term_, commit, lags ? 0 : std::max<std::int64_t>(lease() - now, 0),
-            untrusted(now)};
+            untrusted(now), in_force()};
   if (res.ms > 0)
     x.trusted = std::max(x.trusted, heard);
   return res;
@@ -81,6 +81,7 @@ void trust::take(const grant& x, raft::term_t term, std::int64_t sent) {
   if (x.term < term)
     return;
   excuse(x.excused, x.commit);
+  excuse(UINT8_MAX, x.in_force);
   if (x.ms <= 0)
     return;
   if (pending_.size() == pending_grants_max)

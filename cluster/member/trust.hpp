@@ -33,6 +33,8 @@ struct grant {
   std::int64_t ms = 0;
   /// Members, a bit each, that have no trust without `commit`.
   std::uint8_t excused = 0;
+  /// As the leader knows it, for members that do not hear each other.
+  raft::log_index in_force = 0;
 };
 
 /// Until when this node may use its cached views of one group, and up to which

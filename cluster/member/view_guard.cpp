@@ -32,8 +32,9 @@ void view_guard::heard(const peer_node& from) {
     if (!row.ready)
       continue;
     JINDOU_MUTANT_POINT("trust-from-receipt", sent = roster_.now.steady);
-    of.trust.take({row.raft.term, row.raft.commit, row.trust_ms, row.excused},
-                  x->core.term(), sent);
+    of.trust.take(
+      {row.raft.term, row.raft.commit, row.trust_ms, row.excused, row.in_force},
+      x->core.term(), sent);
     if (row.leased && from.last.echo > of.progress.round) {
       of.progress.round = from.last.echo;
       of.progress.commit = row.raft.commit;
@@ -50,6 +51,7 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
   auto now = roster_.now.steady;
   // Guests take no clients, so they need no trust and nobody waits for them.
   auto alone = x.core.shared().sole_voter();
+  JINDOU_MUTANT_POINT("never-founds", alone = false);
   row.leased = alone || now < of.trust.lease();
   if (alone)
     return;
@@ -59,6 +61,7 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
                              takes_part ? to.beats.heard_at() : long_ago, now);
   row.trust_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
   row.excused = given.excused;
+  row.in_force = given.in_force;
 }
 
 void view_guard::send_report(peer_node& to) {

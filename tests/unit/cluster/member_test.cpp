@@ -285,6 +285,15 @@ TEST_F(member_test, waits_for_a_silent_node_only_while_it_may_have_trust) {
   EXPECT_EQ(*second, errc::none);
 }
 
+TEST_F(member_test, failed_every_change_at_two_nodes_that_have_no_link) {
+  world.link(1, 2, false);
+  world.propose(1, 2, {"ban"});
+  world.settle();
+  auto done = world.await(1, {2}, true);
+  world.run(200);
+  EXPECT_EQ(*done, errc::none);
+}
+
 // -- what is wrong ------------------------------------------------------------
 
 TEST_F(member_test, sets_the_replica_aside_whose_digest_is_odd) {
