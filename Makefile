@@ -1,11 +1,14 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
 
 run: ## a node with configs/single.conf, data in data/; ARGS=--demo.on
 	@scripts/run.sh $(ARGS)
+
+cluster: ## three nodes with configs/cluster-1.conf to -3; Ctrl-C ends all
+	@scripts/cluster.sh $(ARGS)
 
 test: ## everything that must pass before a change lands
 	@scripts/test.sh

@@ -61,3 +61,32 @@ groups:
           summary: >-
             {{ $labels.instance }}: damaged messages: {{ $value }}; the log of the
             node names them
+      - alert: JindouMemberMissing
+        expr: jindou_cluster_incomplete > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: a member is missing; /readyz says why"
+      - alert: JindouGroupsLeaderless
+        expr: jindou_raft_groups_leaderless > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: groups have no leader"
+      - alert: JindouNodeLagging
+        expr: jindou_raft_lag_entries > 100000
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: over 100000 entries are not applied"
+      - alert: JindouReplicasDiffer
+        expr: jindou_raft_digests_differing_total > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: replicas have come to other states"
+      - alert: JindouClockAhead
+        expr: jindou_clock_ahead > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: its clock is over an hour ahead"

@@ -16,6 +16,7 @@ constexpr std::int64_t patience_ms = 60'000;
 std::int64_t patience_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
+             || x.rule == "JindouReplicasDiffer"
            ? 0
            : patience_ms;
 }
@@ -81,6 +82,26 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
          fmt::format("{:.0f} events/s, less than half of the {:.0f} before",
                      rate, usual_rates[i])});
   }
+  return res;
+}
+
+std::vector<alert> broken_rules(const cluster_figures& x) {
+  std::vector<alert> res;
+  if (!x.missing.empty())
+    res.push_back({"JindouMemberMissing", "cluster", x.missing});
+  if (x.leaderless > 0)
+    res.push_back({"JindouGroupsLeaderless", "cluster",
+                   fmt::format("groups without a leader: {}", x.leaderless)});
+  if (x.own.unapplied > 100'000)
+    res.push_back({"JindouNodeLagging", "cluster",
+                   fmt::format("{} entries are not applied, more than 100000",
+                               x.own.unapplied)});
+  if (x.total.digests_differing > 0)
+    res.push_back({"JindouReplicasDiffer", "cluster",
+                   "replicas have come to other states; the log names them"});
+  if (x.clock_ahead)
+    res.push_back({"JindouClockAhead", "cluster",
+                   "the clock is more than an hour ahead of the others"});
   return res;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/cluster_figures.hpp"
 #include "actors/inspection/trend.hpp"
 
 #include <array>
@@ -57,6 +58,9 @@ struct lost_messages {
 std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                                 const std::array<double, 3>& usual_rates,
                                 const lost_messages& lost = {});
+
+/// What they say of the cluster now.
+std::vector<alert> broken_rules(const cluster_figures& x);
 
 /// Notes since when each rule is broken, and for how long it must be.
 class alert_book {

@@ -1,5 +1,6 @@
 #include "actors/inspection/bounded_middleman.hpp"
 
+#include <string_view>
 #include <sys/socket.h>
 #include <utility>
 
@@ -22,6 +23,17 @@ void bounded_scribe::configure_read(caf::io::receive_policy::config x) {
     ::shutdown(stream_.fd(), SHUT_RDWR);
   else
     scribe_impl::configure_read(x);
+}
+
+/// CAF reads the payload of a handshake without looking whether there is one.
+bool bounded_scribe::consume(caf::execution_unit* unit, const void* bytes,
+                             std::size_t size) {
+  std::string_view head{static_cast<const char*>(bytes), size};
+  auto is_handshake = size == caf::io::basp::header_size && (head[0] & ~1) == 0;
+  if (!is_handshake || head.find_first_not_of('\0', 4) < 8)
+    return scribe_impl::consume(unit, bytes, size);
+  ::shutdown(stream_.fd(), SHUT_RDWR);
+  return true;
 }
 
 caf::io::scribe_ptr

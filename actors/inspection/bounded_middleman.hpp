@@ -28,6 +28,8 @@ public:
   ~bounded_scribe() override;
 
   void configure_read(caf::io::receive_policy::config x) override;
+  bool consume(caf::execution_unit* unit, const void* bytes,
+               std::size_t size) override;
 
 private:
   std::shared_ptr<std::atomic<int>> count_;

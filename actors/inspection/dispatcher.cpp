@@ -35,7 +35,7 @@ std::string usage_of(const shell_command& x) {
 reply_ptr<table> arranged(request by, reply_ptr<table> answer) {
   return make_reply<table>(
     [by = std::move(by), answer = std::move(answer)](result<table> x) {
-      if (!x)
+      if (!x || x->arranged)
         return answer->answer(std::move(x));
       if (auto good = arrange(*x, by); !good)
         return answer->answer(ended(outcome::usage, good.error()));
@@ -72,10 +72,12 @@ double number_of(const std::string& text) {
   return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
 }
 
-std::shared_ptr<spdlog::logger> audit_log() {
-  auto res = log().clone(log().name());
-  res->set_level(spdlog::level::info);
-  return res;
+/// By a logger of its own, whose level nobody can turn down.
+void audit(const request& x) {
+  auto to = log().clone(log().name());
+  to->set_level(spdlog::level::info);
+  to->info("[shell-operates] {} gives the order: {}", x.who,
+           x.line.substr(0, 500));
 }
 
 } // namespace
@@ -139,6 +141,7 @@ void dispatcher::run(const question& x, role as, const turn& now,
                       && asked->arguments.front() == found->order);
   if (operates && as != role::operate)
     return refuse(outcome::refused, "this secret may look, not operate");
+  asked->line = x.line;
   asked->command = found->name;
   if (!asked->options.contains("limit"))
     asked->limit = found->limit;
@@ -146,9 +149,8 @@ void dispatcher::run(const question& x, role as, const turn& now,
   asked->who = x.who.substr(0, 100);
   asked->deadline = now.deadline;
   asked->later = now.later;
-  if (operates) // by a logger of its own, whose level nobody can turn down
-    audit_log()->info("[shell-operates] {} gives the order: {}", asked->who,
-                      x.line.substr(0, 500));
+  if (operates)
+    audit(*asked);
   auto back = arranged(*asked, answer);
   try {
     found->run(*asked, back);

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -50,6 +51,9 @@ table read_table(const json& x) {
     res.columns.push_back(
       {c.at(0), named<kind>(kinds, c.at(1).get<std::string>())});
   x.at("rows").get_to(res.rows);
+  // Or a few bytes could ask for any number of cells.
+  res.columns.resize(std::min<std::size_t>(res.columns.size(), 100));
+  res.rows.resize(std::min(res.rows.size(), 2 * rows_max));
   for (auto& row : res.rows)
     row.resize(res.columns.size());
   x.at("total").get_to(res.total);
@@ -105,6 +109,10 @@ std::string encode(const table& x) {
                   {"total", x.total},
                   {"notes", x.notes},
                   {"next", x.next}});
+}
+
+std::string encode_failure(std::string why) {
+  return encode(ended(outcome::failed, std::move(why)));
 }
 
 result<table, std::string> decode_table(std::string_view text) {

@@ -35,6 +35,9 @@ result<question, std::string> decode_question(std::string_view text);
 
 std::string encode(const table& x);
 
+/// The table of a command that could not be done.
+std::string encode_failure(std::string why);
+
 /// Errors: what is wrong with it, for people.
 result<table, std::string> decode_table(std::string_view text);
 

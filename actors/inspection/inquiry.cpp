@@ -224,6 +224,11 @@ void inquiry::on_lists(const result<channel_view>& x) {
   }
   facts_.remembered = what.sent_us >= traces_.exact_since_us;
   facts_.at.emplace(traces_, what);
+  if (of_.relay)
+    facts_.push_expected
+      = std::ranges::any_of(facts_.at->links, [&](auto& link) {
+          return link.opened_us <= what.sent_us && link.closed_us == 0;
+        });
   finish();
 }
 
@@ -292,6 +297,9 @@ void inquiry::explain(table& to, cause why) const {
     fact("sent", std::to_string(kept->sent_ms), kind::time);
   if (why == cause::refused)
     to.notes.push_back(reason_of(*way, of_.store().full));
+  if (why == cause::not_kept && of_.relay)
+    to.notes.emplace_back("that is of the node where it was sent; what is in "
+                          "no log is not followed to the others");
   if (auto place = where_it_waits(why); !place.empty())
     to.notes.push_back(std::move(place));
   to.notes.push_back(

@@ -72,7 +72,6 @@ public:
 
 private:
   void answer(std::uint64_t number, std::string text);
-  void later(std::chrono::nanoseconds pause, std::function<void()> what);
 
   inner_inspector_actor::pointer self_;
   std::map<std::uint64_t, promise> open_;
@@ -82,6 +81,11 @@ private:
 /// Creates the behavior of the INSPECTOR.
 inner_inspector_actor::behavior_type
 inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
+
+/// Has it answer a question from within this process, without a deadline.
+void ask(const inner_inspector_actor& x,
+         const std::shared_ptr<const dispatcher>& of, std::string text,
+         reply_ptr<std::string> answer);
 
 /// Ends it.
 void end(const inner_inspector_actor& x);

@@ -10,6 +10,8 @@
 #include "messages/cluster.hpp"
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/peer_status.hpp"
+#include "messages/raft_snapshot.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -20,6 +22,8 @@
 #include <vector>
 
 namespace jindou::actors::inspection {
+
+class shell_relay;
 
 /// An option of the node as it is in force; secrets are none of them.
 struct option_value {
@@ -67,6 +71,11 @@ struct node_parts {
   std::function<void(quarantine_order_ptr)> quarantine;
   /// Why the node takes no traffic, or an empty text.
   std::function<std::string()> not_ready;
+  std::function<std::shared_ptr<const raft_snapshot>()> raft;
+  std::function<void(group_id, node_id, reply_ptr<void>)> transfer;
+  std::function<peer::hub_status()> links = [] { return peer::hub_status{}; };
+  /// Null on a node alone.
+  std::shared_ptr<shell_relay> relay;
 };
 
 } // namespace jindou::actors::inspection

@@ -42,6 +42,8 @@ using later_fun
 
 /// A command as its function gets it: everything is checked, bounds too.
 struct request {
+  /// As it was typed.
+  std::string line;
   std::string command;
   /// What stands behind the command, without options: `user:u1`.
   std::vector<std::string> arguments;

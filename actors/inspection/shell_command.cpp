@@ -1,5 +1,6 @@
 #include "actors/inspection/shell_command.hpp"
 
+#include "actors/inspection/cluster_commands.hpp"
 #include "actors/inspection/hold_commands.hpp"
 #include "actors/inspection/live_names.hpp"
 #include "actors/inspection/node_commands.hpp"
@@ -30,11 +31,13 @@ registry all_commands(const node_parts& of) {
   add_queue_command(all, of);
   add_trace_commands(all, of);
   add_hold_commands(all, of);
+  add_cluster_commands(all, of);
   add_config_command(all, of);
   add_kick_command(all, of);
   add_quarantine_command(all, of);
   add_log_command(all);
   add_version_command(all, of);
+  spread_over_nodes(all, of);
   complete_live_names(all, of);
   add_help_command(all);
   return all;

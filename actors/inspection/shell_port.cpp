@@ -47,17 +47,13 @@ struct shell_port::inner {
   std::array<kept_file, 3> files;
   port_config config;
   std::unique_ptr<caf::actor_system> system;
+  std::shared_ptr<const dispatcher> commands;
   inner_inspector_actor inspector;
 };
 
 std::string fault_of_files(const shell_port_options& x) {
-  auto tls = load_tls(x.cert_file, x.key_file);
-  if (!tls)
-    return tls.error();
-  if (SSL_CTX_load_verify_locations(tls->get(), x.ca_file.c_str(), nullptr)
-      != 1)
-    return "CA file '" + x.ca_file + "' cannot be used";
-  return {};
+  auto tls = load_mutual_tls(x.cert_file, x.key_file, x.ca_file);
+  return tls ? std::string{} : tls.error();
 }
 
 result<std::unique_ptr<shell_port>, std::string>
@@ -73,8 +69,10 @@ shell_port::open(const shell_port_options& options, dispatcher commands) {
                       x->files[2].path());
   }
   x->system = std::make_unique<caf::actor_system>(x->config);
-  x->inspector = x->system->spawn(
-    inspector, std::make_shared<const dispatcher>(std::move(commands)));
+  x->commands = std::make_shared<const dispatcher>(std::move(commands));
+  x->inspector = x->system->spawn(inspector, x->commands);
+  if (options.ip.empty())
+    return std::unique_ptr<shell_port>{new shell_port{std::move(x)}};
   inspector_actor shown = x->inspector;
   auto* ip = options.ip.c_str();
   auto port = tls
@@ -89,6 +87,11 @@ shell_port::open(const shell_port_options& options, dispatcher commands) {
 
 shell_port::shell_port(std::unique_ptr<inner> x) : inner_(std::move(x)) {
   // nop
+}
+
+void shell_port::ask(const question& x, reply_ptr<std::string> answer) const {
+  inspection::ask(inner_->inspector, inner_->commands, encode(x),
+                  std::move(answer));
 }
 
 shell_port::~shell_port() {

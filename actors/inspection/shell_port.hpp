@@ -12,7 +12,7 @@ namespace jindou::actors::inspection {
 /// Where shells connect. Beyond loopback all three files are needed: whoever
 /// has a certificate of that CA may connect, and nobody else.
 struct shell_port_options {
-  /// An IPv4 or IPv6 address.
+  /// An IPv4 or IPv6 address; empty: there is only `ask`.
   std::string ip;
   /// 0 lets the system choose.
   std::uint16_t port = 0;
@@ -38,6 +38,10 @@ public:
   /// Ends what is being answered. Before the actor system of the node ends.
   ~shell_port();
 
+  /// Takes a question as if a shell had sent it. Any thread; answers later.
+  void ask(const question& x, reply_ptr<std::string> answer) const;
+
+  /// 0: none is open.
   std::uint16_t port() const {
     return port_;
   }

@@ -67,6 +67,8 @@ struct table {
   /// Command line that brings what comes next, for what is followed live: the
   /// shell gives it as soon as it has shown this answer. Empty: this is all.
   std::string next;
+  /// Sorted and cut as was asked already. Does not travel.
+  bool arranged = false;
 };
 
 /// The answer of a command that brings nothing but its reason.

@@ -2,12 +2,16 @@
 
 #include "actors/log.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace jindou::actors::inspection {
 
-watch::watch(metrics_ptr stats, lost_fun lost)
-    : stats_(std::move(stats)), lost_(std::move(lost)) {
+watch::watch(metrics_ptr stats, lost_fun lost, cluster_fun cluster)
+    : stats_(std::move(stats)),
+      lost_(std::move(lost)),
+      cluster_(std::move(cluster)) {
   // nop
 }
 
@@ -19,12 +23,14 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
   now->moment = trend_.moment();
   now->minute = trend_.minute();
   now->loads = loads;
-  auto news = book_.note(broken_rules(now->minute, now->loads,
-                                      {trend_.usual_rate(pool::user),
-                                       trend_.usual_rate(pool::channel),
-                                       trend_.usual_rate(pool::pusher)},
-                                      lost_ ? lost_() : lost_messages{}),
-                         wall_ms);
+  auto broken = broken_rules(now->minute, now->loads,
+                             {trend_.usual_rate(pool::user),
+                              trend_.usual_rate(pool::channel),
+                              trend_.usual_rate(pool::pusher)},
+                             lost_ ? lost_() : lost_messages{});
+  if (cluster_)
+    std::ranges::move(broken_rules(cluster_()), std::back_inserter(broken));
+  auto news = book_.note(std::move(broken), wall_ms);
   for (auto& x : news.begun)
     log().warn("[alert-begins] {} {}: {}", x.rule, x.what, x.text);
   for (auto& x : news.ended)

@@ -26,9 +26,11 @@ struct watch_report {
 class watch {
 public:
   using lost_fun = std::function<lost_messages()>;
+  using cluster_fun = std::function<cluster_figures()>;
 
-  /// `lost` is asked at each look; may be null.
-  explicit watch(metrics_ptr stats, lost_fun lost = nullptr);
+  /// Both functions are asked at each look; may be null.
+  explicit watch(metrics_ptr stats, lost_fun lost = nullptr,
+                 cluster_fun cluster = nullptr);
 
   bool is_due(std::int64_t steady_ns) const {
     return steady_ns >= next_ns_;
@@ -45,6 +47,7 @@ public:
 private:
   metrics_ptr stats_;
   lost_fun lost_;
+  cluster_fun cluster_;
   trend trend_;
   alert_book book_;
   std::int64_t next_ns_ = 0;

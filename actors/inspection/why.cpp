@@ -49,7 +49,7 @@ cause queue_of(const passage& x) {
 
 bool is_own(const handover& x, const why_facts& of) {
   return of.way && !of.way->over_http
-         && of.way->trip >> 32 == trip_of(x.to, 0) >> 32;
+         && of.way->trip >> 32 == inspection::trip_of(x.to, 0) >> 32;
 }
 
 bool is_command(const why_facts& x) {
@@ -68,7 +68,7 @@ cause cause_off_line(const why_facts& x) {
     return cause::push_queue_full;
   if (!x.remembered)
     return cause::not_remembered;
-  if (!x.at->pushed)
+  if (!x.at->pushed && x.push_expected)
     return cause::in_push_queue;
   if (x.way && x.way->no_persist)
     return cause::not_kept;

@@ -60,6 +60,8 @@ struct why_facts {
   std::optional<bool> member;
   /// The traces have everything since the message was sent.
   bool remembered = false;
+  /// A member pushes only what one of its own connections may hear.
+  bool push_expected = true;
   std::int64_t now_us = 0;
   /// When RECVs are written again, and how often.
   std::chrono::microseconds retry_interval{0};

@@ -59,7 +59,7 @@ result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
     if (!wrong.empty())
       return wrong;
   ERR_clear_error();
-  tls_context_ptr x{SSL_CTX_new(TLS_server_method()), SSL_CTX_free};
+  tls_context_ptr x{SSL_CTX_new(TLS_method()), SSL_CTX_free};
   if (!x || SSL_CTX_set_min_proto_version(x.get(), TLS1_2_VERSION) != 1)
     return "TLS cannot be used: " + last_error();
   SSL_CTX_set_options(x.get(), strict);
@@ -73,6 +73,15 @@ result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
     return fault("key file", key_file);
   if (SSL_CTX_check_private_key(x.get()) != 1)
     return fault("key does not fit the certificate, key file", key_file);
+  return x;
+}
+
+result<tls_context_ptr, std::string>
+load_mutual_tls(const std::string& cert_file, const std::string& key_file,
+                const std::string& ca_file) {
+  auto x = load_tls(cert_file, key_file);
+  if (x && SSL_CTX_load_verify_file(x->get(), ca_file.c_str()) != 1)
+    return "CA file '" + ca_file + "' cannot be used";
   return x;
 }
 

@@ -19,6 +19,11 @@ using tls_context_ptr = std::shared_ptr<SSL_CTX>;
 result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
                                               const std::string& key_file);
 
+/// The same, with the CAs whose certificates the other side may show.
+result<tls_context_ptr, std::string>
+load_mutual_tls(const std::string& cert_file, const std::string& key_file,
+                const std::string& ca_file);
+
 /// Returns when the certificate ends ("Nov 25 14:00:00 2026 GMT"), and whether
 /// that is over.
 struct tls_validity {

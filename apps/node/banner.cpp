@@ -28,8 +28,9 @@ std::string look_inside(const banner_facts& x) {
   auto address = from_here(x.inspection);
   if (address != "127.0.0.1:5301")
     res += " " + address;
-  if (x.data_dir != "data" && x.data_dir != "/var/lib/jindou")
-    res += fmt::format(" --secret-file {}/operate.secret", x.data_dir);
+  auto& folder = x.secret_dir.empty() ? x.data_dir : x.secret_dir;
+  if (folder != "data" && folder != "/var/lib/jindou")
+    res += fmt::format(" --secret-file {}/operate.secret", folder);
   if (x.shell_over_tls)
     res += " --cert FILE --key FILE --ca FILE";
   return res + "\n";
@@ -62,8 +63,10 @@ std::string banner(const banner_facts& x) {
                   ? std::string{}
                   : fmt::format("-H \"token: $(cat {})\" ", x.token_file);
   std::string res;
-  res += fmt::format("jindou {} is ready ({:.0f} ms), data in {}\n", x.version,
-                     x.start_ms, x.data_dir);
+  // A member gets ready with the others, and says so in its log.
+  res += fmt::format("jindou {} is {} ({:.0f} ms), data in {}\n", x.version,
+                     x.member.empty() ? "ready" : x.member, x.start_ms,
+                     x.data_dir);
   res += fmt::format("  clients   tcp {}   ws {}\n", x.tcp, x.ws);
   if (!x.tls.empty())
     res += fmt::format("  over TLS  tls {}\n", x.tls);

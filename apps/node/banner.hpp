@@ -30,6 +30,10 @@ struct banner_facts {
   bool token_auth = true;
   bool demo = false;
   double start_ms = 0;
+  /// Of the secrets of shells; empty: `data_dir`.
+  std::string secret_dir;
+  /// "node 2 of cluster east"; empty on a node alone.
+  std::string member;
 };
 
 /// Returns where a listener is, whose port may have been chosen by the system.

@@ -3,6 +3,7 @@
 #include "actors/inspection/queue_loads.hpp"
 #include "actors/session/recv_memory.hpp"
 #include "actors/steady_ms.hpp"
+#include "apps/node/cluster_gauges.hpp"
 #include "apps/node/node_impl.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
@@ -77,6 +78,10 @@ void node::impl::add_known_gauges() {
 void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
+  add_raft_gauges(*stats_, replicas_->host());
+  auto others = peer::member_ids(config_->cluster.members);
+  if (std::erase(others, replicas_->node()) != 0)
+    add_member_gauges(*stats_, replicas_->host(), peers_, others);
   auto add = [this](const char* name, const char* help, const char* labels,
                     std::function<double()> read) {
     stats_->gauge(name, help, labels, std::move(read));

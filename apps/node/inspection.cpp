@@ -55,13 +55,26 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
   return res;
 }
 
+void add_cluster_parts(inspection::node_parts& to,
+                       const std::shared_ptr<cluster::host_port>& host,
+                       const std::shared_ptr<cluster::link::hub_port>& peers) {
+  to.raft = [host] { return host->snapshot(); };
+  to.transfer = [host](group_id group, node_id whom, reply_ptr<void> done) {
+    host->transfer(group, whom, std::move(done));
+  };
+  if (peers)
+    to.links = [peers] { return peers->status(); };
+}
+
 } // namespace
 
 result<inspection::secrets, start_error> node::impl::shell_secrets() const {
   inspection::secrets res;
+  auto& given = config_->inspection.secret_dir;
   for (auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
-    auto path = config_->node.data_dir + "/" + name + ".secret";
+    auto path = (given.empty() ? config_->node.data_dir : given) + "/" + name
+                + ".secret";
     auto secret = secret_of({"secret of the shell", path});
     if (!secret)
       return secret.error();
@@ -103,13 +116,15 @@ inspection::node_parts node::impl::node_parts_of() {
   for (std::size_t i = 0; i < pushers_->workers(); ++i)
     x.others.emplace_back("pusher:" + std::to_string(i),
                           pushers_->find(i).handle);
+  x.relay = shell_relay_;
+  add_cluster_parts(x, replicas_->host(), peers_);
   x.not_ready = [this] { return not_ready(); };
   return x;
 }
 
 /// What keeps it closed keeps no message from anybody: the node goes on.
 void node::impl::open_shell_port() {
-  if (config_->inspection.addr.empty())
+  if (config_->inspection.addr.empty() && !member_)
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] node lets no jindou-shell in at {}: {}",
@@ -118,15 +133,32 @@ void node::impl::open_shell_port() {
   auto secrets = shell_secrets();
   if (!secrets)
     return closed(secrets.error().text);
-  auto to = configs::parse_address(config_->inspection.addr); // checked
-  auto port = inspection::shell_port::open(
-    {to->ip, to->port, config_->inspection.cert_file,
-     config_->inspection.key_file, config_->inspection.ca_file},
-    inspection::dispatcher{inspection::all_commands(node_parts_of()),
-                           *secrets});
-  if (!port)
-    return closed(port.error());
-  shells_ = *std::move(port);
+  inspection::dispatcher commands{inspection::all_commands(node_parts_of()),
+                                  *secrets};
+  if (auto to = configs::parse_address(config_->inspection.addr)) {
+    auto port = inspection::shell_port::open(
+      {to->ip, to->port, config_->inspection.cert_file,
+       config_->inspection.key_file, config_->inspection.ca_file},
+      commands);
+    if (port)
+      shells_ = *std::move(port);
+    else
+      closed(port.error());
+  }
+  if (member_)
+    answer_members(commands, secrets->look);
+}
+
+/// Shells at other members may look, also where this one has no port for them.
+void node::impl::answer_members(const inspection::dispatcher& commands,
+                                const std::string& secret) {
+  if (!shells_)
+    shells_ = *inspection::shell_port::open({}, commands);
+  shell_relay_->answer_by([this, secret](std::string line,
+                                         reply_ptr<std::string> answer) {
+    shells_->ask({.secret = secret, .who = "a member", .line = std::move(line)},
+                 std::move(answer));
+  });
 }
 
 } // namespace jindou::app

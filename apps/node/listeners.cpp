@@ -176,7 +176,26 @@ actors::http::http_options node::impl::http_options_of() {
   x.counters = stats_;
   x.traces = traces_;
   x.node = node_functions_of();
+  if (member_)
+    x.node.missing = [this] {
+      return member_->with_reasons(replicas_->host()->snapshot()->missing);
+    };
   return x;
+}
+
+result<void, start_error> node::impl::open_links() {
+  if (!peers_)
+    return {};
+  if (auto ok = replicas_->settle(*system_, config_); !ok)
+    return ok;
+  auto relay = shell_relay_ = std::make_shared<actors::inspection::shell_relay>(
+    replicas_->node(), peers_->sender());
+  peers_->subscribe(peer::service::shell,
+                    {[relay](const peer::link_state& x) { relay->on_link(x); },
+                     [relay](const peer::parcel& x) { relay->on_parcel(x); }});
+  member_
+    = std::make_unique<cluster_member>(config_, *replicas_, peers_, token_);
+  return member_->open();
 }
 
 result<void, start_error> node::impl::open_listeners() {

@@ -1,12 +1,15 @@
 #include "apps/node/local_replicas.hpp"
 
 #include "actors/barrier_port.hpp"
+#include "apps/node/member_wiring.hpp"
 #include "apps/node/proposer.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
+#include "apps/node/sudden_end.hpp"
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
 #include "configs/command_line.hpp"
+#include "messages/peer_address.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader.hpp"
@@ -20,7 +23,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <filesystem>
 #include <random>
 #include <thread>
@@ -40,24 +42,6 @@ storage::store_options store_options_of(const shared_options& config) {
   x.config = config;
   x.dir = config->node.data_dir;
   return x;
-}
-
-[[noreturn]] void end_at_once(int code) {
-  spdlog::default_logger()->flush();
-  std::_Exit(code);
-}
-
-/// Nothing may be answered after a failed write: what is in memory is more
-/// than what is on disk.
-void store_failed(const storage::error& e) {
-  spdlog::critical("[store-failed] store cannot go on: {}: {}",
-                   to_string(e.what), e.context);
-  end_at_once(code_of_failure(e.what));
-}
-
-void host_failed(const std::string& why) {
-  spdlog::critical("[host-failed] node cannot go on: {}", why);
-  end_at_once(configs::exit_failed);
 }
 
 std::vector<cluster::restored_group>
@@ -91,13 +75,8 @@ damage_list_of(const storage::start_report& report,
       "[messages-damaged] store has damaged messages: {}, the first "
       "is {}; everything else goes on",
       report.damaged.size(), report.damaged.front().what);
-  // Whoever holds the writer itself keeps its thread, and the node from ending.
   auto note = [to = writer.address()](const storage::damaged_row& x) {
-    auto work = std::make_shared<storage::cut_work>();
-    work->what = storage::state_change::kind::note;
-    work->puts.push_back(put_of(x));
-    caf::anon_send(caf::actor_cast<log_writer_actor>(to),
-                   cut_work_ptr{std::move(work)});
+    keep_note(to, put_of(x));
   };
   return std::make_shared<storage::damage_list>(report.damaged,
                                                 std::move(note));
@@ -145,6 +124,21 @@ applier_options_of(const shared_options& config,
   x.standing = std::move(versions);
   x.counters = std::move(stats);
   x.fatal = store_failed;
+  return x;
+}
+
+cluster::raft_host_options host_options_of(
+  const shared_options& config, const storage::start_report& report,
+  const std::shared_ptr<storage::store_health>& health, metrics_ptr stats) {
+  cluster::raft_host_options x;
+  x.groups = restored_groups(report);
+  x.limits.window = window_of(*config);
+  x.metrics = std::move(stats);
+  x.fatal = host_failed;
+  x.status = std::make_shared<cluster::host_status>();
+  x.has_space = [health] { return !health->no_space; };
+  x.damaged = [health](group_id group) { return health->damaged(group); };
+  x.cluster.seed = std::random_device{}();
   return x;
 }
 
@@ -218,15 +212,22 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
                           stats, store_failed, damage_}));
   }
   introduce(system, config, std::move(stats));
-  if (!wait_until_ready())
-    return start_error{configs::exit_failed,
-                       "data directory " + store_options.dir
-                         + ": a group does not get ready; "
-                           "the lines above may say why"};
   auto found = std::exchange(report_, nullptr);
   for (auto& x : found->replicas)
     known_groups_.push_back({x.row.group, x.healthy()});
-  if (!found->created)
+  founds_ = found->created && !found->replicas.front().members().all.empty();
+  first_hello_ = hello_of(*found);
+  return peers_ ? result<void, start_error>{} : settle(system, config);
+}
+
+result<void, start_error> local_replicas::settle(caf::actor_system& system,
+                                                 const shared_options& config) {
+  if (!wait_until_ready())
+    return start_error{configs::exit_failed,
+                       "data directory " + config->node.data_dir
+                         + ": a group does not get ready; "
+                           "the lines above may say why"};
+  if (!founds_)
     return {};
   auto e = keep_slot_table(system, slots_, data_groups_);
   if (e == errc::none)
@@ -247,25 +248,22 @@ void local_replicas::introduce(caf::actor_system& system,
   options.state.damage = damage_;
   applier_ = system.spawn<caf::detached + caf::hidden>(storage::applier,
                                                        std::move(options));
-  status_ = std::make_shared<cluster::host_status>();
-  cluster::raft_host_options host;
-  host.groups = restored_groups(*report_);
-  groups_ = static_cast<std::uint32_t>(host.groups.size());
-  host.writer = writer_;
-  host.appliers.assign(report_->replicas.size(), applier_);
-  host.metrics = std::move(stats);
-  host.fatal = host_failed;
-  host.ids = ids_;
-  host.status = status_;
-  host.has_space = [health = health_] { return !health->no_space; };
-  host.damaged
-    = [health = health_](group_id group) { return health->damaged(group); };
-  host_ = system.spawn<caf::detached + caf::hidden>(cluster::raft_host,
-                                                    std::move(host));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
-  map->groups.assign(report_->replicas.size(), {host_, applier_});
   map->standing = std::move(versions);
+  auto hosting = host_options_of(config, *report_, health_, std::move(stats));
+  hosting.writer = writer_;
+  hosting.appliers.assign(report_->replicas.size(), applier_);
+  hosting.ids = ids_;
+  groups_ = static_cast<std::uint32_t>(hosting.groups.size());
+  status_ = hosting.status;
+  host_port_ = hosting.port;
+  if (peers_)
+    join_cluster(hosting, *map, *peers_, *report_,
+                 peer::member_ids(config->cluster.members));
+  host_ = system.spawn<caf::detached + caf::hidden>(cluster::raft_host,
+                                                    std::move(hosting));
+  map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);
 }
@@ -274,7 +272,9 @@ bool local_replicas::wait_until_ready() const {
   ready_deadline deadline{ready_deadline::clock::now(), start_step_max};
   for (;;) {
     auto ready = status_->ready_groups + status_->aside_groups;
-    if (ready >= groups_)
+    // Leaders come with the links, and those need only what the host shows.
+    if (peers_ && !founds_ ? host_port_->snapshot()->groups.size() >= groups_
+                           : ready >= groups_)
       return true;
     if (!deadline.holds(ready_deadline::clock::now(), ready))
       return false;
@@ -290,12 +290,12 @@ std::string local_replicas::not_ready() const {
 }
 
 std::string local_replicas::broken() const {
-  if (status_->ready_groups + status_->aside_groups < groups_)
+  if (!peers_ && status_->ready_groups + status_->aside_groups < groups_)
     return "raft: a group has no leader";
   std::string res;
   for (auto group : damaged_groups())
     res += (res.empty() ? "damaged-groups " : ",") + std::to_string(group);
-  return res;
+  return res.empty() && peers_ ? host_port_->snapshot()->not_ready : res;
 }
 
 std::vector<group_id> local_replicas::damaged_groups() const {

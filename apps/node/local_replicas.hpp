@@ -2,6 +2,8 @@
 
 #include "apps/node/backup_runner.hpp"
 #include "apps/node/start_error.hpp"
+#include "cluster/host_port.hpp"
+#include "cluster/link/hello.hpp"
 #include "cluster/link/hub_port.hpp"
 #include "messages/actors.hpp"
 #include "messages/applied_listener.hpp"
@@ -37,12 +39,29 @@ namespace jindou::app {
 /// and raft host, introduced to each other.
 class local_replicas {
 public:
-  /// Opens the data directory, spawns all and waits until every group is
-  /// ready.
+  /// Opens the data directory and spawns all. A node alone settles, too.
   static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const shared_options& config,
        metrics_ptr stats, std::shared_ptr<cluster::link::hub_port> peers,
        std::shared_ptr<applied_listener> listener = nullptr);
+
+  /// Waits for what needs no other node, and gives a new cluster its slots.
+  result<void, start_error> settle(caf::actor_system& system,
+                                   const shared_options& config);
+
+  const std::shared_ptr<cluster::host_port>& host() const {
+    return host_port_;
+  }
+
+  /// For `keep_note`. Not after `stop`.
+  caf::actor_addr writer() const {
+    return writer_.address();
+  }
+
+  /// What the start found, as other members are told.
+  const cluster::link::hello& first_hello() const {
+    return first_hello_;
+  }
 
   const slot_map_ptr& slots() const {
     return slots_;
@@ -133,6 +152,10 @@ private:
   /// Null on a node alone.
   std::shared_ptr<cluster::link::hub_port> peers_;
   std::shared_ptr<applied_listener> listener_;
+  std::shared_ptr<cluster::host_port> host_port_;
+  cluster::link::hello first_hello_;
+  /// The store is new, and no guest.
+  bool founds_ = false;
   slot_map_ptr slots_;
   raft_host_actor host_;
   applier_actor applier_;

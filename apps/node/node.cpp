@@ -60,6 +60,8 @@ result<void, start_error> node::impl::build() {
   if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
       !ok)
     return ok;
+  if (auto ok = open_links(); !ok)
+    return ok;
   if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
@@ -85,14 +87,18 @@ result<void, start_error> node::impl::open_store() {
     return replicas.error();
   replicas_ = *std::move(replicas);
   watch_ = std::make_shared<actors::inspection::watch>(
-    stats_, [book = replicas_->damaged_messages()] {
+    stats_,
+    [book = replicas_->damaged_messages()] {
       return actors::inspection::lost_messages{book->size(), book->first()};
+    },
+    [host = replicas_->host()] {
+      return actors::inspection::figures_of(*host->snapshot());
     });
   token_file_ = config_->http.manager_token_file.empty()
                   ? config_->node.data_dir + "/manager.token"
                   : config_->http.manager_token_file;
   if (config_->http.manager_token_on) {
-    auto token = secret_of({"manager token", token_file_});
+    auto token = manager_token_of(*config_, token_file_);
     if (!token)
       return token.error();
     token_ = *token;
@@ -185,13 +191,20 @@ bool node::impl::lives() {
 }
 
 std::string node::impl::not_ready() const {
-  return stopping_ ? std::string{"stopping"} : replicas_->not_ready();
+  if (stopping_)
+    return "stopping";
+  auto why = replicas_->not_ready();
+  return why.empty() || !member_ ? why : member_->with_reasons(why);
 }
 
 void node::impl::announce() const {
   banner_facts x;
   x.version = configs::version;
   x.data_dir = config_->node.data_dir;
+  x.secret_dir = config_->inspection.secret_dir;
+  if (member_)
+    x.member = fmt::format("node {} of cluster {}", config_->node.id,
+                           config_->cluster.id);
   x.tcp = gateway_->tcp_address();
   x.ws = gateway_->ws_address();
   x.tls = gateway_->tls_address();
@@ -200,7 +213,7 @@ void node::impl::announce() const {
   x.monitor = with_port(config_->monitor.addr, http_->monitor_port());
   x.client = sibling_program("jindou-client");
   x.shell = sibling_program("jindou-shell");
-  if (shells_)
+  if (shells_ && shells_->port() != 0)
     x.inspection = with_port(config_->inspection.addr, shells_->port());
   x.shell_over_tls = !config_->inspection.cert_file.empty();
   x.token_file = token_.empty() ? std::string{} : token_file_;
@@ -211,8 +224,9 @@ void node::impl::announce() const {
                  .count();
   std::fputs(banner(x).c_str(), stdout);
   std::fflush(stdout);
-  spdlog::info("[node-ready] node {} took {:.0f} ms to start",
-               replicas_->node(), x.start_ms);
+  if (!member_)
+    spdlog::info("[node-ready] node {} took {:.0f} ms to start",
+                 replicas_->node(), x.start_ms);
 }
 
 void node::impl::reload(const configs::options& fresh) {
@@ -228,6 +242,9 @@ void node::impl::reload(const configs::options& fresh) {
   config_.replace(configs::taken_over(*config_, fresh));
   configs::change_levels(config_->log, config_->log_levels);
   auto wrong = gateway_->reload_certificates();
+  if (member_)
+    if (auto ok = member_->read_certificates(); !ok)
+      wrong = ok.error().text;
   if (wrong.empty())
     spdlog::info("[node-reloaded] node has read its files again");
   else
@@ -244,9 +261,7 @@ void node::impl::wait_until_quiet(
     std::this_thread::sleep_for(5ms);
 }
 
-void node::impl::stop() {
-  if (std::exchange(stopped_, true) || !system_)
-    return;
+void node::impl::stop_serving() {
   auto deadline = std::chrono::steady_clock::now()
                   + ms(config_->node.shutdown_time) * 8 / 10;
   stopping_ = true;
@@ -255,6 +270,8 @@ void node::impl::stop() {
     gateway_->stop_accepting();
     gateway_->stop_reading();
   }
+  if (member_)
+    member_->hand_over();
   if (http_)
     http_->stop();
   if (users_)
@@ -263,6 +280,14 @@ void node::impl::stop() {
     gateway_->close_all(wire::reason::unknown, {}, 0ms);
     gateway_->join(2s);
   }
+}
+
+void node::impl::stop() {
+  if (std::exchange(stopped_, true) || !system_)
+    return;
+  stop_serving();
+  if (shell_relay_)
+    shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
@@ -277,6 +302,10 @@ void node::impl::stop() {
     pushers_->stop();
   if (replicas_)
     replicas_->stop(*system_);
+  if (member_)
+    member_->close();
+  if (peers_)
+    peers_->close(); // of a start that failed; receivers hold actors
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;
@@ -315,6 +344,10 @@ void node::stop() {
 
 void node::announce() const {
   impl_->announce();
+}
+
+std::string node::not_ready() const {
+  return impl_->not_ready();
 }
 
 bool node::lives() {

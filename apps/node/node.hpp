@@ -6,12 +6,14 @@
 #include "messages/user.hpp"
 
 #include <memory>
+#include <string>
 
 namespace jindou::app {
 
 /// One node, and the only class that knows all rooms.
 /// Built from the disk up: store, log writer, applier, raft host, pushers,
-/// directories, HTTP, and the listeners for clients last; torn down in reverse.
+/// directories, links, HTTP, and the listeners for clients last; torn down in
+/// reverse.
 class node {
 public:
   /// Opens the data directory and starts everything.
@@ -26,6 +28,9 @@ public:
 
   /// Prints where it is reached and how to send a first message.
   void announce() const;
+
+  /// Why it takes no traffic, or not all; empty: it does. Not after `stop`.
+  std::string not_ready() const;
 
   /// Says whether the actors went on since the last call. One caller.
   bool lives();

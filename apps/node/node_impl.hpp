@@ -8,12 +8,14 @@
 #include "actors/http/api/http_options.hpp"
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/shell_port.hpp"
+#include "actors/inspection/shell_relay.hpp"
 #include "actors/inspection/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/system_accounts.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/banner.hpp"
+#include "apps/node/cluster_member.hpp"
 #include "apps/node/local_replicas.hpp"
 #include "apps/node/member_presence.hpp"
 #include "apps/node/node.hpp"
@@ -56,6 +58,7 @@ public:
   void deliver(const user_delivery_ptr& d);
   void deliver(const channel_delivery_ptr& d);
   bool lives();
+  std::string not_ready() const;
 
 private:
   result<void, start_error> open_store();
@@ -63,9 +66,12 @@ private:
   void build_pools();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
+  result<void, start_error> open_links();
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_shell_port();
+  void answer_members(const actors::inspection::dispatcher& commands,
+                      const std::string& secret);
   result<actors::inspection::secrets, start_error> shell_secrets() const;
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
@@ -76,7 +82,7 @@ private:
   void add_known_gauges();
   void add_pool_gauges();
   void look_at_open_files();
-  std::string not_ready() const;
+  void stop_serving();
   void wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
 
   shared_options config_;
@@ -121,6 +127,9 @@ private:
   sweeper_actor sweeper_;
   std::shared_ptr<http_proposer> proposer_;
   std::unique_ptr<scheduler_probe> probe_;
+  /// Both null on a node alone.
+  std::unique_ptr<cluster_member> member_;
+  std::shared_ptr<actors::inspection::shell_relay> shell_relay_;
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
   std::unique_ptr<actors::inspection::shell_port> shells_;

@@ -4,15 +4,18 @@
 #include "actors/net/tls_context.hpp"
 #include "apps/node/maintenance.hpp"
 #include "apps/node/node.hpp"
+#include "apps/node/peer_tls.hpp"
 #include "apps/node/service_notice.hpp"
 #include "apps/node/start_advice.hpp"
 #include "configs/command_line.hpp"
 #include "configs/log_format.hpp"
 #include "configs/logging.hpp"
+#include "messages/peer_address.hpp"
 #include "messages/visible_text.hpp"
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -52,6 +55,11 @@ result<void, configs::config_error> check_further(const configs::options& x,
   if (!only_checked)
     return {};
   for (auto& doubt : doubts(x))
+    warn(doubt);
+  auto peers = load_peer_tls(x);
+  if (!peers)
+    return peers.error();
+  if (auto doubt = doubt_of_certificate(peers->get()); !doubt.empty())
     warn(doubt);
   if (gateway.tls_addr.empty() && gateway.wss_addr.empty())
     return {};
@@ -109,13 +117,21 @@ void reload(int argc, char** argv, node& running) {
 }
 
 /// Waits for SIGTERM or SIGINT; SIGHUP makes the node read its files again.
-/// Meanwhile tells a service manager that watches this process whether it
-/// lives.
+/// Meanwhile tells a service manager whether it is ready, and whether it lives.
 void wait_for_end(const sigset_t& set, node& running,
-                  const reload_fun& on_hangup) {
+                  const configs::options& chosen, const reload_fun& on_hangup) {
+  using clock = std::chrono::steady_clock;
   auto interval = service::watchdog_interval();
+  auto alone = peer::member_ids(chosen.cluster.members).empty();
+  service::member_state state{clock::now()};
+  if (alone)
+    service::ready("takes traffic");
   for (;;) {
-    auto limit = timespec_of(interval.value_or(std::chrono::hours{1}));
+    auto pause = interval.value_or(std::chrono::hours{1});
+    if (!alone)
+      pause = std::min<decltype(pause)>(
+        pause, state.note(running.not_ready(), clock::now()));
+    auto limit = timespec_of(pause);
     auto got = sigtimedwait(&set, nullptr, &limit);
     if (got > 0 && got != SIGHUP)
       return;
@@ -188,8 +204,7 @@ int run_program(int argc, char** argv) {
   (*started)->announce();
   for (auto& doubt : doubts(chosen))
     spdlog::warn("[option-doubtful] {}", doubt);
-  service::ready("takes traffic");
-  wait_for_end(signals, **started, [&] {
+  wait_for_end(signals, **started, chosen, [&] {
     reopen_log(chosen);
     reload(argc, argv, **started);
   });

@@ -1,12 +1,31 @@
 #include "apps/node/service_notice.hpp"
 
+#include <spdlog/spdlog.h>
+
 #include <algorithm>
 #include <systemd/sd-daemon.h>
+#include <utility>
 
 namespace jindou::app::service {
 
 void ready(const std::string& status) {
   sd_notify(0, ("READY=1\nSTATUS=" + status).c_str());
+}
+
+std::chrono::milliseconds member_state::note(const std::string& not_ready,
+                                             clock::time_point now) {
+  using std::chrono::milliseconds;
+  if (not_ready.empty() && !std::exchange(was_ready_, true))
+    spdlog::info("[node-ready] node took {} ms to join its cluster",
+                 (now - started_) / milliseconds{1});
+  auto status = not_ready.empty() ? "takes traffic" : "not ready: " + not_ready;
+  if ((was_ready_ || now - started_ >= patience)
+      && !std::exchange(start_over_, true))
+    ready(status);
+  else if (status != status_)
+    sd_notify(0, ("STATUS=" + status).c_str());
+  status_ = std::move(status);
+  return milliseconds{start_over_ ? 1'000 : 50};
 }
 
 void stopping() {

@@ -17,7 +17,8 @@ constexpr std::chrono::seconds start_step_max{60};
 /// Hands `ask` a reply and waits for it; one that comes late goes nowhere.
 /// Errors: those of the reply; `errc::unknown` after `limit`.
 template <class T, class Ask>
-result<T> await_reply(Ask ask, std::chrono::seconds limit = start_step_max) {
+result<T> await_reply(Ask ask,
+                      std::chrono::milliseconds limit = start_step_max) {
   auto answer = std::make_shared<std::promise<result<T>>>();
   auto got = answer->get_future();
   ask(

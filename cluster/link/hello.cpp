@@ -91,6 +91,24 @@ std::string name_of(node_id node) {
   return "node " + std::to_string(node);
 }
 
+hello up_to_date(hello x, const raft_snapshot& now, node_id to) {
+  for (auto& group : now.groups) {
+    if (group.id >= x.groups.size() || group.role == "aside")
+      continue;
+    auto& said = x.groups[group.id];
+    said.voters = static_cast<std::uint8_t>(group.members.size());
+    said.last = group.last;
+    auto voter = std::ranges::find(group.members, to, &raft::member::node);
+    if (voter != group.members.end())
+      said.yours = voter->id;
+    auto heard = std::ranges::find(group.peers, to, &raft_snapshot::peer::node);
+    if (heard != group.peers.end())
+      said.your_applied = heard->applied;
+  }
+  x.blank = std::ranges::all_of(x.groups, [](auto& g) { return g.last <= 1; });
+  return x;
+}
+
 byte_vector encode(const hello& x) {
   byte_vector out;
   append_le(out, x.protocol_min);

@@ -2,6 +2,7 @@
 
 #include "messages/bytes.hpp"
 #include "messages/ids.hpp"
+#include "messages/raft_snapshot.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -55,6 +56,10 @@ struct hello {
 
 /// Returns "node 3".
 std::string name_of(node_id node);
+
+/// Fills in how the groups are `now`, for the node `to`. Those that are set
+/// aside stay as they are.
+hello up_to_date(hello x, const raft_snapshot& now, node_id to);
 
 byte_vector encode(const hello& x);
 

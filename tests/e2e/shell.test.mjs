@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
+import { makeCertificates } from './support/certificates.mjs';
 import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { ask, onTerminal, run, shellAddress, start, toNode }
@@ -338,17 +339,7 @@ test('random bytes on the port and 100 shells at once do no harm', async () => {
 // -- beyond this machine --------------------------------------------------------
 
 test('with certificates only those of the same CA get in', async () => {
-  const ssl = (...args) => execFileSync('openssl', args,
-    { cwd: folder, stdio: 'ignore' });
-  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
-  for (const ca of ['ca', 'other']) {
-    ssl('req', '-x509', ...key, '-subj', `/CN=${ca}`, '-keyout', `${ca}.key`,
-      '-out', `${ca}.pem`);
-    ssl('req', ...key, '-subj', '/CN=me', '-keyout', `${ca}-me.key`, '-out',
-      `${ca}-me.csr`);
-    ssl('x509', '-req', '-in', `${ca}-me.csr`, '-CA', `${ca}.pem`, '-CAkey',
-      `${ca}.key`, '-CAcreateserial', '-out', `${ca}-me.pem`);
-  }
+  makeCertificates(folder, 'ca', 'other');
   const at = (name) => join(folder, name);
   const far = await NodeProcess.start(
     `--inspection.cert-file=${at('ca-me.pem')}`,

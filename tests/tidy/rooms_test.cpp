@@ -33,6 +33,8 @@ const std::map<std::string, names> may_use{
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
   {"cluster", {"caf", "spdlog"}},
+  {"cluster/link", {}},
+  {"cluster/link/basp", {"caf", "openssl"}},
   {"cluster/raft", {}},
   {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},

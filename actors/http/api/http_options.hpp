@@ -81,6 +81,8 @@ struct node_functions {
   /// Returns what keeps new messages out of the store, in words; empty:
   /// nothing.
   std::function<std::string()> lacks = [] { return std::string{}; };
+  /// Returns which other members are away, and why; empty: none.
+  std::function<std::string()> missing = [] { return std::string{}; };
   /// Begins a backup into a directory; returns why not.
   std::function<std::string(const std::string& dir)> begin_backup;
   /// How far the last one is, as JSON.

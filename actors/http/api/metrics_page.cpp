@@ -155,6 +155,8 @@ void add_gauges(families& to, const metrics& from) {
     // v2's names end in "_count", which a gauge must not.
     family.type
       = x.name.starts_with("app_") ? MetricType::Untyped : MetricType::Gauge;
+    if (x.name.ends_with("_total")) // counted by who has the value
+      family.type = MetricType::Counter;
     add_value(family, x.value).label = parse_labels(x.labels);
   }
   for (auto& [name, family] : by_name)

@@ -34,6 +34,8 @@ http_answer readyz(const http_call& call) {
   if (!reason.empty())
     return {503, reason_json("not ready", "reason", reason,
                              call.options.node.lacks())};
+  if (auto missing = call.options.node.missing(); !missing.empty())
+    return {200, reason_json("ready", "missing", missing)};
   return {200, R"({"status":"ready"})"};
 }
 

@@ -111,3 +111,53 @@ tests:
           - exp_labels: {severity: critical, instance: n1}
             exp_annotations:
               summary: "n1: damaged messages: 2; the log of the node names them"
+
+  - name: a member with all that can be wrong in a cluster
+    interval: 15s
+    input_series:
+      - series: jindou_cluster_incomplete{instance="n1"}
+        values: 1x10
+      - series: jindou_cluster_incomplete{instance="n2"}
+        values: 0x10
+      - series: jindou_raft_groups_leaderless{instance="n1"}
+        values: 1x10
+      - series: jindou_raft_groups_leaderless{instance="n2"}
+        values: 0x10
+      - series: jindou_raft_lag_entries{instance="n1"}
+        values: 100001x10
+      - series: jindou_raft_lag_entries{instance="n2"}
+        values: 100000x10
+      - series: jindou_raft_digests_differing_total{instance="n1"}
+        values: 1x10
+      - series: jindou_raft_digests_differing_total{instance="n2"}
+        values: 0x10
+      - series: jindou_clock_ahead{instance="n1"}
+        values: 1x10
+      - series: jindou_clock_ahead{instance="n2"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouMemberMissing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: a member is missing; /readyz says why"}
+      - alertname: JindouGroupsLeaderless
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: n1}
+            exp_annotations: {summary: "n1: groups have no leader"}
+      - alertname: JindouNodeLagging
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: over 100000 entries are not applied"}
+      - alertname: JindouReplicasDiffer
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: n1}
+            exp_annotations: {summary: "n1: replicas have come to other states"}
+      - alertname: JindouClockAhead
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: its clock is over an hour ahead"}

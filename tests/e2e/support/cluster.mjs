@@ -62,6 +62,12 @@ export class Member extends NodeProcess {
     return this.child !== undefined && this.exit === undefined;
   }
 
+  /** Waits for a line of its log. */
+  async says(pattern) {
+    await eventually(() => pattern.test(this.output), pattern, 30_000)
+      .catch((cause) => { throw new Error(this.output, { cause }); });
+  }
+
   /** Returns { status, text } of /readyz. */
   async readiness() {
     const res = await fetch(`http://${this.monitor}/readyz`);

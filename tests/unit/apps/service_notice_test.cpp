@@ -1,4 +1,5 @@
 #include "apps/node/service_notice.hpp"
+#include "tests/support/notify_socket.hpp"
 
 #include <gtest/gtest.h>
 
@@ -12,3 +13,22 @@ TEST(service_notice_test, tells_the_watchdog_at_a_quarter_of_its_time) {
   EXPECT_EQ(interval, std::chrono::milliseconds{50});
 }
 // NOLINTEND(concurrency-mt-unsafe)
+
+TEST(service_notice_test, ends_the_start_of_a_member_when_it_is_ready) {
+  jindou::test::notify_socket manager;
+  std::chrono::steady_clock::time_point now;
+  jindou::app::service::member_state state{now};
+  for (auto* why : {"no leader", "no leader", "", "disk-full"})
+    state.note(why, now);
+  EXPECT_EQ(manager.next_here(), "STATUS=not ready: no leader");
+  EXPECT_EQ(manager.next_here(), "READY=1\nSTATUS=takes traffic");
+  EXPECT_EQ(manager.next_here(), "STATUS=not ready: disk-full");
+}
+
+TEST(service_notice_test, lets_nobody_wait_for_ever_for_a_lonely_member) {
+  using jindou::app::service::member_state;
+  jindou::test::notify_socket manager;
+  std::chrono::steady_clock::time_point now;
+  member_state{now}.note("no leader", now + member_state::patience);
+  EXPECT_EQ(manager.next_here(), "READY=1\nSTATUS=not ready: no leader");
+}

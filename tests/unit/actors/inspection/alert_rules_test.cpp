@@ -134,11 +134,20 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   std::set<std::string> ours;
   for (auto& a : x.broken())
     ours.emplace(a.rule);
+  cluster_figures cluster;
+  cluster.own.unapplied = 100'000;
+  EXPECT_TRUE(broken_rules(cluster).empty());
+  ++cluster.own.unapplied;
+  cluster.leaderless = cluster.total.digests_differing = 1;
+  cluster.clock_ahead = true;
+  cluster.missing = "node 3";
+  for (auto& a : broken_rules(cluster))
+    ours.emplace(a.rule);
   std::set<std::string> theirs;
   std::ifstream in{JINDOU_SOURCE_DIR "/configs/alerts.rules.yml"};
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 6u);
+  EXPECT_EQ(ours.size(), 11u);
   EXPECT_EQ(ours, theirs);
 }

@@ -1,0 +1,171 @@
+#include "apps/node/cluster_member.hpp"
+
+#include "apps/node/member_wiring.hpp"
+#include "apps/node/peer_tls.hpp"
+#include "apps/node/secret_file.hpp"
+#include "apps/node/start_deadline.hpp"
+#include "apps/node/sudden_end.hpp"
+#include "configs/address.hpp"
+#include "configs/command_line.hpp"
+#include "storage/start/damage_list.hpp"
+#include "storage/start/first_rows.hpp"
+
+#include <openssl/sha.h>
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <random>
+#include <thread>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+std::string hash_of_token(const std::string& text) {
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> res{};
+  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(),
+         res.data());
+  return {res.begin(), res.end()};
+}
+
+peer::address peer_listener(const option_values& x,
+                            const std::vector<peer::address>& all) {
+  if (auto given = configs::parse_address(x.cluster.listen_addr))
+    return {x.node.id, given->ip, given->port};
+  return *std::ranges::find(all, x.node.id, &peer::address::node);
+}
+
+void end_rolled_back(const std::string& why) {
+  spdlog::critical("[founder-rolled-back] node ends, since the other members "
+                   "go on without it: {}",
+                   why);
+  end_at_once(configs::exit_config);
+}
+
+bool votes_alone(const raft_snapshot::group& x) {
+  return x.members.size() == 1;
+}
+
+} // namespace
+
+cluster_member::cluster_member(shared_options config,
+                               const local_replicas& replicas,
+                               std::shared_ptr<cluster::link::hub_port> peers,
+                               const std::string& token)
+    : config_(std::move(config)),
+      replicas_(replicas),
+      peers_(std::move(peers)),
+      self_(replicas.first_hello()) {
+  self_.process = std::random_device{}();
+  if (!token.empty())
+    self_.token_hash = hash_of_token(self_.cluster_id + '\n' + token);
+}
+
+result<void, start_error> cluster_member::open() {
+  if (auto ok = read_certificates(); !ok)
+    return ok;
+  cluster::link::network_options x;
+  x.members = *peer::parse_members(config_->cluster.members); // checked
+  x.listener = peer_listener(*config_, x.members);
+  x.port = peers_;
+  x.greeting = [this](node_id to) { return greeting(to); };
+  x.met = [this](const cluster::link::hello& other) { met(other); };
+  x.tls = [this] { return tls_.load(); };
+  x.rolled_back = end_rolled_back;
+  x.fatal = host_failed;
+  auto opened = cluster::link::network::open(std::move(x));
+  if (!opened)
+    return start_error{.text = "port for members: " + opened.error()
+                               + "; is node.id right? cluster.listen-addr may "
+                                 "name another address than cluster.members"};
+  network_ = *std::move(opened);
+  wait_for_witness();
+  return {};
+}
+
+/// A founder cannot tell a first start from one after the loss of its disk, and
+/// would acknowledge messages alone. Members that live dial once a second.
+void cluster_member::wait_for_witness() const {
+  if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
+    return;
+  auto until = std::chrono::steady_clock::now() + 1'500ms;
+  while (
+    std::chrono::steady_clock::now() < until
+    && std::ranges::none_of(peers_->status().links, &peer::link_status::up))
+    std::this_thread::sleep_for(10ms);
+}
+
+result<void, start_error> cluster_member::read_certificates() {
+  auto tls = load_peer_tls(*config_);
+  if (!tls)
+    return start_error{.text = tls.error().text};
+  if (auto doubt = doubt_of_certificate(tls->get()); !doubt.empty())
+    spdlog::warn("[certificate-doubtful] {}", doubt);
+  tls_ = *tls;
+  return {};
+}
+
+cluster::link::hello cluster_member::greeting(node_id to) const {
+  auto x = up_to_date(self_, *replicas_.host()->snapshot(), to);
+  x.hands_out_copies
+    = x.hands_out_copies || replicas_.damaged_messages()->size() != 0;
+  return x;
+}
+
+/// The note reaches the writer in front of the first entry of that founder.
+void cluster_member::met(const cluster::link::hello& other) {
+  if (other.node != other.members.front() || !self_.founder_uuid.empty())
+    return;
+  self_.founder_uuid = other.data_uuid;
+  keep_note(writer_, storage::founder_row(other.data_uuid));
+}
+
+std::string cluster_member::with_reasons(std::string text) const {
+  for (auto& x : peers_->status().links)
+    if (!x.up)
+      text += fmt::format("{}no link to node {}: {}", text.empty() ? "" : "; ",
+                          x.node, x.why);
+  return text;
+}
+
+void cluster_member::hand_over() const {
+  if (!network_
+      || std::ranges::all_of(replicas_.host()->snapshot()->groups, votes_alone))
+    return;
+  auto done = await_reply<void>(
+    [this](auto answer) { replicas_.host()->hand_over(std::move(answer)); },
+    std::chrono::duration_cast<std::chrono::milliseconds>(
+      config_->node.shutdown_time / 4));
+  if (done)
+    spdlog::info("[leads-handed-over] node leads no group any more");
+  else
+    spdlog::warn("[leads-kept] node finds no member to take over its groups");
+}
+
+void cluster_member::close() {
+  if (network_)
+    network_->close();
+  writer_ = nullptr;
+}
+
+result<std::string, start_error> manager_token_of(const option_values& x,
+                                                  const std::string& file) {
+  auto members = peer::member_ids(x.cluster.members);
+  std::error_code unreadable;
+  if (members.empty() || members.front() == x.node.id
+      || std::filesystem::exists(file, unreadable) || unreadable)
+    return secret_of({"manager token", file});
+  return start_error{
+    configs::exit_config,
+    fmt::format(
+      "manager token {}: not there; copy that of node {}, which makes "
+      "one at its first start",
+      file, members.front())};
+}
+
+} // namespace jindou::app

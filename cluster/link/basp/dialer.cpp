@@ -1,0 +1,60 @@
+#include "cluster/link/basp/dialer.hpp"
+
+#include <cerrno>
+#include <memory>
+#include <netdb.h>
+#include <sys/socket.h>
+#include <sys/time.h>
+#include <system_error>
+#include <unistd.h>
+
+namespace jindou::cluster::link {
+
+namespace {
+
+/// Returns a socket for the first address with which `use` succeeds.
+result<int, std::string> first_socket(const std::string& verb,
+                                      const peer::address& x,
+                                      bool (*use)(int, const addrinfo&)) {
+  auto cannot = "cannot " + verb + " " + to_string(x) + ": ";
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  auto port = std::to_string(x.port);
+  if (auto code = ::getaddrinfo(x.host.c_str(), port.c_str(), &wanted, &found))
+    return cannot + ::gai_strerror(code);
+  std::unique_ptr<addrinfo, void (*)(addrinfo*)> all{found, ::freeaddrinfo};
+  auto why = 0;
+  for (; found != nullptr; found = found->ai_next) {
+    auto fd = ::socket(found->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (fd >= 0 && use(fd, *found))
+      return fd;
+    why = errno == EINPROGRESS ? ETIMEDOUT : errno;
+    if (fd >= 0)
+      ::close(fd);
+    if (why == EADDRINUSE) // others would reach who has it
+      break;
+  }
+  return cannot + std::generic_category().message(why);
+}
+
+} // namespace
+
+result<int, std::string> dial(const peer::address& to) {
+  return first_socket("reach", to, [](int fd, const addrinfo& x) {
+    timeval limit{1, 0};
+    return ::setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) == 0
+           && ::connect(fd, x.ai_addr, x.ai_addrlen) == 0;
+  });
+}
+
+result<int, std::string> listen_at(const peer::address& at) {
+  return first_socket("listen on", at, [](int fd, const addrinfo& x) {
+    int on = 1;
+    return ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0
+           && ::bind(fd, x.ai_addr, x.ai_addrlen) == 0
+           && ::listen(fd, SOMAXCONN) == 0;
+  });
+}
+
+} // namespace jindou::cluster::link

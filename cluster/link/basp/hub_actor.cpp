@@ -1,0 +1,209 @@
+#include "cluster/link/basp/hub_actor.hpp"
+
+#include "cluster/link/basp/dialer.hpp"
+#include "cluster/link/frame.hpp"
+
+#include <caf/actor_registry.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/io/system_messages.hpp>
+#include <caf/send.hpp>
+
+#include <algorithm>
+#include <exception>
+#include <utility>
+
+namespace jindou::cluster::link {
+
+namespace {
+
+/// Connections at once. One more ends the oldest stranger, so that those who
+/// say nothing keep no member out.
+constexpr std::size_t peer_sockets_max = 32;
+
+/// A node is dialled at every tick for as long as a restart takes, then once a
+/// second.
+constexpr std::uint32_t quick_dials = 60;
+constexpr std::uint32_t slow_dial_ticks = 4;
+
+/// A DIALER lives for one attempt, in a thread of its own.
+void dialer(const peer::address& to, const caf::actor& asker) {
+  auto fd = dial(to);
+  caf::anon_send(asker, to.node, fd ? *fd : -1,
+                 fd ? std::string{} : fd.error());
+}
+
+std::string words_of_thrown(const std::exception_ptr& thrown) {
+  try {
+    std::rethrow_exception(thrown);
+  } catch (const std::exception& e) {
+    return e.what();
+  }
+}
+
+} // namespace
+
+hub_actor::hub_actor(caf::actor_config& config, network_options options,
+                     int listener)
+    : broker(config), options_(std::move(options)), listener_(listener) {
+  // nop
+}
+
+caf::behavior hub_actor::make_behavior() {
+  set_exception_handler([this](caf::scheduled_actor*, std::exception_ptr& x) {
+    options_.fatal("the hub has thrown: " + words_of_thrown(x));
+    return caf::make_error(caf::sec::runtime_error);
+  });
+  start();
+  return {
+    [this](const caf::io::new_data_msg& x) { on_bytes(x); },
+    [this](caf::flush_atom) { end_turn(); },
+    [this](caf::tick_atom) { on_tick(); },
+    [this](const caf::io::data_transferred_msg& x) {
+      socket_of(x.handle)->second.on_written(x.remaining);
+    },
+    [this](const caf::io::new_connection_msg& x) { on_accepted(x.handle); },
+    [this](const caf::io::connection_closed_msg& x) { on_closed(x.handle); },
+    [this](node_id node, int fd, const std::string& why_not) {
+      on_dialled(node, fd, why_not);
+    },
+  };
+}
+
+void hub_actor::start() {
+  hub_options x;
+  x.self = options_.listener.node;
+  for (auto& member : options_.members) {
+    x.members.push_back(member.node);
+    if (member.node < x.self)
+      targets_[member.node].address = member;
+  }
+  x.greeting = options_.greeting;
+  x.met = options_.met;
+  x.write = [this](connection on, std::string frame) {
+    sockets_.at(on).send(std::move(frame));
+  };
+  x.close = [this](connection on) { sockets_.at(on).end(); };
+  x.note = [this](const notice& what) { on_notice(what); };
+  x.wake = [post = options_.port->sender()] { post({}); };
+  x.receivers = options_.port->open([self = caf::actor{this}] {
+    caf::anon_send(self, caf::flush_atom::value);
+  });
+  hub_.emplace(std::move(x));
+  system().registry().put(hub_name, caf::strong_actor_ptr{ctrl()});
+  add_doorman(listener_);
+  on_tick();
+}
+
+void hub_actor::on_exit() {
+  options_.port->close();
+  system().registry().erase(hub_name);
+  // CAF would wait for ever to write to who does not read.
+  for (auto& [on, socket] : sockets_)
+    socket.cut();
+  sockets_.clear();
+  hub_.reset();
+}
+
+void hub_actor::enqueue(caf::mailbox_element_ptr what,
+                        caf::execution_unit* eu) {
+  if (what->content().match_elements<std::string>())
+    arrived_.push_back(
+      std::move(what->content().get_mutable_as<std::string>(0)));
+  else
+    broker::enqueue(std::move(what), eu);
+}
+
+connection hub_actor::adopt(caf::io::connection_handle handle,
+                            node_id dialled) {
+  sockets_.try_emplace(++connections_, *this, handle, dialled,
+                       options_.tls().get());
+  return connections_;
+}
+
+hub_actor::socket_map::iterator
+hub_actor::socket_of(caf::io::connection_handle handle) {
+  return std::ranges::find(sockets_, handle,
+                           [](auto& x) { return x.second.handle; });
+}
+
+void hub_actor::on_accepted(caf::io::connection_handle handle) {
+  hub_->accepted(adopt(handle, 0));
+  auto left = sockets_.size();
+  for (auto& [on, socket] : sockets_)
+    if (left > peer_sockets_max && !socket.linked && socket.dialled_node == 0) {
+      socket.cut();
+      hub_->closed(on, "too many connections wait for their greeting");
+      --left;
+    }
+  end_turn();
+}
+
+void hub_actor::on_dialled(node_id node, int fd, const std::string& why_not) {
+  if (fd >= 0) {
+    hub_->dialled(adopt(add_scribe(fd), node), node);
+    return end_turn();
+  }
+  targets_[node].busy = false;
+  hub_->unreachable(node, why_not);
+  // Nodes that are started together do not come in order.
+  if (targets_[node].failures > slow_dial_ticks)
+    log_.unreachable(node, why_not);
+}
+
+void hub_actor::on_bytes(const caf::io::new_data_msg& x) {
+  auto& [on, socket] = *socket_of(x.handle);
+  auto fault = socket.receive({x.buf.data(), x.buf.size()});
+  for (auto& bytes : arrived_)
+    hub_->received(on, share(std::move(bytes)));
+  arrived_.clear();
+  if (!fault.empty())
+    hub_->closed(on, fault);
+  end_turn();
+}
+
+void hub_actor::on_closed(caf::io::connection_handle handle) {
+  auto at = socket_of(handle);
+  at->second.cut();
+  hub_->closed(at->first, at->second.why_closed());
+  if (at->second.dialled_node != 0)
+    targets_[at->second.dialled_node].busy = false;
+  sockets_.erase(at);
+}
+
+void hub_actor::on_notice(const notice& x) {
+  auto& socket = sockets_.at(x.on);
+  if (x.what == notice::kind::rolled_back)
+    return options_.rolled_back(x.why);
+  socket.linked = x.what == notice::kind::up;
+  if (socket.linked && socket.dialled_node != 0)
+    targets_[socket.dialled_node].failures = 0;
+  log_.note(x, socket.ip);
+  options_.port->publish(hub_->status());
+}
+
+void hub_actor::on_tick() {
+  delayed_anon_send(caf::actor{this}, tick_interval, caf::tick_atom::value);
+  hub_->tick();
+  log_.tick();
+  for (auto& [on, socket] : sockets_)
+    socket.tick();
+  auto all = ++ticks_ % slow_dial_ticks == 0;
+  for (auto& [node, x] : targets_)
+    if (!x.busy && (all || x.failures < quick_dials)) {
+      x.busy = true;
+      ++x.failures; // until the link is up
+      system().spawn<caf::detached>(dialer, x.address, caf::actor{this});
+    }
+  end_turn();
+  options_.port->publish(hub_->status());
+}
+
+void hub_actor::end_turn() {
+  hub_->send(options_.port->take());
+  hub_->flush();
+  for (auto& [on, socket] : sockets_)
+    if (auto fault = socket.flush(); !fault.empty())
+      hub_->closed(on, fault);
+}
+
+} // namespace jindou::cluster::link

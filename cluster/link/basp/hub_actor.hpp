@@ -1,0 +1,67 @@
+#pragma once
+
+#include "cluster/link/basp/link_log.hpp"
+#include "cluster/link/basp/network.hpp"
+#include "cluster/link/basp/peer_socket.hpp"
+
+#include <caf/io/broker.hpp>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou::cluster::link {
+
+/// The HUB: the one actor of a node that talks to those of others. As a broker
+/// it runs in the thread of the sockets, so a parcel changes threads once on
+/// its way out and once on its way in.
+class hub_actor : public caf::io::broker {
+public:
+  /// Takes over `listener`.
+  hub_actor(caf::actor_config& config, network_options options, int listener);
+
+  using broker::enqueue;
+
+  /// Takes frames from BASP past the mailbox, where it would be lost on which
+  /// connection they came.
+  void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* eu) override;
+
+  caf::behavior make_behavior() override;
+  void on_exit() override;
+
+private:
+  /// A node that this one dials.
+  struct target {
+    peer::address address;
+    /// A DIALER or a connection lives.
+    bool busy = false;
+    std::uint32_t failures = 0;
+  };
+
+  using socket_map = std::map<connection, peer_socket>;
+
+  void start();
+  void on_accepted(caf::io::connection_handle handle);
+  void on_dialled(node_id node, int fd, const std::string& why_not);
+  void on_bytes(const caf::io::new_data_msg& x);
+  void on_closed(caf::io::connection_handle handle);
+  void on_notice(const notice& x);
+  void on_tick();
+  connection adopt(caf::io::connection_handle handle, node_id dialled);
+  socket_map::iterator socket_of(caf::io::connection_handle handle);
+  void end_turn();
+
+  network_options options_;
+  int listener_;
+  std::optional<hub> hub_;
+  socket_map sockets_;
+  std::map<node_id, target> targets_;
+  std::vector<std::string> arrived_;
+  link_log log_;
+  connection connections_ = 0;
+  std::uint64_t ticks_ = 0;
+};
+
+} // namespace jindou::cluster::link

@@ -1,0 +1,82 @@
+#include "cluster/link/basp/network.hpp"
+
+#include "cluster/link/basp/dialer.hpp"
+#include "cluster/link/basp/hub_actor.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/io/middleman.hpp>
+#include <caf/scoped_actor.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::cluster::link {
+
+namespace {
+
+/// Without CAF's heartbeats, which end handshakes that are under way: links
+/// have their own.
+class network_config : public caf::actor_system_config {
+public:
+  explicit network_config(const network_options& x) {
+    set("scheduler.policy", caf::atom("sharing"));
+    set("scheduler.max-threads", std::size_t{1});
+    set("scheduler.max-throughput", std::size_t{8});
+    set("middleman.workers", std::size_t{0}); // decode where it is read
+    set("middleman.max-consecutive-reads", std::size_t{1});
+    set("middleman.attach-utility-actors", true);
+    // Without the name of the cluster: the greeting tells both sides of that.
+    set("middleman.app-identifiers", std::vector<std::string>{"jindou/link"});
+    load<caf::io::middleman>();
+    // CAF names a system by machine, process number and how many ids the
+    // process has made. Containers can agree in all three, and would not be
+    // linked.
+    auto own
+      = std::ranges::find(x.members, x.listener.node, &peer::address::node);
+    for (auto n = own - x.members.begin(); n > 0; --n)
+      caf::node_id::default_data::local(*this);
+  }
+};
+
+} // namespace
+
+struct network::inner {
+  explicit inner(const network_options& x) : config(x), system(config) {
+    // nop
+  }
+
+  network_config config;
+  caf::actor_system system;
+  caf::actor hub;
+};
+
+result<std::unique_ptr<network>, std::string>
+network::open(network_options options) {
+  auto listener = listen_at(options.listener);
+  if (!listener)
+    return listener.error();
+  return std::unique_ptr<network>{new network{std::move(options), *listener}};
+}
+
+network::network(network_options options, int listener)
+    : inner_(std::make_unique<inner>(options)) {
+  caf::actor_config where{&inner_->system.middleman().backend()};
+  inner_->hub = inner_->system.spawn_class<hub_actor, caf::no_spawn_options>(
+    where, std::move(options), listener);
+}
+
+network::~network() {
+  close();
+}
+
+void network::close() {
+  if (!inner_->hub)
+    return;
+  caf::scoped_actor self{inner_->system};
+  self->send_exit(inner_->hub, caf::exit_reason::user_shutdown);
+  self->wait_for(inner_->hub);
+  inner_->hub = nullptr;
+}
+
+} // namespace jindou::cluster::link

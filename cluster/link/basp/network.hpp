@@ -1,0 +1,56 @@
+#pragma once
+
+#include "cluster/link/hub.hpp"
+#include "cluster/link/hub_port.hpp"
+#include "messages/peer_address.hpp"
+#include "messages/result.hpp"
+
+#include <openssl/types.h>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace jindou::cluster::link {
+
+/// All functions are called in the thread of the network.
+struct network_options {
+  /// Names this node, too.
+  peer::address listener;
+  std::vector<peer::address> members;
+  std::shared_ptr<hub_port> port;
+  /// As in `hub_options`.
+  std::function<hello(node_id)> greeting;
+  std::function<void(const hello&)> met;
+  /// For a connection that begins now; null: without TLS.
+  std::function<std::shared_ptr<SSL_CTX>()> tls;
+  /// Both end the process: this founder was rolled back; the HUB has thrown.
+  std::function<void(const std::string&)> rolled_back, fatal;
+};
+
+/// The HUB in an actor system of its own, so that no peer gets near the actors
+/// of the node, and a node alone has nothing of it.
+class network {
+public:
+  /// Errors: why it cannot listen.
+  static result<std::unique_ptr<network>, std::string>
+  open(network_options options);
+
+  network(const network&) = delete;
+
+  /// Waits for dials, and so for name servers.
+  ~network();
+
+  /// Sends what waits and ends all links. No receiver is called afterwards.
+  void close();
+
+private:
+  struct inner;
+
+  network(network_options options, int listener);
+
+  std::unique_ptr<inner> inner_;
+};
+
+} // namespace jindou::cluster::link

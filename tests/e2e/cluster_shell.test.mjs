@@ -1,0 +1,135 @@
+// What an operator sees of three nodes: `make cluster`, shell and metrics.
+import assert from 'node:assert/strict';
+import { exec, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+import { Client } from './support/client5.mjs';
+import { Cluster, freeAddresses } from './support/cluster.mjs';
+import { binFolder, eventually } from './support/node_process.mjs';
+import { ask } from './support/shell.mjs';
+
+function shell() {
+  const [ann, bob] = ['ann', 'bob'].map((x) =>
+    new Client(x, `${x}-token`, { deviceFlag: 1 }));
+  let c;
+  const rows = async (line) => (await ask(c.node(2), line)).rows;
+  const cells = async (line, ...names) =>
+    (await rows(line)).map((x) => names.map((name) => x[name]).join(' '));
+
+  before(async () => {
+    c = await Cluster.start('--cluster.groups=3');
+    await c.node(2).addUsers('ann', 'bob');
+    await ann.login(c.node(1).tcp);
+    await bob.login(c.node(3).tcp);
+    for (const to of ['bob', 'away'])
+      assert.equal((await ann.send('hi', to)).reason, 1);
+    await eventually(() => bob.recvs.length === 1, 'the RECV');
+  });
+
+  after(() => c.discard());
+
+  test('lists nodes, links and groups', async () => {
+    assert.deepEqual(await cells('nodes', 'node', 'state', 'sessions'),
+      ['1 ready 1', '2 ready 0', '3 ready 1']);
+    assert.deepEqual(await cells('links', 'node', 'peer', 'state'),
+      ['1 2 up', '1 3 up', '2 1 up', '2 3 up', '3 1 up', '3 2 up']);
+    assert.deepEqual(await cells('raft', 'group', 'voters'),
+      ['0 3', '1 3', '2 3', '3 3']);
+    await assert.rejects(rows('raft 4'), /no such group/);
+  });
+
+  test('finds sessions and messages at other nodes', async () => {
+    assert.deepEqual(await cells('ps session', 'node', 'user'),
+      ['1 ann', '3 bob']);
+    assert.deepEqual(await cells('top session --node 3', 'user'), ['bob']);
+    assert.deepEqual(await cells('slow 1', 'node', 'from'), ['1 ann']);
+    const why = await ask(c.node(2), 'why ann@bob/1 1 bob', 'look');
+    assert.match(`${why.node} ${why.answer}`, /^3 .*acknowledged/);
+    assert.equal((await ask(c.node(2), 'why ann@away/1 1 away')).answer,
+      'off line');
+    await assert.rejects(rows('ps --node 4'), /no such node/);
+    await assert.rejects(rows('top --sort nothing'), /no column/);
+  });
+
+  test('moves a lead for who may operate, which metrics show', async () => {
+    await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'), /may look/);
+    await assert.rejects(rows('transfer 1 4'), /no voter/);
+    for (const to of [3, 1]) {
+      await rows(`transfer 1 ${to}`);
+      await eventually(async () => (await cells('raft 1', 'node', 'role'))
+        .includes(`${to} leader`), 'the lead');
+    }
+    const res = await fetch(`http://${c.node(2).monitor}/metrics`);
+    const page = await res.text();
+    for (const line of ['raft_leader{group="1"} 1', 'raft_term{group="1"} [1-9]',
+      'raft_leader_changes_total [1-9]', 'raft_commits_total counter',
+      'raft_commits_total [1-9]', 'link_up{peer="3"} 1',
+      'link_credit_bytes{peer="1",lane="append"} [1-9]'])
+      assert.match(page, new RegExp(`jindou_${line}`));
+  });
+
+  test('names who is silent, and how far it is behind', async () => {
+    c.node(3).child.kill('SIGSTOP');
+    const top = await cells('top --limit 1', 'node', 'state');
+    assert.match(top[1], /^3 silent: no/);
+    await c.kill(3);
+    await ann.send('again', 'bob');
+    await eventually(async () => (await rows('lag'))[2].unwritten > 0, 'lag');
+    assert.equal((await cells('nodes', 'state'))[2], 'silent: not linked');
+    await assert.rejects(rows('transfer 1 3'), /node 3 is not linked/);
+    await c.node(1).stop();
+    assert.match(c.node(1).output, /leads-handed-over/);
+  });
+}
+
+async function makeCluster(t) {
+  const root = fileURLToPath(new URL('../..', import.meta.url));
+  const cwd = mkdtempSync(join(tmpdir(), 'jindou-cluster-'));
+  const [ip] = (await freeAddresses(1))[0].split(':');
+  mkdirSync(join(cwd, 'configs'));
+  for (const name of [1, 2, 3].map((n) => `configs/cluster-${n}.conf`))
+    writeFileSync(join(cwd, name),
+      readFileSync(join(root, name), 'utf8').replaceAll('127.0.0.1', ip));
+  const env = { ...process.env, JINDOU_BIN_DIR: binFolder, no_proxy: ip };
+  const child = spawn(join(root, 'scripts/cluster.sh'),
+    { cwd, env, detached: true });
+  const ended = once(child, 'close');
+  t.after(async () => {
+    child.kill();
+    await ended;
+    rmSync(cwd, { recursive: true });
+  });
+  let [out, log] = ['', ''];
+  child.stdout.on('data', (x) => { out += x; });
+  child.stderr.on('data', (x) => { log += x; });
+  await eventually(() => {
+    assert.equal(child.exitCode, null, log);
+    return /send --addr/.test(out);
+  }, 'the banner', 60_000);
+  const type = async (line) =>
+    (await promisify(exec)(line, { cwd, env, timeout: 30_000 })).stdout;
+  const [alice, bob, listen, send] = out.trim().split('\n').slice(-4);
+  await type(`${alice}; ${bob}`);
+  const heard = type(`exec ${listen.replace('&', '')}`);
+  const look = /look inside with: (.*)/.exec(out)[1];
+  await eventually(async () =>
+    /^ +3 .* bob /m.test(await type(`${look} -e 'ps session'`)), 'bob');
+  await type(send);
+  assert.match(await heard, /hello/);
+  process.kill(-child.pid, 'SIGINT');
+  await ended;
+  assert.equal(log.match(/node-stopped/g)?.length, 3, log);
+}
+
+describe('a cluster', { concurrency: true }, () => {
+  describe('has a shell that', { concurrency: false }, shell);
+  test('is started by a script whose commands work as printed', makeCluster);
+});

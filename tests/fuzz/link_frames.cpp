@@ -1,0 +1,88 @@
+#include "cluster/link/frame.hpp"
+#include "cluster/link/hub.hpp"
+#include "tests/fuzz/target.hpp"
+
+#include <utility>
+
+// What a peer may send to a hub, with a good crc: as its greeting, or twice
+// behind one. Services get nothing without a link, nor more than credit allows.
+
+namespace jindou::fuzz {
+
+namespace {
+
+using namespace cluster::link;
+
+hello greeting_of(node_id node) {
+  hello x;
+  x.node = node;
+  x.to = 3 - node;
+  x.cluster_id = "east";
+  x.data_uuid = name_of(node);
+  x.members = {1, 2, 3};
+  x.groups = {{node, x.to, 3, 9, 7}, {node, 0, 1, 1, 0}};
+  return x;
+}
+
+void check_codecs(byte_span bytes) {
+  auto body = share(std::string{as_text(bytes)});
+  if (auto x = decode_frame(body))
+    require(encode_frame(x->kind, x->body.span()) == as_text(bytes));
+  if (auto x = decode_hello(bytes))
+    require(decode_hello(encode(*x)) == x);
+}
+
+void run(byte_span input) {
+  auto [which, body] = choose(input, 8);
+  check_codecs(body);
+  auto up = false;
+  std::vector<peer::parcel> kept;
+  hub_options x;
+  x.self = 1;
+  x.members = {1, 2, 3};
+  x.bounds = {{200, 50, 50, 50}, 40, 100};
+  x.greeting = [](node_id) { return greeting_of(1); };
+  x.write = [](connection, std::string bytes) {
+    require(decode_frame(share(std::move(bytes))).has_value());
+  };
+  x.close = [](connection) {};
+  x.receivers.fill({[&](const peer::link_state& now) { up = now.up; },
+                    [&](peer::parcel one) {
+                      require(up && !one.records.empty());
+                      kept.push_back(std::move(one));
+                    }});
+  hub it{x};
+  it.accepted(1);
+  it.accepted(2);
+  it.received(1,
+              share(encode_frame(frame_kind::hello, encode(greeting_of(2)))));
+  auto bytes = share(encode_frame(static_cast<frame_kind>(which % 4), body));
+  for (int i = 0; i < 2; ++i) {
+    it.received(1 + which / 4, bytes);
+    it.tick();
+    it.flush();
+  }
+  for (std::size_t i = 1; i < peer::lane_count; ++i)
+    require(it.status().links[0].held[i] < 50 + 100 + piece_head_bytes);
+}
+
+inputs seeds() {
+  inputs res{chosen(5, encode(greeting_of(2))),
+             chosen(5, encode(greeting_of(1))), chosen(2, as_bytes("why"))};
+  std::vector<piece> some{
+    {peer::service::raft, {1, peer::lane::control, share("beat")}},
+    {peer::service::push, {2, peer::lane::request, share("")}},
+    {peer::service::raft, {3, peer::lane::bulk, share(std::string(90, 'x'))}}};
+  for (std::size_t size : {70U, 200U})
+    for (auto& x : encode_records({9, 9, 9, 9}, some, size)) {
+      res.push_back(chosen(3, decode_frame(share(x))->body.span()));
+      res.push_back(chosen(0, as_bytes(x)));
+    }
+  return res;
+}
+
+} // namespace
+
+const target link_frames{"link_frames", run, seeds};
+
+} // namespace jindou::fuzz

@@ -1,0 +1,35 @@
+#include "actors/inspection/envelope.hpp"
+#include "tests/fuzz/target.hpp"
+
+// The table that another member answers a shell with: every row has a cell for
+// each column, on which merging and sorting rely.
+
+namespace jindou::fuzz {
+
+namespace {
+
+namespace inspection = actors::inspection;
+
+void run(byte_span input) {
+  auto x = inspection::decode_table(as_text(input));
+  if (!x)
+    return;
+  for (auto& row : x->rows)
+    require(row.size() == x->columns.size());
+  require(inspection::decode_table(encode(*x))->rows == x->rows);
+}
+
+inputs seeds() {
+  inspection::table x;
+  x.facts = {{"answer", "off line"}};
+  x.columns = {{"node", inspection::kind::number}, {"state"}};
+  x.rows = {{"1", "up"}, {"2"}};
+  return {bytes_of(encode(x)), bytes_of(inspection::encode_failure("why")),
+          bytes_of(encode(inspection::table{}))};
+}
+
+} // namespace
+
+const target shell_tables{"shell_tables", run, seeds};
+
+} // namespace jindou::fuzz
