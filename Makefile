@@ -46,8 +46,8 @@ crash: ## ROUNDS=1000 of kill -9 under load
 power: ## ROUNDS=1000 stores and nodes whose disk loses power
 	@scripts/power.sh $(ROUNDS)
 
-cluster-campaign: ## SEEDS=50000 simulated raft groups from FIRST=1; searches, mutants
-	@scripts/cluster-campaign.sh $(or $(SEEDS),50000) $(FIRST)
+cluster-campaign: ## CORES=50000 A=50000 B=5000 C=1000 X=1 MUTANTS=1 ROUNDS=100; FIRST=1
+	@scripts/cluster-campaign.sh
 
 fuzz: ## every decoder for SECONDS=60 with hostile bytes; TARGETS="..."
 	@scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)

@@ -13,7 +13,7 @@ jindou_test(apps unit/apps MAY_USE jindou_app_bench jindou_app_client jindou_app
             jindou_app_shell jindou_messages jindou_asio LABELS unit)
 jindou_test(
   fuzz fuzz
-  MAY_USE jindou_actors jindou_configs jindou_test_stores
+  MAY_USE jindou_actors jindou_cluster jindou_configs jindou_test_stores
   LABELS unit)
 jindou_test(mutants mutants MAY_USE jindou_test_stores LABELS unit)
 jindou_test(tidy tidy LABELS tidy)
@@ -45,16 +45,33 @@ target_compile_definitions(
   test_crash PRIVATE JINDOU_MUTANT_PROGRAM="${CMAKE_BINARY_DIR}/tests/jindou-node-mutant")
 add_dependencies(test_crash jindou-node jindou-node-mutant)
 
-# Raft cores among themselves: optimised, without CAF, and with the mutants in them.
-jindou_sources_of(cluster/raft)
-add_library(jindou_raft_mutant OBJECT ${sources} ../messages/membership.cpp
-                                      ../messages/record.cpp)
-foreach(pure presence_feed presence_state presence_update remote_rows)
-  target_sources(jindou_raft_mutant PRIVATE ../actors/presence/${pure}.cpp)
+# The room cluster with its mutants, in two parts. The simulation spends its time
+# in the pure one; the other has the actors and sockets.
+function(jindou_mutant_objects name room)
+  add_library(jindou_${name}_mutant OBJECT EXCLUDE_FROM_ALL ${ARGN})
+  target_compile_definitions(jindou_${name}_mutant PRIVATE JINDOU_MUTANTS)
+  target_link_libraries(jindou_${name}_mutant PRIVATE jindou_${room})
+  set_target_properties(jindou_${name}_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
+endfunction()
+jindou_sources_of(cluster)
+set(pure ${sources})
+list(FILTER pure EXCLUDE REGEX "/(basp/.*|raft_host|host_log|[a-z]+_port)[.]cpp$")
+list(REMOVE_ITEM sources ${pure})
+jindou_mutant_objects(cluster_pure messages ${pure})
+jindou_mutant_objects(cluster_actors cluster ${sources})
+target_compile_options(jindou_cluster_actors_mutant PRIVATE -O0)
+target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_mutant>
+                                          $<TARGET_OBJECTS:jindou_cluster_actors_mutant>)
+
+set(pure presence_feed.cpp presence_state.cpp presence_update.cpp remote_rows.cpp)
+list(TRANSFORM pure PREPEND ../actors/presence/)
+jindou_mutant_objects(presence_pure messages ${pure})
+jindou_test(simulation simulation OPTIMISED MAY_USE jindou_test_stores LABELS unit)
+target_compile_definitions(test_simulation PRIVATE JINDOU_MUTANTS)
+# The store last: of an inline function the first copy counts, an optimised one.
+foreach(part cluster_pure presence_pure storage)
+  target_sources(test_simulation PRIVATE $<TARGET_OBJECTS:jindou_${part}_mutant>)
 endforeach()
-target_compile_definitions(jindou_raft_mutant PUBLIC JINDOU_MUTANTS)
-target_include_directories(jindou_raft_mutant PRIVATE "${PROJECT_SOURCE_DIR}")
-target_link_libraries(jindou_raft_mutant PRIVATE jindou_flags)
-set_target_properties(jindou_raft_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
-jindou_test(simulation simulation OPTIMISED LABELS unit)
-target_link_libraries(test_simulation PRIVATE jindou_raft_mutant)
+if(JINDOU_JEMALLOC)
+  target_link_libraries(test_simulation PRIVATE ${JINDOU_JEMALLOC})
+endif()

@@ -35,8 +35,10 @@ std::optional<std::size_t> choose_successor(const contender& leader,
 
 raft::timeouts timeouts_of_rank(std::size_t rank) {
   raft::timeouts res;
-  // The first waits until the promises of all others are over, too.
-  res.election_min = res.promise + 3 + 4 * static_cast<unsigned>(rank);
+  // The first waits until the promises of all others are over, too. The next
+  // stays behind it also with a clock that is 10 % faster (4 ticks), and if it
+  // has heard the leader a beat earlier (2).
+  res.election_min = res.promise + 3 + 7 * static_cast<unsigned>(rank);
   res.election_max = res.election_min + 1;
   return res;
 }

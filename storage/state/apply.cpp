@@ -190,6 +190,8 @@ void applying::store(channel& to, const command::append_message& x,
   res_.chan_no = to.row.chan_no;
   res_.message_id = x.message_id;
   res_.seq = stored_seq_;
+  JINDOU_MUTANT_POINT("seq-at-propose",
+                      res_.seq = proposal_number::of(head_.proposal).count);
 }
 
 // -- the replica's own --------------------------------------------------------

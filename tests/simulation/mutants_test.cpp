@@ -1,103 +1,172 @@
+#include "tests/simulation/setting.hpp"
+#include "tests/support/temp_folder.hpp"
+
 #include <gtest/gtest.h>
 
 #include <array>
+#include <cstddef>
 #include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace jindou::sim {
 
 namespace {
 
-constexpr std::string_view by_seeds = "world_test.agrees*";
-constexpr std::string_view by_search = "search_test.*";
-constexpr std::string_view by_scenarios = "scenario_test.*";
+/// Tests of this program, and their column in the table of README.md.
+struct killer {
+  std::string_view tests;
+  std::size_t column = 0;
+};
+
+constexpr killer by_scenarios{"scenario_test.*", 0};
+constexpr killer by_raft_orders{"search_test.*", 1};
+constexpr killer by_presence_orders{"presence_search_test.*", 1};
+constexpr killer by_cores{"world_test.agrees*", 2};
+constexpr killer by_tier_a{"tier_a_test.keeps*", 3};
+constexpr killer by_tier_b{"tier_b_test.keeps*", 4};
 
 struct mutant {
   std::string_view name;
-  /// The tests that find it soonest.
-  std::string_view killer = by_seeds;
+  /// The first finds it soonest, and must. The others run in the campaign.
+  killer killers[4];
 };
 
 constexpr mutant mutants[]{
-  {"vote-not-on-disk", by_search},
-  {"vote-cleared", by_search},
-  {"old-term-counted"},
-  {"self-before-fsync"},
-  {"ack-before-fsync"},
-  {"overlap-cuts"},
-  {"commit-unverified"},
-  {"vote-by-index"},
-  {"match-kept"},
-  {"old-append-taken", by_search},
-  {"pre-vote-counts"},
-  {"read-before-noop"},
-  {"durable-by-index"},
-  {"jobs-out-of-order"},
-  {"match-unverified"},
-  {"restart-commits-all"},
-  {"founding-leaves-early"},
-  {"founded-on-append"},
-  {"members-not-from-tail"},
-  {"unknown-term-is-first", by_scenarios},
-  {"no-promise"},
-  {"request-before-fsync", by_search},
-  {"counted-before-founded"},
-  {"restart-unnoticed"},
-  {"match-before-term", by_scenarios},
-  {"apply-before-term", by_scenarios},
+  {"vote-not-on-disk", {by_raft_orders, by_cores, by_scenarios}},
+  {"vote-cleared", {by_raft_orders, by_cores}},
+  {"old-term-counted", {by_cores, by_raft_orders}},
+  {"self-before-fsync", {by_cores, by_raft_orders}},
+  {"ack-before-fsync", {by_cores, by_raft_orders, by_scenarios}},
+  {"overlap-cuts", {by_cores, by_raft_orders, by_scenarios}},
+  {"commit-unverified", {by_cores, by_raft_orders, by_scenarios}},
+  {"vote-by-index", {by_cores, by_raft_orders}},
+  {"match-kept", {by_cores, by_raft_orders, by_scenarios}},
+  {"old-append-taken", {by_raft_orders, by_cores}},
+  {"pre-vote-counts", {by_cores, by_raft_orders, by_scenarios}},
+  {"read-before-noop", {by_cores, by_raft_orders}},
+  {"durable-by-index", {by_cores, by_raft_orders}},
+  {"jobs-out-of-order", {by_cores, by_raft_orders, by_scenarios}},
+  {"match-unverified", {by_cores, by_raft_orders, by_scenarios}},
+  {"restart-commits-all", {by_cores, by_raft_orders, by_scenarios}},
+  {"founding-leaves-early", {by_cores, by_raft_orders, by_scenarios}},
+  {"founded-on-append", {by_cores, by_raft_orders}},
+  {"members-not-from-tail", {by_cores, by_raft_orders, by_scenarios}},
+  {"unknown-term-is-first", {by_scenarios, by_cores}},
+  {"no-promise", {by_cores}},
+  {"request-before-fsync", {by_raft_orders}},
+  {"counted-before-founded", {by_cores, by_raft_orders, by_scenarios}},
+  {"restart-unnoticed", {by_cores, by_scenarios}},
+  {"match-before-term", {by_scenarios}},
+  {"apply-before-term", {by_scenarios}},
+  {"apply-before-durable", {by_tier_a}},
+  {"flush-again-without-cut", {by_tier_a}},
+  {"members-from-row", {by_tier_a}},
+  {"late-ticks-first", {by_tier_a}},
+  {"credit-on-receipt", {by_tier_a}},
+  {"seq-at-propose", {by_tier_a}},
+  {"impure-apply", {by_tier_a}},
+  {"window-from-options", {by_tier_b}},
+  {"known-by-index", {by_tier_a}},
+  {"propose-before-ready", {by_tier_a}},
+  {"refused-with-number", {by_tier_a}},
+  {"resend-first-only", {by_tier_a}},
+  {"part-answers-all", {by_tier_a}},
+  {"numbers-ignored", {by_tier_a}},
+  {"any-higher-number", {by_tier_a}},
+  {"number-without-boot", {by_tier_a}},
+  {"repeats-appended", {by_tier_a}},
+  {"trust-from-receipt", {by_tier_a}},
+  {"trust-unanswered", {by_tier_a}},
+  {"silent-wait-short", {by_tier_a}},
+  {"wait-not-from-votes", {by_tier_a}},
+  {"trust-before-applied", {by_tier_a}},
+  {"in-force-when-committed", {by_tier_a}},
+  {"no-effect-at-once", {by_tier_a}},
+  {"duplicates-in-memory", {by_tier_b}},
+  {"fsync-retried", {by_tier_b}},
+  {"bad-crc-ends-log", {by_tier_b}},
+  {"rows-of-old-link-kept", {by_presence_orders}},
+  {"rows-of-old-boot-kept", {by_presence_orders}},
+  {"stamp-by-clock", {by_presence_orders}},
 };
 
-/// Runs tests of this program in a process that has the fault. Returns the rule
-/// that broke and where, or nothing: output that merely differs kills nobody.
-std::string cause_of_death(std::string_view name, std::string_view tests) {
-  std::string call = "env -i JINDOU_SEEDS=3000 JINDOU_MUTANT=";
-  call.append(name).append(" '");
+/// Runs tests of this program in another process, and returns what they print.
+std::string output_of(const std::string& environment, const killer& by) {
+  auto call = "env -i " + environment + " '";
   call.append(std::filesystem::read_symlink("/proc/self/exe").string());
-  call.append("' --gtest_filter='").append(tests).append("' 2>&1");
+  call.append("' --gtest_filter='").append(by.tests).append("' 2>&1");
   // NOLINTNEXTLINE(bugprone-command-processor): this program, with own words
   auto child = ::popen(call.c_str(), "r");
   if (child == nullptr)
     return {};
-  std::string rule, where;
+  std::string res;
   for (std::array<char, 512> buffer{};
-       std::fgets(buffer.data(), buffer.size(), child) != nullptr;) {
-    std::string_view line = buffer.data();
-    auto rest = line.substr(line.find(' ') + 1);
-    if (line.starts_with("[violated]") && !rest.starts_with("script"))
-      rule = rest.substr(0, rest.find(':'));
-    else if (line.starts_with("[invariant-broken]"))
-      rule = "assertion";
-    else if (line.starts_with("[where]") && !rest.starts_with("line"))
-      where.append(", ").append(rest.substr(0, rest.find('\n')));
-  }
+       std::fgets(buffer.data(), buffer.size(), child) != nullptr;)
+    res += buffer.data();
   ::pclose(child);
-  return rule.empty() ? rule : rule + where;
+  return res;
+}
+
+/// Returns what follows `tag` up to `end`, or nothing.
+std::string tagged(const std::string& text, std::string_view tag,
+                   char end = '\n') {
+  auto at = text.find(tag);
+  if (at == std::string::npos)
+    return {};
+  at += tag.size();
+  return text.substr(at, text.find(end, at) - at);
+}
+
+/// Returns the rule that broke and where, or nothing: output that merely
+/// differs kills nobody.
+std::string cause_of_death(std::string_view name, const killer& by) {
+  test::temp_folder left_behind;
+  auto said
+    = output_of("TMPDIR='" + left_behind.path()
+                  + "' JINDOU_SEEDS=3000 JINDOU_MUTANT=" + std::string{name},
+                by);
+  auto rule = tagged(said, "[violated] ", ':');
+  if (!tagged(said, "[invariant-broken] ").empty())
+    rule = "assertion";
+  if (rule.empty() || rule.starts_with("script"))
+    return {};
+  auto where = tagged(said, "[where] ");
+  return where.starts_with("line") ? rule : rule + ", " + where;
 }
 
 } // namespace
 
-TEST(mutants_test, kills_every_core_that_breaks_a_rule) {
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
-  auto whole_table = std::getenv("JINDOU_LARGE") != nullptr;
+TEST(mutants_test, kills_everything_that_breaks_a_rule) {
   for (const auto& x : mutants) {
+    std::array<std::string, 5> row;
+    for (const auto& by : x.killers)
+      if (&by == x.killers
+          || (setting("JINDOU_LARGE", 0) != 0 && !by.tests.empty()))
+        row.at(by.column) = cause_of_death(x.name, by);
+    EXPECT_NE(row.at(x.killers[0].column), "") << x.name << " lives";
     std::cout << "| " << x.name << " |";
-    for (auto tests : {by_seeds, by_search, by_scenarios}) {
-      if (tests != x.killer && !whole_table)
-        continue;
-      auto cause = cause_of_death(x.name, tests);
-      EXPECT_FALSE(tests == x.killer && cause.empty()) << x.name << " lives";
+    for (const auto& cause : row)
       std::cout << ' ' << cause << " |";
-    }
     std::cout << std::endl;
   }
 }
 
 TEST(mutants_test, spares_a_core_without_a_fault) {
   EXPECT_EQ(cause_of_death("none", by_scenarios), "");
+}
+
+/// Each process has its own addresses.
+TEST(replay_test, gives_the_same_trace_for_a_seed_in_another_process) {
+  for (auto [by, seeds] : {std::pair{by_tier_a, "JINDOU_SEEDS=20"},
+                           {by_tier_b, "JINDOU_SEEDS=6"}}) {
+    auto trace = tagged(output_of(seeds, by), "[trace] ");
+    EXPECT_EQ(tagged(output_of(seeds, by), "[trace] "), trace);
+    EXPECT_NE(tagged(output_of("JINDOU_SEEDS=1", by), "[trace] "), trace);
+  }
 }
 
 } // namespace jindou::sim

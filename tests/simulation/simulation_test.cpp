@@ -1,11 +1,11 @@
 #include "tests/simulation/marks.hpp"
 #include "tests/simulation/script.hpp"
+#include "tests/simulation/setting.hpp"
 #include "tests/simulation/world.hpp"
 
 #include <gtest/gtest.h>
 
 #include <cstdint>
-#include <cstdlib>
 #include <fstream>
 #include <iostream>
 #include <sstream>
@@ -14,12 +14,6 @@
 namespace jindou::sim {
 
 namespace {
-
-std::uint64_t setting(const char* name, std::uint64_t otherwise) {
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
-  auto value = std::getenv(name);
-  return value == nullptr ? otherwise : std::stoull(value);
-}
 
 void expect_as_written(const std::string& name) {
   auto path = JINDOU_SOURCE_DIR "/tests/scenario/" + name + ".txt";

@@ -150,7 +150,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
   if (starts_with(path, "tests/contract/"))
     return room == "storage";
   if (starts_with(path, "tests/simulation/"))
-    return room == "cluster" || starts_with(wanted, "actors/presence/");
+    return room == "cluster" || room == "storage"
+           || starts_with(wanted, "actors/presence/");
   if (starts_with(path, "tests/mutants/"))
     return room == "actors";
   if (starts_with(path, "tests/fuzz/"))

@@ -1,0 +1,222 @@
+#include "tests/simulation/nodes/clients.hpp"
+
+#include "messages/mutant.hpp"
+#include "tests/simulation/report.hpp"
+
+#include <algorithm>
+#include <memory>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+/// The deadline by a slow clock, a tick, and the queues between threads.
+constexpr millis patience = cluster::request_deadline_ms + 600;
+
+propose_ptr empty_proposal(group_id group) {
+  auto res = std::make_shared<propose>();
+  res->group = group;
+  res->block = std::make_shared<byte_vector>();
+  return res;
+}
+
+} // namespace
+
+clients::clients(environment& env, std::deque<machine>& machines)
+    : env_(env), machines_(machines), act_(env.time.add([this] { act(); })) {
+  views_.fill(std::vector<cached_view>(env.time.plan.groups));
+  env.answered = [this](const applied_batch& x) { on_answer(x); };
+  env.ended = [this](node_id node) { on_end(node); };
+  env.turned = [this](node_id node) {
+    for (group_id g = 0; g < env_.time.plan.groups; ++g)
+      use_view(machines_[node - 1], g);
+  };
+  env.time.within(env.time.plan.call_gap, act_);
+}
+
+bool clients::sending() const {
+  return std::any_of(open_.begin(), open_.end(),
+                     [](const auto& x) { return !x.second.messages.empty(); });
+}
+
+// -- asking -------------------------------------------------------------------
+
+void clients::act() {
+  auto& chance = env_.time.chance;
+  const auto& plan = env_.time.plan;
+  // Calls come in clusters, so that they meet in lines and frames.
+  env_.time.within(chance.percent(25) ? 3 : plan.call_gap, act_);
+  auto& at = machines_[chance.between(0, plan.nodes - 1)];
+  auto group = static_cast<group_id>(chance.between(0, plan.groups - 1));
+  if (!active || !at.listens() || (strict && !at.ready() && !at.stopping()))
+    return;
+  if (chance.percent(25))
+    return change(at, group);
+  if (chance.percent(20))
+    return read(at, group);
+  if (!again_.empty() && chance.percent(40)) {
+    submit(at, again_.front().group, std::move(again_.front().messages));
+    return again_.pop_front();
+  }
+  std::vector<std::size_t> messages(chance.between(1, plan.burst));
+  for (auto& x : messages)
+    x = env_.ledgers[group].compose();
+  // Impatient, or its SENDACK gets lost.
+  if (chance.percent(25))
+    again_.push_back({.group = group, .messages = messages});
+  submit(at, group, std::move(messages));
+}
+
+void clients::send(machine& at, group_id group) {
+  submit(at, group, {env_.ledgers[group].compose()});
+}
+
+void clients::submit(machine& at, group_id group,
+                     std::vector<std::size_t> messages) {
+  auto what = empty_proposal(group);
+  call x{&at, group, env_.time.now(), {}, std::move(messages)};
+  for (auto message : x.messages) {
+    x.attempts.push_back(
+      env_.ledgers[group].send(at.id(), message, *what->block));
+    what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
+  }
+  propose(std::move(x), what);
+}
+
+void clients::change(machine& at, group_id group) {
+  auto what = empty_proposal(group);
+  auto attempt = env_.ledgers[group].change(
+    at.id(), env_.time.chance.percent(75), *what->block);
+  what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
+  propose({&at, group, env_.time.now(), {attempt}}, what);
+}
+
+void clients::propose(call x, const propose_ptr& what) {
+  what->request = ++requests_;
+  env_.time.note(x.at->id(), "group # gets call #: # messages, attempt #",
+                 {x.group, requests_, x.messages.size(), x.attempts.front()});
+  x.at->post([what](cluster::host& to) { to.enqueue(what); });
+  open_.emplace(requests_, std::move(x));
+}
+
+void clients::read(machine& at, group_id group) {
+  auto& book = env_.ledgers[group];
+  await(at, group, false,
+        [&at, &book, last = book.last_acknowledged()](storage::state& x) {
+          if (auto done = book.read(x, last, last); !done)
+            at.threads().failed(done.error());
+        });
+}
+
+void clients::await(machine& at, group_id group, bool in_force,
+                    std::function<void(storage::state&)> then) {
+  auto request = ++requests_;
+  // On a node alone nobody can know of more than is applied there.
+  auto commit = env_.time.plan.nodes > 1 ? env_.logs[group].committed() : 0;
+  env_.time.note(at.id(), "group # gets call #: a barrier at #, in force #",
+                 {group, request, commit, in_force});
+  open_.emplace(request, call{&at, group, env_.time.now()});
+  auto answer = make_reply<void>(
+    [this, request, commit, next = std::move(then)](result<void> done) {
+      if (!done && done.error() == errc::lost)
+        return; // with its process; else it stays open, which shows
+      auto x = finish(request, done ? errc::none : done.error());
+      auto state = x.at->threads().state_of(x.group);
+      if (!done || state == nullptr)
+        return;
+      require(state->mark().applied >= commit,
+              "I10: a barrier covers all that was committed before it");
+      next(*state);
+    });
+  barrier x{{group}, in_force, answer};
+  if (env_.time.chance.percent(20))
+    for (group_id g = 0; g < group; ++g)
+      x.groups.push_back(g);
+  at.post([x](cluster::host& to) { to.await(x); });
+}
+
+// -- hearing ------------------------------------------------------------------
+
+clients::call clients::finish(std::uint64_t request, errc error) {
+  auto found = open_.extract(request);
+  require(!found.empty(), "L2: a call is answered once");
+  auto& x = found.mapped();
+  env_.time.note(x.at->id(), "answers call # with error #",
+                 {request, static_cast<std::uint64_t>(error)});
+  env_.time.mark("outcome unknown", error == errc::unknown);
+  env_.time.mark("line full", error == errc::busy);
+  auto since = std::max(
+    {x.since, x.at->frozen_until, x.at->threads().applier_hangs_until});
+  // The host of a node alone leaves deadlines to its callers.
+  require(env_.time.now() <= since + patience || env_.time.plan.nodes == 1,
+          "L2: a call is answered by its deadline");
+  require(error == errc::none || !strict || x.at->broken,
+          "L2: calls succeed while a majority is well");
+  return std::move(x);
+}
+
+void clients::on_answer(const applied_batch& told) {
+  auto x = finish(told.request, told.error);
+  auto& book = env_.ledgers[x.group];
+  if (told.error != errc::none) {
+    for (auto attempt : x.attempts)
+      if (told.error != errc::unknown)
+        book.refused(attempt);
+    if (!x.messages.empty())
+      again_.push_back(std::move(x));
+    return;
+  }
+  require(told.results.size() == x.attempts.size(),
+          "V1: an answer covers its whole proposal");
+  for (std::size_t i = 0; i < x.attempts.size(); ++i)
+    book.acknowledged(x.attempts[i], told.results[i]);
+  acknowledged += x.messages.size();
+  if (x.messages.empty())
+    enforce(x, told.results.front());
+}
+
+void clients::enforce(const call& x,
+                      [[maybe_unused]] const command::applied& result) {
+  auto answer = [this, group = x.group, attempt = x.attempts.front()] {
+    env_.ledgers[group].in_force(attempt);
+    for (auto& m : machines_)
+      use_view(m, group);
+  };
+  JINDOU_MUTANT_POINT("no-effect-at-once",
+                      if (result.changed == 0) return answer());
+  await(*x.at, x.group, true, [answer](storage::state&) { answer(); });
+}
+
+void clients::on_end(node_id node) {
+  std::fill(views_[node].begin(), views_[node].end(), cached_view{});
+  std::erase_if(open_, [&](const auto& x) {
+    if (x.second.at->id() == node && !x.second.messages.empty())
+      again_.push_back(x.second);
+    return x.second.at->id() == node;
+  });
+}
+
+/// Called whenever more is required or trust may have grown, so that no moment
+/// is missed in which an old view could be used. Also in a frozen process: its
+/// users may wake before its host.
+void clients::use_view(machine& at, group_id group) {
+  const auto& book = env_.ledgers[group];
+  auto& view = views_[at.id()][group];
+  if (view.index >= book.view_required())
+    return;
+  auto state = at.threads().state_of(group);
+  if (state == nullptr || !at.listens() || !at.standing().trusted(group))
+    return;
+  auto version = at.standing().version_of(book.slot());
+  if (view.version != version) {
+    auto found = book.view_of(*state);
+    if (!found)
+      return at.threads().failed(found.error());
+    view = {version, *found};
+  }
+  env_.time.note(at.id(), "group # is seen as of #", {group, view.index});
+  require(view.index >= book.view_required(),
+          "V11: no view is older than an answered change");
+}
+
+} // namespace jindou::sim::nodes

@@ -1,0 +1,288 @@
+#include "tests/simulation/nodes/cluster_world.hpp"
+
+#include "tests/simulation/nodes/clients.hpp"
+#include "tests/simulation/nodes/nemesis.hpp"
+#include "tests/simulation/report.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <string>
+#include <utility>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+class cluster_world {
+public:
+  /// `test` is the one that runs this world again.
+  cluster_world(std::uint64_t seed, plan with, const char* test, bool verbose)
+      : env_{{seed, std::move(with), verbose}},
+        where_([=, this] { return describe(seed, test); }) {
+    for (group_id g = 0; g < plan_.groups; ++g) {
+      env_.logs.emplace_back(time_, g);
+      env_.ledgers.emplace_back(time_, g);
+    }
+    for (node_id id = 1; id <= plan_.nodes; ++id)
+      machines_.emplace_back(env_, id);
+    env_.delicate
+      = [this](node_id node, group_id group) { provoke(node, group); };
+  }
+
+  life_summary live() {
+    if (plan_.gentle)
+      roll();
+    else
+      suffer();
+    expect_recovery();
+    expect_history();
+    if (plan_.idle != 0)
+      expect_quiet();
+    if (plan_.end == ending::store_ruined)
+      ruin_a_store();
+    return {time_.steps(), elections(),   clients_.acknowledged,
+            time_.now(),   time_.trace(), time_.seen};
+  }
+
+  millis fail_over() {
+    expect_service();
+    settle(1500);
+    time_.pass(time_.chance.between(0, 200));
+    auto& victim = nemesis_.anybody();
+    victim.broken = true;
+    victim.kill(never, time_.chance.percent(50));
+    auto since = time_.now();
+    clients_.active = false;
+    clients_.strict = true;
+    ask_all(&clients::send);
+    await(10'000, "L2: SENDs go on within 10 s",
+          [this] { return !clients_.sending(); });
+    return time_.now() - since;
+  }
+
+private:
+  // -- trouble ----------------------------------------------------------------
+
+  /// One node after the other, each when all are ready again.
+  void roll() {
+    clients_.active = false;
+    expect_service();
+    clients_.active = clients_.strict = true;
+    while (time_.now() < plan_.duration) {
+      nemesis_.strike();
+      time_.pass(time_.chance.between(300, 1000));
+      expect_service();
+    }
+  }
+
+  void suffer() {
+    while (time_.now() < plan_.duration) {
+      time_.pass(time_.chance.between(1, plan_.trouble_gap));
+      exploit(nemesis_.strike());
+    }
+    time_.pass(time_.chance.between(1, plan_.trouble_gap));
+    auto calm = nemesis_.relent();
+    if (plan_.end == ending::link_cut || plan_.end == ending::minority_ill)
+      leave_ill();
+    time_.pass(calm - std::min(calm, time_.now()));
+  }
+
+  void leave_ill() {
+    expect_voters(); // the founding needs everybody
+    if (plan_.end == ending::link_cut)
+      nemesis_.part_for_good();
+    else
+      for (auto n = plan_.nodes / 2; n > 0; --n)
+        nemesis_.break_for_good(nemesis_.anybody());
+    time_.pass(3500); // a bare majority needs links that are still half open
+  }
+
+  /// Gives a victim entries that it may have to cut, and a change to miss.
+  void exploit(machine& victim) {
+    if (victim.listens() && time_.chance.percent(50))
+      clients_.send(victim, 0);
+    if (auto& x = nemesis_.anybody(); x.listens() && time_.chance.percent(50))
+      clients_.change(x, 0);
+  }
+
+  /// A new leader gets a change at once, while others may trust the old one.
+  void provoke(node_id node, group_id group) {
+    nemesis_.ambush(node);
+    if (plan_.ambush == 0 || plan_.nodes == 1 || time_.chance.percent(50))
+      return;
+    clients_.change(machines_[node - 1], group);
+    if (auto& x = nemesis_.anybody(); x.up())
+      clients_.read(x, group);
+  }
+
+  /// Not the founder's, which would begin a cluster of its own.
+  void ruin_a_store() {
+    auto& x = machines_[time_.chance.between(1, plan_.nodes - 1)];
+    x.broken = true;
+    x.kill(time_.now(), false);
+    x.threads().ruin();
+    time_.pass(1000);
+    probe(&clients::send);
+    require(x.ready() || !machines_[0].host().snapshot().missing.empty(),
+            "V10: a member that takes no part is named as missing");
+  }
+
+  // -- what must follow -------------------------------------------------------
+
+  void expect_service() {
+    await(10'000, "L1: every node serves every group within 10 s", [this] {
+      return everywhere([](machine& x, group_id g) {
+        return x.up() && (g != 0 || x.ready()) && x.standing().trusted(g);
+      });
+    });
+  }
+
+  void expect_voters() {
+    await(
+      plan_.outage + 10'000, "V10: every listed node becomes a voter", [this] {
+        return plan_.nodes == 1 || everywhere([this](machine& x, group_id g) {
+                 return env_.logs[g].founded(x.id());
+               });
+      });
+  }
+
+  void expect_recovery() {
+    clients_.active = false;
+    expect_service();
+    expect_voters();
+    await(30'000, "L2: every call ends", [this] { return clients_.idle(); });
+    expect_equal_states();
+    time_.pass(300); // for a beat that says so
+    clients_.strict = true;
+    probe(&clients::send);
+    probe(&clients::change);
+    expect_equal_states();
+  }
+
+  void expect_equal_states() {
+    await(60'000, "L3: all apply everything within 60 s", [this] {
+      return everywhere([this](machine& x, group_id g) {
+        return x.up()
+               && x.host().core_of(g)->applied_index()
+                    == env_.logs[g].committed()
+               && !x.host().store_full()
+               && x.host().snapshot().groups[g].waiting == 0;
+      });
+    });
+  }
+
+  void expect_history() {
+    auto readable = everywhere([this](machine& x, group_id g) {
+      const auto& book = env_.ledgers[g];
+      return static_cast<bool>(
+        book.read(*x.threads().state_of(g), 1, book.last_acknowledged()));
+    });
+    require(readable, "V1: all history can be read");
+  }
+
+  /// Waits until the leads have spread: nobody is elected for so long.
+  void settle(millis calm) {
+    auto seen = elections();
+    auto since = time_.now();
+    await(30'000, "L4: elections come to an end", [&] {
+      if (std::exchange(seen, elections()) != elections())
+        since = time_.now();
+      return time_.now() > since + calm;
+    });
+  }
+
+  void expect_quiet() {
+    settle(5000); // a transfer that has failed is tried again after 4 s
+    auto before = elections();
+    env_.net.frames = env_.net.bytes = 0;
+    time_.pass(plan_.idle);
+    auto frames_max = plan_.idle / 1000 * 30 * plan_.nodes * (plan_.nodes - 1);
+    auto bytes_max = frames_max * (100 + 100 * plan_.groups);
+    require(env_.net.bytes <= bytes_max
+              && env_.net.frames
+                   <= frames_max + bytes_max / plan_.link.frame_bytes_max,
+            "L5: idle nodes send little more than beats");
+    // As when the machine under all of them stalls.
+    for (auto& x : machines_)
+      x.frozen_until = time_.now() + 2500;
+    time_.pass(4000);
+    require(elections() == before, "L4: the leaders stay");
+    time_.mark("quiet at the end");
+  }
+
+  // -- the rest ---------------------------------------------------------------
+
+  /// Asks each node that is well about each group.
+  void ask_all(void (clients::*call)(machine&, group_id)) {
+    everywhere([&](machine& x, group_id g) {
+      (clients_.*call)(x, g);
+      return true;
+    });
+  }
+
+  void probe(void (clients::*call)(machine&, group_id)) {
+    ask_all(call);
+    await(30'000, "L2: every call ends", [this] { return clients_.idle(); });
+  }
+
+  bool everywhere(const std::function<bool(machine&, group_id)>& holds) {
+    for (auto& x : machines_)
+      for (group_id g = 0; g < plan_.groups && !x.broken; ++g)
+        if (!holds(x, g))
+          return false;
+    return true;
+  }
+
+  void await(millis most, const char* rule,
+             const std::function<bool()>& reached) {
+    for (auto end = time_.now() + most; !reached(); time_.pass(25))
+      require(time_.now() < end, rule);
+  }
+
+  std::uint64_t elections() const {
+    std::uint64_t res = 0;
+    for (const auto& x : env_.logs)
+      res += x.elections();
+    return res;
+  }
+
+  std::string describe(std::uint64_t seed, const char* test) const {
+    auto res = "seed " + std::to_string(seed) + '\n' + time_.last_events()
+               + "  plan " + std::string{plan_.name} + ", at "
+               + std::to_string(time_.now()) + " ms\n";
+    for (const auto& x : machines_)
+      res += x.describe();
+    return res + "  replay: JINDOU_REPLAY=" + std::to_string(seed)
+           + " build/tests/test_simulation --gtest_filter='" + test + "'";
+  }
+
+  environment env_;
+  timeline& time_ = env_.time;
+  const plan& plan_ = time_.plan;
+  std::deque<machine> machines_;
+  clients clients_{env_, machines_};
+  nemesis nemesis_{env_, machines_};
+  failure_context where_;
+};
+
+} // namespace
+
+life_summary live_through(std::uint64_t seed, tier stores, bool verbose) {
+  auto test
+    = stores == tier::memory ? "tier_a_test.keeps*" : "tier_b_test.keeps*";
+  return cluster_world{seed, draw_plan(seed, stores), test, verbose}.live();
+}
+
+millis failover_time(std::uint64_t seed, bool verbose) {
+  plan with{.name = "failover",
+            .troubles = {},
+            .groups = 33,
+            .call_gap = 100,
+            .job = 20,
+            .lag = 2};
+  return cluster_world{seed, std::move(with), "failover_test.*", verbose}
+    .fail_over();
+}
+
+} // namespace jindou::sim::nodes

@@ -1,0 +1,155 @@
+#include "tests/simulation/nodes/ledger.hpp"
+
+#include "messages/command.hpp"
+#include "messages/hash.hpp"
+#include "messages/record.hpp"
+#include "tests/simulation/report.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <variant>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+/// A change has its number above the flags that mean something.
+constexpr unsigned flag_bits = 8;
+
+} // namespace
+
+ledger::ledger(timeline& time, group_id group)
+    : time_(time), channel_{channel_type::group, std::to_string(group)} {
+  // nop
+}
+
+slot_id ledger::slot() const {
+  return slot_of(hash_of_channel(channel_.type, channel_.id));
+}
+
+// -- users --------------------------------------------------------------------
+
+std::size_t ledger::compose() {
+  messages_.push_back({last_acknowledged_});
+  return messages_.size() - 1;
+}
+
+/// Neighbours differ in just one of sender, payload and client number.
+std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
+  auto number = std::to_string(message / 4);
+  auto attempt = std::to_string(attempts_.size());
+  command::append_message x;
+  x.channel_type = channel_.type;
+  x.channel_id = channel_.id;
+  x.from_uid = (message & 1) != 0 ? "ann" : "bob";
+  x.payload = (message & 2) != 0 ? "hello" : "good bye";
+  x.client_msg_no = number;
+  x.topic = attempt;
+  command::encode(x, block);
+  attempts_.push_back({at, message});
+  return attempts_.size() - 1;
+}
+
+std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
+  auto flags = static_cast<std::uint32_t>(attempts_.size() << flag_bits);
+  command::encode(command::channel_put{channel_, flags, !effective}, block);
+  attempts_.push_back({at});
+  return attempts_.size() - 1;
+}
+
+void ledger::acknowledged(std::size_t attempt, const command::applied& told) {
+  require(attempts_[attempt].result == told,
+          "V1: an answer says what became of that very record");
+  last_acknowledged_ = std::max(last_acknowledged_, told.seq);
+}
+
+void ledger::refused(std::size_t attempt) {
+  require(!attempts_[attempt].result, "V6: what has shown up is not refused");
+  attempts_[attempt].refused = true;
+}
+
+void ledger::in_force(std::size_t attempt) {
+  view_required_ = std::max(view_required_, attempts_[attempt].view);
+}
+
+// -- replicas -----------------------------------------------------------------
+
+void ledger::applied(byte_span record, const command::applied& result) {
+  auto head = record::peek(record);
+  time_.mark("no-op for an expired proposal",
+             head.kind == record::kind::noop && head.proposal != 0);
+  if (head.kind != record::kind::command || result.error == errc::unknown)
+    return;
+  auto what = command::decode(record);
+  require(what && result.error == errc::none,
+          "V7: the log has what was proposed");
+  if (auto message = std::get_if<command::append_message>(&*what)) {
+    auto& x = carried_out(std::stoul(std::string{message->topic}), result);
+    stored(messages_[x.message], result, head.crc);
+  } else if (auto put = std::get_if<command::channel_put>(&*what)) {
+    if (result.changed != 0)
+      view_ = head.index;
+    carried_out(put->flags >> flag_bits, result).view = view_;
+  }
+}
+
+ledger::attempt_row& ledger::carried_out(std::size_t attempt,
+                                         const command::applied& result) {
+  auto& x = attempts_.at(attempt);
+  require(!x.refused, "V6: what was refused never shows up");
+  require(!x.result, "V4: a proposal is carried out once");
+  require(std::exchange(last_attempt_[x.at], attempt) < attempt,
+          "V3: proposals of a node are carried out in their order");
+  x.result = result;
+  return x;
+}
+
+void ledger::stored(message_row& x, const command::applied& result,
+                    std::uint32_t crc) {
+  time_.mark("duplicate found", result.duplicate);
+  require(result.seq > x.behind,
+          "V5: a message stands behind what was acknowledged before");
+  if (result.duplicate)
+    return require(result.seq == x.seq
+                     && result.message_id == history_[x.seq].id,
+                   "V4: a duplicate gets the seq and id of the first");
+  require(result.seq == history_.size(), "V2: seqs are 1, 2, 3, ...");
+  require(result.message_id > history_.back().id, "V2: ids rise with seq");
+  require(x.seq == 0 || result.seq - x.seq > time_.plan.window,
+          "V4: a message is stored once within the window");
+  time_.mark("repeat beyond the window", x.seq != 0);
+  x.seq = result.seq;
+  history_.push_back({result.message_id, crc});
+}
+
+storage::result<log_index> ledger::view_of(storage::state& x) const {
+  auto found = x.channels().find(channel_.type, channel_.id);
+  if (!found)
+    return found.error();
+  return attempts_.at(*found == nullptr ? 0 : (*found)->row.flags >> flag_bits)
+    .view;
+}
+
+storage::result<void> ledger::read(storage::state& x, message_seq first,
+                                   message_seq last) const {
+  auto found = x.channels().find(channel_.type, channel_.id);
+  if (!found)
+    return found.error();
+  auto end = *found == nullptr ? 0 : (*found)->head.last_seq;
+  require(end >= last, "V1: no acknowledged message is missing");
+  for (auto seq = std::max<message_seq>(first, 1); seq <= end; ++seq) {
+    auto at = x.channels().locate(**found, seq);
+    if (!at)
+      return at.error();
+    auto row = x.channels().record_at(*at);
+    if (!row)
+      return row.error();
+    auto head = record::read(*row);
+    require(head && seq < history_.size() && head->crc == history_[seq].crc,
+            "V7: history is the same on every node");
+  }
+  return {};
+}
+
+} // namespace jindou::sim::nodes

@@ -1,0 +1,150 @@
+#include "storage/start/first_rows.hpp"
+#include "storage/state/apply.hpp"
+#include "tests/simulation/nodes/node_store.hpp"
+#include "tests/simulation/report.hpp"
+#include "tests/support/memory_tables.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+class memory_store final : public node_store {
+public:
+  memory_store(timeline& time, node_id node, const std::string& uuid)
+      : time_(time), node_(node), uuid_(uuid), replicas_(time.plan.groups) {
+    for (group_id g = 0; g < replicas_.size(); ++g)
+      replicas_[g].first = storage::first_replica(
+        g, {node, node != 1, storage::replica_offset_of(uuid)});
+  }
+
+  storage::result<storage::start_report> open() override {
+    storage::start_report res;
+    res.boot_id = ++boots_;
+    res.node_id = node_;
+    res.cluster_id = "simulated";
+    res.data_uuid = uuid_;
+    res.replicas.reserve(replicas_.size());
+    for (auto& x : replicas_)
+      res.replicas.push_back(restore(x));
+    return res;
+  }
+
+  /// Half of the time the last cut has all that was applied.
+  void close(bool) override {
+    for (auto& x : replicas_) {
+      auto applied = x.tables->mark().applied;
+      x.cut = time_.chance.percent(50) ? applied
+                                       : time_.chance.between(x.cut, applied);
+    }
+  }
+
+  storage::result<flush_result> write(const log_batch& batch) override {
+    // A full disk takes a write now and then; a cut is the worst one to refuse.
+    auto cuts
+      = std::any_of(batch.jobs.begin(), batch.jobs.end(),
+                    [](const auto& x) { return x.cut_from.has_value(); });
+    if ((time_.now() < full_until && time_.chance.percent(90))
+        || (cuts && time_.chance.percent(time_.plan.ambush)))
+      return storage::error{storage::fault::full, 0, 0, {}};
+    flush_result res;
+    if (!failing || time_.chance.percent(50))
+      for (const auto& job : batch.jobs)
+        execute(job, res);
+    if (failing)
+      return storage::error{storage::fault::sync, 0, 0, {}};
+    return res;
+  }
+
+  storage::state& state_for(group_id group, const apply_item& x) override {
+    auto bytes = x.record.span();
+    replicas_[group].tables->keep(x.pos, {bytes.begin(), bytes.end()});
+    return state_of(group);
+  }
+
+  storage::state& state_of(group_id group) override {
+    return *replicas_[group].tables;
+  }
+
+  storage::result<stored_entries>
+  fetch(const cluster::group_fetch& x) override {
+    const auto& log = replicas_[x.group].log;
+    auto [to, first, last, room] = x.need;
+    require(first >= 2
+              && std::max(first, last) <= state_of(x.group).mark().applied,
+            "H: only what is applied is fetched");
+    stored_entries res{first == 2 ? 1 : log[first - 3].entry.term, {}};
+    std::size_t bytes = 0;
+    for (auto i = first; i <= last; ++i) {
+      bytes += log[i - 2].entry.bytes.size();
+      if (i > first && bytes > room)
+        break;
+      res.entries.push_back(log[i - 2].entry);
+    }
+    return res;
+  }
+
+private:
+  struct replica {
+    storage::replica_start first;         // but for term and vote
+    std::vector<storage::tail_entry> log; // from index 2
+    log_index cut = 1;
+    std::unique_ptr<storage::memory_tables> tables;
+  };
+
+  storage::replica_start restore(replica& x) {
+    if (!x.tables || x.tables->mark().applied != x.cut)
+      x.tables = std::make_unique<storage::memory_tables>(
+        x.first.cut, window_at(node_, time_.plan));
+    std::vector<slot_id> changed;
+    for (auto i = x.tables->mark().applied + 1; i <= x.cut; ++i) {
+      apply_item item{x.log[i - 2].entry.bytes, x.log[i - 2].pos};
+      auto& to = state_for(x.first.row.group, item);
+      static_cast<void>(
+        storage::apply(to, item.record.span(), item.pos, changed));
+    }
+    auto res = x.first;
+    res.cut = x.tables->mark();
+    while (res.cut.terms.size() > time_.plan.term_runs)
+      res.cut.terms.erase(res.cut.terms.begin());
+    res.tail.assign(x.log.begin() + static_cast<std::ptrdiff_t>(x.cut - 1),
+                    x.log.end());
+    return res;
+  }
+
+  void execute(const log_job& job, flush_result& res) {
+    auto& to = replicas_[job.group];
+    if (job.vote)
+      to.first.row.hard_state = *job.vote;
+    if (job.cut_from)
+      to.log.resize(std::min(to.log.size(), *job.cut_from - 2));
+    if (!job.append.empty())
+      res.placed.push_back({job.group, job.append.front().index, next_,
+                            static_cast<std::uint32_t>(job.append.size())});
+    for (const auto& x : job.append)
+      to.log.push_back({x, next_++, record::peek(x.bytes.span()).log_time});
+    res.finished.push_back({job.group, job.job});
+  }
+
+  timeline& time_;
+  node_id node_;
+  std::string uuid_;
+  std::vector<replica> replicas_;
+  position next_ = 1;
+  std::uint64_t boots_ = 0;
+};
+
+} // namespace
+
+std::unique_ptr<node_store> make_memory_store(timeline& time, node_id node,
+                                              const std::string& uuid) {
+  return std::make_unique<memory_store>(time, node, uuid);
+}
+
+} // namespace jindou::sim::nodes

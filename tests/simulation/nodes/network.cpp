@@ -1,0 +1,113 @@
+#include "tests/simulation/nodes/network.hpp"
+
+#include "messages/record.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace jindou::sim::nodes {
+
+void network::listen(node_id node, timeline::timer wake) {
+  nodes_[node].listens = true;
+  nodes_[node].wake = wake;
+}
+
+void network::leave(node_id node, bool power_lost) {
+  nodes_[node].listens = false;
+  for (const auto& [on, x] : std::exchange(nodes_[node].sockets, {}))
+    cut_off(x.peer, node, power_lost ? never : 0);
+}
+
+void network::dial(node_id node, cluster::link::hub& hub) {
+  auto& self = nodes_[node];
+  for (node_id id = 1; id < node; ++id) {
+    auto& other = nodes_[id];
+    auto reaches = [id](const auto& x) { return x.second.peer == id; };
+    if (!other.listens
+        || std::any_of(self.sockets.begin(), self.sockets.end(), reaches)
+        || time_.now() < std::max(self.deaf_until[id], other.deaf_until[node]))
+      continue;
+    auto on = ++connections_;
+    self.sockets[on].peer = id;
+    other.sockets[on].peer = node;
+    post(id, on, {.kind = segment::what::open});
+    hub.dialled(on, id);
+  }
+}
+
+void network::deliver(node_id node, cluster::link::hub& hub) {
+  auto& self = nodes_[node];
+  for (auto i = self.sockets.begin(); i != self.sockets.end();) {
+    auto on = i->first;
+    auto& from = i->second;
+    auto due = from.inbox.empty()
+                 ? never
+                 : std::max(from.inbox.front().due, self.deaf_until[from.peer]);
+    if (due > time_.now()) {
+      time_.at(due, self.wake);
+      ++i;
+      continue;
+    }
+    auto x = std::move(from.inbox.front());
+    from.inbox.pop_front();
+    if (x.kind == segment::what::open)
+      hub.accepted(on);
+    else if (x.kind == segment::what::frame)
+      hub.received(on, x.frame);
+    else
+      hub.closed(on, "reset");
+    i = self.sockets.lower_bound(on); // the hub may have closed any of them
+  }
+}
+
+void network::write(node_id node, connection on, std::string frame) {
+  ++frames;
+  bytes += frame.size();
+  auto owner = std::make_shared<const std::string>(std::move(frame));
+  auto all = as_bytes(*owner);
+  // A crc over bytes and their own crc would be the same for all of them.
+  time_.witness(record::crc32c(all.last(std::min<std::size_t>(all.size(), 4))));
+  post(nodes_[node].sockets.at(on).peer, on,
+       {.frame = {owner, all.data(), all.size()}});
+}
+
+void network::close(node_id node, connection on) {
+  if (auto x = nodes_[node].sockets.extract(on))
+    post(x.mapped().peer, on, {.kind = segment::what::end});
+}
+
+void network::post(node_id to, connection on, segment x) {
+  auto i = nodes_[to].sockets.find(on);
+  if (i == nodes_[to].sockets.end() || i->second.severed)
+    return;
+  x.due += time_.now() + time_.chance.between(1, time_.plan.delay);
+  if (i->second.inbox.empty())
+    time_.at(x.due, nodes_[to].wake);
+  i->second.inbox.push_back(std::move(x));
+}
+
+void network::block(node_id from, node_id to, millis until) {
+  auto& x = nodes_[to].deaf_until[from];
+  x = std::max(x, until);
+}
+
+void network::sever(node_id one, node_id other) {
+  cut_off(one, other, time_.chance.one_of({0, 0, 500, never}));
+  cut_off(other, one, time_.chance.one_of({0, 0, 500, never}));
+}
+
+void network::cut_off(node_id at, node_id from, millis noticed_after) {
+  for (auto& [on, x] : nodes_[at].sockets) {
+    if (x.peer != from || x.severed)
+      continue;
+    auto kept = time_.chance.between(0, x.inbox.size());
+    time_.mark("frames lost", kept < x.inbox.size());
+    time_.mark("half open", noticed_after == never);
+    x.inbox.resize(kept);
+    post(at, on, {noticed_after, segment::what::end});
+    x.severed = true;
+  }
+}
+
+} // namespace jindou::sim::nodes

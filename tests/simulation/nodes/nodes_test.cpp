@@ -1,0 +1,93 @@
+#include "tests/simulation/nodes/cluster_world.hpp"
+#include "tests/simulation/setting.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <iostream>
+#include <string_view>
+#include <vector>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+/// Seeds that miss one of these prove less than they seem to.
+situations wanted_in(tier stores) {
+  situations res{"catch-up from the store",
+                 "credit gone",
+                 "duplicate found",
+                 "frames lost",
+                 "half open",
+                 "minority stays ill",
+                 "outcome unknown",
+                 "proposal committed in parts",
+                 "quiet at the end",
+                 "tail cut"};
+  if (stores == tier::sqlite)
+    res.insert(
+      {"journal folded", "power lost in a write", "replica set aside"});
+  else
+    res.insert({"cut finds the disk full", "digest told to others", "disk lost",
+                "line full", "link stays cut", "no-op for an expired proposal",
+                "repeat beyond the window",
+                "start in the middle of the founding",
+                "unanswered write survives"});
+  return res;
+}
+
+void run_seeds(tier stores, std::uint64_t usual) {
+  if (auto seed = setting("JINDOU_REPLAY", 0); seed != 0) {
+    std::cout << "[trace] "
+                   + std::to_string(live_through(seed, stores, true).trace)
+              << '\n';
+    return;
+  }
+  auto first = setting("JINDOU_FIRST_SEED", 1);
+  auto count = setting("JINDOU_SEEDS", usual);
+  life_summary sum;
+  for (auto seed = first; seed < first + count; ++seed) {
+    auto got = live_through(seed, stores);
+    sum.steps += got.steps;
+    sum.elections += got.elections;
+    sum.acknowledged += got.acknowledged;
+    sum.time += got.time;
+    sum.trace = mix(sum.trace ^ got.trace);
+    sum.seen.merge(got.seen);
+  }
+  std::cout << "tier " << static_cast<char>(stores) << ", " << count
+            << " seeds from " << first << ": " << sum.time / 1000
+            << " virtual s, " << sum.steps << " steps, " << sum.elections
+            << " elections, " << sum.acknowledged << " messages\n[trace] "
+            << sum.trace << '\n';
+  for (auto x : wanted_in(stores))
+    EXPECT_TRUE(count < usual || sum.seen.contains(x))
+      << "no seed has met: " << x;
+}
+
+} // namespace
+
+TEST(tier_a_test, keeps_every_promise_under_every_seed) {
+  run_seeds(tier::memory, 600);
+}
+
+TEST(tier_b_test, keeps_every_promise_under_every_seed) {
+  run_seeds(tier::sqlite, 60);
+}
+
+TEST(failover_test, takes_sends_in_all_groups_within_3_s_of_a_kill) {
+  auto replay = setting("JINDOU_REPLAY", 0);
+  std::vector<millis> times(replay != 0 ? 1 : setting("JINDOU_SEEDS", 100));
+  auto seed = replay != 0 ? replay : setting("JINDOU_FIRST_SEED", 1);
+  for (auto& x : times)
+    x = failover_time(seed++, replay != 0);
+  std::sort(times.begin(), times.end());
+  auto p99 = times.at((times.size() * 99 - 1) / 100);
+  std::cout << times.size() << " kills: P50 " << times[times.size() / 2]
+            << " ms, P99 " << p99 << " ms, longest " << times.back() << " ms\n";
+  EXPECT_LE(p99, 3000U);
+  EXPECT_LE(times.back(), 10'000U);
+}
+
+} // namespace jindou::sim::nodes

@@ -1,0 +1,183 @@
+#include "storage/log/log_store.hpp"
+#include "storage/log/reader.hpp"
+#include "storage/sqlite.hpp"
+#include "storage/state/entry_lookup.hpp"
+#include "storage/state/state_store.hpp"
+#include "tests/simulation/nodes/node_store.hpp"
+#include "tests/support/edit_options.hpp"
+#include "tests/support/sim_vfs.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace jindou::sim::nodes {
+
+namespace {
+
+class sqlite_store final : public node_store {
+public:
+  sqlite_store(timeline& time, node_id node, const std::string& uuid)
+      : time_(time), disk_(time.chance.between(0, never)) {
+    options_.dir = folder_.path();
+    options_.vfs = disk_.vfs();
+    options_.data_uuid = uuid;
+    test::edit config{options_.config};
+    config->node.id = node;
+    config->cluster.id = "simulated";
+    config->cluster.groups = time.plan.groups - 1;
+    for (node_id id = 1; id <= time.plan.nodes; ++id)
+      config->cluster.members += (id == 1 ? "" : ",") + std::to_string(id)
+                                 + "@127.0.0.1:" + std::to_string(id);
+    config->storage.reserve_bytes = config->storage.free_bytes_min = 0;
+    config->storage.checkpoint_bytes = 128 << 10; // so that faults meet some
+  }
+
+  storage::result<storage::start_report> open() override {
+    follow_orders();
+    storage::start_report res;
+    auto log = storage::log_store::open(options_, res);
+    if (!log)
+      return log.error();
+    log_.emplace(std::move(*log));
+    auto states = storage::state_store::open(
+      {.path = folder_ / "store.db",
+       .vfs = options_.vfs,
+       .dedupe = window_at(res.node_id, time_.plan),
+       .salt = res.boot_id},
+      res);
+    if (!states)
+      return states.error();
+    states_ = std::move(*states);
+    for (auto x : states_->all())
+      if (auto done = x->load(); !done)
+        return done.error();
+    return res;
+  }
+
+  void close(bool power_lost) override {
+    time_.mark("power lost in a write", disk_.off());
+    if (power_lost)
+      disk_.cut_power();
+    sealed_.reset();
+    reader_.reset();
+    states_.reset();
+    log_.reset();
+    if (disk_.off())
+      disk_.power_on();
+    disarm();
+  }
+
+  storage::result<flush_result> write(const log_batch& batch) override {
+    follow_orders();
+    if (auto done = log_->checkpoint_if_due();
+        !done && done.error().what != storage::fault::full)
+      return done.error();
+    const log_batch* batches[]{&batch};
+    storage::write_batch all;
+    all.batches = batches;
+    if (sealed_)
+      (sealed_->what == storage::state_change::kind::cut ? all.cut : all.fold)
+        = &*sealed_;
+    auto done = log_->flush(all);
+    if (!done)
+      return done.error();
+    if (sealed_)
+      states_->find(sealed_->group)->done(sealed_->what);
+    sealed_ = seal();
+    return std::move(done->results.front());
+  }
+
+  storage::state& state_of(group_id group) override {
+    return *states_->find(group);
+  }
+
+  storage::result<stored_entries>
+  fetch(const cluster::group_fetch& x) override {
+    if (!reader_) {
+      auto opened = storage::reader::open(options_);
+      if (!opened)
+        return opened.error();
+      reader_.emplace(std::move(*opened));
+    }
+    auto places = storage::locate_entries(*states_->find(x.group), x.need.first,
+                                          x.need.last);
+    if (!places)
+      return places.error();
+    storage::damage_list damage;
+    return reader_->entries(*places, x.need.bytes, damage);
+  }
+
+  bool rot() override {
+    auto db = storage::connection::open(
+      {.path = folder_ / "store.db", .vfs = options_.vfs});
+    return db
+           && db->run("UPDATE log SET rec = CAST(rec || x'00' AS BLOB) "
+                      "WHERE pos = (SELECT max(pos) FROM log)");
+  }
+
+private:
+  /// Makes a cut or a fold step for the next flush, now and then.
+  std::optional<storage::state_change> seal() {
+    auto x = states_->find(
+      static_cast<group_id>(time_.chance.between(0, 3ULL * time_.plan.groups)));
+    if (x == nullptr)
+      return {};
+    if (x->changed() && time_.chance.percent(70))
+      return x->seal();
+    if (!x->fold().active() && x->fold().waiting() > 0)
+      x->begin_fold();
+    if (!x->fold().active())
+      return {};
+    time_.mark("journal folded");
+    return x->next_fold_step();
+  }
+
+  void follow_orders() {
+    disk_.quota(time_.now() < full_until ? std::optional{disk_.used()}
+                                         : std::nullopt);
+    if (!failing)
+      return disarm();
+    if (std::exchange(armed_, true))
+      return;
+    auto& chance = time_.chance;
+    auto file
+      = chance.percent(50) ? test::file_kind::wal : test::file_kind::main;
+    if (chance.percent(40))
+      disk_.cut_after(chance.between(1, 20));
+    else if (chance.percent(60))
+      disk_.fail(file, test::disk_op::sync, 1);
+    else
+      disk_.fail(
+        file, chance.percent(70) ? test::disk_op::write : test::disk_op::read,
+        chance.between(1, 5));
+  }
+
+  void disarm() {
+    armed_ = false;
+    disk_.cut_after(never);
+    disk_.fail(test::file_kind::main, test::disk_op::sync, never);
+  }
+
+  timeline& time_;
+  test::sim_disk disk_;
+  test::sim_vfs_ptr vfs_ = test::register_vfs(disk_);
+  test::temp_folder folder_; // for the lock and the sign beside the store
+  storage::store_options options_;
+  std::optional<storage::log_store> log_;
+  std::unique_ptr<storage::state_store> states_;
+  std::optional<storage::reader> reader_;
+  std::optional<storage::state_change> sealed_;
+  bool armed_ = false;
+};
+
+} // namespace
+
+std::unique_ptr<node_store> make_sqlite_store(timeline& time, node_id node,
+                                              const std::string& uuid) {
+  return std::make_unique<sqlite_store>(time, node, uuid);
+}
+
+} // namespace jindou::sim::nodes
