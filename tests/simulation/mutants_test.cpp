@@ -25,6 +25,8 @@ struct killer {
 constexpr killer by_scenarios{"scenario_test.*", 0};
 constexpr killer by_raft_orders{"search_test.*", 1};
 constexpr killer by_presence_orders{"presence_search_test.*", 1};
+constexpr killer by_trust_orders{"trust_search_test.*", 1};
+constexpr killer by_line_orders{"line_search_test.*", 1};
 constexpr killer by_cores{"world_test.agrees*", 2};
 constexpr killer by_tier_a{"tier_a_test.keeps*", 3};
 constexpr killer by_tier_b{"tier_b_test.keeps*", 4};
@@ -70,21 +72,22 @@ constexpr mutant mutants[]{
   {"seq-at-propose", {by_tier_a}},
   {"impure-apply", {by_tier_a}},
   {"window-from-options", {by_tier_b}},
-  {"known-by-index", {by_tier_a}},
+  {"known-by-index", {by_tier_a, by_line_orders}},
   {"propose-before-ready", {by_tier_a}},
   {"refused-with-number", {by_tier_a}},
-  {"resend-first-only", {by_tier_a}},
+  {"resend-first-only", {by_line_orders, by_tier_a}},
   {"part-answers-all", {by_tier_a}},
   {"numbers-ignored", {by_tier_a}},
   {"any-higher-number", {by_tier_a}},
-  {"number-without-boot", {by_tier_a}},
-  {"repeats-appended", {by_tier_a}},
+  {"number-without-boot", {by_tier_a, by_line_orders}},
+  {"repeats-appended", {by_line_orders, by_tier_a}},
   {"trust-from-receipt", {by_tier_a}},
-  {"trust-unanswered", {by_tier_a}},
-  {"silent-wait-short", {by_tier_a}},
-  {"wait-not-from-votes", {by_tier_a}},
-  {"trust-before-applied", {by_tier_a}},
-  {"in-force-when-committed", {by_tier_a}},
+  {"trust-of-old-term", {by_trust_orders}},
+  {"trust-unanswered", {by_tier_a, by_trust_orders}},
+  {"silent-wait-short", {by_trust_orders, by_tier_a}},
+  {"wait-not-from-votes", {by_tier_a, by_trust_orders}},
+  {"trust-before-applied", {by_trust_orders, by_tier_a}},
+  {"in-force-when-committed", {by_trust_orders, by_tier_a}},
   {"no-effect-at-once", {by_tier_a}},
   {"duplicates-in-memory", {by_tier_b}},
   {"fsync-retried", {by_tier_b}},

@@ -2,18 +2,15 @@
 // one user's devices, with the real `presence_state` on each node.
 
 #include "actors/presence/presence_state.hpp"
-#include "tests/simulation/fingerprint.hpp"
+#include "tests/simulation/explore.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <deque>
-#include <iostream>
 #include <map>
 #include <optional>
 #include <string>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -254,56 +251,31 @@ private:
   std::vector<step> events_;
 };
 
-std::string text_of(const std::vector<step>& way) {
+std::string text_of(const step& x) {
   constexpr const char* names[]{"log-in", "log-out", "cut",    "restart",
                                 "expire", "deliver", "notice", "link"};
-  auto res = std::to_string(way.size()) + " steps\n";
-  for (auto& x : way)
-    res += "  " + std::to_string(x.at) + ' ' + names[static_cast<int>(x.kind)]
-           + ' ' + std::to_string(x.other) + '\n';
-  return res;
-}
-
-/// Returns the number of states.
-std::size_t explore(const world& start) {
-  std::vector<step> way;
-  failure_context where{[&] { return text_of(way); }};
-  std::unordered_set<std::uint64_t> seen;
-  std::deque<std::pair<world, std::vector<step>>> open{{start, {}}};
-  for (; !open.empty(); open.pop_front()) {
-    for (auto& x : open.front().first.steps()) {
-      auto next = open.front().first;
-      way = open.front().second;
-      way.push_back(x);
-      next.take(x);
-      if (!seen.insert(fingerprint::of(next)).second)
-        continue;
-      next.check();
-      open.emplace_back(std::move(next), way);
-    }
-  }
-  std::cout << seen.size() << " states\n";
-  return seen.size();
+  return std::to_string(x.at) + ' ' + names[static_cast<int>(x.kind)] + ' '
+         + std::to_string(x.other);
 }
 
 TEST(presence_search_test, forgets_who_left_while_the_link_was_down) {
-  EXPECT_GT(explore({2,
-                     {{log_in, 1, 0},
-                      {log_in, 2, 1},
-                      {log_out, 1, 0},
-                      {cut, 1, 2},
-                      {expire, 2}}}),
+  EXPECT_GT(explore(world{2,
+                          {{log_in, 1, 0},
+                           {log_in, 2, 1},
+                           {log_out, 1, 0},
+                           {cut, 1, 2},
+                           {expire, 2}}}),
             1'000U);
 }
 
 TEST(presence_search_test, forgets_the_sessions_of_an_earlier_process) {
-  EXPECT_GT(
-    explore({2, {{log_in, 1, 0}, {log_in, 2, 1}, {restart, 1}, {cut, 2, 1}}}),
-    1'000U);
+  EXPECT_GT(explore(world{
+              2, {{log_in, 1, 0}, {log_in, 2, 1}, {restart, 1}, {cut, 2, 1}}}),
+            1'000U);
 }
 
 TEST(presence_search_test, keeps_one_of_three_phones_on_three_nodes) {
-  EXPECT_GT(explore({3, {{log_in, 1, 0}, {log_in, 2, 1}, {log_in, 3, 2}}}),
+  EXPECT_GT(explore(world{3, {{log_in, 1, 0}, {log_in, 2, 1}, {log_in, 3, 2}}}),
             1'000U);
 }
 

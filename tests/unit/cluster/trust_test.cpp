@@ -1,0 +1,47 @@
+#include "cluster/member/trust.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::cluster {
+
+TEST(trust_test, runs_a_lease_from_the_beat_that_a_majority_has_answered) {
+  trust x{5, 0};
+  x.lead(2, 0);
+  x.answered(1, 300);
+  EXPECT_LT(x.lease(), 0);
+  x.answered(2, 100);
+  EXPECT_EQ(x.lease(), 850);
+  EXPECT_EQ(x.give(3, 7, 400, 400).ms, 450);
+  x.lead(3, 500);
+  EXPECT_LT(x.lease(), 0) << "answers count in their term";
+}
+
+TEST(trust_test, begins_when_the_index_that_came_with_it_is_applied) {
+  trust x{3, 1};
+  x.take({2, 7, 500}, 2, 100);
+  x.take({2, 9, 500}, 2, 200);
+  EXPECT_LT(x.until(), 0);
+  x.applied(1, 8);
+  EXPECT_EQ(x.until(), 600);
+  x.take({1, 8, 700}, 2, 300);
+  EXPECT_EQ(x.until(), 600) << "of an earlier term";
+  x.take({2, 8, 60'000}, 2, 300);
+  EXPECT_EQ(x.until(), 1'050) << "no leader has more to lend";
+}
+
+TEST(trust_test, gives_none_to_who_lags_and_then_stops_waiting_for_it) {
+  trust x{3, 0};
+  x.lead(2, 0);
+  x.applied(0, 7);
+  x.applied(1, 7);
+  for (std::int64_t now = 0; now <= 2'000; now += 100) {
+    x.answered(1, now);
+    x.renew(7, now);
+    EXPECT_EQ(x.give(2, 7, now, now).ms, now <= 1'000 ? 750 : 0);
+    EXPECT_EQ(x.in_force(), now < 2'000 ? 0U : 7U);
+  }
+  x.applied(2, 7);
+  EXPECT_EQ(x.give(2, 9, 2'000, 2'000).ms, 750);
+}
+
+} // namespace jindou::cluster
