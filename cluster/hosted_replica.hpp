@@ -42,9 +42,9 @@ public:
     return !origins_.empty();
   }
 
-  /// Some order is with the applier.
+  /// The applier owes an answer.
   bool applying() const {
-    return ordered_ > core.applied_index();
+    return ordered_ > core.applied_index() && !aside;
   }
 
   group_id group() const {

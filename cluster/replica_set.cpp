@@ -128,6 +128,8 @@ void replica_set::hand_over_again() {
 void replica_set::tick() {
   for (auto x : all_)
     touch(*x);
+  auto applying = std::ranges::any_of(all_, &hosted_replica::applying);
+  applier_silence_ = applying ? applier_silence_ + 1 : 0;
   if (queue_.in_flight() > 0) {
     ++writer_silence_;
   } else if (queue_.full() && ticks_to_retry_-- == 0) {
@@ -141,6 +143,7 @@ void replica_set::tick() {
 void replica_set::applied(group_id group, raft::log_index index) {
   auto x = find(group);
   JINDOU_ASSERT(x != nullptr);
+  applier_silence_ = 0;
   x->core.applied(index);
   if (slots_[group].led != x->core.term() && !x->aside && x->core.read_index())
     begin_lead(*x);
@@ -156,7 +159,8 @@ void replica_set::begin_lead(hosted_replica& x) {
     return;
   auto block = std::make_shared<byte_vector>(record_of(*limits_.window));
   auto end = static_cast<std::uint32_t>(block->size());
-  x.append(block, {&end, 1}, *ids_, x.core.log_time());
+  if (x.core.admits(x.core.term(), end) == raft::refused::no)
+    x.append(block, {&end, 1}, *ids_, x.core.log_time());
 }
 
 void replica_set::set_aside(hosted_replica& x) {

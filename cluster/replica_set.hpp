@@ -92,6 +92,11 @@ public:
     return writer_silence_;
   }
 
+  /// The same of the applier and its orders.
+  unsigned applier_silence() const {
+    return applier_silence_;
+  }
+
   hosted_replica* find(group_id group) const {
     return group < slots_.size() ? slots_[group].replica.get() : nullptr;
   }
@@ -148,6 +153,7 @@ private:
   std::size_t aside_ = 0;
   std::uint32_t ticks_to_retry_ = 0;
   unsigned writer_silence_ = 0;
+  unsigned applier_silence_ = 0;
   bool disk_space_ = true;
 };
 

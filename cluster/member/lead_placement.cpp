@@ -13,6 +13,9 @@ constexpr std::uint64_t steady_ticks = 20;
 /// A disk hangs. A little later the cores would step down without a successor.
 constexpr unsigned hanging_ticks = 15;
 
+/// The applier hangs: it has applied nothing of any group for 3 s.
+constexpr unsigned stuck_ticks = 60;
+
 constexpr std::uint64_t transfer_retry_ticks = 80;
 constexpr std::int64_t hand_over_ms = 2'000;
 
@@ -61,22 +64,22 @@ std::optional<errc> lead_placement::outcome_of(request& x) {
   auto now = roster_.now.steady;
   if (!x.deadline)
     x.deadline = now + (x.to == 0 ? hand_over_ms : request_deadline_ms);
-  auto late = now >= *x.deadline;
-  if (x.to == 0) {
-    if (handed_over())
-      return errc::none;
-    late = late || std::ranges::none_of(roster_.peers, [](const auto& p) {
-             return p.beats.alive() && !p.last.unfit;
-           });
-  } else {
-    auto& of = *roster_.replicas.find(x.group);
-    if (roster_.leader_of(of) == x.to
-        && (of.core.read_index() || roster_.ready_leader(of) != nullptr))
-      return errc::none;
-    if (late && groups_[x.group].wish.node == x.to)
-      wish(x.group, 0); // it must not happen when nobody expects it any more
-  }
-  return late ? std::optional{errc::unavailable} : std::nullopt;
+  if (x.to == 0 ? handed_over() : transferred(x))
+    return errc::none;
+  auto can_lead
+    = [](const peer_node& p) { return p.beats.alive() && !p.last.unfit; };
+  if (now < *x.deadline
+      && (x.to != 0 || std::ranges::any_of(roster_.peers, can_lead)))
+    return std::nullopt;
+  if (x.to != 0 && groups_[x.group].wish.node == x.to)
+    wish(x.group, 0); // it must not happen when nobody expects it any more
+  return errc::unavailable;
+}
+
+bool lead_placement::transferred(const request& x) {
+  const auto& of = *roster_.replicas.find(x.group);
+  return roster_.leader_of(of) == x.to
+         && (of.core.read_index() || roster_.ready_leader(of) != nullptr);
 }
 
 /// Others lead, and know that they must not hand anything back.
@@ -140,6 +143,7 @@ void lead_placement::assess() {
   const auto& replicas = roster_.replicas;
   auto unfit = leaving_ != 0 || replicas.store_full()
                || replicas.writer_silence() >= hanging_ticks
+               || replicas.applier_silence() >= stuck_ticks
                || roster_.clock_error() != 0;
   auto changed = std::exchange(unfit_, unfit) != unfit;
   auto note = [this](member_place who, int hears) {
@@ -170,8 +174,10 @@ contender lead_placement::contender_of(const hosted_replica& x,
 
 void lead_placement::place(hosted_replica& x) {
   auto& of = groups_[x.group()];
+  // Such a one may never get ready, and nobody has trust from it.
+  auto stuck = x.aside || roster_.replicas.applier_silence() >= stuck_ticks;
   if ((of.tried_in == x.core.term() && ticks_ < of.retry)
-      || (!x.aside && !x.core.read_index()))
+      || (!stuck && !x.core.read_index()))
     return;
   contender self{.hears = roster_.hears(),
                  .willing = !unfit_ && !declines(x),
@@ -179,7 +185,7 @@ void lead_placement::place(hosted_replica& x) {
   std::array<contender, members_max> others;
   for (std::size_t i = 0; i < roster_.peers.size(); ++i)
     others[i] = contender_of(x, roster_.peers[i]);
-  auto heir = choose_successor(self, others, leaving_ != 0 || x.aside);
+  auto heir = choose_successor(self, others, leaving_ != 0 || stuck);
   if (!heir || !x.core.transfer(roster_.peers[*heir].replicas[x.group()]))
     return;
   of.tried_in = x.core.term();

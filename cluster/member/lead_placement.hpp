@@ -68,6 +68,7 @@ private:
   contender contender_of(const hosted_replica& x, const peer_node& p) const;
   bool declines(const hosted_replica& x) const;
   std::optional<errc> outcome_of(request& x);
+  bool transferred(const request& x);
   bool handed_over();
 
   roster& roster_;

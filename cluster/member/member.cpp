@@ -237,10 +237,9 @@ void member::return_credit() {
     credit_.emplace_back(replicas.queue().jobs_added(), std::move(x));
   new_credit_.clear();
   const auto& max = replicas.limits();
-  auto applying = [](auto x) { return x->applying() && !x->aside; };
   if (!replicas.has_room(max.unapplied_entries_max / 2,
                          max.unapplied_bytes_max / 2)
-      && std::ranges::any_of(replicas.all(), applying))
+      && std::ranges::any_of(replicas.all(), &hosted_replica::applying))
     return;
   while (!credit_.empty()
          && credit_.front().first <= replicas.queue().jobs_durable())

@@ -10,7 +10,8 @@ namespace jindou::cluster {
 roster::roster(replica_set& own, member_options given)
     : replicas(own), options(std::move(given)), round(options.boot << 44 | 1) {
   JINDOU_ASSERT(options.standing && size() <= members_max);
-  for (member_place i = 0; i < size(); ++i) {
+  for (std::size_t n = 0; n < size(); ++n) {
+    auto i = static_cast<member_place>(n);
     if (options.members[i] == options.self) {
       place = i;
       continue;

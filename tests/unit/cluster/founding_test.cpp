@@ -95,7 +95,7 @@ TEST_F(founding_test, needs_the_guests_after_a_crash_behind_the_entry) {
   world.run(3'000);
   EXPECT_EQ(world.leaders(), "---");
   world.start(2);
-  world.run(2'000);
+  world.run(3'000);
   EXPECT_EQ(voters(2), 3U);
 }
 

@@ -122,6 +122,16 @@ TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {
   EXPECT_EQ(world.leaders(), "223");
 }
 
+TEST_F(lead_placement_test, left_groups_with_a_leader_whose_applier_hangs) {
+  world[1].applier_hangs = true;
+  world.transfer(2, 1, 1); // there it never gets ready
+  world.run(100);
+  auto waiting = world.propose(3, 1, {"a"});
+  world.run(3'200);
+  EXPECT_EQ(world.leaders(), "223");
+  EXPECT_EQ(*waiting, errc::none);
+}
+
 TEST_F(lead_placement_test, moves_leads_off_a_clock_that_is_hours_ahead) {
   world[1].clock_lead = 7'200'000;
   world.run(200);

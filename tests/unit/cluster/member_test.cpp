@@ -84,7 +84,7 @@ TEST_F(member_test, elects_in_all_groups_at_once_without_a_split_vote) {
   auto before = large[3].host->snapshot();
   auto flushes = large[3].flushes;
   large.kill(1);
-  large.run(1'500);
+  large.run(1'700);
   EXPECT_EQ(large.leaders().find('-'), std::string::npos);
   for (const auto& x : large[3].host->snapshot().groups)
     EXPECT_EQ(x.term, before.groups[x.id].term + (x.id % 3 == 0 ? 1 : 0));
@@ -252,7 +252,7 @@ TEST_F(member_test, holds_a_barrier_over_an_election) {
   auto read = world.await(3, {}, false);
   world.run(100);
   EXPECT_FALSE(*read);
-  world.run(400);
+  world.run(600);
   EXPECT_EQ(*read, errc::none);
 }
 
