@@ -1,0 +1,80 @@
+#include "cluster/link/basp/basp_reader.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/io/basp/instance.hpp>
+#include <caf/make_message.hpp>
+#include <caf/scoped_execution_unit.hpp>
+#include <gtest/gtest.h>
+
+namespace jindou::cluster::link {
+namespace {
+
+using caf::io::basp::message_type;
+
+/// The reader of a node that has dialled, fed by CAF's own encoder.
+class basp_reader_test : public testing::Test {
+protected:
+  template <class... Ts>
+  bool reads(basp_reader& reader, caf::io::basp::header head, Ts... xs) {
+    std::vector<char> bytes;
+    auto payload = caf::make_callback(
+      [&](caf::serializer& sink) -> caf::error { return sink(xs...); });
+    caf::io::basp::instance::write(&unit, bytes, head, &payload);
+    std::string_view rest{bytes.data(), bytes.size()};
+    return reader.read(rest);
+  }
+
+  bool passes(const caf::io::basp::header& head, const caf::message& x,
+              const std::vector<caf::strong_actor_ptr>& stages = {}) {
+    basp_reader reader{true};
+    EXPECT_TRUE(
+      reads(reader, {message_type::server_handshake, 0, 0, 3, 0, 0},
+            caf::make_node_id(1, caf::node_id::default_data::host_id_type{1})));
+    auto res = reads(reader, head, stages, x);
+    EXPECT_EQ(res, reader.fault().empty());
+    return res;
+  }
+
+  static caf::message text_of(std::size_t size) {
+    return caf::make_message(std::string(size, 'x'));
+  }
+
+  caf::actor_system_config config;
+  caf::actor_system system{
+    config.set("scheduler.policy", caf::atom("testing"))};
+  caf::scoped_execution_unit unit{&system};
+  caf::io::basp::header to_hub{message_type::direct_message,
+                               1,
+                               0,
+                               caf::make_message_id().integer_value(),
+                               0,
+                               static_cast<std::uint64_t>(hub_name)};
+};
+
+TEST_F(basp_reader_test, passes_frames_of_every_size_up_to_its_bound) {
+  for (std::size_t size : {0U, 127U, 128U, 16'383U, 16'384U, 262'200U})
+    EXPECT_TRUE(passes(to_hub, text_of(size))) << size;
+  EXPECT_FALSE(passes(to_hub, text_of(basp_reader::payload_bytes_max)));
+}
+
+// A handle would open a route through its sender, and so around a cut link.
+TEST_F(basp_reader_test, passes_no_handle_and_nothing_for_a_third_node) {
+  caf::strong_actor_ptr handle;
+  EXPECT_FALSE(passes(to_hub, caf::make_message(std::string{"x"}, handle)));
+  EXPECT_FALSE(passes(to_hub, text_of(1), {handle}));
+  auto named = to_hub, routed = to_hub;
+  named.source_actor = 7;
+  routed.operation = message_type::routed_message;
+  EXPECT_FALSE(passes(named, text_of(1)));
+  EXPECT_FALSE(passes(routed, text_of(1)));
+}
+
+TEST_F(basp_reader_test, lets_nobody_end_the_hub_or_reach_another_actor) {
+  EXPECT_FALSE(passes(to_hub, caf::make_message(caf::exit_msg{})));
+  to_hub.dest_actor = static_cast<std::uint64_t>(caf::atom("SpawnServ"));
+  EXPECT_FALSE(passes(to_hub, text_of(1)));
+}
+
+} // namespace
+} // namespace jindou::cluster::link

@@ -1,0 +1,93 @@
+#include "cluster/link/basp/dialer.hpp"
+#include "cluster/link/basp/network.hpp"
+#include "cluster/link/frame.hpp"
+
+#include <caf/io/network/native_socket.hpp>
+#include <gtest/gtest.h>
+
+#include <condition_variable>
+#include <mutex>
+#include <unistd.h>
+
+namespace jindou::cluster::link {
+namespace {
+
+/// Two hubs on real sockets. Each notes the kinds of what it gets.
+class network_test : public testing::Test {
+protected:
+  struct end {
+    std::shared_ptr<hub_port> port = std::make_shared<hub_port>();
+    peer::link_state state;
+    std::vector<int> kinds;
+    std::unique_ptr<network> net;
+  };
+
+  network_test() {
+    auto fd = *listen_at(first);
+    first.port = *caf::io::network::local_port_of_fd(fd);
+    ::close(fd);
+    start(a, first);
+    start(b, second);
+  }
+
+  void start(end& x, const peer::address& at) {
+    auto on_link = [this, &x](const peer::link_state& now) {
+      std::lock_guard guard{mutex};
+      x.state = now;
+      changed.notify_all();
+    };
+    auto on_parcel = [this, &x](const peer::parcel& got) {
+      std::lock_guard guard{mutex};
+      for (auto& one : got.records)
+        x.kinds.push_back(one.body.size() == large.size() ? one.kind : -1);
+      changed.notify_all();
+    };
+    x.port->subscribe(peer::service::raft, {on_link, on_parcel});
+    auto fail = [](const std::string& why) { FAIL() << why; };
+    x.net = *network::open({at,
+                            {first, second},
+                            x.port,
+                            [](node_id) { return hello{}; },
+                            [](const hello&) {},
+                            [] { return nullptr; },
+                            fail,
+                            fail});
+  }
+
+  bool comes_true(const std::function<bool()>& condition) {
+    std::unique_lock guard{mutex};
+    return changed.wait_for(guard, std::chrono::seconds{60}, condition);
+  }
+
+  peer::address first{1, "localhost", 0}, second{2, "localhost", 0};
+  shared_bytes large = share(std::string(1 << 20, 'x'));
+  std::mutex mutex;
+  std::condition_variable changed;
+  end a, b;
+};
+
+TEST_F(network_test, carries_more_than_a_socket_or_a_window_holds_in_order) {
+  ASSERT_TRUE(comes_true([this] { return b.state.up; }));
+  std::vector<int> sent;
+  for (auto in : {peer::lane::control, peer::lane::bulk}) {
+    peer::parcel all{1, 1};
+    for (std::uint8_t i = 0; i < 12; ++i) {
+      all.records.push_back({i, in, large});
+      sent.push_back(i);
+    }
+    b.port->sender()({all});
+  }
+  EXPECT_TRUE(comes_true([&] { return a.kinds == sent; }));
+}
+
+TEST_F(network_test, dials_again_when_the_other_node_is_back) {
+  ASSERT_TRUE(comes_true([this] { return b.state.up; }));
+  EXPECT_FALSE(listen_at(first));
+  a.net = nullptr;
+  ASSERT_TRUE(comes_true([this] { return !b.state.up; }));
+  start(a, first);
+  EXPECT_TRUE(comes_true([this] { return b.state.up && b.state.epoch == 2; }));
+}
+
+} // namespace
+} // namespace jindou::cluster::link
