@@ -41,7 +41,7 @@ void run(byte_span input) {
 }
 
 template <class... Ts>
-std::string serialized(Ts... xs) {
+std::string serialized(const Ts&... xs) {
   chars bytes;
   caf::binary_serializer sink{nullptr, bytes};
   require(!sink(xs...));

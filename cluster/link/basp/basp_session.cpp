@@ -13,7 +13,7 @@ basp_session::basp_session(caf::io::abstract_broker& owner,
                            caf::io::connection_handle on, bool dialled)
     : callee(owner.system(), *this),
       owner_(owner),
-      on_(on),
+      on_(std::move(on)),
       basp_(&owner, *this),
       reader_(dialled) {
   if (dialled)

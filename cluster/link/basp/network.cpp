@@ -13,8 +13,6 @@
 
 namespace jindou::cluster::link {
 
-namespace {
-
 /// Without CAF's heartbeats, which end handshakes that are under way: links
 /// have their own.
 class network_config : public caf::actor_system_config {
@@ -38,8 +36,6 @@ public:
       caf::node_id::default_data::local(*this);
   }
 };
-
-} // namespace
 
 struct network::inner {
   explicit inner(const network_options& x) : config(x), system(config) {

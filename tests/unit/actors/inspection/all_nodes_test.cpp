@@ -82,7 +82,8 @@ protected:
   shell_relay_test() {
     asking->on_link({2, 1, true});
     asked->on_link({1, 1, true});
-    asked->answer_by([this](auto, auto answer) { held.push_back(answer); });
+    asked->answer_by(
+      [this](const auto&, const auto& answer) { held.push_back(answer); });
   }
 
   void carry(node_id from, shell_relay& to) {

@@ -18,13 +18,13 @@ struct side {
     self.cluster_id = "east";
     self.data_uuid = "store of " + name_of(id);
     self.boot = 5;
-    self.groups = {{.replica = id * 10U}, {.replica = id * 10U + 1}};
+    self.groups = {{.replica = id * 10UL}, {.replica = id * 10UL + 1}};
     options.self = id;
     options.members = {1, 2, 3};
     options.greeting = [this](node_id) { return self; };
     options.receivers[1] = {[this](auto& x) { states.push_back(x); },
                             [this](auto x) { kept.push_back(std::move(x)); }};
-    options.write = [this](auto on, auto x) { out[on].push_back(x); };
+    options.write = [this](auto on, const auto& x) { out[on].push_back(x); };
     options.close = [this](connection on) { ended.push_back(on); };
     options.note = [this](auto& x) { notices.push_back(x); };
     options.wake = [this] { ++wakes; };
