@@ -10,6 +10,7 @@ inline const target* const all_targets[]
      &json_frames,   &json_text,         &json_stream,
      &proxy,         &websocket_stream,  &http_head,
      &http_body,     &websocket_request, &http_query,
+     &link_frames,   &link_stream,       &shell_tables,
      &addresses,     &forwarded,         &config,
      &records,       &log_tail,          &apply_log,
      &blocks,        &journal,           &rows,

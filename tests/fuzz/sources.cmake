@@ -1,5 +1,6 @@
 # The targets, then what each half of the build needs beside them.
 set(targets
+    link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     presence_updates
@@ -33,6 +34,10 @@ list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp
      configs/scalar.cpp configs/strict_load.cpp configs/value.cpp)
+list(APPEND decoders
+     actors/inspection/envelope.cpp cluster/link/basp/basp_reader.cpp
+     cluster/link/frame.cpp cluster/link/hello.cpp cluster/link/hub.cpp
+     cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peer_address.cpp)
 list(APPEND decoders
      messages/channel_id.cpp messages/command.cpp messages/errc.cpp
      messages/membership.cpp messages/options.cpp messages/visible_text.cpp
