@@ -4,6 +4,7 @@
 #include "actors/http/server/request_head.hpp"
 #include "actors/log.hpp"
 #include "actors/net/forwarded_client.hpp"
+#include "actors/net/parser_input.hpp"
 #include "actors/request_start.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/counter.hpp"
@@ -231,7 +232,7 @@ http_connection::read_some(std::size_t bytes_max) {
 
 http_connection::error_code http_connection::parse_buffer() {
   error_code ec = wire_http::error::need_more;
-  if (buffer_.size() > 0)
+  if (may_parse(*parser_, buffer_.size()))
     buffer_.consume(parser_->put(buffer_.cdata(), ec));
   return ec;
 }

@@ -129,6 +129,17 @@ TEST_F(http_listener_test, reads_chunked_bodies) {
   EXPECT_NE(got.body.find(R"("uids":["a"])"), std::string::npos);
 }
 
+TEST_F(http_listener_test, ended_the_process_at_a_last_chunk_in_pieces) {
+  raw_client client{api()};
+  for (auto piece : {"GET /health HTTP/1.1\r\nHost: x\r\n"
+                     "Transfer-Encoding: chunked\r\n\r\n0\r\n",
+                     "\r", "\n"}) {
+    client.write(piece);
+    EXPECT_EQ(post("/route/batch", "[]").status, 200u); // so it has been read
+  }
+  EXPECT_EQ(client.read().status, 200u);
+}
+
 TEST_F(http_listener_test, answers_expect_continue_before_the_body) {
   raw_client client{api()};
   client.write(batch("Content-Length: 5\r\nExpect: 100-continue\r\n", ""));
