@@ -109,6 +109,8 @@ using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
 
 struct look_up; // messages/look_up.hpp
 using look_up_ptr = std::shared_ptr<look_up>;
+struct log_page_request;
+using log_page_request_ptr = std::shared_ptr<log_page_request>;
 
 using history_request_ptr = std::shared_ptr<history_request>;
 
@@ -234,6 +236,8 @@ using log_writer_actor = caf::typed_actor<
 using applier_actor = caf::typed_actor<
   // Applies; answers every origin by `applied_ptr`, the host by `applied_to`.
   caf::reacts_to<apply_order_ptr>,
+  // Finds stored messages in the order of the log, by way of a READER.
+  caf::reacts_to<log_page_request_ptr>,
   // Hears from the log writer that a cut is durable.
   caf::reacts_to<cut_work_ptr>,
   // Resolves indexes to positions and lets a READER fetch the entries.
@@ -251,6 +255,8 @@ using applier_actor = caf::typed_actor<
 using reader_actor = caf::typed_actor<
   // Reads, checks and answers.
   caf::reacts_to<read_rows_ptr>, caf::reacts_to<read_entries_ptr>,
+  // Reads the rows and hands them back to the APPLIER.
+  caf::reacts_to<log_page_request_ptr>,
   // Looks through records and tells the APPLIER.
   caf::reacts_to<search_own_ptr>>
   // Conforms to the STATUS protocol.
@@ -337,6 +343,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::look_up_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_unopened_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::log_page_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::history_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_rows_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_entries_ptr)

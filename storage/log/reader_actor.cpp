@@ -5,6 +5,7 @@
 #include "messages/limits.hpp"
 #include "storage/log.hpp"
 #include "storage/log/history_part.hpp"
+#include "storage/log/page_rows.hpp"
 #include "storage/read_entries.hpp"
 #include "storage/state/state.hpp"
 
@@ -24,6 +25,7 @@ reading(reader_actor::stateful_pointer<reader_state> self,
   return {
     [self](const read_rows_ptr& x) { self->state.on_read(*x); },
     [self](const read_entries_ptr& x) { self->state.on_read(*x); },
+    [self](const log_page_request_ptr& x) { self->state.on_log_page(x); },
     [self](const search_own_ptr& x) { self->state.on_search(x); },
     [self](atom::status) { return self->state.on_status(); },
   };
@@ -97,6 +99,12 @@ void reader_state::note_missing(const read_rows& x, const history& part) {
                             static_cast<std::int64_t>(x.positions[i]),
                             words_of(x.request->range.channel, x.seqs[i])});
   }
+}
+
+void reader_state::on_log_page(const log_page_request_ptr& x) {
+  if (auto done = read_page_rows(*options_.store, *x); !done)
+    return x->answer->answer(errc_of(done.error()));
+  self_->send(caf::actor_cast<applier_actor>(self_->current_sender()), x);
 }
 
 void reader_state::on_search(const search_own_ptr& x) {

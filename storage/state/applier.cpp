@@ -37,6 +37,7 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const fetch_ends_ptr& x) { reads_.on_fetch_ends(*x); },
     [this](const fetch_members_ptr& x) { reads_.on_fetch_members(*x); },
     [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(*x); },
+    [this](const log_page_request_ptr& x) { reads_.on_log_page(x); },
     [this](const history_request_ptr& x) { reads_.on_history(x); },
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
     [this](const look_up_ptr& x) { reads_.on_look_up(*x); },

@@ -4,6 +4,7 @@
 #include "messages/hash.hpp"
 #include "storage/read_entries.hpp"
 #include "storage/state/entry_lookup.hpp"
+#include "storage/state/log_paging.hpp"
 #include "storage/state/message_lookup.hpp"
 #include "storage/state/state_views.hpp"
 
@@ -156,6 +157,17 @@ void applier_reads::on_searched(const search_own& x) {
 // -- the log ------------------------------------------------------------------
 
 /// Apply needs no old block of the log, so a damaged one costs only who asks.
+/// One with rows comes back from a READER.
+void applier_reads::on_log_page(const log_page_request_ptr& what) {
+  if (what->rows.empty()) {
+    locate_page(replicas_, *what);
+    if (!what->rows.empty())
+      return self_->send(next_reader(), what);
+  }
+  name_page(replicas_, *what);
+  what->answer->answer(std::move(what->page));
+}
+
 void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
   auto index = replicas_.of_group(what->group);
   if (!index)

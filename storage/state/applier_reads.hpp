@@ -24,6 +24,7 @@ public:
   void on_fetch_members(const fetch_members& what);
   void on_fetch_unopened(const fetch_unopened& what);
   void on_look_up(const look_up& x);
+  void on_log_page(const log_page_request_ptr& what);
   void on_history(const history_request_ptr& what);
   void on_searched(const search_own& x);
   void on_fetch_entries(const fetch_entries_ptr& what);

@@ -87,6 +87,7 @@ applier_actor::behavior_type applier(applier_actor::pointer self,
     [](const search_own_ptr&) {},
     [](const look_up_ptr&) {},
     [](const fetch_entries_ptr&) {},
+    [](const log_page_request_ptr&) {},
     [](atom::tick) {},
     [](atom::status) { return std::string{}; },
   };

@@ -206,6 +206,7 @@ private:
         x->request->answer->answer(std::move(res));
       },
       [](const read_entries_ptr&) {},
+      [](const log_page_request_ptr&) {},
       [world](const search_own_ptr& x) {
         auto last = x->first + x->positions.size() - 1;
         world->searches.push_back({x->first, last});

@@ -1,0 +1,84 @@
+#include "messages/log_page.hpp"
+#include "storage/log/reader_actor.hpp"
+#include "tests/unit/storage/applier_world.hpp"
+
+namespace jindou::test {
+
+/// With a real READER.
+class log_paging_test : public applier_world {
+protected:
+  log_paging_test() {
+    storage::reader_options x;
+    x.store = std::make_shared<storage::reader>(
+      *storage::reader::open(driver.options));
+    x.counters = counters;
+    reader = sys.spawn(storage::reading, std::move(x));
+    start();
+  }
+
+  /// Reads on; returns channel and seq of each message.
+  std::string next(std::size_t most, std::size_t least = 1) {
+    page = *fetch<log_page>(
+      log_page_request{{page.cursors}, least, most, "position"});
+    std::string res;
+    for (auto& x : page.messages)
+      res += x.channel.id + std::to_string(x.stored.seq) + ' ';
+    return res;
+  }
+
+  log_page page{{{group, 1}}};
+};
+
+TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
+  auto by_number = message("", "2");
+  by_number.chan_no = 1;
+  auto refused = message("", "3");
+  auto moved = message("old", "1");
+  moved.flags = command::append_flags::moved;
+  moved.moved_seq = 1;
+  run({message("g", "1"), message("g", "1"),
+       command::control_put{"position", "7"}, refused, message("h", "1"),
+       by_number, moved});
+  ASSERT_EQ(answers.at(0)->results.back().seq, 1U);
+  EXPECT_EQ(next(9, 5), "");
+  EXPECT_EQ(next(2), "g1 h1 ");
+  EXPECT_TRUE(page.more);
+  EXPECT_EQ(next(9), "g2 ");
+  EXPECT_FALSE(page.more);
+  EXPECT_EQ(page.cursors[0].passed, 8U);
+  EXPECT_EQ(page.cursors[0].value, "7");
+  EXPECT_TRUE(page.cursors[0].had_messages);
+}
+
+TEST_F(log_paging_test, knows_seqs_when_their_hints_have_come_round) {
+  for (int i = 0; i < 16; ++i)
+    run(std::vector<command::any>(4'097, command::any{message("g", "")}));
+  EXPECT_EQ(next(2), "g1 g2 ");
+  page.cursors[0].passed = 65'535;
+  EXPECT_EQ(next(3), "g65535 g65536 g65537 ");
+}
+
+TEST_F(log_paging_test, shortens_a_page_of_large_messages_and_skips_none) {
+  std::string payload(600 << 10, 'x');
+  auto large = message("g", "");
+  large.payload = payload;
+  run({large, large, message("g", "")});
+  for (auto expected : {"g1 ", "g2 "}) {
+    EXPECT_EQ(next(9), expected);
+    EXPECT_TRUE(page.more);
+  }
+  EXPECT_EQ(next(9), "g3 ");
+}
+
+TEST_F(log_paging_test, goes_on_behind_a_damaged_row_and_an_unknown_group) {
+  run({message("g", "1"), message("g", "2")});
+  auto db = storage::connection::open({.path = folder.path() + "/store.db"});
+  ASSERT_TRUE(db->run("UPDATE log SET rec = x'00' "
+                      "WHERE pos = (SELECT max(pos) - 1 FROM log)"));
+  page.cursors.insert(page.cursors.begin(), log_cursor{9, 1});
+  EXPECT_EQ(next(9), "g2 ");
+  EXPECT_EQ(page.damaged, 1U);
+  EXPECT_EQ(page.cursors[0].applied, 0U);
+}
+
+} // namespace jindou::test
