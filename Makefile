@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -21,6 +21,9 @@ bench: ## what has a floor or target, in 22 minutes; ARGS="--json pairs ..."
 
 bench-peers: ## 1:1 and fan-out beside mosquitto and nats-server
 	@scripts/bench-peers.sh $(ARGS)
+
+bench-webhooks: ## SENDs without a webhook receiver, with a good and a dead one
+	@scripts/bench-webhooks.sh
 
 overload: ## three times what a node can do, for 60 s
 	@scripts/load.sh overload

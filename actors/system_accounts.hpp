@@ -27,10 +27,11 @@ public:
   /// Does what a command that was applied has done to their list, if anything.
   void follow(const command::any& x);
 
-private:
+  /// In one step; `reset` removes all first.
   void change(bool reset, const std::vector<std::string>& more,
               const std::vector<std::string>& fewer);
 
+private:
   mutable std::shared_mutex mx_;
   std::set<std::string, std::less<>> uids_;
   /// Most nodes have none; then a SEND takes no lock.

@@ -90,3 +90,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: its clock is over an hour ahead"
+      - alert: JindouWebhookLagging
+        expr: jindou_webhook_lag_seconds > 60
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.event }} on {{ $labels.instance }}: the back end is
+            {{ $value | humanizeDuration }} behind, more than 60 s
+      - alert: JindouWebhookLosing
+        expr: >-
+          increase(jindou_webhook_notify_dropped_total[1m])
+          + increase(jindou_webhook_offline_dropped_total[1m])
+          + increase(jindou_webhook_status_dropped_total[1m])
+          + increase(jindou_sends_unjudged_total[1m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the back end missed {{ $value | humanize }}
+            reports or verdicts in a minute

@@ -3,7 +3,7 @@
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
 
-#include <utility>
+#include <type_traits>
 
 namespace jindou::configs {
 
@@ -11,11 +11,9 @@ std::vector<changed_option> changes(const option_values& running,
                                     const option_values& fresh) {
   std::vector<changed_option> res;
   for (auto& x : option_table()) {
-    auto before = render(x, running);
-    auto after = render(x, fresh);
-    if (before != after)
-      res.push_back(
-        {full_name(x), std::move(before), std::move(after), x.live});
+    if (render(x, running) != render(x, fresh))
+      res.push_back({full_name(x), render_in_public(x, running),
+                     render_in_public(x, fresh), x.live});
   }
   return res;
 }

@@ -186,6 +186,16 @@ std::string render(const option& x, const option_values& source) {
   return std::visit(print, x.place(copy));
 }
 
+std::string render_in_public(const option& x, const option_values& source) {
+  auto text = render(x, source);
+  if (x.unit != "URL" || text == quote(""))
+    return text;
+  auto begin = text.find("//");
+  text.erase(0, begin == text.npos ? 1 : begin + 2);
+  text.resize(text.find_first_of("/?#\""));
+  return quote("..." + text.substr(text.rfind('@') + 1) + "...");
+}
+
 std::string render_bounds(const option& x) {
   if (holds<bool>(x))
     return "true or false";

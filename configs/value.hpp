@@ -20,6 +20,10 @@ result<void, config_error> assign_text(const option& x, std::string_view text,
 /// Renders the value that `source` has for `x`, as a file writes it.
 std::string render(const option& x, const option_values& source);
 
+/// The same for logs and shells: of a URL the host alone, since passwords and
+/// tokens stand around it.
+std::string render_in_public(const option& x, const option_values& source);
+
 /// Renders type, unit and bounds: `integer from 1 to 64, threads`.
 std::string render_bounds(const option& x);
 

@@ -17,6 +17,7 @@ std::int64_t patience_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouReplicasDiffer"
+             || x.rule.starts_with("JindouWebhook")
            ? 0
            : patience_ms;
 }

@@ -6,6 +6,7 @@
 #include "actors/inspection/node_commands.hpp"
 #include "actors/inspection/pool_commands.hpp"
 #include "actors/inspection/trace_commands.hpp"
+#include "actors/inspection/webhook_view.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -35,6 +36,7 @@ registry all_commands(const node_parts& of) {
   add_config_command(all, of);
   add_kick_command(all, of);
   add_quarantine_command(all, of);
+  add_webhooks_command(all, of);
   add_log_command(all);
   add_version_command(all, of);
   spread_over_nodes(all, of);

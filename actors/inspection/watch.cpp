@@ -1,5 +1,6 @@
 #include "actors/inspection/watch.hpp"
 
+#include "actors/inspection/webhook_view.hpp"
 #include "actors/log.hpp"
 
 #include <algorithm>
@@ -30,6 +31,7 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
                              lost_ ? lost_() : lost_messages{});
   if (cluster_)
     std::ranges::move(broken_rules(cluster_()), std::back_inserter(broken));
+  find_webhook_faults(broken, now->minute, webhooks());
   auto news = book_.note(std::move(broken), wall_ms);
   for (auto& x : news.begun)
     log().warn("[alert-begins] {} {}: {}", x.rule, x.what, x.text);

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/alert_rules.hpp"
 #include "actors/inspection/trend.hpp"
+#include "actors/inspection/webhook_state.hpp"
 #include "messages/metrics.hpp"
 
 #include <atomic>
@@ -32,6 +33,16 @@ public:
   explicit watch(metrics_ptr stats, lost_fun lost = nullptr,
                  cluster_fun cluster = nullptr);
 
+  /// Looks at the webhooks, too. Before the first look.
+  void look_at(std::function<std::vector<webhook_state>()> hooks) {
+    hooks_ = std::move(hooks);
+  }
+
+  /// How they are now.
+  std::vector<webhook_state> webhooks() const {
+    return hooks_ ? hooks_() : std::vector<webhook_state>{};
+  }
+
   bool is_due(std::int64_t steady_ns) const {
     return steady_ns >= next_ns_;
   }
@@ -48,6 +59,7 @@ private:
   metrics_ptr stats_;
   lost_fun lost_;
   cluster_fun cluster_;
+  std::function<std::vector<webhook_state>()> hooks_;
   trend trend_;
   alert_book book_;
   std::int64_t next_ns_ = 0;

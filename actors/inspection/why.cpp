@@ -113,6 +113,8 @@ std::string reason_of(const passage& x, bool store_full) {
     return "the sender is no subscriber of the channel";
   case errc::send_banned:
     return "the sender may not send anywhere";
+  case errc::vetoed:
+    return "the back end has refused it";
   case errc::banned:
     return "the channel is banned";
   case errc::disbanded:

@@ -50,6 +50,17 @@ std::string unreadable(const char* what, const std::string& file) {
   return std::string{what} + " '" + file + "' cannot be read";
 }
 
+tls_context_ptr strict_context() {
+  ERR_clear_error();
+  tls_context_ptr x{SSL_CTX_new(TLS_method()), SSL_CTX_free};
+  if (!x || SSL_CTX_set_min_proto_version(x.get(), TLS1_2_VERSION) != 1)
+    return nullptr;
+  SSL_CTX_set_options(x.get(), strict);
+  SSL_CTX_set_mode(x.get(), modes);
+  SSL_CTX_set_session_cache_mode(x.get(), SSL_SESS_CACHE_OFF);
+  return x;
+}
+
 } // namespace
 
 result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
@@ -58,13 +69,9 @@ result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
                       unreadable("key file", key_file)})
     if (!wrong.empty())
       return wrong;
-  ERR_clear_error();
-  tls_context_ptr x{SSL_CTX_new(TLS_method()), SSL_CTX_free};
-  if (!x || SSL_CTX_set_min_proto_version(x.get(), TLS1_2_VERSION) != 1)
+  auto x = strict_context();
+  if (!x)
     return "TLS cannot be used: " + last_error();
-  SSL_CTX_set_options(x.get(), strict);
-  SSL_CTX_set_mode(x.get(), modes);
-  SSL_CTX_set_session_cache_mode(x.get(), SSL_SESS_CACHE_OFF);
   SSL_CTX_set_default_passwd_cb(x.get(), no_pass_phrase);
   if (SSL_CTX_use_certificate_chain_file(x.get(), cert_file.c_str()) != 1)
     return fault("certificate file", cert_file);
@@ -82,6 +89,22 @@ load_mutual_tls(const std::string& cert_file, const std::string& key_file,
   auto x = load_tls(cert_file, key_file);
   if (x && SSL_CTX_load_verify_file(x->get(), ca_file.c_str()) != 1)
     return "CA file '" + ca_file + "' cannot be used";
+  return x;
+}
+
+result<tls_context_ptr, std::string> load_trust(const std::string& ca_file) {
+  if (!ca_file.empty())
+    if (auto wrong = unreadable("CA file", ca_file); !wrong.empty())
+      return wrong;
+  auto x = strict_context();
+  if (!x)
+    return "TLS cannot be used: " + last_error();
+  SSL_CTX_set_verify(x.get(), SSL_VERIFY_PEER, nullptr);
+  auto loaded = ca_file.empty()
+                  ? SSL_CTX_set_default_verify_paths(x.get())
+                  : SSL_CTX_load_verify_file(x.get(), ca_file.c_str());
+  if (loaded != 1)
+    return fault("CA file", ca_file);
   return x;
 }
 

@@ -24,6 +24,11 @@ result<tls_context_ptr, std::string>
 load_mutual_tls(const std::string& cert_file, const std::string& key_file,
                 const std::string& ca_file);
 
+/// For connections that this node makes: believes the authorities in a PEM
+/// file, or without one those of the system.
+/// Errors: likewise.
+result<tls_context_ptr, std::string> load_trust(const std::string& ca_file);
+
 /// Returns when the certificate ends ("Nov 25 14:00:00 2026 GMT"), and whether
 /// that is over.
 struct tls_validity {

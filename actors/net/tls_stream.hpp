@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <memory>
 #include <span>
+#include <string>
 
 namespace jindou::actors {
 
@@ -33,6 +34,13 @@ public:
   tls_stream(const tls_stream&) = delete;
   tls_stream& operator=(const tls_stream&) = delete;
   ~tls_stream();
+
+  /// Makes this side the client, before the handshake. The certificate of the
+  /// other must be for `host`, a name or an IP address.
+  void expect_server(const std::string& host);
+
+  /// Says why such a handshake has failed.
+  std::string handshake_fault() const;
 
   /// Goes on with the handshake; `done` when it is complete.
   verdict shake_hands();

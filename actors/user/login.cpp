@@ -32,6 +32,14 @@ static bool holds_one(const std::vector<std::string>& tokens,
   return found;
 }
 
+login login_of(user_state* self, const user_delivery_ptr& from) {
+  login res;
+  res.self = self;
+  res.from = from;
+  res.request = &std::get<connect_request>(from->content.events.front());
+  return res;
+}
+
 errc authenticate(const user_services& services,
                   const wire::connect_frame& frame, const user_view& view,
                   session_identity& who) {

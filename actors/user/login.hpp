@@ -31,6 +31,9 @@ struct login {
   wire::key_agreement keys;
 };
 
+/// Shape: `from` begins with a CONNECT.
+login login_of(user_state* self, const user_delivery_ptr& from);
+
 /// Consecutive SENDs of one session on their way through the OnSend chain.
 struct sending {
   std::uint64_t events() const {
@@ -68,6 +71,8 @@ struct sending {
   std::vector<bool> gone;
   std::vector<submit_item> items;
   mutable_block plain;
+  /// Not null once the back end is asked; filled before the user is woken.
+  std::shared_ptr<std::vector<errc>> verdicts;
   /// When the user turned to them, for `inspection::traces`.
   std::int64_t taken_us = 0;
   std::size_t at = 0;

@@ -83,9 +83,10 @@ void user_state::on_tick() {
 }
 
 std::string user_state::on_status() const {
-  auto waits_for = login_     ? "the record of a device"
-                   : sending_ ? "its record"
-                              : "nothing";
+  auto waits_for = login_               ? "the record of a device"
+                   : !sending_          ? "nothing"
+                   : sending_->verdicts ? "the back end"
+                                        : "its record";
   return fmt::format("waits_for {}\nbatches_behind {}\nsubscribed {}\n",
                      waits_for, queue_.size(), subscriptions_.size());
 }
@@ -96,7 +97,7 @@ void user_state::on_delivery(const user_delivery_ptr& x) {
   auto elsewhere = services_->member && event_queue::is_login(*x)
                    && !services_->slots->standing->serves();
   if (elsewhere || !queue_.push(x)) {
-    refuse_login(*services_, login_of(x),
+    refuse_login(*services_, login_of(this, x),
                  elsewhere ? errc::unavailable : errc::busy);
     x->answer(errc::none);
   }
@@ -108,7 +109,7 @@ void user_state::on_fetched(const user_fetched& x) {
     return work(); // of a login that has been refused since
   fetching_ = false;
   fetch_error_ = x.error;
-  if (x.error == errc::none) {
+  if (x.view) { // none comes with the verdicts of the back end
     have_flags_ = true;
     channel_flags_ = x.view->channel_flags;
     flags_version_ = x.version;
@@ -200,7 +201,7 @@ void user_state::handle(const user_delivery_ptr& from,
                         const user_event& event) {
   auto& session = from->content.from;
   if (std::holds_alternative<connect_request>(event)) {
-    login_ = std::make_unique<login>(login_of(from));
+    login_ = std::make_unique<login>(login_of(this, from));
     run_login();
   } else if (auto* ack = std::get_if<wire::recvack_frame>(&event)) {
     recv_acks(*from, ack);
@@ -241,14 +242,6 @@ void user_state::collect_sends(inspection::pace pace) {
       return;
     sending_->more.push_back(queue_.current());
   }
-}
-
-login user_state::login_of(const user_delivery_ptr& from) {
-  login res;
-  res.self = this;
-  res.from = from;
-  res.request = &std::get<connect_request>(from->content.events.front());
-  return res;
 }
 
 void user_state::run_login() {

@@ -58,6 +58,7 @@ public:
   static step check_rates(sending& x);
   static step decrypt(sending& x);
   static step check_limits(sending& x);
+  static step ask_back_end(sending& x);
   static step submit(sending& x);
 
 private:
@@ -73,7 +74,6 @@ private:
   bool handle_next();
   void handle(const user_delivery_ptr& from, const user_event& event);
   void collect_sends(inspection::pace pace);
-  login login_of(const user_delivery_ptr& from);
   void run_login();
   void run_sending();
   void close_session(const user_delivery& from);

@@ -40,14 +40,17 @@ void user_services::build_chains() {
       .add("keys", &user_state::agree_on_keys)
       .add("conflicts", &user_state::settle_conflicts)
       .add("establish", &user_state::establish));
-  on_send = std::make_shared<handler_chain<sending>>(
+  auto chain = std::make_shared<handler_chain<sending>>(
     handler_chain<sending>{event_type::on_send, *stats,
                            config->scheduler.handler_time}
       .add("permission", &user_state::check_send_ban)
       .add("rates", &user_state::check_rates)
       .add("decrypt", &user_state::decrypt)
-      .add("limits", &user_state::check_limits)
-      .add("submit", &user_state::submit));
+      .add("limits", &user_state::check_limits));
+  if (veto)
+    chain->add("webhook", &user_state::ask_back_end);
+  chain->add("submit", &user_state::submit);
+  on_send = std::move(chain);
   logins = {*stats, event_type::connect};
   sends = {*stats, event_type::on_send};
   on_connect = {*stats, event_type::on_connect, "bookkeeping"};

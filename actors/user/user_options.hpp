@@ -5,6 +5,7 @@
 #include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/timed_event.hpp"
+#include "actors/user/veto.hpp"
 #include "messages/actors.hpp"
 #include "messages/cluster.hpp"
 #include "messages/id_generator.hpp"
@@ -51,6 +52,8 @@ struct user_services {
     = std::make_shared<rate_table>(limits::rated_addresses_max);
   /// Hands a batch of submits or a subscription to its channel.
   std::function<void(const channel_delivery_ptr&)> submit;
+  /// Asks the back end before that. Empty: OnSend has no such handler.
+  veto_fun veto;
   /// Drops a retired user from its directory.
   std::function<void(std::string_view uid, const lease*)> forget;
   /// Keeps an event that cannot be handled.

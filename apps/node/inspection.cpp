@@ -50,7 +50,7 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
   static const option_values by_default;
   std::vector<inspection::option_value> res;
   for (auto& x : configs::option_table())
-    res.push_back({configs::full_name(x), configs::render(x, running),
+    res.push_back({configs::full_name(x), configs::render_in_public(x, running),
                    configs::render(x, by_default)});
   return res;
 }

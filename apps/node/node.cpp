@@ -56,6 +56,10 @@ result<void, start_error> node::impl::build() {
   look_at_open_files();
   if (auto ok = open_store(); !ok)
     return ok;
+  if (peers_)
+    share_presence();
+  if (auto ok = open_back_end(); !ok)
+    return ok;
   build_pools();
   if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
       !ok)
@@ -106,6 +110,16 @@ result<void, start_error> node::impl::open_store() {
   return {};
 }
 
+result<void, start_error> node::impl::open_back_end() {
+  proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
+  auto ok
+    = back_end_.open({config_, stats_, replicas_->slots(), replicas_->applier(),
+                      proposer_, online_, wall_clock_ms});
+  if (ok)
+    back_end_.attach(*watch_);
+  return ok;
+}
+
 actors::channel_services node::impl::channel_services_of() {
   actors::channel_services x;
   x.config = config_;
@@ -124,6 +138,7 @@ actors::channel_services node::impl::channel_services_of() {
     channels_->forget(key, who);
   };
   x.quarantine = replicas_->quarantine();
+  back_end_.attach(x);
   x.build_chains();
   return x;
 }
@@ -147,6 +162,7 @@ actors::user_services node::impl::user_services_of() {
     users_->forget(uid, who);
   };
   x.quarantine = replicas_->quarantine();
+  back_end_.attach(x);
   x.build_chains();
   return x;
 }
@@ -162,8 +178,6 @@ void node::impl::share_presence() {
 }
 
 void node::impl::build_pools() {
-  if (peers_)
-    share_presence();
   ids_ = replicas_->ids();
   actors::pusher_options push{sessions_, stats_, actors::steady_ms,
                               replicas_->quarantine(), traces_};
@@ -182,7 +196,6 @@ void node::impl::build_pools() {
   sweeper_ = system_->spawn<caf::detached + caf::hidden>(
     sweeper,
     sweeper_options{users_, channels_, pushers_, config_, stats_, watch_});
-  proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
   probe_ = std::make_unique<scheduler_probe>(*system_);
 }
 
@@ -261,17 +274,17 @@ void node::impl::wait_until_quiet(
     std::this_thread::sleep_for(5ms);
 }
 
-void node::impl::stop_serving() {
-  auto deadline = std::chrono::steady_clock::now()
-                  + ms(config_->node.shutdown_time) * 8 / 10;
+void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
   spdlog::info("[node-stopping] node finishes what is in flight");
   if (gateway_) {
     gateway_->stop_accepting();
     gateway_->stop_reading();
   }
-  if (member_)
+  if (member_) {
+    back_end_.drain(deadline); // the next leaders go on from its positions
     member_->hand_over();
+  }
   if (http_)
     http_->stop();
   if (users_)
@@ -285,7 +298,9 @@ void node::impl::stop_serving() {
 void node::impl::stop() {
   if (std::exchange(stopped_, true) || !system_)
     return;
-  stop_serving();
+  auto deadline = std::chrono::steady_clock::now()
+                  + ms(config_->node.shutdown_time) * 8 / 10;
+  stop_serving(deadline);
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
@@ -295,6 +310,8 @@ void node::impl::stop() {
   news_->close();
   end_all(users_);
   end_all(channels_);
+  back_end_.drain(deadline); // the log-outs
+  back_end_.close();
   presence_ = nullptr;
   proposer_ = nullptr;
   probe_ = nullptr;

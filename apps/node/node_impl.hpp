@@ -14,6 +14,7 @@
 #include "actors/session/session_table.hpp"
 #include "actors/system_accounts.hpp"
 #include "actors/user/user_directory.hpp"
+#include "apps/node/back_end.hpp"
 #include "apps/node/banner.hpp"
 #include "apps/node/cluster_member.hpp"
 #include "apps/node/local_replicas.hpp"
@@ -63,6 +64,7 @@ public:
 private:
   result<void, start_error> open_store();
   void share_presence();
+  result<void, start_error> open_back_end();
   void build_pools();
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
@@ -82,7 +84,7 @@ private:
   void add_known_gauges();
   void add_pool_gauges();
   void look_at_open_files();
-  void stop_serving();
+  void stop_serving(std::chrono::steady_clock::time_point deadline);
   void wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
 
   shared_options config_;
@@ -126,6 +128,7 @@ private:
   std::shared_ptr<actors::user_directory> users_;
   sweeper_actor sweeper_;
   std::shared_ptr<http_proposer> proposer_;
+  back_end back_end_;
   std::unique_ptr<scheduler_probe> probe_;
   /// Both null on a node alone.
   std::unique_ptr<cluster_member> member_;

@@ -4,7 +4,7 @@ set(targets
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     presence_updates
-    proxy records remote_pushes rows websocket_request websocket_stream)
+    proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
   list(APPEND sources ${target}.cpp)
@@ -12,6 +12,8 @@ endforeach()
 
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
+    actors/http/webhooks/response_reader.cpp actors/http/webhooks/url.cpp
+    actors/http/webhooks/verdicts.cpp
     actors/net/address_list.cpp actors/net/forwarded_client.cpp
     actors/channel/push_codec.cpp actors/gateway/inbox.cpp
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp

@@ -39,6 +39,7 @@ extern const target http_body;
 extern const target http_query;
 extern const target addresses;
 extern const target forwarded;
+extern const target webhook_answers;
 extern const target config;
 extern const target records;
 extern const target log_tail;

@@ -24,7 +24,8 @@ const std::map<std::string, names> may_include{
 };
 
 /// Folders that use others of their room and that none of these may use.
-const names top_folders{"actors/gateway/", "actors/http/api/"};
+const names top_folders{"actors/gateway/", "actors/http/api/",
+                        "actors/http/webhooks/"};
 
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{
@@ -171,6 +172,9 @@ std::string room_fault(const std::string& path, const std::string& wanted) {
     return test_may_include(path, wanted)
              ? ""
              : "this test must not include " + target;
+  if (starts_with(path, "actors/http/webhooks/")
+      && starts_with(wanted, "actors/http/api/") && contains(wanted, "json"))
+    return ""; // their bodies are those of the API
   for (auto& top : top_folders)
     if (target == room && starts_with(wanted, top) && !starts_with(path, top))
       return "only apps may include " + top;

@@ -26,4 +26,9 @@ std::string message_json(const channel_key& channel, const stored_message& x,
 std::string_view shown_channel_id(const channel_key& channel,
                                   std::string_view from_uid);
 
+/// Writes a message without those exceptions: sender and channel as they were
+/// given.
+std::string sent_message_json(const channel_key& as_sent,
+                              const stored_message& x);
+
 } // namespace jindou::actors::http

@@ -161,3 +161,32 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations: {summary: "n1: its clock is over an hour ahead"}
+
+  - name: a back end that lags and misses reports
+    interval: 15s
+    input_series:
+      - series: jindou_webhook_lag_seconds{instance="n1",event="msg.notify"}
+        values: 61x10
+      - series: jindou_webhook_lag_seconds{instance="n1",event="msg.offline"}
+        values: 60x10
+      - series: jindou_webhook_notify_dropped_total{instance="n1"}
+        values: 0x10
+      - series: jindou_webhook_offline_dropped_total{instance="n1"}
+        values: 0+1x10
+      - series: jindou_webhook_status_dropped_total{instance="n1"}
+        values: 7x10
+      - series: jindou_sends_unjudged_total{instance="n1"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouWebhookLagging
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, event: msg.notify}
+            exp_annotations:
+              summary: "msg.notify on n1: the back end is 1m 1s behind, more than 60 s"
+      - alertname: JindouWebhookLosing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the back end missed 4 reports or verdicts in a minute"

@@ -26,6 +26,12 @@ TEST(reload_test, tells_what_is_taken_over_from_what_needs_a_start) {
   EXPECT_TRUE(found[2].live);
 }
 
+TEST(reload_test, shows_neither_password_nor_token_of_a_url) {
+  options fresh;
+  fresh.webhook.http_addr = "https://me:secret@host:8/token?key=secret";
+  EXPECT_EQ(changes({}, fresh).at(0).after, "\"...host:8...\"");
+}
+
 TEST(reload_test, takes_over_live_options_alone) {
   options running;
   running.node.data_dir = "here";

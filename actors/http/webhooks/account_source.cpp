@@ -1,0 +1,44 @@
+#include "actors/http/webhooks/account_source.hpp"
+
+#include "actors/http/api/json_body.hpp"
+#include "actors/log.hpp"
+
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+void account_source::step(bool stopping) {
+  auto now = services_.steady_ms();
+  if (stopping || asking_ || now < next_ms_ || !pause_.over(now))
+    return;
+  auto done = [this](const response& x) {
+    asking_ = false;
+    heard_ = true;
+    if (!take(x))
+      return pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
+    pause_ = {};
+    next_ms_ = services_.steady_ms()
+               + whole_ms(services_.config->datasource.refresh_interval);
+  };
+  services_.post(hook::data_source, R"({"cmd":"getSystemUIDs","data":{}})",
+                 done);
+  asking_ = true;
+}
+
+bool account_source::take(const response& x) {
+  if (!x.taken())
+    return false;
+  http::json_fields body{x.body};
+  auto uids = body.as_names();
+  if (!body.good()) {
+    if (!std::exchange(warned_, true))
+      log().warn("[datasource-wrong] the answer to getSystemUIDs is no JSON "
+                 "array of uids; the system accounts stay as they are");
+    return false;
+  }
+  warned_ = false;
+  accounts_->change(true, uids, {});
+  return true;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,103 @@
+#include "actors/http/webhooks/connection_pool.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// How often all that waits is looked at.
+constexpr std::int64_t expiry_interval_ms = 10;
+
+} // namespace
+
+connection_pool::connection_pool(dial_fun dial, std::size_t connections_max)
+    : dial_(std::move(dial)), connections_max_(connections_max) {
+  // nop
+}
+
+void connection_pool::add(request x) {
+  if (waiting_.size() >= waiting_max || waiting_bytes_ >= waiting_bytes_max)
+    return x.done({.failure = "too many requests wait", .crowded = true});
+  waiting_bytes_ += x.text.size();
+  waiting_.push_back(std::move(x));
+}
+
+std::int64_t connection_pool::step(std::int64_t now_ms) {
+  for (auto& x : slots_)
+    settle(x, now_ms);
+  slots_.remove_if([](auto& x) { return !x.current && x.line->closed(); });
+  expire_waiting(now_ms);
+  for (; !waiting_.empty(); waiting_.pop_front()) {
+    auto* free = slot_for(*waiting_.front().to);
+    if (free == nullptr)
+      break;
+    waiting_bytes_ -= waiting_.front().text.size();
+    free->current = std::move(waiting_.front());
+    begin(*free);
+  }
+  auto wait_ms = waiting_.empty() ? idle_ms_max : expiry_interval_ms;
+  for (auto& x : slots_)
+    wait_ms = std::min(wait_ms, x.answer ? 0 : x.until_ms - now_ms);
+  return wait_ms;
+}
+
+void connection_pool::settle(slot& x, std::int64_t now_ms) {
+  auto answer = std::exchange(x.answer, std::nullopt);
+  if (answer && answer->status == 0 && std::exchange(x.reused, false)) {
+    // The server may have closed it for being idle while the request left.
+    x.line = dial_(*x.current->to);
+    return begin(x);
+  }
+  if (!answer && now_ms >= x.until_ms) {
+    x.line->close();
+    answer = {.failure = "no answer in time"};
+  }
+  if (!answer || !x.current)
+    return;
+  x.reused = true;
+  x.until_ms = now_ms + idle_ms_max;
+  std::exchange(x.current, std::nullopt)->done(*std::move(answer));
+}
+
+void connection_pool::expire_waiting(std::int64_t now_ms) {
+  if (now_ms < next_expiry_ms_)
+    return;
+  next_expiry_ms_ = now_ms + expiry_interval_ms;
+  std::erase_if(waiting_, [&](const request& x) {
+    if (now_ms < x.deadline_ms)
+      return false;
+    waiting_bytes_ -= x.text.size();
+    x.done({.failure = "no connection was free in time"});
+    return true;
+  });
+}
+
+/// Takes the first idle one, so that those of a peak stay idle and go.
+connection_pool::slot* connection_pool::slot_for(const url& to) {
+  auto origin = to.origin();
+  slot* res = nullptr;
+  for (auto& x : slots_) {
+    if (x.current)
+      continue;
+    if (x.origin == origin)
+      return &x;
+    res = &x;
+  }
+  if (slots_.size() >= connections_max_) {
+    if (res == nullptr)
+      return nullptr;
+    res->line->close();
+    slots_.remove_if([res](auto& x) { return &x == res; });
+  }
+  return &slots_.emplace_back(slot{std::move(origin), dial_(to), {}, {}});
+}
+
+void connection_pool::begin(slot& x) {
+  x.until_ms = x.current->deadline_ms;
+  x.line->exchange(x.current->text,
+                   [&x](response answer) { x.answer = std::move(answer); });
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,64 @@
+#include "actors/http/webhooks/event_loop.hpp"
+
+#include "actors/http/server/loop_gate.hpp"
+#include "actors/log.hpp"
+
+#include <boost/asio/executor_work_guard.hpp>
+
+#include <chrono>
+#include <pthread.h>
+#include <thread>
+
+namespace jindou::actors::webhooks {
+
+struct event_loop::parts {
+  void run(const std::function<std::int64_t()>& step) {
+    constexpr int tasks_per_step_max = 64;
+    auto stay = boost::asio::make_work_guard(io);
+    for (std::int64_t wait_ms = 0; !io.stopped();)
+      try {
+        io.run_one_for(std::chrono::milliseconds{wait_ms});
+        for (int i = 0; i < tasks_per_step_max && io.poll_one() != 0; ++i)
+          continue;
+        wait_ms = step();
+      } catch (const std::exception& e) {
+        log().error("[webhook-threw] a step of webhooks failed: {}", e.what());
+        wait_ms = 1'000;
+      }
+  }
+
+  boost::asio::io_context io{1};
+  std::shared_ptr<http::loop_gate> gate = std::make_shared<http::loop_gate>(io);
+  std::thread thread;
+};
+
+event_loop::event_loop() : parts_(std::make_unique<parts>()) {
+  // nop
+}
+
+event_loop::~event_loop() {
+  stop();
+}
+
+void event_loop::start(const char* name, std::function<std::int64_t()> step) {
+  parts_->thread = std::thread{[this, f = std::move(step)] { parts_->run(f); }};
+  pthread_setname_np(parts_->thread.native_handle(), name);
+}
+
+void event_loop::stop() {
+  parts_->gate->close();
+  parts_->io.stop();
+  if (parts_->thread.joinable())
+    parts_->thread.join();
+}
+
+executor event_loop::entrance() const {
+  return
+    [to = parts_->gate](std::function<void()> f) { to->post(std::move(f)); };
+}
+
+boost::asio::io_context& event_loop::context() const {
+  return parts_->io;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,62 @@
+#include "actors/http/webhooks/hook_health.hpp"
+
+#include "actors/log.hpp"
+#include "messages/counter.hpp"
+
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+hook_health::hook_health(const destinations& all, metrics_ptr stats)
+    : stats_(std::move(stats)) {
+  for (std::size_t i = 0; i < hook_count; ++i)
+    if (auto which = static_cast<hook>(i); all.has(which))
+      all_[which].shown = {name_of(which), all.urls[i]->origin()};
+}
+
+void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
+  std::lock_guard guard{mx_};
+  auto& [shown, warnings, warned] = all_.at(which);
+  ++shown.requests;
+  stats_->add(counter::webhook_requests);
+  if (x.taken()) {
+    if (std::exchange(warned, false))
+      log().info("[webhook-recovered] {} takes {} again", shown.origin,
+                 shown.name);
+    return;
+  }
+  ++shown.failed;
+  stats_->add(counter::webhook_requests_failed);
+  shown.last_failure = x.status == 0
+                         ? x.failure
+                         : "status " + std::to_string(x.status) + ", not 200";
+  if (!warnings.admit(now_ms))
+    return;
+  warned = true;
+  log().warn("[webhook-failed] {} does not take {}: {}", shown.origin,
+             shown.name, shown.last_failure);
+}
+
+void hook_health::note(hook which, inspection::webhook_backlog x) {
+  std::lock_guard guard{mx_};
+  if (auto i = all_.find(which); i != all_.end())
+    i->second.shown.backlog = x;
+}
+
+inspection::webhook_backlog hook_health::backlog_of(hook which) const {
+  std::lock_guard guard{mx_};
+  auto i = all_.find(which);
+  return i == all_.end() ? inspection::webhook_backlog{}
+                         : i->second.shown.backlog;
+}
+
+std::vector<inspection::webhook_state> hook_health::states() const {
+  std::lock_guard guard{mx_};
+  std::vector<inspection::webhook_state> res;
+  res.reserve(all_.size());
+  for (auto& [which, x] : all_)
+    res.push_back(x.shown);
+  return res;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,170 @@
+#include "actors/http/webhooks/log_positions.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// A position is an entry itself, so entries without a message are worth one
+/// only when they are many: else an idle node would write for ever.
+constexpr record::log_index unsaved_entries_max = 10'000;
+
+} // namespace
+
+std::string position_name(hook which) {
+  return "webhook " + std::string{name_of(which)};
+}
+
+log_positions::log_positions(const feed_services& services, hook which,
+                             const std::vector<log_cursor>& at_start)
+    : services_(services), name_(position_name(which)), order_(services.node) {
+  for (auto& x : at_start)
+    places_[x.group].begin = x.applied;
+}
+
+void log_positions::step(bool at_once) {
+  auto now = services_.steady_ms();
+  // All at one moment, so that they share a flush.
+  auto in_turn = at_once || now >= next_save_ms_;
+  if (in_turn)
+    next_save_ms_ = now + save_interval_ms;
+  std::vector<log_cursor> unknown;
+  for (auto& [group, x] : places_) {
+    if (!services_.leads(group)) {
+      x.is = place::role::follows;
+    } else if (x.is != place::role::reports) {
+      x.is = place::role::asks;
+      unknown.push_back({.group = group, .wanted = false});
+    } else if ((in_turn || x.stored == 0) && save_pause_.over(now)) {
+      save(group, x);
+    }
+  }
+  if (!unknown.empty() && !loading_ && load_pause_.over(now))
+    load(std::move(unknown));
+}
+
+void log_positions::load(std::vector<log_cursor> groups) {
+  auto x = std::make_shared<log_page_request>();
+  x->page.cursors = std::move(groups);
+  x->value_name = name_;
+  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
+    loading_ = false;
+    if (!page)
+      return load_pause_.fail(services_.steady_ms(), save_interval_ms);
+    for (auto& one : page->cursors)
+      take_over(one);
+  });
+  loading_ = true;
+  services_.read_log(std::move(x));
+}
+
+void log_positions::take_over(const log_cursor& x) {
+  if (x.applied == 0)
+    return load_pause_.fail(services_.steady_ms(), save_interval_ms);
+  auto& to = places_.at(x.group);
+  to.is = place::role::reports;
+  to.applied = x.applied;
+  to.stored = 0;
+  std::from_chars(x.value.data(), x.value.data() + x.value.size(), to.stored);
+  to.stored = std::min(to.stored, x.applied);
+  to.passed = std::max(to.passed, to.stored);
+  // What a node has copied that began with an empty log is history.
+  if (to.passed == 0)
+    to.passed = to.begin > 1 ? to.begin : x.applied;
+  if (to.stored == 0)
+    to.due = to.passed;
+}
+
+void log_positions::save(group_id group, place& x) {
+  if (x.saving || x.stored >= x.due)
+    return;
+  auto done = services_.reply_to<void>(
+    [this, &x, index = x.passed](result<void> outcome) {
+      x.saving = false;
+      if (outcome)
+        x.stored = index;
+      else
+        save_pause_.fail(services_.steady_ms(), save_interval_ms);
+    });
+  x.saving = true;
+  services_.put_value(group, name_, std::to_string(x.passed), std::move(done));
+}
+
+std::vector<log_cursor> log_positions::cursors() {
+  std::vector<log_cursor> res;
+  for (auto& [group, x] : places_)
+    if (x.is == place::role::reports)
+      res.push_back({group, x.passed});
+  // Taken in turn, a busy group would nearly always precede its neighbour.
+  std::shuffle(res.begin(), res.end(), order_);
+  return res;
+}
+
+bool log_positions::leads(group_id group) const {
+  return places_.at(group).is == place::role::reports && services_.leads(group);
+}
+
+void log_positions::saw(const log_page& page) {
+  for (auto& x : page.cursors)
+    places_.at(x.group).applied = x.applied;
+}
+
+void log_positions::pass(group_id group, record::log_index index,
+                         bool had_messages) {
+  auto& x = places_.at(group);
+  x.passed = std::max(x.passed, index);
+  if (had_messages || x.passed > x.stored + unsaved_entries_max)
+    x.due = x.passed;
+}
+
+bool log_positions::saved() const {
+  return std::ranges::none_of(places_, [](auto& one) {
+    auto& x = one.second;
+    return x.is == place::role::reports && x.stored < x.due;
+  });
+}
+
+bool log_positions::started() const {
+  return std::ranges::none_of(places_, [](auto& one) {
+    return one.second.is != place::role::follows && one.second.stored == 0;
+  });
+}
+
+std::uint64_t log_positions::entries_behind() const {
+  std::uint64_t res = 0;
+  for (auto& [group, x] : places_)
+    if (x.is == place::role::reports && x.applied > x.passed)
+      res += x.applied - x.passed;
+  return res;
+}
+
+// -- of a hook that is off ----------------------------------------------------
+
+position_eraser::position_eraser(const feed_services& services, hook which,
+                                 const std::vector<log_cursor>& at_start)
+    : services_(services), name_(position_name(which)) {
+  for (auto& x : at_start)
+    if (!x.value.empty())
+      left_.push_back(x.group);
+}
+
+void position_eraser::step(bool stopping) {
+  if (stopping || !pause_.over(services_.steady_ms()))
+    return;
+  for (auto group : std::exchange(left_, {})) {
+    auto done = services_.reply_to<void>([this, group](result<void> outcome) {
+      --in_flight_;
+      if (outcome)
+        return;
+      left_.push_back(group);
+      pause_.fail(services_.steady_ms(), backoff::of_report_ms);
+    });
+    ++in_flight_;
+    services_.put_value(group, name_, "", std::move(done));
+  }
+}
+
+} // namespace jindou::actors::webhooks

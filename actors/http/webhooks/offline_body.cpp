@@ -1,0 +1,54 @@
+#include "actors/http/webhooks/offline_body.hpp"
+
+#include "actors/http/api/json_text.hpp"
+#include "messages/channel_id.hpp"
+#include "messages/little_endian.hpp"
+
+#include <boost/beast/zlib/deflate_stream.hpp>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// RFC 1952: a head without name or time, the deflated text, its crc and size.
+std::string gzipped(std::string_view text) {
+  namespace zlib = boost::beast::zlib;
+  constexpr std::string_view head{"\x1f\x8b\x08\0\0\0\0\0\0\xff", 10};
+  constexpr std::size_t tail_bytes = 8;
+  auto room = zlib::deflate_upper_bound(text.size());
+  std::string res{head};
+  res.resize(head.size() + room + tail_bytes);
+  zlib::z_params io;
+  io.next_in = text.data();
+  io.avail_in = text.size();
+  io.next_out = res.data() + head.size();
+  io.avail_out = room;
+  boost::beast::error_code end_of_stream;
+  zlib::deflate_stream{}.write(io, zlib::Flush::finish, end_of_stream);
+  auto* tail = static_cast<std::byte*>(io.next_out);
+  store_le(tail, crc32_of(text));
+  store_le(tail + 4, static_cast<std::uint32_t>(text.size()));
+  res.resize(head.size() + io.total_out + tail_bytes);
+  return res;
+}
+
+} // namespace
+
+std::string offline_body(std::string_view message,
+                         const std::vector<std::string_view>& uids,
+                         std::size_t plain_max, node_id source) {
+  auto list = http::json_array(uids, http::json_text);
+  http::json_object more;
+  if (plain_max == 0 || uids.size() <= plain_max)
+    more.json("to_uids", list);
+  else
+    more.json("to_uids", "[]")
+      .text("compress", "gzip")
+      .base64("compress_to_uids", gzipped(list));
+  std::string res{message};
+  res.back() = ','; // of two objects one
+  res.append(more.number("source_id", source).end(), 1);
+  return res;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,262 @@
+#include "actors/http/webhooks/offline_feed.hpp"
+
+#include "actors/http/api/message_json.hpp"
+#include "actors/http/webhooks/offline_body.hpp"
+#include "messages/counter.hpp"
+#include "messages/sent_id.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+constexpr std::size_t offline_page_size = 256;
+constexpr std::int64_t offline_sweep_ms = 1'000;
+
+/// Subscribers are shared with their channel; a list that came with a message
+/// is held by the report alone.
+std::size_t held_bytes_of(const channel_key& channel, const uid_parts& parts) {
+  auto res = parts.size() * sizeof(uid_parts::value_type);
+  if (channel.type == channel_type::temp)
+    for (auto& part : parts)
+      for (auto& uid : *part)
+        res += sizeof(std::string) + uid.size();
+  return res;
+}
+
+} // namespace
+
+offline_feed::offline_feed(const feed_services& services,
+                           const std::vector<log_cursor>& at_start)
+    : services_(services),
+      positions_(services, hook::offline, at_start),
+      lists_(services) {
+  // nop
+}
+
+void offline_feed::step(bool stopping) {
+  auto now = services_.steady_ms();
+  if (now >= next_sweep_ms_) {
+    next_sweep_ms_ = now + offline_sweep_ms;
+    std::erase_if(fresh_, [this](auto& x) { return shed(*x); });
+    std::erase_if(failed_, [this](auto& x) { return shed(*x.second); });
+  }
+  // The other half of the connections is for verdicts and the other hooks.
+  while (in_flight_ < services_.config->webhook.pool_size / 2
+         && pause_.over(now)) {
+    auto x = next(now);
+    if (!x)
+      break;
+    if (!shed(*x))
+      begin(x);
+  }
+  positions_.step(stopping);
+  for (auto& [group, x] : windows_)
+    note_loss(*x);
+  if (!stopping && !reading_ && now >= next_look_ms_
+      && logged_bytes_ < bytes_max)
+    read();
+}
+
+inspection::webhook_backlog offline_feed::backlog() const {
+  auto lag_ms = times_.empty() ? 0 : services_.now_ms() - *times_.begin();
+  return {positions_.entries_behind() + unlogged_,
+          std::max<std::int64_t>(0, lag_ms)};
+}
+
+// -- where reports come from --------------------------------------------------
+
+/// Copies what it needs: a record holds the memory of its whole page.
+offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
+                                                 std::string_view sent_id,
+                                                 const stored_message& x) {
+  auto res = std::make_shared<report>();
+  res->channel = channel;
+  res->from_uid = x.body.from_uid;
+  res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
+  res->sent_ms = static_cast<std::int64_t>(x.time);
+  res->stored = x.seq != 0;
+  res->bytes = sizeof(report) + res->json.size();
+  return res;
+}
+
+void offline_feed::add(const push_content& content,
+                       const uid_parts& receivers) {
+  if (content.channel.type == channel_type::agent)
+    return;
+  for (auto& item : content.items) {
+    if (unlogged_bytes_ >= bytes_max) {
+      services_.stats->add(counter::webhook_offline_dropped);
+      continue;
+    }
+    auto x = report_of(content.channel, content.channel_id, item.stored);
+    x->receivers = receivers;
+    x->bytes += held_bytes_of(content.channel, receivers);
+    keep(x);
+  }
+}
+
+void offline_feed::read() {
+  auto x = std::make_shared<log_page_request>();
+  x->page.cursors = positions_.cursors();
+  if (x->page.cursors.empty())
+    return;
+  for (auto& one : x->page.cursors) {
+    auto& in = windows_[one.group];
+    if (!in || in->lost)
+      in = std::make_shared<window>(window{one.group, one.passed, {}, false});
+    one.passed = in->read;
+  }
+  x->messages_max = offline_page_size;
+  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
+    reading_ = false;
+    if (page)
+      on_page(*page);
+  });
+  reading_ = true;
+  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
+  services_.read_log(std::move(x));
+}
+
+void offline_feed::on_page(const log_page& page) {
+  positions_.saw(page);
+  if (page.more)
+    next_look_ms_ = 0;
+  services_.stats->add(counter::webhook_offline_dropped, page.damaged);
+  for (auto& [group, index, channel, stored] : page.messages) {
+    if (channel.type == channel_type::agent
+        || (stored.body.flags & command::append_flags::no_fan_out) != 0)
+      continue;
+    auto x = report_of(channel, sent_id_of(channel, stored.body), stored);
+    x->in = windows_.at(group);
+    x->index = index;
+    keep(x);
+  }
+  for (auto& x : page.cursors) {
+    auto& in = *windows_.at(x.group);
+    in.read = x.passed;
+    advance(in, x.had_messages);
+  }
+  while (!fresh_.empty() && shed(*fresh_.front()))
+    fresh_.pop_front();
+}
+
+void offline_feed::keep(const report_ptr& x) {
+  fresh_.push_back(x);
+  times_.insert(x->sent_ms);
+  (x->in ? logged_bytes_ : unlogged_bytes_) += x->bytes;
+  if (x->in)
+    x->in->open.insert(x->index);
+  else
+    ++unlogged_;
+}
+
+// -- tries --------------------------------------------------------------------
+
+/// After a failure a fresh one comes first: it shows whether the back end is
+/// down or only chokes on some.
+offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
+  auto due = !failed_.empty() && failed_.begin()->first <= now_ms;
+  if (due && (fresh_.empty() || pause_.failures() == 0))
+    return failed_.extract(failed_.begin()).mapped();
+  if (fresh_.empty())
+    return nullptr;
+  auto res = std::move(fresh_.front());
+  fresh_.pop_front();
+  return res;
+}
+
+void offline_feed::begin(const report_ptr& x) {
+  if (!x->in)
+    return post(x, x->receivers);
+  ++in_flight_;
+  lists_.find(x->channel, [this, x](const result<uid_parts>& found) {
+    --in_flight_;
+    if (!found)
+      on_failure(x, 0);
+    else if (!shed(*x))
+      post(x, *found);
+  });
+}
+
+/// As in v2, a sender who alone is off line makes a report with an empty list.
+void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
+  std::vector<std::string_view> uids;
+  for (auto& part : receivers)
+    for (auto& uid : *part)
+      if (uid != well_known::system_uid && !services_.has_master(uid))
+        uids.emplace_back(uid);
+  if (uids.empty())
+    return finish(*x);
+  std::erase(uids, x->from_uid);
+  auto body = offline_body(
+    x->json, uids, services_.config->channel.subscriber_compress_of_count,
+    services_.node);
+  services_.post(hook::offline, std::move(body), [this, x](const response& r) {
+    --in_flight_;
+    if (!r.taken())
+      return on_failure(x, r.status);
+    pause_ = {};
+    services_.stats->add(counter::webhook_reports);
+    finish(*x);
+  });
+  ++in_flight_;
+}
+
+/// Any client can send what a back end cannot read. Such reports slow no others
+/// and do not fill the window.
+void offline_feed::on_failure(const report_ptr& x, unsigned status) {
+  auto now = services_.steady_ms();
+  auto bad_body = status == 400 || status == 413 || status == 422;
+  if (!bad_body && pause_.over(now)) // those that fail together count once
+    pause_.fail(now, backoff::of_receiver_ms);
+  // What is not stored, such as "is typing", is of no use later.
+  if (!x->stored || (bad_body && logged_bytes_ >= bytes_max)) {
+    services_.stats->add(counter::webhook_offline_dropped);
+    return finish(*x);
+  }
+  x->pause.fail(now, backoff::of_report_ms);
+  failed_.emplace(x->pause.until_ms(), x);
+}
+
+// -- ends ---------------------------------------------------------------------
+
+/// Ends a report that is too old, or another node's by now.
+bool offline_feed::shed(const report& x) {
+  if (x.in && note_loss(*x.in)) {
+    finish(x);
+    return true;
+  }
+  auto age_ms = services_.now_ms() - x.sent_ms;
+  if (age_ms <= whole_ms(services_.config->webhook.retry_time))
+    return false;
+  services_.stats->add(counter::webhook_offline_dropped);
+  finish(x);
+  return true;
+}
+
+void offline_feed::finish(const report& x) {
+  times_.erase(times_.find(x.sent_ms));
+  (x.in ? logged_bytes_ : unlogged_bytes_) -= x.bytes;
+  if (!x.in) {
+    --unlogged_;
+    return;
+  }
+  x.in->open.erase(x.index);
+  advance(*x.in, true);
+}
+
+/// Says whether the lead was lost, now or earlier.
+bool offline_feed::note_loss(window& x) const {
+  x.lost = x.lost || !positions_.leads(x.group);
+  return x.lost;
+}
+
+void offline_feed::advance(const window& x, bool had_messages) {
+  if (!x.lost)
+    positions_.pass(x.group, x.open.empty() ? x.read : *x.open.begin() - 1,
+                    had_messages);
+}
+
+} // namespace jindou::actors::webhooks

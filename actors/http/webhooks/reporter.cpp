@@ -1,0 +1,137 @@
+#include "actors/http/webhooks/reporter.hpp"
+
+#include "actors/http/webhooks/account_source.hpp"
+#include "actors/http/webhooks/notify_feed.hpp"
+#include "actors/http/webhooks/offline_feed.hpp"
+#include "actors/http/webhooks/status_feed.hpp"
+#include "messages/counter.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+/// Bounds what actors hand over while the thread is busy.
+class reporter::inlet {
+public:
+  inlet(const feed_services& of, counter dropped)
+      : run_(of.run), stats_(of.stats), dropped_(dropped) {
+    // nop
+  }
+
+  void pass(std::size_t reports, std::size_t bytes,
+            std::function<void()> task) const {
+    if (*held_ >= bytes_max)
+      return stats_->add(dropped_, reports);
+    *held_ += bytes + task_bytes;
+    run_([held = held_, bytes, f = std::move(task)] {
+      *held -= bytes + task_bytes;
+      f();
+    });
+  }
+
+private:
+  static constexpr std::size_t bytes_max = 32 << 20;
+  static constexpr std::size_t task_bytes = 256;
+
+  executor run_;
+  metrics_ptr stats_;
+  counter dropped_;
+  std::shared_ptr<std::atomic<std::size_t>> held_
+    = std::make_shared<std::atomic<std::size_t>>(0);
+};
+
+template <class Feed, class... Args>
+Feed* reporter::add(hook which, const Args&... args) {
+  auto x = std::make_unique<Feed>(services_, args...);
+  auto* res = x.get();
+  feeds_[which] = std::move(x);
+  return res;
+}
+
+reporter::reporter(feed_services services, const destinations& all,
+                   const start_positions& positions,
+                   std::shared_ptr<hook_health> health)
+    : services_(std::move(services)), health_(std::move(health)) {
+  services_.run = loop_.entrance();
+  services_.post = [post = services_.post, run = services_.run](
+                     hook which, std::string body, response_fun done) {
+    post(which, std::move(body),
+         [run, f = std::move(done)](response x) mutable {
+           run([heard = std::move(f), got = std::move(x)] { heard(got); });
+         });
+  };
+  for (auto& [which, groups] : positions)
+    if (!all.has(which))
+      add<position_eraser>(which, which, groups);
+    else if (which == hook::offline)
+      offline_ = add<offline_feed>(which, groups);
+    else
+      add<notify_feed>(which, which, groups);
+  if (all.has(hook::online_status))
+    status_ = add<status_feed>(hook::online_status);
+  if (all.has(hook::data_source)) {
+    accounts_ = std::make_shared<system_accounts>();
+    add<account_source>(hook::data_source, accounts_);
+  }
+}
+
+reporter::~reporter() {
+  loop_.stop();
+}
+
+void reporter::start(reply_ptr<void> done) {
+  awaited_ = std::move(done);
+  loop_.start("webhook-feeds", [this] { return step(); });
+}
+
+void reporter::drain(reply_ptr<void> done) {
+  services_.run([this, x = std::move(done)] {
+    stopping_ = true;
+    awaited_ = x;
+  });
+}
+
+std::int64_t reporter::step() {
+  for (auto& [which, x] : feeds_) {
+    x->step(stopping_);
+    health_->note(which, x->backlog());
+  }
+  auto ready = [this](auto& x) {
+    return stopping_ ? x.second->drained() : x.second->started();
+  };
+  if (awaited_ && std::ranges::all_of(feeds_, ready))
+    std::exchange(awaited_, nullptr)->answer({});
+  return std::min(
+    poll_interval_ms,
+    whole_ms(services_.config->webhook.msg_notify_event_push_interval));
+}
+
+reporter::online_fun reporter::online_listener() const {
+  if (status_ == nullptr)
+    return nullptr;
+  inlet way{services_, counter::webhook_status_dropped};
+  return [way, to = status_](online_change x) {
+    way.pass(1, x.uid.size(), [to, x, uid = std::string{x.uid}]() mutable {
+      x.uid = uid;
+      to->add(x);
+    });
+  };
+}
+
+reporter::unlogged_fun reporter::unlogged_listener() const {
+  if (offline_ == nullptr)
+    return nullptr;
+  inlet way{services_, counter::webhook_offline_dropped};
+  return [way, to = offline_](const std::shared_ptr<const push_content>& x,
+                              uid_parts receivers) {
+    auto bytes = receivers.size() * sizeof(uid_parts::value_type);
+    for (auto& item : x->items)
+      bytes += sizeof item + item.stored.record.size();
+    way.pass(x->items.size(), bytes,
+             [to, x, all = std::move(receivers)] { to->add(*x, all); });
+  };
+}
+
+} // namespace jindou::actors::webhooks

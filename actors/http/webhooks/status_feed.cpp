@@ -1,0 +1,148 @@
+#include "actors/http/webhooks/status_feed.hpp"
+
+#include "actors/http/api/json_text.hpp"
+#include "messages/counter.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <iterator>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// Requests with new entries that may hang before the next one waits.
+constexpr std::size_t status_requests_max = 8;
+
+} // namespace
+
+void status_feed::add(const online_change& x) {
+  while (bytes_ >= bytes_max && !failed_.empty()) {
+    for (auto& old : failed_.begin()->second)
+      forget(old, counter::webhook_status_dropped);
+    failed_.erase(failed_.begin());
+  }
+  if (bytes_ >= bytes_max)
+    return services_.stats->add(counter::webhook_status_dropped);
+  auto rest
+    = fmt::format("-{}-{:d}-{}-{}-{}", x.device.flag, x.online,
+                  shown_connection_id(x.device.connection), x.of_flag, x.total);
+  fresh_.push_back(
+    {std::string{x.uid}, std::move(rest), services_.steady_ms()});
+  bytes_ += fresh_.back().bytes();
+  ++times_[fresh_.back().since_ms];
+  ++size_;
+}
+
+void status_feed::step(bool stopping) {
+  auto now = services_.steady_ms();
+  expire(now);
+  while (!fresh_.empty() && in_flight_ < status_requests_max
+         && (stopping || now >= next_push_ms_)) {
+    auto entries = take_fresh();
+    if (entries.size() < batch_max)
+      next_push_ms_
+        = now
+          + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
+    if (entries.empty())
+      break;
+    post(std::move(entries), false);
+  }
+  if (!failed_.empty() && !retrying_ && !stopping && pause_.over(now))
+    retry();
+}
+
+status_feed::batch status_feed::take_fresh() {
+  batch res;
+  batch held;
+  for (; !fresh_.empty() && res.size() < batch_max; fresh_.pop_front()) {
+    auto& to = posted_.contains(fresh_.front().uid) ? held : res;
+    take_failed(fresh_.front().uid, to);
+    to.push_back(std::move(fresh_.front()));
+  }
+  std::move(held.rbegin(), held.rend(), std::front_inserter(fresh_));
+  return res;
+}
+
+void status_feed::take_failed(const std::string& uid, batch& to) {
+  if (auto found = failed_.extract(uid))
+    std::ranges::move(found.mapped(), std::back_inserter(to));
+}
+
+void status_feed::retry() {
+  batch entries;
+  while (!failed_.empty() && entries.size() < batch_max) {
+    auto next = failed_.upper_bound(last_retried_);
+    last_retried_ = (next == failed_.end() ? failed_.begin() : next)->first;
+    take_failed(last_retried_, entries);
+  }
+  post(std::move(entries), true);
+}
+
+void status_feed::post(batch entries, bool again) {
+  auto body = http::json_array(
+    entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
+  for (auto& x : entries)
+    posted_.insert(x.uid);
+  auto done
+    = [this, again, all = std::move(entries)](const response& x) mutable {
+        if (again)
+          retrying_ = false;
+        else
+          --in_flight_;
+        on_response(std::move(all), x.taken());
+      };
+  services_.post(hook::online_status, std::move(body), std::move(done));
+  if (again)
+    retrying_ = true;
+  else
+    ++in_flight_;
+}
+
+void status_feed::on_response(batch entries, bool taken) {
+  auto now = services_.steady_ms();
+  if (taken)
+    pause_ = {};
+  else if (pause_.over(now))
+    pause_.fail(now, backoff::of_receiver_ms);
+  for (auto& x : entries) {
+    posted_.erase(x.uid);
+    if (taken) {
+      forget(x, counter::webhook_reports);
+      continue;
+    }
+    auto& of_user = failed_[x.uid];
+    of_user.push_back(std::move(x));
+  }
+}
+
+void status_feed::expire(std::int64_t now_ms) {
+  auto limit = now_ms - whole_ms(services_.config->webhook.retry_time);
+  if (now_ms < next_expiry_ms_ || failed_.empty()
+      || times_.begin()->first >= limit)
+    return;
+  next_expiry_ms_ = now_ms + backoff::of_receiver_ms;
+  for (auto& [uid, entries] : failed_)
+    std::erase_if(entries, [&](const entry& x) {
+      if (x.since_ms < limit)
+        forget(x, counter::webhook_status_dropped);
+      return x.since_ms < limit;
+    });
+  std::erase_if(failed_, [](auto& x) { return x.second.empty(); });
+}
+
+void status_feed::forget(const entry& x, counter as) {
+  services_.stats->add(as);
+  bytes_ -= x.bytes();
+  --size_;
+  if (--times_[x.since_ms] == 0)
+    times_.erase(x.since_ms);
+}
+
+inspection::webhook_backlog status_feed::backlog() const {
+  return {size_,
+          times_.empty() ? 0 : services_.steady_ms() - times_.begin()->first};
+}
+
+} // namespace jindou::actors::webhooks

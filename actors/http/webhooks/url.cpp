@@ -1,0 +1,77 @@
+#include "actors/http/webhooks/url.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+using namespace std::string_view_literals;
+
+template <class Number>
+bool read_whole(std::string_view digits, Number& to, int base) {
+  auto* end = digits.data() + digits.size();
+  auto read = std::from_chars(digits.data(), end, to, base);
+  return read.ec == std::errc{} && read.ptr == end;
+}
+
+/// A percent sign that begins no escape stands for itself.
+std::string credentials_of(std::string_view text) {
+  std::string res;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    std::uint8_t code = 0;
+    auto escape = text[i] == '%' && i + 2 < text.size()
+                  && read_whole(text.substr(i + 1, 2), code, 16);
+    res += escape ? static_cast<char>(code) : text[i];
+    i += escape ? 2 : 0;
+  }
+  return text.find(':') == text.npos ? res + ':' : res;
+}
+
+bool read_authority(std::string_view text, url& to) {
+  to.port = to.tls ? 443 : 80;
+  if (auto at = text.rfind(':'); at != text.npos && !text.ends_with(']')) {
+    if (!read_whole(text.substr(at + 1), to.port, 10))
+      return false;
+    text = text.substr(0, at);
+  }
+  auto ipv6 = text.starts_with('[') && text.ends_with(']');
+  to.host = ipv6 ? text.substr(1, text.size() - 2) : text;
+  return to.port != 0 && !to.host.empty()
+         && to.host.find_first_of(ipv6 ? "[]" : "[]:") == text.npos;
+}
+
+} // namespace
+
+std::string url::authority() const {
+  auto ipv6 = host.find(':') != host.npos;
+  return (ipv6 ? '[' + host + ']' : host) + ':' + std::to_string(port);
+}
+
+std::string url::origin() const {
+  return (tls ? "https://" : "http://") + authority();
+}
+
+result<url, std::string_view> parse_url(std::string_view text) {
+  if (std::ranges::any_of(text, [](char c) { return c <= ' ' || c > '~'; }))
+    return "has a blank or a character that must be escaped"sv;
+  url res;
+  res.tls = text.starts_with("https://");
+  if (!res.tls && !text.starts_with("http://"))
+    return "must begin with http:// or https://"sv;
+  text = text.substr(0, text.find('#')).substr(text.find("//") + 2);
+  auto authority = text.substr(0, text.find_first_of("/?"));
+  res.target = text.substr(authority.size());
+  if (!res.target.starts_with('/'))
+    res.target.insert(0, 1, '/');
+  if (auto at = authority.rfind('@'); at != text.npos) {
+    res.credentials = credentials_of(authority.substr(0, at));
+    authority.remove_prefix(at + 1);
+  }
+  if (!read_authority(authority, res))
+    return "must name a host, and a port from 1 to 65535 if any"sv;
+  return res;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,75 @@
+// @ts-check
+// The receiver and the summary of bench-webhooks.sh.
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+
+const kinds = ['without', 'good', 'dead'];
+const [verb, folder, rounds] = process.argv.slice(2);
+
+/** Takes what comes for /good, drops all other connections; prints its port. */
+function receive() {
+  const server = createServer((req, res) => {
+    if (req.url?.startsWith('/good'))
+      req.resume().on('end', () => res.end());
+    else
+      req.socket.resetAndDestroy();
+  }).listen(0, '127.0.0.1', () => {
+    const at = /** @type {import('node:net').AddressInfo} */ (server.address());
+    console.log(String(at.port));
+  });
+}
+
+/** @typedef {(file: string) => number} Reader reads one value of a run */
+
+/** @type {(ending: string) => Reader} */
+const figure = (ending) => (file) => {
+  /** @type {{figures: {name: string, runs: number[]}[]}} */
+  const report = JSON.parse(readFileSync(`${file}.json`, 'utf8'));
+  return report.figures.find((x) => x.name.endsWith(ending))?.runs[0] ?? NaN;
+};
+
+/** @type {(name: string, unit?: number) => Reader} */
+const metric = (name, unit = 1) => (file) =>
+  Number(new RegExp(`^${name} (.*)`, 'm')
+    .exec(readFileSync(`${file}.metrics`, 'utf8'))?.[1]) / unit;
+
+/**
+ * Prints median and spread (largest less smallest) for each receiver.
+ * @param {string} load
+ * @param {string} title
+ * @param {Reader} read
+ * @param {boolean} judged whether all should be as without a receiver
+ */
+function row(load, title, read, judged) {
+  const cells = kinds.map((kind) => {
+    const runs = Array.from({ length: Number(rounds) },
+      (_, i) => read(`${folder}/${kind}.${load}.${i + 1}`))
+      .sort((a, b) => a - b);
+    return { kind, median: runs[runs.length >> 1],
+      spread: runs[runs.length - 1] - runs[0] };
+  });
+  const [base] = cells;
+  const apart = cells.filter((x) =>
+    !(Math.abs(x.median - base.median) <= Math.max(x.spread, base.spread)));
+  const digits = title.endsWith('ms') ? 2 : 0;
+  const verdict = apart.length === 0 ? 'within the spread'
+    : `APART: ${apart.map((x) => x.kind).join(', ')}`;
+  console.log(`${load}, ${title}`.padEnd(28), ...cells.map((x) =>
+    `${x.median.toFixed(digits)} (${x.spread.toFixed(digits)})`.padStart(18)),
+  judged ? verdict : '');
+}
+
+function compare() {
+  console.log('median (spread)'.padEnd(28), ...kinds.map((x) => x.padStart(18)));
+  for (const load of ['paced', 'flood']) {
+    row(load, 'messages/s', figure('.delivered'), true);
+    row(load, 'ack P50, ms', figure('.ack.p50'), true);
+    row(load, 'reports taken', metric('jindou_webhook_reports_total'), false);
+    row(load, 'memory, MB', metric('process_resident_memory_bytes', 1e6), false);
+  }
+}
+
+if (verb === 'receive')
+  receive();
+else
+  compare();

@@ -1,0 +1,73 @@
+// Webhooks of three nodes: one reports for each group, and another after it.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { BackEnd, inOrder, logIn, say, textOf } from './support/back_end.mjs';
+import { Cluster } from './support/cluster.mjs';
+import { eventually } from './support/node_process.mjs';
+
+const channels = Array.from({ length: 9 }, (_, i) => `team${i}`);
+const subscribers = ['away', 'master1', 'master2', 'master3', 'slave'];
+
+test('three nodes report', async (t) => {
+  const back = await BackEnd.start(t);
+  const cluster = await Cluster.start('--cluster.groups=6', ...back.options);
+  t.after(() => cluster.discard());
+  for (const id of channels)
+    await cluster.node(1).must('/channel',
+      { channel_id: id, channel_type: 2, subscribers });
+  for (const node of cluster.nodes)
+    await logIn(t, node, `master${node.id}`, 1);
+  await logIn(t, cluster.node(2), 'slave');
+
+  /** Sends to each channel, at the nodes in turn; returns the texts. */
+  const round = (name, header) => Promise.all(channels.map(async (id, i) => {
+    const nodes = cluster.nodes.filter((x) => x.running);
+    await say(nodes[i % nodes.length], `${name} ${id}`, id, 2, header);
+    return `${name} ${id}`;
+  }));
+  const listsOf = async (texts) => [...new Set(
+    (await back.hears('msg.offline', ...texts)).map((x) => `${x.to_uids.sort()}`))];
+
+  await t.test('exactly those without a master device on any node', async () => {
+    const texts = await round('first');
+    assert.deepEqual(await listsOf(texts), ['away,slave']);
+    // A lead that moves may repeat some; each node for itself would triple all.
+    assert.ok((await back.hears('msg.notify', ...texts)).length < 2 * texts.length);
+  });
+
+  await t.test('what is not stored once, where it was taken', async () => {
+    const texts = await round('typing', { no_persist: 1 });
+    assert.deepEqual(await listsOf(texts), ['away,slave']);
+    await listsOf(await round('behind'));
+    assert.deepEqual((await back.hears('msg.offline', ...texts))
+      .map((x) => `${textOf(x)} ${x.source_id}`).sort(),
+    texts.map((x, i) => `${x} ${1 + i % 3}`));
+  });
+
+  await t.test('each login once, with the devices of all nodes', async () => {
+    await logIn(t, cluster.node(3), 'master1');
+    const entries = () => back.taken('user.onlinestatus');
+    await eventually(() => entries().some((x) => /^master1-1-1-\d+-1-2$/.test(x)),
+      'the second device');
+    assert.equal(entries().length, 5);
+  });
+
+  await t.test('all that a node has not told before it died', async () => {
+    back.answer = () => 503;
+    const untold = await round('untold');
+    const dead = (await eventually(() => back.of('msg.offline')
+      .find((x) => untold.includes(textOf(x.body))), 'a try')).body.source_id;
+    await cluster.kill(dead);
+    for (const node of cluster.nodes.filter((x) => x.running))
+      await eventually(async () =>
+        (await node.post('/user/onlinestatus', [`master${dead}`]))
+          .body.every?.((x) => x.device_flag !== 0), 'the loss to be noticed');
+    const later = await round('later');
+    back.answer = () => 200;
+    assert.deepEqual(await listsOf([...untold, ...later]),
+      [`away,master${dead},slave`]);
+    await back.hears('msg.notify', ...untold, ...later);
+    assert.ok(inOrder(back.taken('msg.notify')));
+  });
+});

@@ -1,0 +1,24 @@
+#include "actors/inspection/watch.hpp"
+#include "messages/counter.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors::inspection {
+
+TEST(webhook_view_test, alerts_of_a_receiver_that_lags_and_of_what_it_misses) {
+  auto stats = std::make_shared<metrics>();
+  std::vector<webhook_state> hooks{{"msg.notify", "http://h:80", {9, 60'000}}};
+  watch x{stats};
+  x.look_at([&] { return hooks; });
+  x.look(1, 0, {});
+  EXPECT_TRUE(x.last()->alerts.empty());
+  hooks[0].backlog.lag_ms = 61'000;
+  stats->add(counter::webhook_offline_dropped, 2);
+  x.look(1 + trend::interval_ns, 1, {});
+  auto alerts = x.last()->alerts;
+  ASSERT_EQ(alerts.size(), 2U);
+  EXPECT_EQ(alerts[0].text, "http://h:80 is 61 s behind, more than 60 s");
+  EXPECT_EQ(alerts[1].what, "offline_dropped");
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,166 @@
+#include "actors/http/webhooks/notify_feed.hpp"
+#include "tests/unit/actors/webhooks/feed_world.hpp"
+
+namespace jindou::actors::webhooks {
+
+class notify_feed_test : public feed_world {
+protected:
+  void start(hook which = hook::notify) {
+    restart(std::make_unique<notify_feed>(services, which, logs_now(which)));
+  }
+
+  texts store_many(group_id group, std::size_t n) {
+    texts res(n);
+    for (std::size_t i = 0; i < n; ++i)
+      store(group, res[i] = std::to_string(i));
+    return res;
+  }
+};
+
+TEST_F(notify_feed_test, begins_at_the_end_of_the_log_and_saves_that_at_once) {
+  store(1, "old");
+  start();
+  EXPECT_TRUE(tested->started());
+  store(1, "new");
+  start();
+  EXPECT_EQ(told(), texts{"new"});
+}
+
+TEST_F(notify_feed_test, gathers_for_its_interval_unless_a_batch_is_full) {
+  start();
+  store(1, "first");
+  pass(400);
+  EXPECT_EQ(requests, 0U);
+  pass(100);
+  EXPECT_EQ(told(), texts{"first"});
+  taken.clear();
+  auto all = store_many(1, 230);
+  pass(100);
+  ASSERT_EQ(taken.size(), 3U);
+  EXPECT_EQ(taken[2].size(), 30U);
+  EXPECT_EQ(told(), all);
+}
+
+TEST_F(notify_feed_test, tells_everything_in_order_after_an_hour_down) {
+  start();
+  status = 0;
+  auto all = store_many(1, 150);
+  now += 3'540'000;
+  pass(60'000);
+  EXPECT_LE(requests, 60U);
+  EXPECT_EQ(tested->backlog().lag_ms, 3'600'000);
+  EXPECT_EQ(tested->backlog().waiting, 150U);
+  status = 200;
+  pass(8'000);
+  EXPECT_EQ(told(), all);
+  EXPECT_EQ(tested->backlog().lag_ms, 0);
+  EXPECT_EQ(tested->backlog().waiting, 0U);
+}
+
+TEST_F(notify_feed_test, writes_one_position_for_messages_and_none_when_idle) {
+  start();
+  store_many(1, 5);
+  auto busy = logs[1].entries.size();
+  auto quiet = logs[2].entries.size();
+  pass(20'000);
+  start();
+  pass(20'000);
+  EXPECT_EQ(logs[1].entries.size(), busy + 1);
+  EXPECT_EQ(logs[2].entries.size(), quiet);
+  EXPECT_EQ(told().size(), 5U);
+}
+
+TEST_F(notify_feed_test, goes_on_where_the_last_leader_has_got_to) {
+  start();
+  logs[1].led = false;
+  auto index = store(1, "theirs").index;
+  store(1, "mine");
+  pass(2'000);
+  EXPECT_EQ(requests, 0U);
+  logs[1].values[position_name(hook::notify)] = std::to_string(index);
+  logs[1].led = true;
+  pass(500);
+  EXPECT_EQ(told(), texts{"mine"});
+}
+
+TEST_F(notify_feed_test, tells_no_history_that_a_new_member_has_copied) {
+  logs[1].entries.resize(1);
+  logs[1].led = false;
+  start();
+  store(1, "copied");
+  logs[1].led = true;
+  pass(100);
+  store(1, "new");
+  pass(500);
+  EXPECT_EQ(told(), texts{"new"});
+}
+
+TEST_F(notify_feed_test, takes_over_how_often_one_message_may_be_refused) {
+  start();
+  for (auto number : {"before", "bad", "behind"})
+    store(1, number);
+  pass(60'000);
+  store(2, "elsewhere");
+  pass(1'500);
+  EXPECT_EQ(told(), (texts{"before", "elsewhere"}));
+  test::edit(services.config)->webhook.refusals_max = 3;
+  status_of_bad = 0;
+  pass(10'000);
+  EXPECT_EQ(told().size(), 2U) << "no answer is no refusal";
+  status_of_bad = 400;
+  pass(10'000);
+  EXPECT_EQ(told(), (texts{"before", "elsewhere", "behind"}));
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
+}
+
+TEST_F(notify_feed_test, goes_on_while_the_disk_is_full_and_saves_later) {
+  start();
+  store_full = true;
+  store(1, "a");
+  pass(5'000);
+  EXPECT_FALSE(tested->drained());
+  store_full = false;
+  pass(2'000);
+  start();
+  EXPECT_EQ(told(), texts{"a"});
+}
+
+TEST_F(notify_feed_test, saves_the_last_answer_when_it_stops) {
+  start();
+  status = hang;
+  store(1, "a");
+  pass(500);
+  stopping = true;
+  EXPECT_FALSE(tested->drained());
+  hanging.at(0)({200});
+  pass(0);
+  EXPECT_TRUE(tested->drained());
+  start();
+  EXPECT_EQ(requests, 1U);
+}
+
+TEST_F(notify_feed_test, leaves_agents_to_their_own_address) {
+  test::edit(services.config)->webhook.agent_http_addr = "http://agents";
+  start(hook::agent);
+  start();
+  store(1, "agent", {channel_type::agent, "ann@bot"});
+  store(1, "person");
+  pass(500);
+  start(hook::agent);
+  EXPECT_EQ(told(), (texts{"person", "agent"}));
+}
+
+TEST_F(notify_feed_test, tells_nothing_of_the_time_when_it_was_off) {
+  start();
+  store_full = true;
+  restart(std::make_unique<position_eraser>(services, hook::notify,
+                                            logs_now(hook::notify)));
+  EXPECT_FALSE(tested->started());
+  store_full = false;
+  pass(1'000);
+  store(1, "meanwhile");
+  start();
+  EXPECT_EQ(requests, 0U);
+}
+
+} // namespace jindou::actors::webhooks

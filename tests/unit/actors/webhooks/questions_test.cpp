@@ -1,0 +1,69 @@
+#include "actors/http/webhooks/account_source.hpp"
+#include "actors/http/webhooks/veto_hook.hpp"
+#include "tests/unit/actors/webhooks/feed_world.hpp"
+
+namespace jindou::actors::webhooks {
+
+using account_source_test = feed_world;
+
+TEST_F(account_source_test, keeps_the_last_good_answer_in_force) {
+  auto accounts = std::make_shared<system_accounts>();
+  status = 0;
+  restart(std::make_unique<account_source>(services, accounts));
+  EXPECT_TRUE(tested->started()) << "a start does not wait for a dead one";
+  status = 200;
+  answer_body = R"(["b","a"])";
+  pass(30'000);
+  EXPECT_EQ(requests, 2U);
+  for (auto wrong : {"", "<html>", R"({"status":200})", "[1]"}) {
+    answer_body = wrong;
+    pass(60'000);
+    EXPECT_TRUE(accounts->contains("a")) << wrong;
+  }
+  answer_body = R"(["c","b"])";
+  pass(1'000);
+  EXPECT_FALSE(accounts->contains("a"));
+  EXPECT_TRUE(accounts->contains("b") && accounts->contains("c"));
+}
+
+class veto_hook_test : public feed_world {
+protected:
+  /// Asks about two messages.
+  std::vector<errc> verdicts_after(response x) {
+    said_ = std::move(x);
+    std::vector<errc> res;
+    submit_item item;
+    veto_({{{1, "b"}, "a", &item}, {{2, "g"}, "a", &item}},
+          make_reply<std::vector<errc>>([&](const auto& got) { res = *got; }));
+    return res;
+  }
+
+private:
+  response said_;
+  veto_fun veto_
+    = make_veto(services.config, services.stats,
+                [this](hook, const auto&, const auto& done) { done(said_); });
+};
+
+TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
+  EXPECT_EQ(verdicts_after({200, " [false, true]\n"}),
+            (std::vector{errc::vetoed, errc::none}));
+  EXPECT_EQ(count(counter::sends_vetoed), 1U);
+  EXPECT_EQ(count(counter::sends_unjudged), 0U);
+}
+
+TEST_F(veto_hook_test, takes_over_what_holds_without_a_verdict) {
+  for (auto open : {false, true}) {
+    test::edit(services.config)->webhook.veto_fail_open = open;
+    std::vector both(2, open ? errc::none : errc::unavailable);
+    EXPECT_EQ(verdicts_after({}), both);
+    EXPECT_EQ(verdicts_after({500, "[false,true]"}), both);
+    for (auto wrong : {"", "true", "[false]", "[true,false,true]", "[0,1]",
+                       "[[true,false]]", "[true,false", R"({"status":200})"})
+      EXPECT_EQ(verdicts_after({200, wrong}), both) << wrong;
+    EXPECT_EQ(verdicts_after({.crowded = true}).at(0), errc::busy);
+    EXPECT_EQ(verdicts_after({413}).at(0), errc::too_large);
+  }
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,79 @@
+#include "actors/http/webhooks/status_feed.hpp"
+#include "tests/unit/actors/webhooks/feed_world.hpp"
+
+namespace jindou::actors::webhooks {
+
+class status_feed_test : public feed_world {
+protected:
+  status_feed_test() {
+    restart(std::make_unique<status_feed>(services));
+  }
+
+  void change(std::string_view uid, bool online) {
+    std::size_t n = online ? 1 : 0;
+    static_cast<status_feed&>(*tested).add({uid, {7, 2}, online, n, n + 1});
+  }
+};
+
+TEST_F(status_feed_test, lets_later_logins_pass_a_batch_that_hangs_or_fails) {
+  status_of_bad = hang;
+  change("bad", true);
+  pass(0);
+  change("a-x", true);
+  pass(500);
+  status_of_bad = 500;
+  hanging.at(0)({});
+  pass(3'000);
+  change("b", false);
+  pass(0);
+  EXPECT_EQ(told(), (texts{"a-x-2-1-7-1-2", "b-2-0-7-0-1"}));
+  status_of_bad = 200;
+  pass(1'000);
+  EXPECT_EQ(told().back(), "bad-2-1-7-1-2");
+  EXPECT_EQ(tested->backlog().waiting, 0U);
+}
+
+TEST_F(status_feed_test, never_tells_a_login_behind_its_logout) {
+  status = hang;
+  change("a", true);
+  pass(0);
+  status = 200;
+  change("a", false);
+  pass(900);
+  now += 100; // what is new is due before the retry
+  hanging.at(0)({});
+  pass(1'000);
+  EXPECT_EQ(told(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));
+}
+
+TEST_F(status_feed_test, gives_up_after_five_minutes) {
+  change("bad", true);
+  pass(300'000);
+  EXPECT_EQ(tested->backlog().lag_ms, 300'000);
+  pass(2'000);
+  EXPECT_EQ(count(counter::webhook_status_dropped), 1U);
+  EXPECT_EQ(tested->backlog().lag_ms, 0);
+}
+
+TEST_F(status_feed_test, makes_room_for_what_is_new_and_has_a_bound) {
+  change("bad", true);
+  pass(0);
+  for (int i = 0; i < 5; ++i)
+    change(std::string(status_feed::bytes_max / 4, 'u'), true);
+  EXPECT_EQ(tested->backlog().waiting, 4U);
+  EXPECT_EQ(count(counter::webhook_status_dropped), 2U);
+}
+
+TEST_F(status_feed_test, posts_all_at_once_when_it_stops) {
+  change("a", true);
+  pass(0);
+  for (std::size_t i = 0; i <= status_feed::batch_max; ++i)
+    change(std::to_string(i), false);
+  EXPECT_FALSE(tested->drained());
+  stopping = true;
+  pass(0);
+  EXPECT_EQ(taken.size(), 3U);
+  EXPECT_TRUE(tested->drained());
+}
+
+} // namespace jindou::actors::webhooks
