@@ -54,6 +54,12 @@ groups:
           summary: >-
             {{ $labels.pool }} on {{ $labels.instance }}: a queue has
             {{ $value | humanize }} places taken, more than 80 %
+      - alert: JindouRetentionHeld
+        expr: jindou_retention_held_groups > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: removal waits for a member or a webhook"
       - alert: JindouMessagesDamaged
         expr: jindou_messages_damaged > 0
         labels: {severity: critical}

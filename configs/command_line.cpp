@@ -60,6 +60,11 @@ public:
       return needs_value(pending_);
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
       return wrong_usage("--alone goes with --restore-from");
+    if (asked.maintenance.shrink
+        && (!asked.maintenance.backup_to.empty()
+            || !asked.maintenance.restore_from.empty()))
+      return wrong_usage(
+        "--shrink goes without --backup-to and --restore-from");
     if (asked.maintenance.backup_to.empty()
         || asked.maintenance.restore_from.empty())
       return std::nullopt;
@@ -99,6 +104,8 @@ private:
       asked.check = true;
     else if (name == "dump-config")
       asked.dump = true;
+    else if (name == "shrink")
+      asked.maintenance.shrink = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
     else if (directory_of(name) != nullptr)
@@ -179,7 +186,7 @@ std::variant<options, ending> carry_out(const request& asked,
     return misfit(good.error(), asked, report);
   if (asked.dump)
     return ending{exit_ok, dump(values)};
-  auto runs = asked.maintenance.backup_to.empty()
+  auto runs = !asked.maintenance.shrink && asked.maintenance.backup_to.empty()
               && asked.maintenance.restore_from.empty();
   if (further && runs)
     if (auto good = further(values, asked.check); !good)

@@ -36,6 +36,8 @@ A node of the instant-messaging server jindou.
                        must be empty or not there, and exit
   --restore-from DIR   make node.data-dir from such a copy, and exit
   --alone              with it: the copy of a member becomes a node alone
+  --shrink             give the free pages of a stopped node's store back to
+                       the file system, and exit
 
 examples:
   jindou-node --config-file=configs/single.conf

@@ -18,6 +18,7 @@ struct maintenance_options {
   std::string restore_from;
   /// What is restored becomes a new cluster of one.
   bool alone = false;
+  bool shrink = false;
 };
 
 /// Everything the program can be told.

@@ -124,6 +124,8 @@ struct read_rows {
   /// What they are for. Goes back to the APPLIER for as many messages more as
   /// are damaged.
   history_request_ptr request;
+  /// `damage_list::removals` when the positions were looked up.
+  std::uint64_t removals = 0;
 };
 using read_rows_ptr = std::shared_ptr<read_rows>;
 

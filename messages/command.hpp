@@ -5,6 +5,7 @@
 #include "messages/ids.hpp"
 #include "messages/record.hpp"
 #include "messages/result.hpp"
+#include "messages/retention_commands.hpp"
 
 #include <cstdint>
 #include <string>
@@ -34,6 +35,10 @@ enum class op : std::uint8_t {
   conversation_read = 13,
   conversations_drop = 14,
   event_put = 15,
+  messages_hide = 16,
+  messages_remove = 17,
+  message_expire = 18,
+  log_trim = 19,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -262,7 +267,8 @@ struct any : std::variant<append_message, channel_put, channel_disband,
                           members_add, members_remove, members_clear, user_put,
                           device_put, conversation_put, conversation_drop,
                           control_put, conversations_open, conversation_read,
-                          conversations_drop, event_put> {
+                          conversations_drop, event_put, messages_hide,
+                          messages_remove, message_expire, log_trim> {
   using variant::variant;
 };
 

@@ -69,6 +69,7 @@ enum class counter : std::uint8_t {
   fold_steps,
   history_reads,
   messages_repaired,
+  messages_removed,
   webhook_requests,
   webhook_requests_failed,
   webhook_reports,

@@ -47,9 +47,11 @@ struct history {
   /// The last message that `own_of` sent to the channel, however long ago; 0 =
   /// none above `own_above`.
   message_seq own_seq = 0;
-  /// Seqs that were looked at and whose messages are damaged, ascending. The
-  /// page goes on behind them.
+  /// Seqs that were looked at and whose messages are damaged or have expired,
+  /// ascending. The page goes on behind them.
   std::vector<message_seq> missing = {};
+  /// Retention has taken the messages up to here.
+  message_seq hidden_to = 0;
 };
 
 } // namespace jindou

@@ -3,6 +3,7 @@
 #include "messages/ids.hpp"
 #include "messages/message_event.hpp"
 #include "messages/reply.hpp"
+#include "messages/retention.hpp"
 
 #include <string>
 #include <variant>
@@ -59,9 +60,16 @@ struct fetch_note {
   reply_ptr<std::string> answer;
 };
 
+/// Asks for the retention of a channel; without an id, of its type.
+struct fetch_retention {
+  channel_key channel;
+  reply_ptr<retention_view> answer;
+};
+
 /// One of them. A struct can be declared ahead.
 struct look_up {
-  std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_note>
+  std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_note,
+               fetch_retention>
     what;
 };
 

@@ -96,6 +96,8 @@ constexpr std::array<counter_info, counters> infos{{
   {"jindou_history_reads_total", "History reads answered."},
   {"jindou_messages_repaired_total",
    "Damaged messages fetched anew from another member."},
+  {"jindou_messages_removed_total",
+   "Messages that retention has removed, counted by the leader."},
   {"jindou_webhook_requests_total",
    "Requests to the back end that have ended."},
   {"jindou_webhook_requests_failed_total",

@@ -24,8 +24,8 @@ constexpr std::array all_migrations{
             "INSERT INTO store_meta(name, value) "
             "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
   // Numbers of proposals, the duplicate window and resets of lists as state.
-  // Events of messages; messages of another server.
-  migration{4, 15},
+  // Events of messages; messages of another server; retention.
+  migration{4, 19},
 };
 
 static_assert(std::ssize(all_migrations) == version);

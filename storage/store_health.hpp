@@ -19,6 +19,8 @@ public:
   std::atomic<std::uint64_t> free_bytes{0};
   /// What keeps new messages out, in words; null: nothing does.
   std::atomic<std::shared_ptr<const std::string>> lacks{};
+  /// Groups in which removing messages waits for a member or a webhook.
+  std::atomic<std::size_t> retention_held{0};
 
   bool damaged(group_id group) const {
     return group < groups_.size() && groups_[group];

@@ -141,6 +141,8 @@ struct state_change {
   std::vector<row_put> puts;
   /// Chosen by the applier, to know its own work again.
   std::uint64_t number = 0;
+  /// What it drops is overwritten: messages that must leave the disk.
+  bool erases = false;
 };
 
 /// An event that failed twice, for the table of this node.
@@ -245,7 +247,7 @@ struct replica_row {
 
 /// Values of `cut_row::apply_schema`: whether the log, applied from its first
 /// entry, gives the state. Not where options and rules of the time have decided
-/// what is a duplicate: then another node must begin with a copy.
+/// what is a duplicate, nor behind retention: another node begins with a copy.
 constexpr std::uint32_t state_by_copy = 1;
 constexpr std::uint32_t state_by_log = 2;
 
@@ -265,6 +267,7 @@ struct cut_row {
   /// Ordinals of the oldest and of the next duplicate record.
   std::uint64_t dd_first = 0;
   std::uint64_t dd_next = 0;
+  /// Entries up to here may have lost their rows.
   raft::log_index keep_from = 0;
   raft::log_index hook_cursor = 0;
   /// Open block of channel 0; empty = no entry yet.
@@ -272,6 +275,8 @@ struct cut_row {
   proposal_marks marks;
   duplicate_window window = duplicate_window::none();
   message_id last_id = 0;
+  /// The last entry that has hidden messages.
+  raft::log_index hidden_at = 0;
 
   static constexpr auto in = table::cut;
 
@@ -297,6 +302,7 @@ struct cut_row {
       x.window.records_max);
     f({"dd_age", 0, UINT32_MAX, 5}, x.window.age_s_max);
     f({.name = "last_id", .since = 5}, x.last_id);
+    f({"hidden_at", 0, index_max, 5}, x.hidden_at);
   }
 
   friend bool operator==(const cut_row&, const cut_row&) = default;

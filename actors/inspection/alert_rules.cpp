@@ -72,6 +72,11 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
     res.push_back({"JindouMessagesDamaged", "store",
                    fmt::format("damaged messages: {}, the first is {}",
                                lost.count, lost.first)});
+  if (lost.held_groups > 0)
+    res.push_back(
+      {"JindouRetentionHeld", "store",
+       fmt::format("removal waits for a member or a webhook in {} groups",
+                   lost.held_groups)});
   find_slow(res, minute);
   find_queues(res, minute, loads);
   find_faults(res, minute);

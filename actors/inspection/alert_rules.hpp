@@ -47,11 +47,13 @@ constexpr counter full_queue_of(pool x) {
                             : counter::pusher_queue_full;
 }
 
-/// Messages of the store that are damaged.
+/// Messages of the store that are damaged, or should be gone.
 struct lost_messages {
   std::size_t count = 0;
   /// Names one of them.
   std::string first;
+  /// Groups in which retention waits.
+  std::size_t held_groups = 0;
 };
 
 /// What the rules say of the last minute. Pure.

@@ -91,6 +91,9 @@ void node::impl::add_gauges() {
       [=, this] { return as_double(replicas_->health().free_bytes.load()); });
   add("jindou_store_full", "1: the store takes no new messages.", "",
       [=, this] { return replicas_->health().no_space ? 1.0 : 0.0; });
+  add(
+    "jindou_retention_held_groups", "Groups that may not remove yet.", "",
+    [=, this] { return as_double(replicas_->health().retention_held.load()); });
   add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
       [=, this] { return as_double(replicas_->damaged_groups().size()); });
   add("jindou_messages_damaged", "Messages that cannot be read any more.", "",

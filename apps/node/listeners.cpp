@@ -74,6 +74,13 @@ std::uint64_t hash_of(const channel_key& key) {
   return hash_of_channel(key.type, key.id);
 }
 
+std::vector<std::uint64_t> group_keys_of(const slot_map& slots) {
+  std::vector<std::uint64_t> res(slots.groups.size() - 1);
+  for (std::uint64_t hash = 0; hash < limits::slots; ++hash)
+    res[slots.group_of_hash(hash) - 1] = hash;
+  return res;
+}
+
 propose_ptr routed(const slot_map& slots, actors::http::keyed_records x) {
   auto res = std::make_shared<propose>();
   res->group = slots.group_of_hash(x.key_hash);
@@ -162,6 +169,7 @@ actors::http::http_options node::impl::http_options_of() {
   std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
+  x.group_keys = group_keys_of(*replicas_->slots());
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.

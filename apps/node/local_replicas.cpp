@@ -3,6 +3,8 @@
 #include "actors/barrier_port.hpp"
 #include "apps/node/member_wiring.hpp"
 #include "apps/node/proposer.hpp"
+#include "apps/node/repairer.hpp"
+#include "apps/node/retention_runner.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
 #include "apps/node/sudden_end.hpp"
@@ -211,13 +213,37 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
                           std::make_shared<storage::reader>(*std::move(reader)),
                           stats, store_failed, damage_}));
   }
-  introduce(system, config, std::move(stats));
+  introduce(system, config, stats);
+  if (auto done = start_upkeep(system, config, std::move(stats)); !done)
+    return store_fault(store_options.dir, done.error());
   auto found = std::exchange(report_, nullptr);
   for (auto& x : found->replicas)
     known_groups_.push_back({x.row.group, x.healthy()});
   founds_ = found->created && !found->replicas.front().members().all.empty();
   first_hello_ = hello_of(*found);
   return peers_ ? result<void, start_error>{} : settle(system, config);
+}
+
+storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
+                                                   const shared_options& config,
+                                                   metrics_ptr stats) {
+  auto retention = start_retention(system, {config, slots_, stats,
+                                            peers_ ? host_port_ : nullptr,
+                                            health_, store_failed});
+  if (!retention)
+    return retention.error();
+  retention_ = *std::move(retention);
+  if (!peers_)
+    return {};
+  backups_->wait_behind(slots_->barrier, slots_->groups.size());
+  auto repairer = start_repairer(
+    system, {config->node.data_dir + "/store.db", damage_, std::move(stats),
+             peers_->sender(), writer_, store_failed});
+  if (!repairer)
+    return repairer.error();
+  repairer_ = *std::move(repairer);
+  peers_->subscribe(peer::service::repair, repair_receiver(repairer_));
+  return {};
 }
 
 result<void, start_error> local_replicas::settle(caf::actor_system& system,
@@ -341,6 +367,7 @@ local_replicas::quarantine_orders() const {
 
 void local_replicas::stop(caf::actor_system& system) {
   caf::scoped_actor self{system};
+  retention_ = {};
   slots_ = nullptr;
   backups_ = nullptr; // gives up what is under way
   auto end = [&self](auto& hdl) {
@@ -351,6 +378,7 @@ void local_replicas::stop(caf::actor_system& system) {
     self->receive([](const caf::down_msg&) {});
     hdl = nullptr;
   };
+  end(repairer_);
   end(host_);
   end(applier_);
   for (auto& hdl : readers_)

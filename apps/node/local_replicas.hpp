@@ -20,6 +20,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -111,6 +112,11 @@ public:
     return *health_;
   }
 
+  /// For who outlives this.
+  std::shared_ptr<const storage::store_health> shared_health() const {
+    return health_;
+  }
+
   /// Backups of the store. Not after `stop`.
   backup_runner& backups() {
     return *backups_;
@@ -137,6 +143,9 @@ private:
                                   metrics_ptr stats);
   void introduce(caf::actor_system& system, const shared_options& config,
                  metrics_ptr stats);
+  storage::result<void> start_upkeep(caf::actor_system& system,
+                                     const shared_options& config,
+                                     metrics_ptr stats);
   bool wait_until_ready() const;
 
   /// What the start found. Not kept beyond it: it holds the tail of the log.
@@ -161,6 +170,8 @@ private:
   applier_actor applier_;
   log_writer_actor writer_;
   std::unique_ptr<backup_runner> backups_;
+  caf::actor repairer_;
+  std::jthread retention_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
   std::uint64_t boot_ = 0;

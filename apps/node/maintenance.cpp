@@ -8,6 +8,7 @@
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/restore.hpp"
+#include "storage/copies/shrink.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/beast/http/parser.hpp>
@@ -277,6 +278,19 @@ int restore_from(const configs::options& chosen) {
   std::printf("restored %llu bytes into %s as %s\n",
               static_cast<unsigned long long>(done->bytes), dir.c_str(),
               done->data_uuid.c_str());
+  return configs::exit_ok;
+}
+
+int shrink_store(const configs::options& chosen) {
+  auto done = storage::shrink(chosen.node.data_dir);
+  if (!done) {
+    auto why = store_fault(chosen.node.data_dir, done.error());
+    complain(why.text);
+    return why.code;
+  }
+  std::printf("store shrunk from %llu to %llu bytes\n",
+              static_cast<unsigned long long>(done->before),
+              static_cast<unsigned long long>(done->after));
   return configs::exit_ok;
 }
 

@@ -12,4 +12,7 @@ int backup_to(const configs::options& chosen);
 /// code.
 int restore_from(const configs::options& chosen);
 
+/// Gives free pages back (`--shrink`). Returns the exit code.
+int shrink_store(const configs::options& chosen);
+
 } // namespace jindou::app

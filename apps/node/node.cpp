@@ -5,6 +5,7 @@
 #include "configs/logging.hpp"
 #include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"
+#include "storage/store_health.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -92,8 +93,9 @@ result<void, start_error> node::impl::open_store() {
   replicas_ = *std::move(replicas);
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
-    [book = replicas_->damaged_messages()] {
-      return actors::inspection::lost_messages{book->size(), book->first()};
+    [book = replicas_->damaged_messages(), of = replicas_->shared_health()] {
+      return actors::inspection::lost_messages{book->size(), book->first(),
+                                               of->retention_held};
     },
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());

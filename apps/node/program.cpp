@@ -184,6 +184,8 @@ int run_program(int argc, char** argv) {
     return backup_to(chosen);
   if (!chosen.maintenance.restore_from.empty())
     return restore_from(chosen);
+  if (chosen.maintenance.shrink)
+    return shrink_store(chosen);
   auto signals = block_signals();
   if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {
     auto text = "jindou-node: " + to_string(ok.error()) + "\n";

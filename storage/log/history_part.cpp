@@ -14,7 +14,8 @@ using order = history_range::order;
 
 bool is_of(const jindou::result<command::append_message>& x,
            const channel_key& channel) {
-  return x && x->channel_type == channel.type
+  return x && (x->flags & command::append_flags::expired) == 0
+         && x->channel_type == channel.type
          && (x->chan_no != 0 || x->channel_id == channel.id);
 }
 

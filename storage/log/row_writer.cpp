@@ -59,4 +59,12 @@ result<void> row_writer::write(const state_change& change) {
   return {};
 }
 
+result<void> row_writer::erase(const state_change& change) {
+  if (auto done = db_->run("PRAGMA secure_delete=ON"); !done)
+    return done;
+  auto done = write(change);
+  auto back = db_->run("PRAGMA secure_delete=OFF");
+  return done ? back : done;
+}
+
 } // namespace jindou::storage

@@ -30,6 +30,9 @@ public:
   /// All of one cut or fold step.
   result<void> write(const state_change& change);
 
+  /// The same, with zeros over what it drops.
+  result<void> erase(const state_change& change);
+
 private:
   result<void> mark(rep_t rep, replica_state state);
 

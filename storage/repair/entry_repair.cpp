@@ -34,7 +34,7 @@ void entry_repair::on_link(const peer::link_state& x) {
 
 result<void> entry_repair::on_tick() {
   ++ticks_;
-  for (auto pos : options_.damage->positions()) {
+  for (auto pos : still_damaged()) {
     auto& row = rows_[pos];
     auto whole = look_at(pos, row);
     if (!whole)
@@ -51,6 +51,15 @@ result<void> entry_repair::on_tick() {
   }
   ask_next();
   return {};
+}
+
+/// What retention has removed meanwhile must not come back.
+std::vector<position> entry_repair::still_damaged() {
+  auto res = options_.damage->positions();
+  std::erase_if(rows_, [&res](const auto& x) {
+    return !std::ranges::binary_search(res, x.first);
+  });
+  return res;
 }
 
 /// Finds out which entry a row is. Returns whether it is whole by now.
@@ -112,6 +121,7 @@ result<void> entry_repair::answer(const peer::link_state& to, entry_name name) {
 }
 
 void entry_repair::on_answer(const repair_record& x) {
+  still_damaged();
   auto at = std::ranges::find_if(rows_, [&x](const auto& y) {
     return y.second.entry && y.second.entry->name == x.name;
   });

@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -45,6 +46,7 @@ private:
     bool reported = false;
   };
 
+  std::vector<position> still_damaged();
   result<bool> look_at(position pos, lost_row& row);
   void ask_next();
   result<void> answer(const peer::link_state& to, entry_name name);

@@ -79,6 +79,12 @@ void damage_list::forget(position pos) {
   rows_.erase({table::log, number(pos)});
 }
 
+bool damage_list::removed(position pos) {
+  ++removals_;
+  std::lock_guard guard{mutex_};
+  return rows_.erase({table::log, number(pos)}) != 0;
+}
+
 std::size_t damage_list::size() const {
   std::lock_guard guard{mutex_};
   return rows_.size();

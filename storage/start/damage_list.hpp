@@ -2,6 +2,7 @@
 
 #include "storage/work.hpp"
 
+#include <atomic>
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -50,6 +51,15 @@ public:
   /// That row of the log is whole again; the next start drops its note.
   void forget(position pos);
 
+  /// Retention is about to take that row. Returns whether it was damaged.
+  bool removed(position pos);
+
+  /// Counts those. A row that is missed may be no damage if this has moved
+  /// since its position was looked up.
+  std::uint64_t removals() const {
+    return removals_;
+  }
+
   std::size_t size() const;
 
   /// Names one of them; empty if there is none.
@@ -57,6 +67,7 @@ public:
 
 private:
   listener on_new_;
+  std::atomic<std::uint64_t> removals_{0};
   mutable std::mutex mutex_;
   std::map<std::pair<table, std::int64_t>, std::string> rows_;
 };

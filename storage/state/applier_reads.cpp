@@ -123,6 +123,8 @@ void applier_reads::on_history(const history_request_ptr& what) {
   if (!rows)
     return what->answer->answer(replicas_.failed(*index, rows.error()));
   options_.counters->add(counter::history_reads);
+  if (options_.state.damage)
+    (*rows)->removals = options_.state.damage->removals();
   if (!(*rows)->positions.empty())
     return self_->send(next_reader(), std::move(*rows));
   auto all = std::move(what->so_far);

@@ -134,7 +134,8 @@ result<bool> applying::is_stored(channel& to, const command::append_message& x,
 }
 
 /// Compares with the stored row: a hash alone makes a duplicate only where that
-/// row is damaged. Whoever sends again what was acknowledged means that one.
+/// row is damaged or removed. Whoever sends again what was acknowledged means
+/// that one.
 result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
@@ -148,8 +149,13 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   auto first = record::read(*rec)
                  ? command::decode_append(*rec)
                  : jindou::result<command::append_message>{errc::corrupt};
-  if (!first) {
+  // Whether its row is still there depends on when this replica has cut.
+  auto removed
+    = seq <= to.row.hidden_to || state_.removal().is_buried(*at)
+      || (first && (first->flags & command::append_flags::expired) != 0);
+  if (!first && !removed)
     state_.channels().pass_over(to, seq, *at);
+  if (!first || removed) {
     repeats(to, seq, x.message_id); // nobody knows the id that it had
     return true;
   }

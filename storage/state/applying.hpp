@@ -42,6 +42,10 @@ private:
   done on(const command::conversation_read& x);
   done on(const command::conversations_drop& x);
   done on(const command::event_put& x);
+  done on(const command::messages_hide& x);
+  done on(const command::messages_remove& x);
+  done on(const command::message_expire& x);
+  done on(const command::log_trim& x);
   done move_in(const command::append_message& x);
 
   done refuse(errc why) {

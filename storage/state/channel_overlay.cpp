@@ -150,6 +150,8 @@ void channel_overlay::found_last(channel& x, std::string_view uid,
 }
 
 result<position> channel_overlay::locate(channel& x, message_seq seq) {
+  if (seq <= x.row.removed_to)
+    return position{0};
   auto i = static_cast<unsigned>((seq - 1) % position_block::capacity);
   auto block = block_of(x, seq);
   if (block)

@@ -27,12 +27,14 @@ raft::term_t known_term(const cut_row& mark, raft::log_index index) {
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
                                     raft::log_index last) {
   last = std::min(last, of.mark().applied);
-  if (first < 2 || first > last)
+  if (first < 2 || first <= of.mark().keep_from || first > last)
     return error{fault::not_found, 0, 0, "no such entry"};
   last = std::min(last, first + located_entries_max - 1);
   entry_places res{of.group(), first};
   res.term_before = known_term(of.mark(), first - 1);
   if (res.term_before == 0) {
+    if (first - 1 == of.mark().keep_from)
+      return error{fault::not_found, 0, 0, "no entry in front"};
     auto block = of.log_block_of(first - 1);
     if (!block)
       return block.error();

@@ -1,6 +1,7 @@
 #include "storage/state/message_lookup.hpp"
 
 #include "messages/hash.hpp"
+#include "storage/state/apply_retention.hpp"
 
 #include <algorithm>
 #include <bitset>
@@ -101,6 +102,8 @@ result<number_candidates> view_of(const fetch_candidates& what,
     else
       return block.error();
   }
+  if (res.rest <= (*found)->row.hidden_to)
+    res.rest = 0;
   return res;
 }
 
@@ -109,6 +112,10 @@ result<std::string> view_of(const fetch_note& what, state& of) {
   if (!found)
     return found.error();
   return std::move(*found).value_or("");
+}
+
+result<retention_view> view_of(const fetch_retention& what, state& of) {
+  return retention_of(of, what.channel);
 }
 
 } // namespace jindou::storage

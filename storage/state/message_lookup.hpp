@@ -20,5 +20,6 @@ result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of);
 
 result<std::string> view_of(const fetch_note& what, state& of);
+result<retention_view> view_of(const fetch_retention& what, state& of);
 
 } // namespace jindou::storage

@@ -11,7 +11,10 @@ message_overlay::streams(chan_t chan_no, const std::string& client_msg_no) {
   auto all = tables_.streams(chan_key(rep_, chan_no), client_msg_no);
   if (!all)
     return all;
-  auto& changes = streams_.changes(); // streams are never deleted
+  if (dropped_.find(std::pair{chan_no, std::string{}}) != nullptr
+      || dropped_.find(std::pair{chan_no, client_msg_no}) != nullptr)
+    all->clear();
+  auto& changes = streams_.changes();
   for (auto i = changes.lower_bound(stream_key{chan_no, client_msg_no, ""});
        i != changes.end() && std::get<0>(i->first) == chan_no
        && std::get<1>(i->first) == client_msg_no;
@@ -28,6 +31,17 @@ message_overlay::streams(chan_t chan_no, const std::string& client_msg_no) {
 
 void message_overlay::put_stream(chan_t chan_no, const stream_row& x) {
   streams_.set({chan_no, x.client_msg_no, x.key}, x);
+}
+
+void message_overlay::drop_streams(chan_t chan_no,
+                                   const std::string& client_msg_no) {
+  auto& changes = streams_.changes();
+  auto end = client_msg_no.empty()
+               ? stream_key{chan_no + 1, "", ""}
+               : stream_key{chan_no, client_msg_no + '\0', ""};
+  streams_.forget(changes.lower_bound(stream_key{chan_no, client_msg_no, ""}),
+                  changes.lower_bound(end));
+  dropped_.set({chan_no, client_msg_no}, true);
 }
 
 result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
@@ -47,11 +61,18 @@ void message_overlay::seal(state_change& to) {
   auto put = [&](const auto& key, const auto& row) {
     to.puts.push_back(put_of(*row, chan_key(rep_, std::get<0>(key))));
   };
+  dropped_.seal([&](const auto& key, const auto&) {
+    to.erases = true;
+    to.drops.push_back({table::msg_event, {chan_key(rep_, key.first)}});
+    if (!key.second.empty())
+      to.drops.back().key.emplace_back(key.second);
+  });
   streams_.seal(put);
   moved_.seal(put);
 }
 
 void message_overlay::done() {
+  dropped_.done();
   streams_.done();
   moved_.done();
 }

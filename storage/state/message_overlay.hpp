@@ -22,6 +22,7 @@ public:
   result<std::vector<stream_state>>
   streams(chan_t chan_no, const std::string& client_msg_no) override;
   void put_stream(chan_t chan_no, const stream_row& x) override;
+  void drop_streams(chan_t chan_no, const std::string& client_msg_no) override;
   result<message_seq> moved_seq(chan_t chan_no, message_id id) override;
   void put_moved(chan_t chan_no, const moved_row& x) override;
 
@@ -30,7 +31,7 @@ public:
 
   /// Rows changed since the last cut.
   std::size_t open() const {
-    return streams_.open() + moved_.open();
+    return streams_.open() + dropped_.open() + moved_.open();
   }
 
 private:
@@ -40,6 +41,8 @@ private:
   state_tables& tables_;
   rep_t rep_;
   overlay<stream_key, stream_row> streams_;
+  /// Overrules the table, but not `streams_`.
+  overlay<std::pair<chan_t, std::string>, bool> dropped_;
   overlay<std::pair<chan_t, message_id>, moved_row> moved_;
 };
 

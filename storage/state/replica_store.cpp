@@ -11,11 +11,13 @@ replica_store::replica_store(const replica_context& shared,
                              std::uint64_t salt)
     : state(from.cut, limits, salt),
       tables_(shared.tables),
+      damage_(shared.damage),
       group_(from.row.group),
       channels_(shared, mark_),
       members_(tables_, mark_.rep),
       users_(tables_, mark_.rep),
       messages_(tables_, mark_.rep),
+      removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
   JINDOU_ASSERT(mark_.rep == from.row.rep);
@@ -54,7 +56,7 @@ void replica_store::put_control(const std::string& name, const std::string& x) {
 
 std::size_t replica_store::open_rows() const {
   return channels_.open() + members_.open() + users_.open() + messages_.open()
-         + control_.open();
+         + control_.open() + removal_.open();
 }
 
 state_change replica_store::seal() {
@@ -73,6 +75,7 @@ state_change replica_store::seal() {
     res.puts.push_back(
       {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
   });
+  removal_.seal(res);
   seal_log_blocks(res);
   dedupe_.seal(res);
   mark_.dd_first = ring_.first();
@@ -108,6 +111,7 @@ void replica_store::done(state_change::kind what) {
   users_.done();
   messages_.done();
   control_.done();
+  removal_.done();
   while (!log_full_.empty() && log_full_.front().sealed)
     log_full_.pop_front();
 }
@@ -157,6 +161,10 @@ result<position_block> replica_store::log_block_of(raft::log_index index) {
     if (x.no == no)
       return *position_block::decode(x.bytes);
   auto stored = channels_.stored_block(log_ix_key(rep(), no));
+  if (!stored && is_damage(stored.error()) && damage_ != nullptr)
+    damage_->add(
+      {table::ix, log_ix_key(rep(), no),
+       "the places of 64 entries of group " + std::to_string(group_)});
   if (!stored)
     return stored.error();
   return **stored;

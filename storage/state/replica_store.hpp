@@ -4,6 +4,7 @@
 #include "storage/state/dedupe_rows.hpp"
 #include "storage/state/member_overlay.hpp"
 #include "storage/state/message_overlay.hpp"
+#include "storage/state/removal_overlay.hpp"
 #include "storage/state/user_overlay.hpp"
 
 #include <deque>
@@ -83,6 +84,10 @@ public:
     return messages_;
   }
 
+  removal_overlay& removal() override {
+    return removal_;
+  }
+
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
   result<std::optional<std::string>> control(std::string_view name) override;
@@ -102,12 +107,14 @@ private:
   void seal_log_blocks(state_change& to);
 
   state_tables& tables_;
+  damage_list* damage_;
   group_id group_;
   channel_overlay channels_;
   member_overlay members_;
   user_overlay users_;
   message_overlay messages_;
   overlay<std::string, std::string> control_;
+  removal_overlay removal_;
   dedupe_rows dedupe_;
   position_block log_open_;
   std::deque<log_block> log_full_; // not in `ix` yet

@@ -22,6 +22,9 @@ struct channel_row {
   std::uint32_t flags = 0;
   /// Messages up to here have come from another server.
   std::uint32_t moved_to = 0;
+  /// Messages up to here are hidden from reads, and up to there deleted.
+  std::uint32_t hidden_to = 0;
+  std::uint32_t removed_to = 0;
   /// Sizes of the lists, by `command::list`.
   std::array<std::uint64_t, 3> counts{};
   std::uint64_t list_version = 0;
@@ -46,6 +49,8 @@ struct channel_row {
     f({.name = "denied_reset", .since = 5}, x.resets[1]);
     f({.name = "allowed_reset", .since = 5}, x.resets[2]);
     f({.name = "moved_to", .since = 5}, x.moved_to);
+    f({.name = "hidden_to", .since = 5}, x.hidden_to);
+    f({.name = "removed_to", .since = 5}, x.removed_to);
   }
 
   friend bool operator==(const channel_row&, const channel_row&) = default;

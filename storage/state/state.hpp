@@ -60,8 +60,8 @@ public:
   /// Returns the last message that `uid` sent to a channel.
   virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
 
-  /// Where a message lies; 0 if what says so is damaged. Shape:
-  /// `1 <= seq <= last_seq`.
+  /// Where a message lies; 0 if it is removed, or what says so is damaged.
+  /// Shape: `1 <= seq <= last_seq`.
   virtual result<position> locate(channel& x, message_seq seq) = 0;
 
   /// Reads a stored record; empty if there is no row.
@@ -140,9 +140,30 @@ public:
   streams(chan_t chan_no, const std::string& client_msg_no) = 0;
   virtual void put_stream(chan_t chan_no, const stream_row& x) = 0;
 
+  /// Without a number, those of all messages of the channel.
+  virtual void drop_streams(chan_t chan_no, const std::string& client_msg_no)
+    = 0;
+
   /// Returns 0 if no message with that id has come from another server.
   virtual result<message_seq> moved_seq(chan_t chan_no, message_id id) = 0;
   virtual void put_moved(chan_t chan_no, const moved_row& x) = 0;
+};
+
+/// Takes rows out of the log of a replica.
+class row_removal {
+public:
+  virtual ~row_removal() = default;
+
+  /// Drops the messages behind `removed_to`, up to a seq.
+  virtual result<void> drop_messages(channel& x, message_seq to) = 0;
+
+  /// Drops the entries behind `keep_from` that stored none, up to an index.
+  virtual result<void> drop_entries(raft::log_index to) = 0;
+
+  virtual void bury(position pos, byte_vector tombstone) = 0;
+
+  /// Says whether `record_at` may still show what was buried.
+  virtual bool is_buried(position pos) const = 0;
 };
 
 /// The applied state of one replica, as `apply` changes it and reads see it.
@@ -178,6 +199,7 @@ public:
   virtual member_tables& lists() = 0;
   virtual user_tables& users() = 0;
   virtual message_tables& messages() = 0;
+  virtual row_removal& removal() = 0;
 
   /// The entry of the log that was applied last: channel 0.
   virtual void note_entry(raft::log_index index, position pos,

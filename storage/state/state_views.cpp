@@ -18,9 +18,11 @@ struct seq_range {
   message_seq last = 0;
 };
 
-seq_range clamp(const history_range& x, const channel_head& head) {
+seq_range clamp(const history_range& x, const channel& in) {
+  const auto& head = in.head;
   seq_range res;
-  res.first = std::max({x.first, head.first_seq, message_seq{1}});
+  res.first
+    = std::max({x.first, head.first_seq, message_seq{in.row.hidden_to} + 1});
   res.last = x.last == 0 ? head.last_seq : std::min(x.last, head.last_seq);
   message_seq limit = std::min(x.limit, limits::history_rows_max);
   if (res.last < res.first || limit == 0)
@@ -145,6 +147,8 @@ result<channel_end> end_of(const channel_key& key, state& of) {
   if (*found == nullptr || (*found)->head.last_seq == 0)
     return channel_end{};
   auto last_seq = (*found)->head.last_seq;
+  if (last_seq <= (*found)->row.hidden_to)
+    return channel_end{last_seq, 0, 0};
   auto last_at = of.channels().locate(**found, last_seq);
   if (!last_at)
     return last_at.error();
@@ -171,13 +175,14 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
     return res;
   auto& from = **found;
   res->last_seq = from.head.last_seq;
+  what->so_far.hidden_to = from.row.hidden_to;
   if (auto& uid = what->range.own_of; !uid.empty()) {
     auto own = of.channels().last_of(from, uid);
     if (!own)
       return own.error();
     res->own_seq = own->seq > what->range.own_above ? own->seq : 0;
   }
-  auto range = clamp(what->range, from.head);
+  auto range = clamp(what->range, from);
   for (auto seq = range.first; seq <= range.last; ++seq) {
     auto pos = of.channels().locate(from, seq);
     if (!pos)

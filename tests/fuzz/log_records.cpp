@@ -51,7 +51,11 @@ std::vector<command::any> some_commands() {
                  "s",
                  "f",
                  7,
-                 "2"}};
+                 "2"},
+    c::log_trim{3},
+    c::message_expire{1, 1, 2, 77, "n1"},
+    c::messages_hide{group, 0, ""},
+    c::messages_remove{1, 1, {"n1"}}};
 }
 
 byte_vector stamped(byte_span body, record::head h) {

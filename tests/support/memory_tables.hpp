@@ -23,6 +23,13 @@ struct memory_messages final : message_tables {
     by_number[{chan_no, x.client_msg_no}][x.key] = x;
   }
 
+  void drop_streams(chan_t chan_no, const std::string& client_msg_no) override {
+    std::erase_if(by_number, [&](const auto& x) {
+      return x.first.first == chan_no
+             && (client_msg_no.empty() || x.first.second == client_msg_no);
+    });
+  }
+
   result<message_seq> moved_seq(chan_t chan_no, message_id id) override {
     return by_id[{chan_no, id}];
   }
@@ -34,6 +41,27 @@ struct memory_messages final : message_tables {
   std::map<std::pair<chan_t, std::string>, std::map<std::string, stream_state>>
     by_number;
   std::map<std::pair<chan_t, message_id>, message_seq> by_id;
+};
+
+/// Keeps all rows, as a replica that never cuts: apply must not notice.
+struct memory_removal final : row_removal {
+  result<void> drop_messages(channel&, message_seq) override {
+    return {};
+  }
+
+  result<void> drop_entries(raft::log_index) override {
+    return {};
+  }
+
+  void bury(position pos, byte_vector) override {
+    buried.insert(pos);
+  }
+
+  bool is_buried(position pos) const override {
+    return buried.contains(pos);
+  }
+
+  std::set<position> buried;
 };
 
 /// The twin of the tables: the same state over plain maps, without cuts and
@@ -58,6 +86,10 @@ public:
 
   user_tables& users() override {
     return *this;
+  }
+
+  memory_removal& removal() override {
+    return removal_;
   }
 
   memory_messages& messages() override {
@@ -120,6 +152,7 @@ private:
   using list_key = std::pair<chan_t, command::list>;
 
   memory_messages messages_;
+  memory_removal removal_;
   std::deque<channel> channels_; // by number, from 1
   std::map<channel_key, chan_t, std::less<>> numbers_;
   std::map<chan_t, std::vector<place>> places_;

@@ -65,6 +65,7 @@ std::string readers() {
         && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
             || starts_with(x.path, "storage/")
             || x.path == "messages/duplicate_window.cpp"
+            || x.path == "messages/retention.cpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;

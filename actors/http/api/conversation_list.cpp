@@ -125,8 +125,8 @@ message_seq newest_of(const history& found) {
 reading reading_of(const conversation_view& of, const history& found) {
   reading res;
   auto last = newest_of(found);
-  res.read_to
-    = std::max({of.read_to, of.deleted_at, std::min(found.own_seq, last)});
+  res.read_to = std::max({of.read_to, of.deleted_at, found.hidden_to,
+                          std::min(found.own_seq, last)});
   if (last > res.read_to)
     res.unread = last - res.read_to;
   return res;

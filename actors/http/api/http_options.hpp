@@ -96,6 +96,8 @@ struct http_options : server_options {
   node_id own_id = 1;
   /// Of its cluster; none: it is alone.
   std::vector<node_id> members;
+  /// For each group that keeps channels, the hash of a key in it.
+  std::vector<std::uint64_t> group_keys;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.

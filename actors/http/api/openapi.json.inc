@@ -164,6 +164,82 @@ R"json({
    "responses": {
     "200": {"$ref": "#/components/responses/Done"},
     "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/channel/purge": {"post": {
+   "tags": ["channels"],
+   "summary": "Hides all messages of a channel and has them removed from the disk",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["channel_id", "channel_type"],
+     "properties": {
+      "channel_id": {"$ref": "#/components/schemas/Name"},
+      "channel_type": {"$ref": "#/components/schemas/Byte"},
+      "login_uid": {"$ref": "#/components/schemas/Name"}}}}}},
+   "responses": {
+    "200": {"$ref": "#/components/responses/Done"},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/retention/set": {"post": {
+   "tags": ["channels"],
+   "summary": "Sets age (s) and count that a channel or a type keeps; 0: no bound",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["channel_type"],
+     "properties": {
+      "channel_id": {"$ref": "#/components/schemas/Name"},
+      "channel_type": {"$ref": "#/components/schemas/Byte"},
+      "login_uid": {"$ref": "#/components/schemas/Name"},
+      "all_channels": {"$ref": "#/components/schemas/Flag"},
+      "max_age": {"type": "integer", "minimum": 0, "maximum": 4294967295},
+      "max_count": {"type": "integer", "minimum": 0, "maximum": 4294967295}}}}}},
+   "responses": {
+    "200": {"$ref": "#/components/responses/Done"},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/retention/clear": {"post": {
+   "tags": ["channels"],
+   "summary": "Takes that policy back",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["channel_type"],
+     "properties": {
+      "channel_id": {"$ref": "#/components/schemas/Name"},
+      "channel_type": {"$ref": "#/components/schemas/Byte"},
+      "login_uid": {"$ref": "#/components/schemas/Name"},
+      "all_channels": {"$ref": "#/components/schemas/Flag"}}}}}},
+   "responses": {
+    "200": {"$ref": "#/components/responses/Done"},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/retention/get": {"post": {
+   "tags": ["channels"],
+   "summary": "Reads the policy in force and how far messages are gone",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["channel_type"],
+     "properties": {
+      "channel_id": {"$ref": "#/components/schemas/Name"},
+      "channel_type": {"$ref": "#/components/schemas/Byte"},
+      "login_uid": {"$ref": "#/components/schemas/Name"},
+      "all_channels": {"$ref": "#/components/schemas/Flag"}}}}}},
+   "responses": {
+    "200": {
+     "description": "Done",
+     "content": {"application/json": {"schema": {
+      "type": "object",
+      "required": ["max_age", "max_count", "source", "hidden_to_seq", "removed_to_seq"],
+      "additionalProperties": false,
+      "properties": {
+       "max_age": {"type": "integer"},
+       "max_count": {"type": "integer"},
+       "source": {"type": "string", "enum": ["channel", "type", "options"]},
+       "hidden_to_seq": {"type": "integer"},
+       "removed_to_seq": {"type": "integer"}}}}}},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
   "/channel/subscriber_add": {"post": {
    "tags": ["channels"],
    "summary": "Adds subscribers; with reset they replace the others",

@@ -25,6 +25,10 @@ public:
            std::uint64_t time = 0);
   void add(std::string_view uid, const command::any& x);
 
+  void add_by_hash(std::uint64_t key_hash, const command::any& x) {
+    append(key_hash, x, 0);
+  }
+
   /// `too_large` if a command was.
   errc error() const {
     return error_;

@@ -122,8 +122,8 @@ std::span<const route> routes() {
     std::vector<route> rows;
     for (auto some : {channel_routes(), command_routes(), connection_routes(),
                       conversation_routes(), event_routes(), import_routes(),
-                      message_routes(), search_routes(), state_routes(),
-                      system_account_routes(), user_routes()})
+                      message_routes(), retention_routes(), search_routes(),
+                      state_routes(), system_account_routes(), user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

@@ -46,6 +46,7 @@ std::span<const route> conversation_routes();
 std::span<const route> event_routes();
 std::span<const route> import_routes();
 std::span<const route> message_routes();
+std::span<const route> retention_routes();
 std::span<const route> search_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();

@@ -97,6 +97,19 @@ tests:
             exp_annotations:
               summary: "channel on n1: a queue has 801 places taken, more than 80 %"
 
+  - name: retention that waits
+    interval: 15s
+    input_series:
+      - series: jindou_retention_held_groups{instance="n1"}
+        values: 2x10
+    alert_rule_test:
+      - alertname: JindouRetentionHeld
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: removal waits for a member or a webhook"
+
   - name: a damaged message
     interval: 15s
     input_series:

@@ -92,6 +92,11 @@ std::vector<golden> goldens() {
      "01020200673101006e0001006b010304000000010069010074010076"
      "050000000000000001006501000000310100000006"
      "01007301006607000000000000000100000032"},
+    {messages_hide{g1, 9, "p"}, "01020200673109000000010070"},
+    {messages_remove{3, 9, {"n"}}, "010300000009000000010001006e"},
+    {message_expire{3, 9, 5, 7, "n"}, "01030000000900000000000000"
+                                      "0500000000000000070000000000000001006e"},
+    {log_trim{9}, "010900000000000000"},
   };
 }
 
@@ -147,7 +152,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 15U);
+  EXPECT_EQ(command::op_count, 19U);
 }
 
 TEST(command_test, refuses_every_shortened_and_every_lengthened_record) {

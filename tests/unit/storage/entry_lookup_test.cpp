@@ -13,6 +13,7 @@ namespace {
 class entry_lookup_test : public testing::Test {
 protected:
   void SetUp() override {
+    node.tables.damage = std::make_shared<damage_list>();
     ASSERT_EQ(node.open(), "");
     for (auto& term = node.make.head().term; term <= 200; ++term) {
       node.run(node.make.other(record::kind::noop));
@@ -62,6 +63,7 @@ TEST_F(entry_lookup_test, stops_in_front_of_damage_and_names_it) {
   node.sql("DELETE FROM ix WHERE k = " + std::to_string(log_ix_key(2, 1)));
   EXPECT_EQ(fetch(60, 70)->entries.size(), 5U);
   EXPECT_TRUE(is_damage(fetch(65, 70).error()));
+  EXPECT_EQ(node.tables.damage->size(), 1U);
 }
 
 } // namespace jindou::storage

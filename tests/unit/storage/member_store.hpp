@@ -29,8 +29,7 @@ public:
 
   /// Starts as after a crash; returns why not. The tail is not applied.
   std::string open() {
-    state_.reset();
-    drv.store.reset();
+    close();
     auto log = storage::log_store::open(drv.options, drv.report);
     if (!log)
       return log.error().context;
@@ -65,7 +64,7 @@ public:
 
   /// Changes the store behind its back.
   void sql(const std::string& text) const {
-    EXPECT_TRUE(storage::connection::open({.path = tables.path})->run(text));
+    EXPECT_TRUE(connect().run(text));
   }
 
   void damage(position pos) const {
@@ -92,6 +91,30 @@ public:
       make.head().index + 1,
       {{1, me % 3 + 1}, {2, (me + 1) % 3 + 1}, {start().row.replica_id, me}}};
     return make.other(record::kind::membership, encode(all));
+  }
+
+  /// Cuts, and folds all that waits.
+  void fold() {
+    cut();
+    for (replica().begin_fold(); replica().fold().active();) {
+      auto step = replica().next_fold_step();
+      EXPECT_TRUE(drv.store->flush({nullptr, &step, {}, {}}));
+      replica().done(step.what);
+    }
+  }
+
+  /// Before `open`.
+  void use(const std::string& vfs) {
+    drv.options.vfs = tables.vfs = vfs;
+  }
+
+  storage::connection connect() const {
+    return *storage::connection::open({.path = tables.path, .vfs = tables.vfs});
+  }
+
+  void close() {
+    state_.reset();
+    drv.store.reset();
   }
 
   temp_folder folder;

@@ -130,7 +130,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   x.stats.handler(event_type::on_send, "submit").add(1, 1, 1);
   x.usual = {100, 0, 0};
   x.loads[0].longest = 1'000;
-  x.lost.count = 1;
+  x.lost.count = x.lost.held_groups = 1;
   std::set<std::string> ours;
   for (auto& a : x.broken())
     ours.emplace(a.rule);
@@ -148,6 +148,6 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 11u);
+  EXPECT_EQ(ours.size(), 12u);
   EXPECT_EQ(ours, theirs);
 }

@@ -1,0 +1,74 @@
+#include "storage/copies/shrink.hpp"
+
+#include "storage/plain_file.hpp"
+#include "storage/schema.hpp"
+#include "storage/start/data_folder.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Leaves the write-ahead log empty: it must not meet the new file.
+result<void> write_compacted(const std::string& from, const std::string& to) {
+  auto db = connection::open({.path = from});
+  auto ours = db ? schema::check(*db) : result<std::int64_t>{db.error()};
+  if (!ours)
+    return ours.error();
+  auto emptied = db->checkpoint(checkpoint_mode::truncate);
+  if (!emptied)
+    return emptied.error();
+  if (emptied->log_frames > 0)
+    return error{fault::locked, 0, 0, "another program reads " + from};
+  return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
+}
+
+result<std::uint64_t> make_draft(const std::string& path,
+                                 const std::string& draft,
+                                 const struct stat& old) {
+  auto file = plain_file::open(draft, plain_file::mode::create);
+  if (!file)
+    return file.error();
+  // Who shrinks may be another user than who runs the node.
+  if (::chown(draft.c_str(), old.st_uid, old.st_gid) != 0
+      || ::chmod(draft.c_str(), old.st_mode & ACCESSPERMS) != 0)
+    return system_error(errno, "give its owner to " + draft);
+  if (auto done = write_compacted(path, draft); !done)
+    return done.error();
+  if (auto done = file->sync(); !done)
+    return done.error();
+  for (const auto* x : {"-wal", "-shm"})
+    ::unlink((path + x).c_str());
+  return file->size();
+}
+
+} // namespace
+
+result<shrunk_store> shrink(const std::string& data_dir) {
+  auto path = data_dir + "/store.db";
+  struct stat old {};
+  if (::stat(path.c_str(), &old) != 0)
+    return system_error(errno, "look at " + path);
+  auto folder = data_folder::open(data_dir);
+  if (!folder)
+    return folder.error();
+  auto draft = data_dir + "/store.shrinking";
+  for (const auto* x : {"", "-journal"}) // of one that was interrupted
+    ::unlink((draft + x).c_str());
+  auto size = make_draft(path, draft, old);
+  auto done = size ? sync_folder(data_dir) : result<void>{size.error()};
+  if (done && std::rename(draft.c_str(), path.c_str()) != 0)
+    done = system_error(errno, "rename " + draft);
+  ::unlink(draft.c_str());
+  if (done)
+    done = sync_folder(data_dir);
+  if (!done)
+    return done.error();
+  return shrunk_store{static_cast<std::uint64_t>(old.st_size), *size};
+}
+
+} // namespace jindou::storage

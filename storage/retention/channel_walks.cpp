@@ -1,0 +1,140 @@
+#include "storage/retention/channel_walks.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Channels that one statement looks through, and what that counts as.
+constexpr chan_t channels_per_scan = 1'024;
+constexpr std::size_t reads_per_scan = 16;
+
+/// A message so far ahead got its time from a wrong clock.
+constexpr std::uint64_t ahead_ms_max = 86'400'000;
+
+enum class message_age { over, young, unknown };
+
+message_age age_by(const message_facts& x, const retention_policy& policy,
+                   std::uint64_t now) {
+  if (x.expired)
+    return message_age::over;
+  if (policy.age_s_max == 0)
+    return message_age::young;
+  if (!x.readable || x.time > now + ahead_ms_max)
+    return message_age::unknown;
+  auto end = x.time + std::uint64_t{policy.age_s_max} * 1'000;
+  return end <= now ? message_age::over : message_age::young;
+}
+
+} // namespace
+
+void policy_walk::go_on(stored_history& in, const retention_terms& by,
+                        retention_step& out) {
+  while (next_ < in.cut().next_chan && !out.full() && visit(in, by, out)) {
+    ++next_;
+    looked_to_ = 0;
+  }
+  if (next_ >= in.cut().next_chan)
+    next_ = 0;
+}
+
+/// Returns whether the channel is done. It looks at each message in turn: by
+/// bisection one with a wrong time could cost all in front of it. One of
+/// unknown age goes with the next that does.
+bool policy_walk::visit(stored_history& in, const retention_terms& by,
+                        retention_step& out) {
+  out.reads += 4;
+  auto x = in.channel_at(next_);
+  if (!x || x->head.last_seq <= x->row.hidden_to)
+    return true;
+  auto value = in.policy_of(x->row.key);
+  auto policy = policy_in(value).value_or(by.by_default);
+  auto last = x->head.last_seq;
+  message_seq to = x->row.hidden_to;
+  if (policy.count_max != 0 && last > policy.count_max)
+    to = std::max(to, last - policy.count_max);
+  if (policy != std::exchange(policy_, policy))
+    looked_to_ = 0;
+  looked_to_
+    = policy.age_s_max != 0 || by.expire ? std::max(looked_to_, to) : last;
+  for (; looked_to_ < last && !out.full(); ++out.reads) {
+    auto age
+      = age_by(in.message_at(in.position_of(*x, ++looked_to_)), policy, by.now);
+    if (age == message_age::over)
+      to = looked_to_;
+    else if (age == message_age::young)
+      looked_to_ = last;
+  }
+  if (to > x->row.hidden_to) {
+    out.commands.emplace_back(command::messages_hide{
+      x->row.key, static_cast<std::uint32_t>(to), std::move(value)});
+    ++out.rows;
+  }
+  return looked_to_ >= last;
+}
+
+void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
+  if (busy() || in.cut().hidden_at == 0)
+    return;
+  bounds now{in.cut().hidden_at, trimmed, in.entry_position(trimmed),
+             in.entry_position(std::min(trimmed, in.reported()))};
+  if (now == bounds_ && !awaits_fold_)
+    return;
+  *this = {};
+  bounds_ = now;
+  next_ = 1;
+}
+
+void removal_walk::go_on(stored_history& in, retention_step& out) {
+  auto end = in.cut().next_chan;
+  while (next_ < end && !out.full()) {
+    out.reads += reads_per_scan;
+    auto last = std::min(next_ + channels_per_scan, end) - 1;
+    auto found = in.first_with_hidden(next_, last);
+    if (found != next_)
+      removed_to_ = 0;
+    next_ = found != 0 ? found : last;
+    if (auto x = in.channel_at(found); x && !visit(in, *x, out))
+      return;
+    ++next_;
+    removed_to_ = 0;
+  }
+  if (next_ >= end)
+    next_ = 0;
+}
+
+/// Returns whether the channel is done.
+bool removal_walk::visit(stored_history& in, const channel& x,
+                         retention_step& out) {
+  auto before = std::max(removed_to_, x.row.removed_to);
+  command::messages_remove res{x.row.chan_no, before, {}};
+  awaits_fold_ = awaits_fold_ || x.head.last_seq < x.row.hidden_to;
+  auto last = std::min<message_seq>(x.row.hidden_to, x.head.last_seq);
+  for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
+    auto pos = in.position_of(x, res.to + 1);
+    // Where its place is lost here, other members still know theirs.
+    if (!may_go(x, res.to + 1,
+                pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
+      break;
+    auto message = in.message_at(pos);
+    if (in.has_streams(res.chan_no, message.client_msg_no))
+      res.streamed.push_back(std::move(message.client_msg_no));
+  }
+  removed_to_ = res.to;
+  if (res.to != before)
+    out.commands.emplace_back(std::move(res));
+  return removed_to_ >= last || !out.full();
+}
+
+bool removal_walk::may_go(const channel& x, message_seq seq, position pos) {
+  if (pos == 0 || pos > bounds_.trimmed_at)
+    return false;
+  // Nobody reports what has come from another server.
+  auto reported = pos <= bounds_.reported_at || seq <= x.row.moved_to;
+  awaits_webhook_ = awaits_webhook_ || !reported;
+  return reported;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,142 @@
+#include "storage/retention/stored_history.hpp"
+
+#include "storage/columns.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Counted from 1, as seqs and indexes are.
+position nth_position(const position_block& in, std::uint64_t n) {
+  auto i = static_cast<unsigned>((n - 1) % position_block::capacity);
+  return i < in.size() ? in.at(i) : 0;
+}
+
+} // namespace
+
+stored_history::stored_history(connection db)
+    : db_(std::move(db)),
+      tables_(db_),
+      cut_of_(db_, "SELECT " + schema::column_names(table::cut)
+                     + " FROM cut WHERE rep = (SELECT rep FROM replica WHERE "
+                       "grp = ? AND state = 1)"),
+      policies_(db_, "SELECT 1 FROM control WHERE rep = ?1 AND name > ?2 AND "
+                     "name < ?2 || '~' AND length(value) > 0 LIMIT 1"),
+      reported_(
+        db_,
+        "SELECT min(CAST(value AS INTEGER)) FROM control WHERE rep = ? AND "
+        "name > 'webhook ' AND name < 'webhook!' AND length(value) > 0"),
+      hidden_(db_, "SELECT k FROM channel WHERE k BETWEEN ? AND ? AND "
+                   "hidden_to > removed_to ORDER BY k LIMIT 1"),
+      streams_(
+        db_,
+        "SELECT 1 FROM msg_event WHERE k = ? AND client_msg_no = ? LIMIT 1") {
+  // nop
+}
+
+template <class T>
+T stored_history::or_absent(result<T> x) {
+  if (!x && outcome_ && !is_damage(x.error()))
+    outcome_ = x.error();
+  return x ? *std::move(x) : T{};
+}
+
+std::int64_t stored_history::number_from(statement& query) {
+  auto res = or_absent(query.step()) ? query.integer(0) : 0;
+  query.reset();
+  return res;
+}
+
+bool stored_history::open(group_id group) {
+  outcome_ = {};
+  if (!or_absent(cut_of_.bind(group).step()))
+    return false;
+  auto wrong = read_row(cut_of_, cut_);
+  cut_of_.reset();
+  return wrong.number.empty() && !wrong.blob;
+}
+
+bool stored_history::has_policies() {
+  return number_from(policies_.bind(cut_.rep, policy_prefix)) != 0;
+}
+
+std::string stored_history::policy_of(const channel_key& key) {
+  auto own = or_absent(tables_.control(cut_.rep, policy_name(key)));
+  if (!own || own->empty())
+    own = or_absent(tables_.control(cut_.rep, policy_name({key.type, {}})));
+  return own.value_or("");
+}
+
+raft::log_index stored_history::reported() {
+  auto least = number_from(reported_.bind(cut_.rep));
+  return least > 0 ? static_cast<raft::log_index>(least) : index_max;
+}
+
+std::optional<channel> stored_history::channel_at(chan_t chan_no) {
+  auto row = or_absent(tables_.channel(cut_.rep, chan_no));
+  if (!row)
+    return std::nullopt;
+  return channel{
+    *std::move(row),
+    or_absent(tables_.head(cut_.rep, chan_no)).value_or(channel_head{})};
+}
+
+chan_t stored_history::first_with_hidden(chan_t first, chan_t last) {
+  hidden_.bind(chan_key(cut_.rep, first), chan_key(cut_.rep, last));
+  return static_cast<chan_t>(number_from(hidden_) & chan_max);
+}
+
+bool stored_history::has_streams(chan_t chan_no,
+                                 const std::string& client_msg_no) {
+  streams_.bind(chan_key(cut_.rep, chan_no), std::string_view{client_msg_no});
+  return number_from(streams_) != 0;
+}
+
+position_block stored_history::log_block(std::uint64_t no) {
+  if (no != cut_.applied / position_block::capacity)
+    return or_absent(tables_.block(log_ix_key(cut_.rep, no)))
+      .value_or(position_block{});
+  auto last = position_block::decode(cut_.log_block);
+  return last ? *std::move(last) : position_block{};
+}
+
+position stored_history::entry_position(raft::log_index index) {
+  if (index == 0)
+    return 0;
+  return nth_position(log_block((index - 1) / position_block::capacity), index);
+}
+
+position stored_history::position_of(const channel& in, message_seq seq) {
+  auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
+  if (no == in.head.last_seq / position_block::capacity)
+    return nth_position(in.head.open, seq);
+  auto block = or_absent(tables_.block(ix_key(cut_.rep, in.row.chan_no, no)));
+  return block ? nth_position(*block, seq) : 0;
+}
+
+message_facts stored_history::message_at(position pos) {
+  auto rec = or_absent(tables_.record_at(pos));
+  auto head = record::read(rec);
+  auto x = command::decode_append(rec);
+  message_facts res;
+  if (!head || !x)
+    return res;
+  res.readable = true;
+  res.expired = (x->flags & command::append_flags::expired) != 0;
+  res.time = head->time;
+  res.expires
+    = x->expire == 0 ? 0 : res.time + std::uint64_t{x->expire} * 1'000;
+  res.id = x->message_id;
+  res.client_msg_no = x->client_msg_no;
+  res.chan_no = x->chan_no;
+  if (res.chan_no == 0)
+    res.chan_no
+      = or_absent(tables_.channel(cut_.rep, x->channel_type, x->channel_id))
+          .value_or(channel_row{})
+          .chan_no;
+  return res;
+}
+
+} // namespace jindou::storage

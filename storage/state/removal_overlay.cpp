@@ -1,0 +1,69 @@
+#include "storage/state/removal_overlay.hpp"
+
+#include "storage/state/replica_store.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
+  for (auto seq = message_seq{x.row.removed_to} + 1; seq <= to; ++seq) {
+    auto at = of_.channels().locate(x, seq);
+    if (!at)
+      return at.error();
+    replace(*at, std::nullopt);
+  }
+  // From the first: a fold may have written one behind its removal.
+  if (auto full = static_cast<std::uint32_t>(to / position_block::capacity))
+    blocks_.push_back({table::ix, ix_key(of_.rep(), x.row.chan_no, 0),
+                       ix_key(of_.rep(), x.row.chan_no, full - 1)});
+  return {};
+}
+
+result<void> removal_overlay::drop_entries(raft::log_index to) {
+  constexpr auto capacity = position_block::capacity;
+  for (auto passed = of_.mark().keep_from; passed < to;) {
+    auto block = of_.log_block_of(passed + 1);
+    if (!block && !is_damage(block.error()))
+      return block.error();
+    for (auto i = static_cast<unsigned>(passed % capacity);
+         i < capacity && passed < to; ++i, ++passed)
+      if (block && block->hint(i) == 0)
+        replace(block->at(i), std::nullopt);
+  }
+  return {};
+}
+
+void removal_overlay::bury(position pos, byte_vector tombstone) {
+  replace(pos, std::move(tombstone));
+}
+
+bool removal_overlay::is_buried(position pos) const {
+  return rows_.find(pos) != nullptr;
+}
+
+/// A row whose position is lost stays.
+void removal_overlay::replace(position pos, std::optional<byte_vector> by) {
+  if (pos != 0)
+    rows_.set(pos, std::move(by));
+}
+
+void removal_overlay::seal(state_change& to) {
+  rows_.seal([&](position pos, const auto& tombstone) {
+    to.erases = true;
+    to.drops.push_back({table::log, {number(pos)}});
+    if (tombstone)
+      to.puts.push_back({table::log, {number(pos), *tombstone}});
+    if (damage_ != nullptr && damage_->removed(pos))
+      to.drops.push_back(
+        {table::store_meta, {name_of({table::log, number(pos), {}})}});
+  });
+  to.ranges.insert(to.ranges.end(), blocks_.begin(), blocks_.end());
+  blocks_.clear();
+}
+
+void removal_overlay::done() {
+  rows_.done();
+}
+
+} // namespace jindou::storage

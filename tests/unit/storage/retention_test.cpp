@@ -1,0 +1,297 @@
+#include "storage/retention/group_retention.hpp"
+#include "storage/state/entry_lookup.hpp"
+#include "storage/state/state_views.hpp"
+#include "tests/support/memory_tables.hpp"
+#include "tests/support/sim_vfs.hpp"
+#include "tests/unit/storage/member_store.hpp"
+
+#include <gtest/gtest.h>
+
+#include <array>
+
+namespace jindou::storage {
+
+namespace {
+
+/// A leader, and a follower that never cuts and must agree with it.
+struct retention_world {
+  explicit retention_world(std::uint64_t seed = 1) : disk(seed) {
+    node.use(disk.vfs());
+    node.tables.damage = std::make_shared<damage_list>();
+    EXPECT_EQ(node.open(), "");
+    follower.emplace(node.start().cut, duplicate_window{});
+  }
+
+  command::applied run(const command::any& x) {
+    node.make.head().log_time = terms.now;
+    auto rec = node.make(x);
+    auto res = node.run(rec);
+    follower->keep(node.last_at, rec);
+    std::vector<slot_id> changed;
+    EXPECT_EQ(*apply(*follower, rec, node.last_at, changed), res);
+    return res;
+  }
+
+  command::applied send(const std::string& to, int number,
+                        std::uint32_t expire = 0) {
+    auto name = std::to_string(number);
+    auto payload = "text of " + to + std::string(500, '.');
+    command::append_message x;
+    x.message_id = node.make.head().index;
+    x.channel_type = 2;
+    x.channel_id = to;
+    x.client_msg_no = name;
+    x.payload = payload;
+    x.expire = expire;
+    return run(x);
+  }
+
+  /// Sends to a and b in turn, a second apart.
+  void fill(int first, int last) {
+    for (int i = first; i <= last; ++i, terms.now += 1'000)
+      for (const auto* to : {"a", "b"})
+        send(to, i);
+  }
+
+  void policy(const char* id, retention_policy x) {
+    run(command::control_put{policy_name({2, id}), policy_value(x)});
+  }
+
+  void purge(const char* id) {
+    run(command::messages_hide{{2, id}, 0, {}});
+  }
+
+  void stream(const char* id, const char* number) {
+    command::event_put x;
+    x.channel = {2, id};
+    x.client_msg_no = x.event.key = x.event.event_id = number;
+    run(x);
+  }
+
+  /// Returns the number of entries that it took.
+  int round() {
+    node.fold();
+    stored_history store{node.connect()};
+    EXPECT_TRUE(work.look(store, terms, true));
+    auto res = 0;
+    while (work.busy()) {
+      auto step = *work.step(store, terms);
+      EXPECT_LE(step.rows, removed_rows_max);
+      for (const auto& x : step.commands) {
+        EXPECT_EQ(run(x).error, errc::none);
+        ++res;
+      }
+    }
+    return res;
+  }
+
+  void settle() {
+    auto rounds = 0;
+    for (auto quiet = 0; quiet < 2; quiet = round() == 0 ? quiet + 1 : 0)
+      ASSERT_LT(++rounds, 20) << "it never comes to rest";
+  }
+
+  std::int64_t count(const std::string& of) const {
+    return *node.connect().number("SELECT count(*) FROM " + of);
+  }
+
+  std::int64_t on_disk(const std::string& id) const {
+    return count("log WHERE instr(rec, CAST('text of " + id + "' AS BLOB))");
+  }
+
+  std::size_t shown(const char* id) {
+    auto request = std::make_shared<history_request>();
+    request->range = {{2, id}, 1, 0, 1'000};
+    return (*resolve(request, node.replica()))->seqs.size();
+  }
+
+  test::sim_disk disk;
+  test::sim_vfs_ptr vfs = test::register_vfs(disk);
+  test::member_store node;
+  std::optional<memory_tables> follower;
+  retention_terms terms{1'700'000'000'000, index_max};
+  group_retention work{1};
+};
+
+struct retention_test : testing::Test, retention_world {};
+
+} // namespace
+
+TEST_F(retention_test, does_nothing_unless_it_is_asked_to) {
+  send("a", 1, 1);
+  terms.now += 1'000'000'000;
+  EXPECT_EQ(round() + round(), 0);
+  EXPECT_EQ(node.replica().mark().apply_schema, state_by_log);
+}
+
+TEST_F(retention_test, goes_by_the_channel_then_its_type_then_the_options) {
+  fill(1, 300);
+  terms.by_default = {0, 290};
+  settle();
+  EXPECT_EQ(on_disk("a") + on_disk("b"), 580);
+  policy("", {11, 20});
+  policy("b", {});
+  terms.by_default = {1, 1};
+  settle();
+  EXPECT_EQ(shown("a"), 10U);
+  EXPECT_EQ(on_disk("a"), 10);
+  EXPECT_EQ(on_disk("b"), 290);
+  EXPECT_EQ(count("ix WHERE k >> 26 = " + std::to_string(chan_key(2, 1))), 0);
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(shown("a"), 10U);
+  EXPECT_TRUE(node.drv.report.damaged.empty());
+}
+
+TEST_F(retention_test, refuses_what_a_policy_said_that_has_changed_since) {
+  fill(1, 3);
+  policy("a", {});
+  EXPECT_EQ(run(command::messages_hide{{2, "a"}, 2, {}}).error,
+            errc::not_allowed);
+  EXPECT_EQ(shown("a"), 3U);
+}
+
+TEST_F(retention_test, refuses_to_remove_what_is_not_hidden_or_trimmed) {
+  fill(1, 3);
+  for (const auto& x : command::sequence{
+         command::messages_remove{1, 1, {}},
+         command::message_expire{1, 1, 2, 0, {}},
+         command::message_expire{1, 4, 0, 0, {}}, command::log_trim{99}})
+    EXPECT_EQ(run(x).error, errc::invalid_argument);
+}
+
+TEST_F(retention_test, is_not_misled_by_a_wrong_time_or_a_damaged_row) {
+  auto now = terms.now;
+  auto number = 0;
+  for (auto time : {2 * now, now / 2, now / 2, now, now / 2}) {
+    node.make.head().time = time;
+    send("a", ++number);
+  }
+  node.damage(2);
+  node.tables.damage->add({table::log, 2, "x"});
+  policy("a", {60, 0});
+  settle();
+  EXPECT_EQ(shown("a"), 2U);
+  EXPECT_EQ(node.tables.damage->size(), 0U);
+}
+
+TEST_F(retention_test, purges_repeats_and_streams_too_and_counts_on) {
+  fill(1, 70);
+  send("a", 1);
+  for (const auto* number : {"1", "70"})
+    for (const auto* id : {"a", "b"})
+      stream(id, number);
+  node.cut();
+  stream("a", "2");
+  purge("a");
+  EXPECT_EQ(shown("a"), 0U);
+  EXPECT_TRUE(node.replica().messages().streams(1, "1")->empty());
+  policy("b", {0, 69});
+  settle();
+  EXPECT_EQ(on_disk("a"), 0);
+  EXPECT_EQ(count("msg_event"), 1);
+  EXPECT_EQ(send("a", 5).seq, 5U) << "a late retry does not bring it back";
+  EXPECT_EQ(send("a", 71).seq, 71U);
+  EXPECT_EQ(shown("a"), 1U);
+  EXPECT_EQ(node.tables.damage->size(), 0U);
+}
+
+TEST_F(retention_test, keeps_what_a_member_may_still_fetch) {
+  fill(1, 10);
+  purge("a");
+  terms.held_by_all = 0;
+  settle();
+  EXPECT_TRUE(work.held());
+  EXPECT_EQ(on_disk("a"), 10);
+  terms.held_by_all = 10;
+  for (int i = 0; i < 3; ++i)
+    round();
+  EXPECT_EQ(on_disk("a"), 6) << "entries 10, 12, ... 20";
+  EXPECT_TRUE(locate_entries(node.replica(), 11, 99));
+  EXPECT_EQ(locate_entries(node.replica(), 9, 99).error().what,
+            fault::not_found);
+  EXPECT_EQ(node.replica().mark().apply_schema, state_by_copy);
+}
+
+TEST_F(retention_test, keeps_what_a_webhook_has_not_told) {
+  fill(1, 10);
+  run(command::control_put{"webhook x", "6"});
+  run(command::control_put{"webhook y", "21"});
+  purge("a");
+  settle();
+  EXPECT_TRUE(work.held());
+  EXPECT_EQ(on_disk("a"), 7);
+  run(command::control_put{"webhook x", ""});
+  settle();
+  EXPECT_FALSE(work.held());
+  EXPECT_EQ(on_disk("a"), 0);
+}
+
+TEST_F(retention_test, removes_a_message_between_others_when_it_expires) {
+  terms.expire = true;
+  send("a", 1, 60);
+  send("a", 2);
+  settle();
+  stream("a", "3");
+  send("a", 3, 10);
+  terms.now += 9'999;
+  settle();
+  EXPECT_EQ(on_disk("a"), 3);
+  ++terms.now;
+  settle();
+  EXPECT_EQ(on_disk("a"), 2);
+  EXPECT_EQ(count("msg_event"), 0);
+  EXPECT_TRUE(send("a", 3, 10).duplicate);
+  terms.now += 50'000;
+  settle();
+  EXPECT_EQ(on_disk("a"), 1);
+  EXPECT_EQ(shown("a"), 2U) << "a tombstone in front goes, too";
+  node.sql("UPDATE store_meta SET value = 0 WHERE name = 'clean_pos'");
+  ASSERT_EQ(node.open(), "");
+  EXPECT_TRUE(node.drv.report.damaged.empty());
+}
+
+TEST_F(retention_test, uses_freed_pages_again) {
+  policy("", {0, 20});
+  std::array<std::int64_t, 5> pages{};
+  auto sent = 0;
+  for (auto& x : pages) {
+    fill(sent + 1, sent + 150);
+    sent += 150;
+    settle();
+    x = *node.connect().number("PRAGMA page_count");
+  }
+  EXPECT_LT(pages[4], pages[1] + 10) << "each round writes 22";
+}
+
+TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
+  std::uint64_t calls = 1;
+  for (auto cut_off = true; cut_off; ++calls) {
+    SCOPED_TRACE(calls);
+    retention_world x{calls};
+    x.fill(1, 20);
+    x.policy("a", {0, 3});
+    for (int i = 0; i < 3; ++i) // hides, trims, removes
+      x.round();
+    ASSERT_EQ(x.on_disk("a"), 20);
+    x.disk.cut_after(calls);
+    if (x.node.drv.flush_cut(x.node.replica().seal()))
+      static_cast<void>(x.node.drv.store->checkpoint());
+    cut_off = x.disk.off();
+    x.disk.cut_power();
+    x.node.close();
+    x.disk.power_on();
+    ASSERT_EQ(x.node.open(), "");
+    auto& state = x.node.replica();
+    EXPECT_EQ(x.on_disk("a"), 20 - (*state.channels().find(1))->row.removed_to);
+    std::vector<slot_id> changed;
+    for (const auto& t : x.node.start().tail)
+      ASSERT_TRUE(apply(state, t.entry.bytes.span(), t.pos, changed));
+    x.node.cut();
+    EXPECT_EQ(state.mark().digest, x.follower->mark().digest);
+    EXPECT_EQ(x.on_disk("a"), 3);
+    EXPECT_EQ(x.on_disk("b"), 20);
+  }
+  EXPECT_GT(calls, 10U);
+}
+
+} // namespace jindou::storage
