@@ -2,14 +2,14 @@
 // each ends in a clear error, and nothing is served wrong.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, rmSync,
-  writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 
 import { Client } from './support/client5.mjs';
 import { NodeProcess, binFolder } from './support/node_process.mjs';
+import { StoreFile } from './support/store_file.mjs';
 
 const pageBytes = 8192;
 
@@ -153,31 +153,6 @@ test('a directory that cannot be written is refused by name', async () => {
 });
 
 // -- damage -----------------------------------------------------------------------
-
-/** Changes the bytes of a store that nobody has open. */
-class StoreFile {
-  constructor(folder) {
-    this.path = join(folder, 'store.db');
-    this.bytes = readFileSync(this.path);
-  }
-
-  /** Every place where `needle` stands. */
-  find(needle) {
-    const res = [];
-    for (let at = this.bytes.indexOf(needle); at >= 0;
-      at = this.bytes.indexOf(needle, at + 1))
-      res.push(at);
-    assert.ok(res.length > 0, 'the bytes are there');
-    return res;
-  }
-
-  write(at, bytes) {
-    Buffer.from(bytes).copy(this.bytes, at);
-    writeFileSync(this.path, this.bytes);
-  }
-
-  flip(at) { this.write(at, [this.bytes[at] ^ 0x20]); }
-}
 
 /** A stopped node with messages in two channels of different groups. */
 async function withStore(body) {

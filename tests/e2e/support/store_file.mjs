@@ -1,0 +1,29 @@
+// Damage for stores.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Changes the bytes of a store that nobody has open. */
+export class StoreFile {
+  constructor(folder) {
+    this.path = join(folder, 'store.db');
+    this.bytes = readFileSync(this.path);
+  }
+
+  /** Every place where `needle` stands. */
+  find(needle) {
+    const res = [];
+    for (let at = this.bytes.indexOf(needle); at >= 0;
+      at = this.bytes.indexOf(needle, at + 1))
+      res.push(at);
+    assert.ok(res.length > 0, 'the bytes are there');
+    return res;
+  }
+
+  write(at, bytes) {
+    Buffer.from(bytes).copy(this.bytes, at);
+    writeFileSync(this.path, this.bytes);
+  }
+
+  flip(at) { this.write(at, [this.bytes[at] ^ 0x20]); }
+}
