@@ -22,6 +22,20 @@ raft::term_t known_term(const cut_row& mark, raft::log_index index) {
   return res;
 }
 
+result<void> locate_term_before(replica_store& of, entry_places& to) {
+  auto index = to.first - 1;
+  to.term_before = known_term(of.mark(), index);
+  if (to.term_before != 0)
+    return {};
+  if (index == of.mark().keep_from)
+    return error{fault::not_found, 0, 0, "no entry in front"};
+  auto block = of.log_block_of(index);
+  if (!block)
+    return block.error();
+  to.before = block->at(place_in_block(index));
+  return {};
+}
+
 } // namespace
 
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
@@ -31,15 +45,8 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
     return error{fault::not_found, 0, 0, "no such entry"};
   last = std::min(last, first + located_entries_max - 1);
   entry_places res{of.group(), first};
-  res.term_before = known_term(of.mark(), first - 1);
-  if (res.term_before == 0) {
-    if (first - 1 == of.mark().keep_from)
-      return error{fault::not_found, 0, 0, "no entry in front"};
-    auto block = of.log_block_of(first - 1);
-    if (!block)
-      return block.error();
-    res.before = block->at(place_in_block(first - 1));
-  }
+  if (auto done = locate_term_before(of, res); !done)
+    return done.error();
   res.positions.reserve(last - first + 1);
   for (auto index = first; index <= last;) {
     auto block = of.log_block_of(index);
