@@ -14,6 +14,7 @@ inline const target* const all_targets[]
      &addresses,     &forwarded,         &config,
      &records,       &log_tail,          &apply_log,
      &blocks,        &journal,           &rows,
-     &remote_pushes, &presence_updates,  &webhook_answers};
+     &remote_pushes, &presence_updates,  &webhook_answers,
+     &raft_records};
 
 } // namespace jindou::fuzz

@@ -3,7 +3,7 @@ set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    presence_updates
+    presence_updates raft_records
     proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
@@ -59,6 +59,13 @@ list(APPEND decoders
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
+
+# A whole host, which is pure.
+file(GLOB host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
+     "${PROJECT_SOURCE_DIR}/cluster/member/*.cpp")
+list(APPEND decoders
+     ${host} cluster/flush_queue.cpp cluster/host.cpp cluster/hosted_replica.cpp
+     cluster/replica_set.cpp cluster/snapshot.cpp messages/standing.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)

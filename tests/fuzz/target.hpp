@@ -41,6 +41,7 @@ extern const target addresses;
 extern const target forwarded;
 extern const target webhook_answers;
 extern const target config;
+extern const target raft_records;
 extern const target records;
 extern const target log_tail;
 extern const target apply_log;
