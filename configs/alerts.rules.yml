@@ -54,6 +54,11 @@ groups:
           summary: >-
             {{ $labels.pool }} on {{ $labels.instance }}: a queue has
             {{ $value | humanize }} places taken, more than 80 %
+      - alert: JindouBackupMissing
+        expr: jindou_backup_missing > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the daily backup failed, is doubtful or overdue"
       - alert: JindouRetentionHeld
         expr: jindou_retention_held_groups > 0
         for: 1m

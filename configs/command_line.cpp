@@ -6,6 +6,7 @@
 #include "configs/strict_load.hpp"
 #include "configs/value.hpp"
 
+#include <charconv>
 #include <cstdio>
 #include <optional>
 #include <set>
@@ -25,6 +26,23 @@ std::string unknown_argument(std::string_view name) {
   if (auto near = nearest_name(name); !near.empty())
     text += ", did you mean --" + near + "?";
   return text;
+}
+
+constexpr std::pair<const char*, std::string maintenance_options::*>
+  verbs_with_directory[]{{"backup-to", &maintenance_options::backup_to},
+                         {"restore-from", &maintenance_options::restore_from},
+                         {"check-store", &maintenance_options::check_store},
+                         {"export", &maintenance_options::export_from}};
+
+/// Returns the arguments that ask for something else than to serve.
+std::vector<std::string> verbs_of(const maintenance_options& x) {
+  std::vector<std::string> res;
+  for (auto [verb, place] : verbs_with_directory)
+    if (!(x.*place).empty())
+      res.push_back(std::string{"--"} + verb);
+  if (x.shrink)
+    res.emplace_back("--shrink");
+  return res;
 }
 
 /// What the arguments ask for, before anything is read.
@@ -60,15 +78,11 @@ public:
       return needs_value(pending_);
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
       return wrong_usage("--alone goes with --restore-from");
-    if (asked.maintenance.shrink
-        && (!asked.maintenance.backup_to.empty()
-            || !asked.maintenance.restore_from.empty()))
-      return wrong_usage(
-        "--shrink goes without --backup-to and --restore-from");
-    if (asked.maintenance.backup_to.empty()
-        || asked.maintenance.restore_from.empty())
-      return std::nullopt;
-    return wrong_usage("--backup-to and --restore-from exclude each other");
+    if (seen_.contains("channel") && asked.maintenance.export_from.empty())
+      return wrong_usage("--channel goes with --export");
+    if (auto all = verbs_of(asked.maintenance); all.size() > 1)
+      return wrong_usage(all[0] + " and " + all[1] + " exclude each other");
+    return std::nullopt;
   }
 
   request asked;
@@ -79,11 +93,22 @@ private:
                        + std::string{name} + "=VALUE");
   }
 
-  /// Where the directory of a backup or restore goes, if it is one.
+  /// Where the directory of a verb goes, if it is one.
   std::string* directory_of(std::string_view name) {
-    if (name == "backup-to")
-      return &asked.maintenance.backup_to;
-    return name == "restore-from" ? &asked.maintenance.restore_from : nullptr;
+    for (auto [verb, place] : verbs_with_directory)
+      if (name == verb)
+        return &(asked.maintenance.*place);
+    return nullptr;
+  }
+
+  std::optional<ending> take_channel(std::string_view text) {
+    auto& to = asked.maintenance.channel;
+    auto end = text.data() + text.size();
+    auto [slash, code] = std::from_chars(text.data(), end, to.type);
+    if (code != std::errc{} || end - slash < 2 || *slash != '/')
+      return wrong_usage("--channel wants TYPE/ID, such as 2/g1 or 1/ann@ben");
+    to.id.assign(slash + 1, end);
+    return std::nullopt;
   }
 
   static std::optional<ending> take_short(std::string_view argument) {
@@ -108,7 +133,7 @@ private:
       asked.maintenance.shrink = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
-    else if (directory_of(name) != nullptr)
+    else if (directory_of(name) != nullptr || name == "channel")
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -134,6 +159,8 @@ private:
       asked.file = std::move(text);
       return std::nullopt;
     }
+    if (name == "channel")
+      return take_channel(text);
     if (auto place = directory_of(name)) {
       if (text.empty() || text.starts_with("--"))
         return needs_value(name);
@@ -186,9 +213,7 @@ std::variant<options, ending> carry_out(const request& asked,
     return misfit(good.error(), asked, report);
   if (asked.dump)
     return ending{exit_ok, dump(values)};
-  auto runs = !asked.maintenance.shrink && asked.maintenance.backup_to.empty()
-              && asked.maintenance.restore_from.empty();
-  if (further && runs)
+  if (further && verbs_of(asked.maintenance).empty())
     if (auto good = further(values, asked.check); !good)
       return misfit(good.error(), asked, report);
   if (asked.check)

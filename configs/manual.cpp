@@ -36,6 +36,9 @@ A node of the instant-messaging server jindou.
                        must be empty or not there, and exit
   --restore-from DIR   make node.data-dir from such a copy, and exit
   --alone              with it: the copy of a member becomes a node alone
+  --check-store DIR    list the damage of a data directory or backup, and exit
+  --export DIR         print its messages as JSON lines, and exit
+  --channel TYPE/ID    with it: those of one channel, such as 2/g1 or 1/ann@ben
   --shrink             give the free pages of a stopped node's store back to
                        the file system, and exit
 

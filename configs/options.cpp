@@ -1,6 +1,7 @@
 #include "configs/options.hpp"
 
 #include "configs/address.hpp"
+#include "configs/time_of_day.hpp"
 #include "messages/peer_address.hpp"
 #include "messages/visible_text.hpp"
 
@@ -138,6 +139,14 @@ verdict check_section(const option_sections::storage& x) {
   return {};
 }
 
+verdict check_section(const option_sections::backup& x) {
+  if (!x.dir.empty() && !x.dir.starts_with('/'))
+    return about("backup.dir", "must be an absolute path");
+  if (!time_of_day::parse(x.time))
+    return about("backup.time", "must be a time of day, such as 03:00");
+  return {};
+}
+
 verdict distinct_listeners(const options& x) {
   auto all = addresses_to_listen_at(x);
   for (std::size_t i = 0; i < all.size(); ++i)
@@ -172,7 +181,8 @@ result<void, config_error> validate(const options& x) {
        {check_section(x.node), check_section(x.cluster, x.node.id),
         check_section(x.gateway), check_section(x.http),
         check_section(x.monitor), check_section(x.inspection),
-        check_section(x.message_retry), check_section(x.storage)})
+        check_section(x.message_retry), check_section(x.storage),
+        check_section(x.backup)})
     if (!found)
       return found;
   return distinct_listeners(x);

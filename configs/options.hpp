@@ -1,6 +1,7 @@
 #pragma once
 
 #include "configs/config_error.hpp"
+#include "messages/ids.hpp"
 #include "messages/options.hpp"
 
 #include <array>
@@ -19,6 +20,10 @@ struct maintenance_options {
   /// What is restored becomes a new cluster of one.
   bool alone = false;
   bool shrink = false;
+  std::string check_store;
+  std::string export_from;
+  /// The one to export; without an id, all.
+  channel_key channel;
 };
 
 /// Everything the program can be told.

@@ -168,6 +168,23 @@ std::string change_sql(const shape& of, std::int64_t to) {
   return res;
 }
 
+std::string views_sql(std::int64_t found) {
+  std::string res;
+  for (std::size_t i = 0; i < table_count; ++i) {
+    const auto& of = shape_of(static_cast<table>(i));
+    std::string added;
+    for (const auto& x : of.columns)
+      if (of.since > found || x.since > found)
+        added.append(", ").append(default_of(x)).append(" AS ").append(x.name);
+    if (added.empty())
+      continue;
+    res += "CREATE TEMP VIEW " + of.name + " AS SELECT ";
+    res += of.since > found ? "0" + added + " WHERE 0;"
+                            : "*" + added + " FROM main." + of.name + ";";
+  }
+  return res;
+}
+
 std::string column_names(table t) {
   return first_names(shape_of(t), shape_of(t).columns.size());
 }

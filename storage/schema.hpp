@@ -62,6 +62,9 @@ const shape& shape_of(table t);
 /// Makes of a table what version `to` brought: all, some columns, or nothing.
 std::string change_sql(const shape& of, std::int64_t to);
 
+/// Lets one connection read a store of version `found` as if it was migrated.
+std::string views_sql(std::int64_t found);
+
 /// Returns the names of all columns, with commas.
 std::string column_names(table t);
 

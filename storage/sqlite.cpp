@@ -1,5 +1,7 @@
 #include "storage/sqlite.hpp"
 
+#include "messages/hex.hpp"
+
 #include <sqlite3.h>
 
 #include <cerrno>
@@ -59,6 +61,13 @@ int note_wal_pages(void* pages, sqlite3*, const char*, int n) {
   return SQLITE_OK;
 }
 
+std::string immutable_uri(std::string_view path) {
+  std::string res = "file:";
+  for (auto x : as_bytes(path))
+    res += '%' + hex_of({&x, 1});
+  return res + "?immutable=1";
+}
+
 } // namespace
 
 fault fault_of(int code, int os_errno) {
@@ -110,10 +119,12 @@ result<connection> connection::open(const connection_options& options) {
   flags |= options.read_only ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE;
   if (options.create)
     flags |= SQLITE_OPEN_CREATE;
+  auto name = options.immutable ? immutable_uri(options.path) : options.path;
+  flags |= options.immutable ? SQLITE_OPEN_URI : 0;
   connection res;
   res.inner_ = std::make_unique<inner>();
   auto vfs = options.vfs.empty() ? nullptr : options.vfs.c_str();
-  auto rc = sqlite3_open_v2(options.path.c_str(), &res.inner_->db, flags, vfs);
+  auto rc = sqlite3_open_v2(name.c_str(), &res.inner_->db, flags, vfs);
   if (rc != SQLITE_OK)
     return failure(res.native(), rc, "open " + options.path);
   auto db = res.inner_->db;
@@ -299,10 +310,12 @@ byte_span statement::blob(int column) const {
 // -- transaction --------------------------------------------------------------
 
 result<transaction> transaction::begin(connection& db, kind k) {
+  if (k == kind::read && db.in_transaction())
+    return transaction{nullptr};
   auto done = db.run(k == kind::write ? "BEGIN IMMEDIATE" : "BEGIN");
   if (!done)
     return done.error();
-  return transaction{db};
+  return transaction{&db};
 }
 
 transaction::transaction(transaction&& x) noexcept
@@ -316,7 +329,7 @@ transaction::~transaction() {
 }
 
 result<void> transaction::commit() {
-  return db_->run("COMMIT");
+  return db_ != nullptr ? db_->run("COMMIT") : result<void>{};
 }
 
 // -- page copy ----------------------------------------------------------------

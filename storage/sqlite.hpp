@@ -26,6 +26,8 @@ struct connection_options {
   std::uint32_t cache_kib = 8'192;
   /// How long to wait for a lock; `fault::locked` then.
   std::chrono::milliseconds busy_timeout{2'000};
+  /// Nobody writes the file, and it has no write-ahead log: none is made.
+  bool immutable = false;
 };
 
 /// What a checkpoint did.
@@ -174,6 +176,7 @@ class transaction {
 public:
   enum class kind { read, write };
 
+  /// A read within another transaction is a part of that one.
   static result<transaction> begin(connection& db, kind k = kind::write);
 
   transaction(transaction&&) noexcept;
@@ -183,7 +186,7 @@ public:
   result<void> commit();
 
 private:
-  explicit transaction(connection& db) : db_(&db) {
+  explicit transaction(connection* db) : db_(db) {
     // nop
   }
 

@@ -16,6 +16,7 @@ constexpr std::int64_t patience_ms = 60'000;
 std::int64_t patience_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
+             || x.rule == "JindouBackupMissing"
              || x.rule == "JindouReplicasDiffer"
              || x.rule.starts_with("JindouWebhook")
            ? 0
@@ -72,6 +73,8 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
     res.push_back({"JindouMessagesDamaged", "store",
                    fmt::format("damaged messages: {}, the first is {}",
                                lost.count, lost.first)});
+  if (!lost.backup_fault.empty())
+    res.push_back({"JindouBackupMissing", "backup", lost.backup_fault});
   if (lost.held_groups > 0)
     res.push_back(
       {"JindouRetentionHeld", "store",

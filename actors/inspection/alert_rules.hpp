@@ -47,13 +47,15 @@ constexpr counter full_queue_of(pool x) {
                             : counter::pusher_queue_full;
 }
 
-/// Messages of the store that are damaged, or should be gone.
+/// Messages of the store that are damaged, should be gone, or lack a backup.
 struct lost_messages {
   std::size_t count = 0;
   /// Names one of them.
   std::string first;
   /// Groups in which retention waits.
   std::size_t held_groups = 0;
+  /// What is wrong with the daily backups.
+  std::string backup_fault = {};
 };
 
 /// What the rules say of the last minute. Pure.

@@ -79,6 +79,9 @@ table facts_of(const node_parts& of) {
     {"users", number(of.sessions->user_count()), kind::number},
     {"stored", number(of.stats->value(counter::messages_stored)), kind::number},
     {"disk_free", number(of.store().free_bytes), kind::bytes}};
+  if (auto age = of.store().backup_age_s; age >= 0)
+    res.facts.push_back(
+      {"backup_age", digits(std::chrono::seconds{age}), kind::duration});
   add_traffic(res, of.watching->last()->moment);
   res.notes.emplace_back("Messages and bytes in and out are those of one "
                          "second; stored counts since the start.");

@@ -38,6 +38,8 @@ struct store_state {
   /// Takes no new messages.
   bool full = false;
   std::vector<std::uint32_t> damaged_groups;
+  /// Of the last good backup; -1: none is known.
+  std::int64_t backup_age_s = -1;
 };
 
 /// What commands see of their node; `apps/node` fills it. All of it may be used

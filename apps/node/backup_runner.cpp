@@ -10,6 +10,7 @@
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <numeric>
@@ -79,7 +80,9 @@ std::string backup_json(const backup_state& x) {
   return std::string{as_text(bytes)};
 }
 
-std::string backup_runner::start(const std::string& dir) {
+std::string
+backup_runner::start(const std::string& dir, std::uint64_t free_min,
+                     std::function<void(const backup_state&)> then) {
   if (dir.empty() || dir[0] != '/')
     return "dir must be an absolute path of the node";
   std::lock_guard guard{mutex_};
@@ -90,6 +93,8 @@ std::string backup_runner::start(const std::string& dir) {
   if (thread_.joinable())
     thread_.join(); // it has said that it is done
   state_ = {backup_state::step::copying, dir, 0, 0, {}, {}};
+  target_free_min_ = free_min;
+  then_ = std::move(then);
   thread_ = std::thread{[this, dir] { run(dir); }};
   return {};
 }
@@ -97,6 +102,11 @@ std::string backup_runner::start(const std::string& dir) {
 backup_state backup_runner::state() const {
   std::lock_guard guard{mutex_};
   return state_;
+}
+
+std::uint64_t backup_runner::last_good() const {
+  std::lock_guard guard{mutex_};
+  return last_good_;
 }
 
 void backup_runner::stop() {
@@ -119,9 +129,22 @@ void backup_runner::show(backup_state::step at, std::uint64_t done,
 void backup_runner::fail(const storage::error& why) {
   auto text = words_of(why);
   spdlog::error("[backup-failed] backup failed: {}", text);
+  {
+    std::lock_guard guard{mutex_};
+    state_.why = std::move(text);
+  }
+  end(backup_state::step::failed);
+}
+
+void backup_runner::end(backup_state::step at) {
+  auto last = state();
+  last.at = at;
+  if (then_) // first: the next one may begin when the state says so
+    then_(last);
   std::lock_guard guard{mutex_};
-  state_.at = backup_state::step::failed;
-  state_.why = std::move(text);
+  state_.at = at;
+  if (last.good())
+    last_good_ = wall_clock();
 }
 
 void backup_runner::run(const std::string& dir) {
@@ -152,7 +175,7 @@ storage::result<void> backup_runner::make(const std::string& dir) {
     return sealed.error();
   spdlog::info("[backup-done] backup of {} bytes in {}", sealed->bytes, dir);
   tell_damage(dir);
-  show(backup_state::step::done, sealed->bytes, sealed->bytes);
+  end(backup_state::step::done);
   return {};
 }
 
@@ -195,11 +218,14 @@ storage::result<void> backup_runner::check_space(const std::string& dir) const {
     return {};
   auto there = fs::space(dir, code).available;
   auto kept = same_disk(dir, data_dir_) ? free_min_ : 0;
-  if (code || there > size + kept)
+  if (code || there > size + std::max(kept, target_free_min_))
     return {};
   auto text = dir + " has room for " + std::to_string(there >> 20)
               + " MiB, the store has " + std::to_string(size >> 20) + " MiB";
-  if (kept != 0)
+  if (target_free_min_ > kept)
+    text += ", and " + std::to_string(target_free_min_ >> 20)
+            + " MiB stay free (backup.free-bytes-min)";
+  else if (kept != 0)
     text += ", and on its own disk " + std::to_string(kept >> 20)
             + " MiB stay free (storage.free-bytes-min)";
   return storage::error{storage::fault::full, 0, 0, text};

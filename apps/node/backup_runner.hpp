@@ -24,6 +24,10 @@ struct backup_state {
   std::string damage;
   /// The other members did not say that this one had everything.
   bool behind = false;
+
+  bool good() const {
+    return at == step::done && damage.empty() && !behind;
+  }
 };
 
 /// JSON of a state, as `GET /backup` answers.
@@ -60,8 +64,14 @@ public:
   }
 
   /// Begins a backup into an absolute path. Returns why not; empty: it has
-  /// begun. Any thread; does not block.
-  std::string start(const std::string& dir);
+  /// begun. Any thread; does not block. It leaves `free_min` bytes of its disk,
+  /// and tells `then` how it has ended, in its thread.
+  std::string start(const std::string& dir, std::uint64_t free_min = 0,
+                    std::function<void(const backup_state&)> then = {});
+
+  /// When the last good one of this process ended; 0: none has.
+  /// Units: ms since 1970.
+  std::uint64_t last_good() const;
 
   backup_state state() const;
 
@@ -70,6 +80,7 @@ public:
 
 private:
   void run(const std::string& dir);
+  void end(backup_state::step at);
   void fail(const storage::error& why);
   storage::result<void> check_space(const std::string& dir) const;
   storage::result<void> copy(const std::string& dir);
@@ -88,6 +99,10 @@ private:
   std::size_t groups_ = 0;
   mutable std::mutex mutex_;
   backup_state state_;
+  std::uint64_t last_good_ = 0;
+  /// Of the one under way.
+  std::uint64_t target_free_min_ = 0;
+  std::function<void(const backup_state&)> then_;
   std::thread thread_;
   bool stopping_ = false;
 };

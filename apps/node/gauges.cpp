@@ -5,6 +5,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/cluster_gauges.hpp"
 #include "apps/node/node_impl.hpp"
+#include "storage/schema.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
@@ -39,6 +40,13 @@ private:
   std::int64_t looked_ms_ = 0;
   inspection::pool_loads last_{};
 };
+
+void add_version_gauge(metrics& to) {
+  to.gauge("jindou_build_info", "Versions of the program and of its store.",
+           fmt::format(R"(version="{}",store_format="{}")", configs::version,
+                       storage::schema::version),
+           [] { return 1.0; });
+}
 
 } // namespace
 
@@ -78,6 +86,9 @@ void node::impl::add_known_gauges() {
 void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
+  add_version_gauge(*stats_);
+  upkeep_->add_gauges(*stats_);
+  certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
   auto others = peer::member_ids(config_->cluster.members);
   if (std::erase(others, replicas_->node()) != 0)

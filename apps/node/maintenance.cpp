@@ -37,21 +37,19 @@ int complain(const std::string& text) {
   return configs::exit_failed;
 }
 
-/// Shows progress on a terminal in place, elsewhere in a line per step.
+/// Shows progress on a terminal. Elsewhere nobody watches, and cron mails it.
 class progress_line {
 public:
   void show(const char* what, std::uint64_t done, std::uint64_t total) {
     auto percent = total == 0 ? 0 : done * 100 / total;
-    auto coarse = terminal_ ? percent : percent / 25;
-    if (what == last_what_ && coarse == last_)
+    if (!terminal_ || (what == last_what_ && percent == last_))
       return;
     last_what_ = what;
-    last_ = coarse;
-    std::fprintf(
-      stderr, "%s%s %llu of %llu MiB (%llu %%)%s", terminal_ ? "\r" : "", what,
-      static_cast<unsigned long long>(done >> 20),
-      static_cast<unsigned long long>(total >> 20),
-      static_cast<unsigned long long>(percent), terminal_ ? "   " : "\n");
+    last_ = percent;
+    std::fprintf(stderr, "\r%s %llu of %llu MiB (%llu %%)   ", what,
+                 static_cast<unsigned long long>(done >> 20),
+                 static_cast<unsigned long long>(total >> 20),
+                 static_cast<unsigned long long>(percent));
   }
 
   void end() const {

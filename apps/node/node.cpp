@@ -91,11 +91,16 @@ result<void, start_error> node::impl::open_store() {
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
+  upkeep_ = std::make_shared<store_upkeep>(
+    config_, replicas_->backups(),
+    [of = replicas_->slots()->standing] { return of->serves(); });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
-    [book = replicas_->damaged_messages(), of = replicas_->shared_health()] {
+    [book = replicas_->damaged_messages(), of = replicas_->shared_health(),
+     upkeep = upkeep_] {
       return actors::inspection::lost_messages{book->size(), book->first(),
-                                               of->retention_held};
+                                               of->retention_held,
+                                               upkeep->last().backup_fault};
     },
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
@@ -257,9 +262,14 @@ void node::impl::reload(const configs::options& fresh) {
   config_.replace(configs::taken_over(*config_, fresh));
   configs::change_levels(config_->log, config_->log_levels);
   auto wrong = gateway_->reload_certificates();
-  if (member_)
-    if (auto ok = member_->read_certificates(); !ok)
+  if (wrong.empty())
+    certificates_.read("gateway");
+  if (member_) {
+    if (auto ok = member_->read_certificates())
+      certificates_.read("cluster");
+    else
       wrong = ok.error().text;
+  }
   if (wrong.empty())
     spdlog::info("[node-reloaded] node has read its files again");
   else
@@ -319,6 +329,8 @@ void node::impl::stop() {
   probe_ = nullptr;
   if (pushers_)
     pushers_->stop();
+  if (upkeep_)
+    upkeep_->stop();
   if (replicas_)
     replicas_->stop(*system_);
   if (member_)

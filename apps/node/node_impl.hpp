@@ -16,6 +16,7 @@
 #include "actors/user/user_directory.hpp"
 #include "apps/node/back_end.hpp"
 #include "apps/node/banner.hpp"
+#include "apps/node/certificate_ends.hpp"
 #include "apps/node/cluster_member.hpp"
 #include "apps/node/local_replicas.hpp"
 #include "apps/node/member_presence.hpp"
@@ -23,6 +24,7 @@
 #include "apps/node/proposer.hpp"
 #include "apps/node/scheduler_probe.hpp"
 #include "apps/node/secret_file.hpp"
+#include "apps/node/store_upkeep.hpp"
 #include "apps/node/sweeper.hpp"
 #include "cluster/link/hub_port.hpp"
 #include "configs/address.hpp"
@@ -109,6 +111,8 @@ private:
     = std::make_shared<actors::news_router>();
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<local_replicas> replicas_;
+  std::shared_ptr<store_upkeep> upkeep_;
+  certificate_ends certificates_{config_};
   std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();

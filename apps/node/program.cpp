@@ -7,6 +7,7 @@
 #include "apps/node/peer_tls.hpp"
 #include "apps/node/service_notice.hpp"
 #include "apps/node/start_advice.hpp"
+#include "apps/node/store_verbs.hpp"
 #include "configs/command_line.hpp"
 #include "configs/log_format.hpp"
 #include "configs/logging.hpp"
@@ -21,6 +22,7 @@
 #include <cstdlib>
 #include <functional>
 #include <future>
+#include <optional>
 #include <sys/stat.h>
 #include <thread>
 #include <variant>
@@ -172,6 +174,21 @@ void watch_stop(std::chrono::nanoseconds budget) {
   }}.detach();
 }
 
+/// Does what is asked for in place of serving; returns its exit code.
+std::optional<int> maintain(const configs::options& chosen) {
+  if (!chosen.maintenance.backup_to.empty())
+    return backup_to(chosen);
+  if (!chosen.maintenance.restore_from.empty())
+    return restore_from(chosen);
+  if (chosen.maintenance.shrink)
+    return shrink_store(chosen);
+  if (!chosen.maintenance.check_store.empty())
+    return check_store(chosen);
+  if (!chosen.maintenance.export_from.empty())
+    return export_store(chosen);
+  return std::nullopt;
+}
+
 } // namespace
 
 int run_program(int argc, char** argv) {
@@ -180,12 +197,8 @@ int run_program(int argc, char** argv) {
   if (auto* end = std::get_if<configs::ending>(&parsed))
     return configs::finish(*end);
   auto& chosen = std::get<configs::options>(parsed);
-  if (!chosen.maintenance.backup_to.empty())
-    return backup_to(chosen);
-  if (!chosen.maintenance.restore_from.empty())
-    return restore_from(chosen);
-  if (chosen.maintenance.shrink)
-    return shrink_store(chosen);
+  if (auto code = maintain(chosen))
+    return *code;
   auto signals = block_signals();
   if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {
     auto text = "jindou-node: " + to_string(ok.error()) + "\n";

@@ -12,7 +12,7 @@ namespace jindou::app {
 
 namespace {
 
-std::string words_of(int error) {
+std::string errno_words(int error) {
   return std::generic_category().message(error);
 }
 
@@ -26,12 +26,12 @@ std::string listener_in(const std::string& why, const configs::options& x) {
 }
 
 std::string cure_of_listener(const std::string& why) {
-  if (why.ends_with(words_of(EADDRINUSE)))
+  if (why.ends_with(errno_words(EADDRINUSE)))
     return "another program, or another node, has this port (`ss -ltnp` names "
            "it); stop it or choose another port";
-  if (why.ends_with(words_of(EADDRNOTAVAIL)))
+  if (why.ends_with(errno_words(EADDRNOTAVAIL)))
     return "no network interface of this machine has this address";
-  if (why.ends_with(words_of(EACCES)))
+  if (why.ends_with(errno_words(EACCES)))
     return "only root may take ports below 1024; choose a higher one";
   return "choose another address";
 }
@@ -50,7 +50,7 @@ std::pair<std::string, std::string> advice_for(const std::string& why,
     return {"gateway.tls-key-file", readable};
   if (why.starts_with("manager token"))
     return {"http.manager-token-file",
-            why.ends_with(words_of(EACCES)) ? readable : ""};
+            why.ends_with(errno_words(EACCES)) ? readable : ""};
   return {};
 }
 

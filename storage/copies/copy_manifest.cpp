@@ -4,7 +4,9 @@
 #include "storage/copies/secret_copies.hpp"
 #include "storage/plain_file.hpp"
 
+#include <array>
 #include <charconv>
+#include <ctime>
 #include <filesystem>
 #include <map>
 #include <unistd.h>
@@ -14,6 +16,7 @@ namespace jindou::storage {
 namespace {
 
 constexpr std::string_view first_line = "jindou-backup 1\n";
+constexpr std::size_t manifest_bytes_max = 4'096;
 
 error unreadable(const std::string& why) {
   return {fault::corrupt, 0, 0, "the manifest of the backup " + why};
@@ -33,12 +36,40 @@ result<std::uint64_t> number_in(std::string_view text, std::string_view name) {
   return res;
 }
 
+result<copy_manifest> sum_up(plain_file& file, const chunk_fun& each) {
+  copy_manifest res;
+  for (byte_vector chunk(1 << 20);;) {
+    auto n = file.read(chunk);
+    if (!n)
+      return n.error();
+    if (*n == 0)
+      return res;
+    auto some = byte_span{chunk}.first(*n);
+    res.crc = record::crc32c(some, res.crc);
+    res.bytes += *n;
+    if (auto done = each(some, res.bytes); !done)
+      return done.error();
+  }
+}
+
 } // namespace
+
+std::string utc_text(std::int64_t seconds, const char* format) {
+  std::time_t time = seconds;
+  std::tm parts{};
+  ::gmtime_r(&time, &parts);
+  std::array<char, 64> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), format, &parts)};
+}
+
+std::string date_of(const copy_manifest& x) {
+  return utc_text(static_cast<std::int64_t>(x.made / 1'000), "%F %T UTC");
+}
 
 std::string render(const copy_manifest& x) {
   return std::string{first_line} + "bytes " + std::to_string(x.bytes)
          + "\ncrc32c " + std::to_string(x.crc) + "\nmade "
-         + std::to_string(x.made) + "\n";
+         + std::to_string(x.made) + "\ndate " + date_of(x) + "\n";
 }
 
 result<copy_manifest> parse_manifest(std::string_view text) {
@@ -64,6 +95,47 @@ std::string copy_manifest_path(const std::string& dir) {
   return dir + "/backup.txt";
 }
 
+result<copy_manifest> read_manifest(const std::string& dir) {
+  auto file = plain_file::open(copy_manifest_path(dir), plain_file::mode::read);
+  if (std::error_code code; !std::filesystem::exists(dir, code))
+    return error{fault::not_found, 0, 0, dir + " is not there"};
+  if (!file && file.error().what == fault::not_found)
+    return error{fault::corrupt, 0, 0,
+                 dir + " holds no whole backup: it has no backup.txt"};
+  if (!file)
+    return file.error();
+  byte_vector bytes(manifest_bytes_max);
+  auto n = file->read(bytes);
+  if (!n)
+    return n.error();
+  return parse_manifest(as_text(byte_span{bytes}.first(*n)));
+}
+
+result<void> read_copy(const std::string& path, const copy_manifest& wanted,
+                       const chunk_fun& each) {
+  auto file = plain_file::open(path, plain_file::mode::read);
+  auto found = file ? sum_up(*file, each) : file.error();
+  if (!found)
+    return found.error();
+  if (found->bytes == wanted.bytes && found->crc == wanted.crc)
+    return {};
+  return error{fault::corrupt, 0, 0,
+               path + " differs from what backup.txt says: "
+                 + std::to_string(found->bytes) + " bytes of "
+                 + std::to_string(wanted.bytes)
+                 + (found->bytes == wanted.bytes ? ", changed" : "")};
+}
+
+result<copy_manifest> verify_copy(const std::string& dir) {
+  auto res = read_manifest(dir);
+  if (!res)
+    return res;
+  auto same
+    = read_copy(copy_store_path(dir), *res,
+                [](byte_span, std::uint64_t) { return result<void>{}; });
+  return same ? res : same.error();
+}
+
 result<void> make_copy_folder(const std::string& dir) {
   namespace fs = std::filesystem;
   std::error_code code;
@@ -79,7 +151,8 @@ result<void> make_copy_folder(const std::string& dir) {
 
 void drop_copy(const std::string& dir) {
   ::unlink(copy_manifest_path(dir).c_str()); // the last thing written
-  ::unlink(copy_store_path(dir).c_str());
+  for (auto suffix : {"", "-wal", "-shm"})   // of who has looked into it
+    ::unlink((copy_store_path(dir) + suffix).c_str());
   drop_secrets(dir);
 }
 
@@ -93,20 +166,14 @@ result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
   auto size = store->size();
   if (!size)
     return size.error();
-  copy_manifest res;
-  res.made = now_ms;
-  byte_vector chunk(1 << 20);
-  for (;;) {
-    auto n = store->read(chunk);
-    if (!n)
-      return n.error();
-    if (*n == 0)
-      break;
-    res.crc = record::crc32c(byte_span{chunk}.first(*n), res.crc);
-    res.bytes += *n;
-    if (!progress(res.bytes, *size))
-      return error{fault::io, 0, 0, "the copy was given up"};
-  }
+  auto summed = sum_up(*store, [&](byte_span, std::uint64_t sum) {
+    return progress(sum, *size)
+             ? result<void>{}
+             : error{fault::io, 0, 0, "the copy was given up"};
+  });
+  if (!summed)
+    return summed;
+  copy_manifest res{summed->bytes, summed->crc, now_ms};
   auto file
     = plain_file::open(copy_manifest_path(dir), plain_file::mode::create);
   if (!file)

@@ -24,6 +24,12 @@ struct copy_manifest {
   friend bool operator==(const copy_manifest&, const copy_manifest&) = default;
 };
 
+/// Returns a time as `strftime` writes it. Units: since 1970.
+std::string utc_text(std::int64_t seconds, const char* format);
+
+/// When it was made, for people.
+std::string date_of(const copy_manifest& x);
+
 /// Lines of "name value".
 std::string render(const copy_manifest& x);
 
@@ -33,6 +39,20 @@ result<copy_manifest> parse_manifest(std::string_view text);
 /// Files of a backup.
 std::string copy_store_path(const std::string& dir);
 std::string copy_manifest_path(const std::string& dir);
+
+/// Errors: `fault::not_found`; `corrupt` for a directory without a good one.
+result<copy_manifest> read_manifest(const std::string& dir);
+
+/// Takes the next bytes of a file, and how many that makes.
+using chunk_fun = std::function<result<void>(byte_span, std::uint64_t)>;
+
+/// Reads the store of a backup.
+/// Errors: `fault::corrupt` at the end, if it is not what `wanted` says.
+result<void> read_copy(const std::string& path, const copy_manifest& wanted,
+                       const chunk_fun& each);
+
+/// Does both, and nothing with the bytes.
+result<copy_manifest> verify_copy(const std::string& dir);
 
 /// Makes the directory of a backup, for its owner alone; an empty one will do.
 /// Errors: `fault::foreign` if something lies in it, `readonly`, `io`.

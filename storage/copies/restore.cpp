@@ -1,6 +1,5 @@
 #include "storage/copies/restore.hpp"
 
-#include "messages/record.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
@@ -19,56 +18,22 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t manifest_bytes_max = 4'096;
-
-result<copy_manifest> read_manifest(const std::string& dir) {
-  auto file = plain_file::open(copy_manifest_path(dir), plain_file::mode::read);
-  if (std::error_code code; !fs::exists(dir, code))
-    return error{fault::not_found, 0, 0, dir + " is not there"};
-  if (!file && file.error().what == fault::not_found)
-    return error{fault::corrupt, 0, 0,
-                 dir + " holds no whole backup: it has no backup.txt"};
-  if (!file)
-    return file.error();
-  byte_vector bytes(manifest_bytes_max);
-  auto n = file->read(bytes);
-  if (!n)
-    return n.error();
-  return parse_manifest(as_text(byte_span{bytes}.first(*n)));
-}
-
 /// Copies the store and compares it with what the backup says of itself.
 result<void> copy_store(const std::string& from, const std::string& to,
                         const copy_manifest& wanted,
                         const progress_fun& progress) {
-  auto source = plain_file::open(from, plain_file::mode::read);
-  if (!source)
-    return source.error();
   auto target = plain_file::open(to, plain_file::mode::append);
   if (!target)
     return target.error();
-  copy_manifest found;
-  byte_vector chunk(1 << 20);
-  for (;;) {
-    auto n = source->read(chunk);
-    if (!n)
-      return n.error();
-    if (*n == 0)
-      break;
-    auto some = byte_span{chunk}.first(*n);
-    if (auto done = target->write(some); !done)
-      return done;
-    found.crc = record::crc32c(some, found.crc);
-    found.bytes += *n;
-    if (!progress(found.bytes, wanted.bytes))
-      return error{fault::io, 0, 0, "the restore was given up"};
-  }
-  if (found.bytes != wanted.bytes || found.crc != wanted.crc)
-    return error{fault::corrupt, 0, 0,
-                 from + " differs from what backup.txt says: "
-                   + std::to_string(found.bytes) + " bytes of "
-                   + std::to_string(wanted.bytes)
-                   + (found.bytes == wanted.bytes ? ", changed" : "")};
+  auto done = read_copy(from, wanted, [&](byte_span some, std::uint64_t sum) {
+    if (auto written = target->write(some); !written)
+      return written;
+    return progress(sum, wanted.bytes)
+             ? result<void>{}
+             : error{fault::io, 0, 0, "the restore was given up"};
+  });
+  if (!done)
+    return done;
   return target->sync();
 }
 

@@ -1,6 +1,7 @@
 #include "storage/start/start_rows.hpp"
 
 #include "storage/columns.hpp"
+#include "storage/start/damage_list.hpp"
 #include "storage/start/start_check.hpp"
 
 #include <algorithm>
@@ -98,6 +99,32 @@ void number_groups(std::vector<replica_start>& all) {
 }
 
 } // namespace
+
+result<void> read_identity(connection& db, start_report& report) {
+  statement rows{db, "SELECT name, value FROM store_meta"};
+  return rows.each([&] {
+    auto name = rows.text(0);
+    auto bits = static_cast<std::uint64_t>(rows.integer(1));
+    if (name == "data_uuid")
+      report.data_uuid = rows.text(1);
+    else if (name == "founder_uuid")
+      report.founder_uuid = rows.text(1);
+    else if (name == "cluster_id")
+      report.cluster_id = rows.text(1);
+    else if (name == "node_id")
+      report.node_id = static_cast<node_id>(rows.integer(1));
+    else if (name == "boot_id")
+      report.boot_id = bits;
+    else if (name == "clean_pos")
+      report.clean_pos = bits;
+    else if (name == "unnoted_to")
+      report.unnoted_to = bits;
+    else if (name == "restored_at")
+      report.restored_at = bits;
+    else if (auto x = damaged_row_of(name, rows.text(1)))
+      report.damaged.push_back(*std::move(x));
+  });
+}
 
 result<void> read_replicas(connection& db, start_report& report) {
   statement rows{db, "SELECT " + schema::column_names(table::replica)

@@ -4,6 +4,9 @@
 
 namespace jindou::storage {
 
+/// Reads what the store says of itself.
+result<void> read_identity(connection& db, start_report& report);
+
 /// Reads the rows of all replicas. What is damaged in one sets it aside.
 result<void> read_replicas(connection& db, start_report& report);
 

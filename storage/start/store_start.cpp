@@ -6,6 +6,7 @@
 #include "messages/peer_address.hpp"
 #include "messages/record.hpp"
 #include "storage/columns.hpp"
+#include "storage/log.hpp"
 #include "storage/log/disk_space.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/start/damage_list.hpp"
@@ -82,7 +83,14 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
   if (found == 0)
     if (auto done = make_store(db, x); !done)
       return done;
-  return tx->commit();
+  auto done = tx->commit();
+  if (done && found != 0 && !x.dir.empty()) // a restore has its backup
+    log().warn("[store-upgraded] store has format {} in place of {}, which "
+               "earlier versions refuse. No copy was made: nothing less than a "
+               "backup from before leads back, since they cannot read what the "
+               "log gets from now on",
+               schema::version, found);
+  return done;
 }
 
 /// After a failed fsync the process that is started again sees the commit that
@@ -105,32 +113,6 @@ error gone(const std::string& path, const std::string& sign) {
 }
 
 // -- reading ------------------------------------------------------------------
-
-result<void> read_identity(connection& db, start_report& report) {
-  statement rows{db, "SELECT name, value FROM store_meta"};
-  return rows.each([&] {
-    auto name = rows.text(0);
-    auto bits = static_cast<std::uint64_t>(rows.integer(1));
-    if (name == "data_uuid")
-      report.data_uuid = rows.text(1);
-    else if (name == "founder_uuid")
-      report.founder_uuid = rows.text(1);
-    else if (name == "cluster_id")
-      report.cluster_id = rows.text(1);
-    else if (name == "node_id")
-      report.node_id = static_cast<node_id>(rows.integer(1));
-    else if (name == "boot_id")
-      report.boot_id = bits;
-    else if (name == "clean_pos")
-      report.clean_pos = bits;
-    else if (name == "unnoted_to")
-      report.unnoted_to = bits;
-    else if (name == "restored_at")
-      report.restored_at = bits;
-    else if (auto x = damaged_row_of(name, rows.text(1)))
-      report.damaged.push_back(*std::move(x));
-  });
-}
 
 /// Whole, and of the replica that its rep says.
 bool is_record(byte_span bytes, const std::vector<replica_start>& all) {

@@ -1,4 +1,5 @@
 #include "actors/inspection/alert_rules.hpp"
+#include "actors/inspection/webhook_view.hpp"
 
 #include <gtest/gtest.h>
 
@@ -131,8 +132,12 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   x.usual = {100, 0, 0};
   x.loads[0].longest = 1'000;
   x.lost.count = x.lost.held_groups = 1;
+  x.lost.backup_fault = "failed";
   std::set<std::string> ours;
-  for (auto& a : x.broken())
+  x.stats.add(counter::webhook_notify_dropped);
+  auto broken = x.broken();
+  find_webhook_faults(broken, count_all(x.stats, 0), {{"a", "b", {1, 61'000}}});
+  for (auto& a : broken)
     ours.emplace(a.rule);
   cluster_figures cluster;
   cluster.own.unapplied = 100'000;
@@ -148,6 +153,6 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 12u);
+  EXPECT_EQ(ours.size(), 15u);
   EXPECT_EQ(ours, theirs);
 }

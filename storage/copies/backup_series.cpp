@@ -1,0 +1,89 @@
+#include "storage/copies/backup_series.hpp"
+
+#include "storage/copies/copy_manifest.hpp"
+#include "storage/plain_file.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <ctime>
+#include <filesystem>
+#include <functional>
+#include <unistd.h>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
+constexpr std::string_view doubtful_suffix = ".doubtful";
+
+} // namespace
+
+backup_series::backup_series(std::string dir, node_id node)
+    : dir_(std::move(dir)), prefix_("node-" + std::to_string(node) + '-') {
+  // nop
+}
+
+std::string backup_series::path_at(std::int64_t now) const {
+  return std::filesystem::path{dir_}
+         / (prefix_ + utc_text(now, series_time_format));
+}
+
+std::vector<backup_series::entry>
+backup_series::newest_first(std::int64_t now) const {
+  std::vector<entry> res;
+  std::error_code code;
+  for (std::filesystem::directory_iterator i{dir_, code}; !code && i != end(i);
+       i.increment(code)) {
+    auto name = i->path().filename().string();
+    std::tm begun{};
+    auto rest = ::strptime(name.c_str(), (prefix_ + series_time_format).c_str(),
+                           &begun);
+    if (rest == nullptr || (*rest != '\0' && rest != doubtful_suffix)
+        || ::timegm(&begun) > now || i->is_symlink(code))
+      continue;
+    // One that cannot be looked into is neither counted nor removed.
+    auto whole = std::filesystem::exists(copy_manifest_path(i->path()), code);
+    if (!code)
+      res.push_back({i->path(), ::timegm(&begun), whole, *rest != '\0'});
+  }
+  std::ranges::sort(res, std::greater{}, &entry::begun);
+  return res;
+}
+
+backup_series::newest backup_series::look(std::int64_t now) const {
+  newest res;
+  for (const auto& x : newest_first(now)) {
+    res.whole = std::max(res.whole, x.whole ? x.begun : 0);
+    res.good = std::max(res.good, x.whole && !x.doubtful ? x.begun : 0);
+  }
+  return res;
+}
+
+result<void> backup_series::doubt(const std::string& path) {
+  auto marked = path + std::string{doubtful_suffix};
+  if (std::rename(path.c_str(), marked.c_str()) != 0)
+    return system_error(errno, "rename " + path);
+  return sync_folder(std::filesystem::path{path}.parent_path());
+}
+
+result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
+  result<void> res;
+  std::size_t whole = 0;
+  std::size_t good = 0;
+  for (const auto& x : newest_first(now)) {
+    if (x.whole && (x.doubtful ? whole : good) < keep) {
+      ++whole;
+      good += x.doubtful ? 0 : 1;
+      continue;
+    }
+    drop_copy(x.path);
+    if (::rmdir(x.path.c_str()) != 0)
+      res = system_error(errno, "remove " + x.path);
+  }
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,128 @@
+#include "storage/offline/offline_store.hpp"
+
+#include "storage/schema.hpp"
+#include "storage/start/start_rows.hpp"
+#include "storage/start/tail_scan.hpp"
+#include "storage/state/apply.hpp"
+
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr std::size_t offline_channels_bytes = 64 << 20;
+
+result<connection> open_unchanged(const std::string& path) {
+  std::error_code code;
+  if (!std::filesystem::exists(path, code) && !code)
+    return error{fault::not_found, 0, 0, path + " is not there"};
+  // SQLite would leave a write-ahead log in a backup, or fail to.
+  auto db = connection::open(
+    {.path = path,
+     .read_only = true,
+     .immutable = !std::filesystem::exists(path + "-wal", code)});
+  if (!db)
+    return db;
+  if (auto done = db->run("BEGIN"); !done)
+    return done.error();
+  auto format = schema::check(*db);
+  if (!format)
+    return format.error();
+  if (*format == 0)
+    return error{fault::corrupt, 0, 0, path + " is empty"};
+  if (auto done = db->run(schema::views_sql(*format)); !done)
+    return done.error();
+  return db;
+}
+
+} // namespace
+
+offline_store::offline_store(connection db, finding_fun on_damage)
+    : found(std::move(on_damage)),
+      db_(std::move(db)),
+      tables_(db_),
+      clean_(offline_channels_bytes) {
+  // nop
+}
+
+result<std::unique_ptr<offline_store>>
+offline_store::open(const std::string& dir, duplicate_window window,
+                    finding_fun found) {
+  auto db = open_unchanged(dir + "/store.db");
+  if (!db)
+    return db.error();
+  std::unique_ptr<offline_store> res{
+    new offline_store{*std::move(db), std::move(found)}};
+  if (auto done = res->read(window); !done)
+    return done.error();
+  return res;
+}
+
+result<void> offline_store::read(duplicate_window window) {
+  for (auto step : {read_identity, read_replicas, read_cuts, read_tails})
+    if (auto done = step(db_, report_); !done)
+      return done;
+  for (auto& x : report_.replicas) {
+    auto group = "group " + std::to_string(x.row.group);
+    if (!x.healthy()) {
+      found(group + ": " + x.quarantine_reason);
+    } else if (auto done = load(x, window); !done) {
+      left_out_.insert(replicas_.extract(x.row.group));
+      if (done = bear(group, done.error()); !done)
+        return done;
+    }
+  }
+  return {};
+}
+
+result<void> offline_store::load(replica_start& x, duplicate_window window) {
+  replica_context shared{tables_, clean_, report_.unnoted_to, nullptr};
+  auto& to
+    = replicas_.try_emplace(x.row.group, shared, x, window, 0U).first->second;
+  if (auto done = to.load(); !done)
+    return done;
+  std::vector<slot_id> changed;
+  for (const auto& t : std::exchange(x.tail, {}))
+    if (auto done = apply(to, t.entry.bytes.span(), t.pos, changed); !done)
+      return done.error();
+  // Nothing more is applied, and the windows of all groups are most of a node.
+  to.ring() = dedupe_ring{window, 0};
+  return {};
+}
+
+result<void> offline_store::bear(const std::string& what,
+                                 const error& why) const {
+  if (why.what != fault::corrupt)
+    return why;
+  found(what + ": " + why.context);
+  return {};
+}
+
+result<void> offline_store::each_channel(const channel_fun& f) {
+  for (auto& [group, x] : replicas_) {
+    for (chan_t no = 1; no < x.mark().next_chan; ++no) {
+      auto at = x.channels().find(no);
+      if (at && *at == nullptr)
+        at = damaged("its row is missing");
+      auto done = at ? f(x, **at) : at.error();
+      if (!done)
+        done = bear("channel " + std::to_string(no) + " of group "
+                      + std::to_string(group),
+                    done.error());
+      if (!done)
+        return done;
+    }
+  }
+  return {};
+}
+
+replica_store* offline_store::replica_of(const record::head& x) {
+  auto i = replicas_.find(x.group);
+  return i != replicas_.end() && i->second.rep() == x.rep ? &i->second
+                                                          : nullptr;
+}
+
+} // namespace jindou::storage

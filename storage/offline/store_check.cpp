@@ -1,0 +1,127 @@
+#include "storage/offline/store_check.hpp"
+
+#include "storage/start/damage_list.hpp"
+
+#include <bitset>
+#include <map>
+#include <set>
+
+namespace jindou::storage {
+
+namespace {
+
+class store_checker {
+public:
+  explicit store_checker(offline_store& store) : store_(store) {
+    // nop
+  }
+
+  result<store_census> run() {
+    using self = store_checker;
+    for (auto step : {&self::check_pages, &self::scan_log, &self::check_blocks,
+                      &self::check_channels}) {
+      auto done = (this->*step)();
+      if (!done)
+        done = store_.bear("pages", done.error());
+      if (!done)
+        return done.error();
+    }
+    for (auto pos : unnamed_)
+      store_.found("the entry at position " + std::to_string(pos));
+    measure();
+    return census_;
+  }
+
+private:
+  static constexpr position chunk = 4'096;
+
+  result<void> check_pages() {
+    statement rows{store_.db(), "PRAGMA main.quick_check(20)"};
+    return rows.each([&] {
+      if (rows.text(0) != "ok")
+        store_.found("pages: " + std::string{rows.text(0)});
+    });
+  }
+
+  result<void> scan_log() {
+    statement rows{store_.db(), "SELECT pos, rec FROM log"};
+    return rows.each([&] {
+      auto pos = static_cast<position>(rows.integer(0));
+      auto head = record::read(rows.blob(1));
+      if (head && store_.replica_of(*head) != nullptr)
+        whole_[pos / chunk].set(pos % chunk);
+      else if (!head && unnamed_.size() < damaged_rows_max)
+        unnamed_.insert(pos);
+    });
+  }
+
+  /// Those of the logs, which a member needs to help another one catch up.
+  result<void> check_blocks() {
+    for (auto& [group, x] : store_.replicas()) {
+      for (auto i = x.mark().keep_from + 1; i <= x.mark().applied;
+           i += position_block::capacity) {
+        auto block = x.log_block_of(i);
+        if (block)
+          continue;
+        auto what = "the log of group " + std::to_string(group);
+        if (auto done = store_.bear(what, block.error()); !done)
+          return done;
+      }
+    }
+    return {};
+  }
+
+  /// The scan ends at a damaged page, so what it has not seen is asked for.
+  bool is_whole(replica_store& in, position pos) {
+    if (auto i = whole_.find(pos / chunk);
+        i != whole_.end() && i->second.test(pos % chunk))
+      return true;
+    auto rec = in.channels().record_at(pos);
+    auto head = rec ? record::read(*rec) : errc::corrupt;
+    return head && store_.replica_of(*head) == &in;
+  }
+
+  result<void> check_channels() {
+    return store_.each_channel(
+      [this](replica_store& in, channel& x) -> result<void> {
+        ++census_.channels;
+        for (message_seq seq = x.row.hidden_to + message_seq{1};
+             seq <= x.head.last_seq; ++seq, ++census_.messages) {
+          auto pos = in.channels().locate(x, seq);
+          if (!pos)
+            return pos.error();
+          if (is_whole(in, *pos))
+            continue;
+          unnamed_.erase(*pos);
+          store_.found(words_of(x.row.key, seq));
+        }
+        return {};
+      });
+  }
+
+  void measure() {
+    if (auto format = store_.db().number("PRAGMA user_version"))
+      census_.format = *format;
+    statement rows{store_.db(), "SELECT name, pgsize FROM dbstat('main', 1) "
+                                "ORDER BY pgsize DESC LIMIT 6"};
+    auto done = rows.each([&] {
+      census_.tables.emplace_back(rows.text(0),
+                                  static_cast<std::uint64_t>(rows.integer(1)));
+    });
+    if (!done)
+      census_.tables.clear();
+  }
+
+  offline_store& store_;
+  std::map<position, std::bitset<chunk>> whole_;
+  std::set<position> unnamed_; // damaged, and so far no message
+  store_census census_;
+};
+
+} // namespace
+
+result<store_census> check_store(offline_store& store) {
+  return store_checker{store}.run();
+}
+
+} // namespace jindou::storage

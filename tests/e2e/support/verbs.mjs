@@ -1,0 +1,35 @@
+// What an operator does to a data directory, and what a disk does.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { binFolder } from './node_process.mjs';
+
+/** Runs jindou-node to its end. */
+export const verb = (...args) => new Promise((done) => {
+  execFile(join(binFolder, 'jindou-node'), args, { maxBuffer: 1 << 26 },
+    (e, out, err) => done({ code: e ? e.code : 0, out, err }));
+});
+
+/** Stores a message of ann. */
+export const say = (node, text, id = 'ben') => node.must('/message/send', {
+  from_uid: 'ann', channel_id: id, channel_type: 1, payload: btoa(text),
+});
+
+/** Exports; `texts` are "seq payload". */
+export async function exported(...args) {
+  const got = await verb('--export', ...args);
+  const all = got.out.split('\n').slice(0, -1).map((x) => JSON.parse(x));
+  return { ...got, all,
+    texts: all.map((x) => `${x.message_seq} ${atob(x.payload)}`) };
+}
+
+/** Damages `text` wherever it stands in a store, or its whole page. */
+export function damage(dir, text, page = false) {
+  const bytes = readFileSync(join(dir, 'store.db'));
+  assert.ok(bytes.includes(text));
+  for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text))
+    bytes.fill(0xff, page ? at - at % 8192 : at, at + 1);
+  writeFileSync(join(dir, 'store.db'), bytes);
+}

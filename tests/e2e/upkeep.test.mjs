@@ -1,0 +1,130 @@
+// Backups that run by themselves, and the metrics of a long life.
+import assert from 'node:assert/strict';
+import { X509Certificate } from 'node:crypto';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync,
+  writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, describe, test } from 'node:test';
+
+import { makeCertificates } from './support/certificates.mjs';
+import { Cluster } from './support/cluster.mjs';
+import { eventually, NodeProcess } from './support/node_process.mjs';
+import { damage, exported, say } from './support/verbs.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'jindou-upkeep-'));
+const day = (n, node = 1) => `node-${node}-2020-01-0${n}T030000Z`;
+
+after(() => rmSync(folder, { recursive: true }));
+
+/** A directory with earlier backups, and the options that name it. */
+function series(...names) {
+  const dir = mkdtempSync(join(folder, 'series'));
+  for (const name of names) {
+    mkdirSync(join(dir, name));
+    writeFileSync(join(dir, name, 'backup.txt'), '');
+  }
+  return { dir, list: () => readdirSync(dir).sort(),
+    options: [`--backup.dir=${dir}`, '--backup.keep=2',
+      `--backup.time=${(new Date().getHours() + 12) % 24}:00`] };
+}
+
+async function started(t, ...options) {
+  const node = await NodeProcess.start(...options);
+  t.after(() => node.discard());
+  return node;
+}
+
+/** Waits until the metric whose line begins with `name` is as wanted. */
+const metric = (node, name, wanted) => eventually(async () => {
+  await new Promise((done) => setTimeout(done, 100));
+  const res = await fetch(`http://${node.monitor}/metrics`,
+    { headers: { token: node.token } });
+  const line = (await res.text()).split('\n').find((x) => x.startsWith(name));
+  return wanted(Number(line?.split(' ').at(-1)));
+}, name, 60_000);
+
+const backedUp = (node) =>
+  metric(node, 'jindou_backup_age_seconds', (x) => x >= 0 && x < 600);
+
+describe('a node', { concurrency: true }, () => {
+  test('makes up for a missed backup, once, and removes its own', async (t) => {
+    const { dir, list, options } =
+      series('mine', day(1), day(2), `${day(1)}.keep`, day(1, 2));
+    mkdirSync(join(dir, day(3))); // unfinished
+    const node = await started(t, ...options);
+    await backedUp(node);
+    await eventually(() => !list().includes(day(1)), 'the oldest to go');
+    const names = list();
+    assert.deepEqual(names,
+      ['mine', `${day(1)}.keep`, day(2), names[3], day(1, 2)]);
+    await node.stop();
+    await node.run();
+    await backedUp(node);
+    await metric(node, 'jindou_backup_missing', (x) => x === 0);
+    assert.deepEqual(list(), names);
+  });
+
+  test('keeps its old backups and alerts if there is no room', async (t) => {
+    const { list, options } = series(day(1), day(2));
+    const node = await started(t, ...options, '--backup.free-bytes-min=1048576G');
+    await eventually(() => /backup-failed.*backup.free-bytes-min/
+      .test(node.output) && /JindouBackupMissing/.test(node.output)
+      && list().length === 2, 'the alert', 60_000);
+    assert.deepEqual(list(), [day(1), day(2)]);
+  });
+
+  test('lets no backup of damage displace a good one', async (t) => {
+    const { list, options } = series(day(1), day(2), `${day(3)}.doubtful`,
+      `${day(4)}.doubtful`);
+    const node = await started(t);
+    await say(node, 'precious');
+    await node.stop();
+    damage(node.dataFolder, 'precious');
+    await node.run();
+    await node.history('ann', 'ben', 1);
+    await node.stop();
+    node.options = options;
+    await node.run();
+    await eventually(() => list()[2] === `${day(4)}.doubtful`, 'it', 60_000);
+    assert.deepEqual(list().slice(0, 2), [day(1), day(2)]);
+    assert.match(list()[3], /doubtful$/);
+    await metric(node, 'jindou_backup_missing', (x) => x === 1);
+  });
+
+  test('of three backs up what came while it was away', async (t) => {
+    const { dir, list, options } = series();
+    const cluster = await Cluster.start('--cluster.groups=2');
+    t.after(() => cluster.discard());
+    await cluster.node(3).stop();
+    await say(cluster.node(1), 'meanwhile');
+    cluster.node(3).more.push(...options);
+    await cluster.restart(3);
+    await backedUp(cluster.node(3));
+    assert.deepEqual((await exported(join(dir, list()[0]))).texts,
+      ['1 meanwhile']);
+  });
+
+  test('shows size, versions and the certificate that it uses', async (t) => {
+    const at = (name) => join(folder, name);
+    const end = (name) =>
+      Date.parse(new X509Certificate(readFileSync(at(name))).validTo) / 1000;
+    makeCertificates(folder, 'a');
+    const first = end('a.pem');
+    const node = await started(t, '--gateway.tls-addr=127.0.0.1:0',
+      `--gateway.tls-cert-file=${at('a.pem')}`,
+      `--gateway.tls-key-file=${at('a.key')}`, '--storage.reserve-bytes=1M');
+    await metric(node, 'jindou_store_bytes{kind="used"', (x) => x > 100_000);
+    await metric(node, 'jindou_store_bytes{kind="res', (x) => x === 1 << 20);
+    await metric(node, 'jindou_build_info{', (x) => x === 1);
+    await eventually(() => {
+      makeCertificates(folder, 'b');
+      return end('b.pem') > first;
+    }, 'a later end');
+    for (const kind of ['pem', 'key'])
+      cpSync(at(`b.${kind}`), at(`a.${kind}`));
+    await metric(node, 'jindou_certificate_end', (x) => x === first);
+    node.child.kill('SIGHUP');
+    await metric(node, 'jindou_certificate_end', (x) => x === end('b.pem'));
+  });
+});

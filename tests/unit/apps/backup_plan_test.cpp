@@ -1,0 +1,49 @@
+#include "apps/node/backup_plan.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::app {
+
+namespace {
+
+class backup_plan_test : public ::testing::Test {
+protected:
+  static constexpr std::int64_t hour = 3'600;
+
+  configs::time_of_day at = *configs::time_of_day::parse("3:30");
+  /// In mid January, when no zone changes its time.
+  std::int64_t today = at.last_before(1'800'000'000);
+  backup_plan plan{at, today, today, today};
+};
+
+} // namespace
+
+TEST_F(backup_plan_test, is_due_once_a_day_from_its_time_on) {
+  EXPECT_FALSE(plan.due(today + 24 * hour - 1));
+  EXPECT_TRUE(plan.due(today + 24 * hour));
+  plan.made(today + 47 * hour, "");
+  EXPECT_FALSE(plan.due(today + 47 * hour));
+  EXPECT_TRUE(plan.due(today + 48 * hour));
+}
+
+TEST_F(backup_plan_test, goes_on_after_a_clock_that_was_ahead) {
+  plan.made(today + 9'000 * hour, "");
+  EXPECT_TRUE(plan.due(today + hour));
+}
+
+TEST_F(backup_plan_test, tries_again_an_hour_after_a_failure) {
+  plan.failed(today + 24 * hour, "full");
+  EXPECT_FALSE(plan.due(today + 25 * hour - 1));
+  EXPECT_TRUE(plan.due(today + 25 * hour));
+  EXPECT_EQ(plan.fault(today + 25 * hour), "full");
+  plan.made(today + 25 * hour, "");
+  EXPECT_EQ(plan.fault(today + 31 * hour), "");
+}
+
+TEST_F(backup_plan_test, misses_a_good_one_also_where_nothing_has_failed) {
+  EXPECT_EQ(plan.fault(today + 30 * hour), "no good one for 30 hours");
+  EXPECT_EQ(backup_plan(at, today, 0, today).fault(today),
+            "the last one is doubtful");
+}
+
+} // namespace jindou::app
