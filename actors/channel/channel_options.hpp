@@ -22,6 +22,7 @@
 
 namespace jindou::actors {
 
+class session_table;
 struct distribution;
 
 /// What all channels of a node share. Everything that a CHANNEL needs of other
@@ -39,6 +40,8 @@ struct channel_services {
   std::function<bool(std::string_view)> is_system;
   /// Hands a part of a fan-out to the pusher pool.
   std::function<void(const push_delivery_ptr&)> push;
+  /// Those of this node. May be null.
+  std::shared_ptr<const session_table> sessions;
   /// Takes to other nodes what the log does not. Empty on a node alone.
   std::function<void(const remote_push&)> relay;
   /// Hears of the same with all receivers, at the node where it was sent. May

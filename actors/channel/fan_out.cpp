@@ -1,5 +1,6 @@
 #include "actors/channel/fan_out.hpp"
 
+#include "actors/session/session_table.hpp"
 #include "messages/counter.hpp"
 #include "messages/limits.hpp"
 
@@ -16,6 +17,23 @@ std::size_t record_bytes_of(const push_content& x) {
   for (auto& item : x.items)
     res += item.stored.record.size();
   return res;
+}
+
+/// Leaves of the subscribers in `parts` those who are here, each in its lane,
+/// if it is much shorter to walk the sessions than the list.
+void keep_those_here(std::vector<subscriber_set::part>& parts,
+                     const subscriber_set& all, const session_table& sessions) {
+  if (all.size()
+      < 4 * (sessions.session_count() + limits::receivers_per_push_max))
+    return;
+  std::vector<std::string> uids;
+  sessions.for_each([&](const session_ptr& x) {
+    if (auto who = x->identity(); who && all.contains(who->uid))
+      uids.push_back(who->uid);
+  });
+  subscriber_set here{all.parts().size()};
+  here.assign_in_place(std::move(uids));
+  std::ranges::copy(here.parts(), parts.begin());
 }
 
 } // namespace
@@ -67,6 +85,8 @@ void fan_out::flush(channel_lists& to) {
   std::shared_ptr<const push_content> content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
   auto receivers = to.receivers(quiet());
+  if (content->foreign && services_->sessions && !has_two_ends(to.key))
+    keep_those_here(receivers, to.subscribers(), *services_->sessions);
   auto parts = to.listeners(quiet());
   for (std::size_t i = 0; i < parts.size(); ++i)
     if (!parts[i].uids->empty())

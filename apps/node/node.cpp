@@ -139,6 +139,7 @@ actors::channel_services node::impl::channel_services_of() {
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
+  x.sessions = sessions_;
   if (peers_)
     x.relay = link_pushes(*peers_, news_, online_, stats_);
   x.forget = [this](std::string_view key, const lease* who) {

@@ -20,6 +20,7 @@ protected:
     map->barrier = [this](const barrier_ptr& x) { barriers.push_back(x); };
     add_barrier_port(sys, *map);
     shared->slots = map;
+    shared->sessions = sessions;
     shared->relay = [this](const remote_push& x) { relayed.push_back(x); };
     router.open(channels, sessions, map);
     group(g, {"a", "b"});
@@ -143,6 +144,21 @@ TEST_F(channel_member_test, gets_the_lists_of_its_base_when_they_have_changed) {
   EXPECT_EQ(*pushes.at(1).receivers, texts{"c"});
   EXPECT_EQ(pushes[1].content->channel_id, "g");
   EXPECT_EQ(lists_read, 2);
+}
+
+TEST_F(channel_member_test, walks_few_sessions_in_place_of_many_members) {
+  for (int i = 0; i < 1'000; ++i)
+    script->channels[g].subscribers.push_back(std::to_string(i));
+  log_in("b");
+  log_in("stranger", 2);
+  tell(news_of(g, from_a("1"), 1));
+  settle();
+  ASSERT_EQ(pushed_uids(), texts{"b"});
+  settled(send("a", g, {message("2")}));
+  EXPECT_EQ(pushed_uids().size(), 1'003u) << "where it is sent, all count";
+  for (auto& x : pushes)
+    EXPECT_EQ(x.lane == pushes[0].lane,
+              std::ranges::count(*x.receivers, "b") == 1);
 }
 
 TEST_F(channel_member_test, shows_stream_and_id_as_the_sender_wrote_them) {
