@@ -14,6 +14,7 @@ find_package(OpenSSL 3 REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
+find_package(yaml-cpp REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 
 if(JINDOU_FUZZ) # the preset `fuzz` builds nothing else
@@ -21,6 +22,7 @@ if(JINDOU_FUZZ) # the preset `fuzz` builds nothing else
   return()
 endif()
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
+find_package(CURL 7.85 REQUIRED)
 find_package(GTest REQUIRED)
 find_library(JINDOU_SYSTEMD systemd REQUIRED)
 find_library(JINDOU_EDIT edit REQUIRED)
@@ -34,7 +36,7 @@ jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json
                            prometheus-cpp::core)
-jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog)
+jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})
@@ -42,6 +44,8 @@ jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio
                COLD jindou-client)
 jindou_program(jindou-shell shell MAY_USE jindou_actors ${JINDOU_EDIT}
                COLD jindou-shell jindou_app_shell)
+jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog
+               COLD jindou-move)
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
 jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)
 

@@ -1,6 +1,6 @@
 # The Debian package (scripts/deb.sh). Nothing else installs anything.
 set(debian "${PROJECT_SOURCE_DIR}/configs/debian")
-install(TARGETS jindou-node jindou-client jindou-shell jindou-bench
+install(TARGETS jindou-node jindou-client jindou-shell jindou-bench jindou-move
         RUNTIME DESTINATION usr/bin)
 # Its man page says what `jindou-shell --help` says.
 install(

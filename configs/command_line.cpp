@@ -5,6 +5,7 @@
 #include "configs/option_table.hpp"
 #include "configs/strict_load.hpp"
 #include "configs/value.hpp"
+#include "configs/wk_yaml.hpp"
 
 #include <charconv>
 #include <cstdio>
@@ -48,6 +49,7 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
 /// What the arguments ask for, before anything is read.
 struct request {
   std::optional<std::string> file;
+  std::string wk_yaml;
   bool check = false;
   bool dump = false;
   maintenance_options maintenance;
@@ -76,6 +78,9 @@ public:
   std::optional<ending> finish() {
     if (!pending_.empty())
       return needs_value(pending_);
+    if (!asked.wk_yaml.empty()
+        && (asked.file || !verbs_of(asked.maintenance).empty()))
+      return wrong_usage("--from-wk-yaml goes only with --SECTION.KEY=VALUE");
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
       return wrong_usage("--alone goes with --restore-from");
     if (seen_.contains("channel") && asked.maintenance.export_from.empty())
@@ -93,8 +98,10 @@ private:
                        + std::string{name} + "=VALUE");
   }
 
-  /// Where the directory of a verb goes, if it is one.
-  std::string* directory_of(std::string_view name) {
+  /// Where the file or directory of a verb goes, if it is one.
+  std::string* path_of(std::string_view name) {
+    if (name == "from-wk-yaml")
+      return &asked.wk_yaml;
     for (auto [verb, place] : verbs_with_directory)
       if (name == verb)
         return &(asked.maintenance.*place);
@@ -133,7 +140,7 @@ private:
       asked.maintenance.shrink = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
-    else if (directory_of(name) != nullptr || name == "channel")
+    else if (path_of(name) != nullptr || name == "channel")
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -161,7 +168,7 @@ private:
     }
     if (name == "channel")
       return take_channel(text);
-    if (auto place = directory_of(name)) {
+    if (auto place = path_of(name)) {
       if (text.empty() || text.starts_with("--"))
         return needs_value(name);
       *place = std::move(text);
@@ -198,6 +205,17 @@ ending misfit(config_error found, const request& asked,
   return {exit_config, to_string(found) + "\n"};
 }
 
+ending translated(const request& asked) {
+  auto text = read_file(asked.wk_yaml);
+  if (text)
+    text = conf_of_wk_yaml(*text, asked.values);
+  if (text)
+    return {exit_ok, *std::move(text)};
+  auto why = text.error();
+  why.file = asked.wk_yaml;
+  return {exit_config, to_string(why) + "\n"};
+}
+
 std::variant<options, ending> carry_out(const request& asked,
                                         const further_check& further) {
   options values;
@@ -232,6 +250,8 @@ std::variant<options, ending> parse(std::span<const std::string> arguments,
       return std::move(*done);
   if (auto done = all.finish())
     return std::move(*done);
+  if (!all.asked.wk_yaml.empty())
+    return translated(all.asked);
   return carry_out(all.asked, further);
 }
 

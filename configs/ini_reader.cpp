@@ -84,27 +84,6 @@ std::string fault_of(std::string_view line) {
   return {};
 }
 
-/// Returns what editors make of a text as UTF-8 with LF behind its lines: marks
-/// of the encoding, UTF-16, CR LF, CR alone and a closing Ctrl-Z are gone.
-/// Errors: control characters and lines that are too long, with their line.
-result<std::string, config_error> plain_lines(std::string_view text) {
-  if (text.size() > ini_bytes_max)
-    return config_error{.text = "the file is longer than "
-                                + std::to_string(ini_bytes_max) + " bytes"};
-  auto out = as_utf8(text);
-  unify_ends(out);
-  if (out.ends_with('\x1a')) // Ctrl-Z, the end of a file in DOS
-    out.pop_back();
-  std::string_view left{out};
-  for (int number = 1; !left.empty(); ++number) {
-    auto line = left.substr(0, left.find('\n'));
-    if (auto why = fault_of(line); !why.empty())
-      return config_error{.line = number, .text = std::move(why)};
-    left.remove_prefix(std::min(line.size() + 1, left.size()));
-  }
-  return out;
-}
-
 /// Blanks of keyboards and of texts copied from web pages: plain ones, those
 /// that do not break, and those as wide as a Chinese letter.
 constexpr std::array<std::string_view, 4> blanks{" ", "\t", "\u00a0", "\u3000"};
@@ -304,6 +283,24 @@ private:
 };
 
 } // namespace
+
+result<std::string, config_error> plain_lines(std::string_view text) {
+  if (text.size() > ini_bytes_max)
+    return config_error{.text = "the file is longer than "
+                                + std::to_string(ini_bytes_max) + " bytes"};
+  auto out = as_utf8(text);
+  unify_ends(out);
+  if (out.ends_with('\x1a')) // Ctrl-Z, the end of a file in DOS
+    out.pop_back();
+  std::string_view left{out};
+  for (int number = 1; !left.empty(); ++number) {
+    auto line = left.substr(0, left.find('\n'));
+    if (auto why = fault_of(line); !why.empty())
+      return config_error{.line = number, .text = std::move(why)};
+    left.remove_prefix(std::min(line.size() + 1, left.size()));
+  }
+  return out;
+}
 
 result<std::vector<ini_entry>, config_error>
 read_ini_text(std::string_view text) {

@@ -27,6 +27,11 @@ struct ini_entry {
   ini_value value;
 };
 
+/// Returns what editors make of a text as UTF-8 with LF behind its lines: marks
+/// of the encoding, UTF-16, CR LF, CR alone and a closing Ctrl-Z are gone.
+/// Errors: control characters and lines that are too long, with their line.
+result<std::string, config_error> plain_lines(std::string_view text);
+
 /// Reads a whole file as people and their editors save it: UTF-8 or UTF-16,
 /// any ends of lines, comments with `;` or `#`, values with or without quotes.
 /// `key { key = value }` nests.

@@ -30,6 +30,7 @@ A node of the instant-messaging server jindou.
   --check-config       say whether file and arguments are good, and exit
   --dump-config        print the options in force as a file, and exit
   --manual             print configs/node.conf, and exit
+  --from-wk-yaml FILE  print what a wk.yaml of WuKongIM v2 means here, and exit
   --help               print this text, and exit
   --version            print the version, and exit
   --backup-to DIR      have the running node copy its store into DIR, which

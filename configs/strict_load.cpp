@@ -84,6 +84,8 @@ private:
   options& target_;
 };
 
+} // namespace
+
 result<std::string, config_error> read_file(const std::string& name) {
   std::error_code code;
   if (!std::filesystem::is_regular_file(name, code))
@@ -96,8 +98,6 @@ result<std::string, config_error> read_file(const std::string& name) {
   text.resize(static_cast<std::size_t>(in.gcount()));
   return text;
 }
-
-} // namespace
 
 load_report strict_load(std::string_view text, const std::string& file,
                         options& target) {

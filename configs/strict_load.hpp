@@ -25,6 +25,9 @@ constexpr std::size_t errors_max = 20;
 load_report strict_load(std::string_view text, const std::string& file,
                         options& target);
 
+/// Returns the bytes of a file, one more than a configuration may have at most.
+result<std::string, config_error> read_file(const std::string& name);
+
 /// Reads the file at `path` into `target`.
 load_report strict_load_file(const std::string& path, options& target);
 

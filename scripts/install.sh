@@ -6,7 +6,7 @@ set -euo pipefail
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost1.81-dev
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
-  libedit-dev curl"
+  libedit-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
 test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3"
 declare -A more_packages=(
   [build]=

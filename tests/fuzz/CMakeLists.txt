@@ -14,7 +14,7 @@ target_compile_definitions(jindou_decoders
 target_link_libraries(
   jindou_decoders
   PUBLIC jindou_flags jindou_asio CAF::core OpenSSL::Crypto SQLite::SQLite3
-         spdlog::spdlog nlohmann_json::nlohmann_json)
+         spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp)
 
 foreach(target ${targets})
   add_executable(fuzz_${target} chosen_target.cpp)

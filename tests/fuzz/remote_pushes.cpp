@@ -34,7 +34,8 @@ inputs seeds() {
   content.items.assign(2, {{shared_bytes{bytes}, message, 3, 4}});
   std::vector<std::string> receivers{"ben", "cy"};
   return {actors::encode_push(content, 7, {}),
-          actors::encode_push(content, 0, receivers)};
+          actors::encode_push(content, 0, receivers),
+          actors::encode_push({}, 0, {})};
 }
 
 } // namespace

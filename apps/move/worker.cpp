@@ -1,0 +1,47 @@
+#include "apps/move/worker.hpp"
+
+#include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
+
+#include <atomic>
+#include <cstdio>
+#include <future>
+#include <vector>
+
+namespace jindou::moving {
+
+bool worker::got(const answer& x, const std::string& what) {
+  if (!x)
+    log.fault(what + ": " + x.error().text);
+  return static_cast<bool>(x);
+}
+
+void worker::in_parallel(const char* title, std::size_t count,
+                         const std::function<void(worker&, std::size_t)>& job) {
+  if (count == 0 || log.stopped())
+    return;
+  std::atomic<std::size_t> next{0};
+  std::atomic<std::size_t> done{0};
+  auto work = [&] {
+    worker one{options, log};
+    for (auto i = next++; i < count && !log.stopped(); i = next++, ++done)
+      job(one, i);
+  };
+  auto tell = [&, before = log.counted(subject::messages).written] {
+    auto n = log.counted(subject::messages).written - before;
+    auto line = fmt::format("{}: {}%{}\n", title, done * 100 / count,
+                            n == 0 ? "" : fmt::format(", {} written", n));
+    std::fputs(line.c_str(), stderr);
+  };
+  std::vector<std::future<void>> all(options.connections);
+  for (auto& x : all)
+    x = std::async(std::launch::async, work);
+  for (auto& x : all) {
+    while (x.wait_for(std::chrono::seconds{2}) != std::future_status::ready)
+      tell();
+    x.get();
+  }
+  tell();
+}
+
+} // namespace jindou::moving

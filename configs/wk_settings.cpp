@@ -1,0 +1,85 @@
+#include "configs/wk_settings.hpp"
+
+#include "configs/ini_reader.hpp"
+#include "configs/scalar.hpp"
+
+#include <yaml-cpp/yaml.h>
+
+namespace jindou::configs {
+
+namespace {
+
+/// Aliases let a short file name more values than there is memory.
+constexpr std::size_t wk_bytes_max = 4 << 20;
+
+/// Walks a document; says what is wrong as the library does.
+class wk_walker {
+public:
+  void take_map(const YAML::Node& map, const std::string& prefix,
+                std::size_t depth, bool merged) {
+    if (!map.IsMap() || depth > ini_depth_max)
+      throw YAML::Exception{map.Mark(),
+                            "expected `key: value`, at most 8 deep"};
+    spend(map, 0);
+    for (const auto& x : map) {
+      auto key = prefix + x.first.Scalar();
+      spend(x.first, key.size());
+      if (x.first.Scalar() == "<<")
+        continue;
+      if (x.second.IsMap())
+        take_map(x.second, key + ".", depth + 1, merged);
+      else if (!take({key, text_of(x.second), x.first.Mark().line + 1})
+               && !merged)
+        throw YAML::Exception{x.first.Mark(), key + " is set twice"};
+    }
+    if (auto others = map["<<"]; others && others.IsSequence())
+      for (const auto& x : others)
+        take_map(x, prefix, depth + 1, true);
+    else if (others)
+      take_map(others, prefix, depth + 1, true);
+  }
+
+  wk_settings found;
+
+private:
+  bool take(const wk_setting& x) {
+    return found.try_emplace(lower_case(x.key), x).second;
+  }
+
+  std::string text_of(const YAML::Node& value) {
+    auto res = value.Scalar();
+    spend(value, res.size());
+    for (const auto& item : value) {
+      spend(value, item.Scalar().size());
+      res += (res.empty() ? "" : ",") + item.Scalar();
+    }
+    return res;
+  }
+
+  void spend(const YAML::Node& at, std::size_t bytes) {
+    bytes_ += bytes + sizeof(wk_setting);
+    if (bytes_ > wk_bytes_max)
+      throw YAML::Exception{at.Mark(), "the file names too many values"};
+  }
+
+  std::size_t bytes_ = 0;
+};
+
+} // namespace
+
+result<wk_settings, config_error> read_wk_settings(std::string_view text) {
+  auto plain = plain_lines(text);
+  if (!plain)
+    return plain.error();
+  wk_walker all;
+  try {
+    if (auto root = YAML::Load(*plain); !root.IsNull())
+      all.take_map(root, "", 1, false);
+  } catch (const YAML::Exception& e) {
+    return config_error{.line = e.mark.line + 1, .text = e.msg};
+  }
+  std::erase_if(all.found, [](auto& x) { return x.second.text.empty(); });
+  return std::move(all.found);
+}
+
+} // namespace jindou::configs

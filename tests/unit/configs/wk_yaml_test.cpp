@@ -1,0 +1,93 @@
+#include "configs/strict_load.hpp"
+#include "configs/wk_yaml.hpp"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+namespace jindou::configs {
+namespace {
+
+/// The file that is made, or why none is.
+std::string made_of_yaml(std::string_view yaml) {
+  auto res = conf_of_wk_yaml(yaml);
+  return res ? *res : std::to_string(res.error().line) + " " + res.error().text;
+}
+
+options loaded_from_yaml(std::string_view yaml) {
+  options res;
+  auto text = made_of_yaml(yaml);
+  EXPECT_TRUE(strict_load(text, "made", res).errors.empty()) << text;
+  return res;
+}
+
+TEST(wk_yaml_test, an_empty_file_has_the_defaults_of_v2) {
+  auto x = loaded_from_yaml("# nothing\n");
+  EXPECT_EQ(x.node.id, 1'001u);
+  EXPECT_EQ(x.gateway.tcp_addr, "0.0.0.0:5100");
+  EXPECT_FALSE(x.auth.token_auth_on);
+  EXPECT_FALSE(x.http.manager_token_on);
+}
+
+TEST(wk_yaml_test, takes_values_as_go_writes_them_and_keys_in_any_case) {
+  auto x = loaded_from_yaml(R"(
+addr: "tcp://localhost:7000" # 监听地址
+WSADDR: ws://:7001
+tokenAuthOn: yes
+connIdleTime: 1.5h30s
+logger: {level: 3, dir: /var/log/im}
+webhook:
+  httpAddr: "http://back:8/hook?a=1#;"
+  focusEvents:
+    - msg.offline
+    - "msg.notify"
+)");
+  EXPECT_EQ(x.gateway.tcp_addr, "127.0.0.1:7000");
+  EXPECT_EQ(x.gateway.ws_addr, "0.0.0.0:7001");
+  EXPECT_TRUE(x.auth.token_auth_on);
+  EXPECT_EQ(x.gateway.conn_idle_time, std::chrono::seconds{5'430});
+  EXPECT_EQ(x.log.level, "warn");
+  EXPECT_EQ(x.log.file, "/var/log/im/jindou.log");
+  EXPECT_EQ(x.webhook.http_addr, "http://back:8/hook?a=1#;");
+  EXPECT_EQ(x.webhook.focus_events, "msg.offline,msg.notify");
+}
+
+TEST(wk_yaml_test, zero_and_empty_are_the_default_but_for_a_switch) {
+  EXPECT_EQ(made_of_yaml("addr: ''\nmanagerToken:\nconnIdleTime: 0s\n"
+                         "messageRetry.maxCount: 0\n"),
+            made_of_yaml(""));
+  EXPECT_FALSE(
+    loaded_from_yaml("whitelistOffOfPerson: 0").auth.whitelist_off_of_person);
+}
+
+TEST(wk_yaml_test, names_what_has_no_counterpart_without_its_value) {
+  const auto* yaml = "managerToken: s3cret\njwt: {secret: s3cret}\n"
+                     "tokenAuth: s3cret\n\"a\\nb\": 1\n";
+  auto text = made_of_yaml(yaml);
+  for (const auto* line : {"; managerToken: TO DO", "; jwt.secret: there is no",
+                           "; tokenAuth: TO DO: not known"})
+    EXPECT_NE(text.find(line), std::string::npos) << text;
+  EXPECT_EQ(text.find("s3cret"), std::string::npos);
+  EXPECT_TRUE(loaded_from_yaml(yaml).http.manager_token_on);
+}
+
+TEST(wk_yaml_test, reads_a_file_of_windows_and_merged_anchors) {
+  auto x
+    = loaded_from_yaml("\xef\xbb\xbf---\r\nx: &x {nodeId: 2, maxCount: 3}\r\n"
+                       "cluster: {<<: *x}\r\n"
+                       "messageRetry: {<<: [*x], maxCount: 4}\r\n");
+  EXPECT_EQ(x.node.id, 2u);
+  EXPECT_EQ(x.message_retry.max_count, 4u);
+}
+
+TEST(wk_yaml_test, refuses_with_the_line) {
+  for (const auto* wrong : {"cluster: {nodeId: 5000}", "connIdleTime: soon",
+                            "Mode: debug", "a: b: c", "a: &a {b: *a}"}) {
+    auto text = made_of_yaml(std::string{"mode: release\n"} + wrong);
+    EXPECT_TRUE(text.starts_with("2 ")) << text;
+  }
+  EXPECT_FALSE(conf_of_wk_yaml("WK_MODE=release\n"));
+}
+
+} // namespace
+} // namespace jindou::configs
