@@ -34,6 +34,12 @@ clients::clients(environment& env, std::deque<machine>& machines)
   env.time.within(env.time.plan.call_gap, act_);
 }
 
+bool clients::idle() const {
+  return std::all_of(open_.begin(), open_.end(), [](const auto& x) {
+    return x.second.at->threads().applier_hangs_until == never;
+  });
+}
+
 bool clients::sending() const {
   return std::any_of(open_.begin(), open_.end(),
                      [](const auto& x) { return !x.second.messages.empty(); });

@@ -31,10 +31,8 @@ public:
   /// Reads the newest messages behind a barrier.
   void read(machine& at, group_id group);
 
-  /// All calls are answered, or have ended with their process.
-  bool idle() const {
-    return open_.empty();
-  }
+  /// All calls are answered, but where an applier hangs for good.
+  bool idle() const;
 
   /// Some SEND is not.
   bool sending() const;

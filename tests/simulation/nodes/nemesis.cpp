@@ -174,7 +174,7 @@ void nemesis::part_for_good() {
 
 void nemesis::break_for_good(machine& x) {
   x.broken = true;
-  auto way = env_.time.chance.between(0, 5);
+  auto way = env_.time.chance.between(0, 6);
   env_.time.note(x.id(), "stays ill in way #", {way});
   env_.time.mark("minority stays ill");
   if (way == 0)
@@ -185,9 +185,11 @@ void nemesis::break_for_good(machine& x) {
     block_around(x.id(), 0, never);
   else if (way == 3)
     x.threads().writer_hangs_until = never;
+  else if (way == 4)
+    x.threads().applier_hangs_until = never;
   else
     x.short_of_space_until = never;
-  if (way == 5)
+  if (way == 6)
     x.threads().store().full_until = never;
 }
 

@@ -22,7 +22,7 @@ public:
   /// Makes no more trouble. Returns when the last of it will have run out.
   millis relent();
 
-  /// Leaves a node dead, deaf, mute, or with a disk that hangs or is full.
+  /// Leaves a node dead, deaf, mute, or with a store that hangs or is full.
   void break_for_good(machine& x);
 
   /// Leaves two nodes without a link; both can reach all others.
