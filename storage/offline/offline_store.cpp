@@ -102,21 +102,24 @@ result<void> offline_store::bear(const std::string& what,
 }
 
 result<void> offline_store::each_channel(const channel_fun& f) {
-  for (auto& [group, x] : replicas_) {
-    for (chan_t no = 1; no < x.mark().next_chan; ++no) {
-      auto at = x.channels().find(no);
-      if (at && *at == nullptr)
-        at = damaged("its row is missing");
-      auto done = at ? f(x, **at) : at.error();
-      if (!done)
-        done = bear("channel " + std::to_string(no) + " of group "
-                      + std::to_string(group),
-                    done.error());
-      if (!done)
+  for (auto& [group, x] : replicas_)
+    for (chan_t no = 1; no < x.mark().next_chan; ++no)
+      if (auto done = visit(x, no, f); !done)
         return done;
-    }
-  }
   return {};
+}
+
+result<void> offline_store::visit(replica_store& in, chan_t no,
+                                  const channel_fun& f) const {
+  auto at = in.channels().find(no);
+  if (at && *at == nullptr)
+    at = damaged("its row is missing");
+  auto done = at ? f(in, **at) : at.error();
+  if (done)
+    return done;
+  return bear("channel " + std::to_string(no) + " of group "
+                + std::to_string(in.group()),
+              done.error());
 }
 
 replica_store* offline_store::replica_of(const record::head& x) {

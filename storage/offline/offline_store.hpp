@@ -59,6 +59,7 @@ private:
 
   result<void> read(duplicate_window window);
   result<void> load(replica_start& x, duplicate_window window);
+  result<void> visit(replica_store& in, chan_t no, const channel_fun& f) const;
 
   connection db_;
   state_tables tables_;
