@@ -1,0 +1,99 @@
+// A back end behind a load balancer: each call reaches another of three nodes.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+
+import { Api, group, moved, movedId, plain, words } from './support/api.mjs';
+import { Client } from './support/client5.mjs';
+import { Cluster } from './support/cluster.mjs';
+import { JsonClient } from './support/json_client.mjs';
+import { eventually } from './support/node_process.mjs';
+
+let cluster, apis, turn = 0;
+
+before(async () => {
+  cluster = await Cluster.start('--auth.token-auth-on=false', '--cluster.groups=4');
+  apis = await Promise.all(cluster.nodes.map(Api.of));
+});
+
+after(() => cluster.discard());
+
+const next = () => apis[turn++ % apis.length];
+
+/** Returns the answer, which all nodes must agree on. */
+async function everywhere(...call) {
+  const all = await Promise.all(apis.map((x) => x.ok(...call)));
+  all.forEach((x) => assert.deepEqual(x, all[0]));
+  return all[0];
+}
+
+test('a stream reaches every node in its order', async (t) => {
+  const readers = cluster.nodes.map((x) => new JsonClient(`ws://${x.ws}`, 'ann', 't'));
+  t.after(() => readers.forEach((x) => x.close()));
+  await Promise.all(readers.map((x) => x.connect()));
+  const chat = { channel_id: 'ann', channel_type: 1 };
+  const event = await next().stream(chat, 'n');
+  for (const letter of 'streamed')
+    await next().ok(...event('delta', words(letter)));
+  const last = await everywhere(
+    '/channel/last_message?channel_id=bot&channel_type=1&login_uid=ann');
+  assert.equal(plain(last.stream_data), 'streamed');
+  await next().ok(...event('close'));
+  const { data } = await everywhere('/message/eventsync',
+    { ...chat, from_uid: 'bot', client_msg_no: 'n' });
+  assert.equal(data.events[0].payload.text, 'streamed');
+  for (const { events } of readers) {
+    await eventually(() => events.at(-1)?.type === 'stream.close', 'the end');
+    assert.equal(events.map((x) => JSON.parse(x.data).payload?.delta).join(''),
+      'streamed');
+  }
+});
+
+test('moved and sent messages are found at every node', async () => {
+  const g = group('g');
+  for (const first of [1, 4, 7])
+    await next().ok('/import/messages',
+      { channels: [moved(g, first, 4, { setting: 2 })] });
+  await next().ok('/import/events',
+    { events: [{ ...g, client_msg_no: 'old-2', status: 'closed' }] });
+  await next().ok('/import/conversations',
+    { conversations: [{ uid: 'u', ...g, readed_to_msg_seq: 8 }] });
+  for (const client_msg_no of 'abc')
+    await next().ok('/message/send', { ...g, client_msg_no, payload: 'aGk=' });
+  const a = await everywhere(
+    '/message/byclientmsgno?channel_id=g&channel_type=2&client_msg_no=a');
+  assert.deepEqual(
+    await everywhere('/message', { ...g, message_id: BigInt(a.message_idstr) }), a);
+  const { messages } = await everywhere('/messages',
+    { ...g, message_ids: [2, 5, 10].map(movedId) });
+  assert.deepEqual(messages.map((x) => [x.timestamp % 1e8, x.end]),
+    [[2, 1], [5, undefined], [10, undefined]]);
+  const [chat] = await everywhere('/conversation/sync', { uid: 'u', msg_count: 1 });
+  assert.equal(chat.unread, 5);
+});
+
+test('commands read at one node are confirmed at another', async () => {
+  const uid = 'away';
+  const command = (client_msg_no) => next().ok('/message/send', { client_msg_no,
+    header: { sync_once: 1 }, channel_id: uid, channel_type: 1, payload: 'aGk=' });
+  await command('told');
+  assert.equal((await next().ok('/message/sync', { uid })).length, 1);
+  await command('later');
+  await next().ok('/message/syncack', { uid, last_message_seq: 1 });
+  const left = await everywhere('/message/sync', { uid });
+  assert.deepEqual(left.map((x) => x.client_msg_no), ['later']);
+});
+
+test('a connection is served, listed and kicked from elsewhere', async (t) => {
+  const far = new Client('far', 't');
+  t.after(() => far.close());
+  await far.login(cluster.node(3).tcp);
+  await apis[0].ok('/tmpchannel/subscriber_set', { channel_id: 't', uids: ['far'] });
+  assert.deepEqual(await everywhere('/cluster/channels/t/8/subscribers'), ['far']);
+  await apis[1].ok('/message/send', { channel_id: 't', channel_type: 8, payload: 'aGk=' });
+  await eventually(() => far.recvs.length, 'the RECV');
+  const found = await eventually(async () =>
+    (await apis[0].ok('/connz?uid=far&node_id=3')).connections[0], 'the row');
+  await apis[0].ok('/conn/kick', { uid: 'far', conn_id: found.id });
+  await eventually(() => far.disconnect?.text === 'server kick', 'the kick');
+  assert.equal((await apis[1].ok('/varz')).server_id, '2');
+});
