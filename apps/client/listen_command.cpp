@@ -1,6 +1,7 @@
 #include "apps/client/commands.hpp"
 #include "apps/client/output.hpp"
 #include "apps/client/words.hpp"
+#include "messages/ids.hpp"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -106,9 +107,12 @@ private:
                        {"payload", payload}};
       return print_json(x);
     }
-    client::print(std::string{f.from_uid} + " -> " + std::string{f.channel_id}
-                  + " #" + std::to_string(f.message_seq) + "  "
-                  + shown_text(payload));
+    // A RECV names a chat of two after its other end.
+    auto to_me
+      = f.channel_type == channel_type::person && f.channel_id == f.from_uid;
+    auto to = to_me ? options_.session.who.uid : std::string{f.channel_id};
+    client::print(std::string{f.from_uid} + " -> " + to + " #"
+                  + std::to_string(f.message_seq) + "  " + shown_text(payload));
   }
 
   void finish(int code, const std::string& why) {

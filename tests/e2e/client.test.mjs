@@ -47,6 +47,8 @@ test('names and texts of others can do nothing to the terminal', async () => {
     assert.match(heard.stdout, /\\u202eeve/);
     if (more.length)
       assert.equal(JSON.parse(heard.stdout).from_uid, '\u202eeve');
+    else
+      assert.match(heard.stdout, /^\S+eve -> bob #/);
   }
 });
 
