@@ -23,8 +23,8 @@ public:
   virtual void on_news(channel_news x, const read_fun& read) = 0;
 
   /// A command that apply did not refuse and that is about a user, a device, or
-  /// the record or lists of a channel. `replayed`: it stood in the log when
-  /// this process started.
+  /// the record or lists of a channel, or a value of the control group.
+  /// `replayed`: it stood in the log when this process started.
   virtual void on_command(const command::any& x, bool replayed) = 0;
 };
 

@@ -5,6 +5,7 @@
 #include "messages/reply.hpp"
 #include "messages/retention.hpp"
 
+#include <map>
 #include <string>
 #include <variant>
 #include <vector>
@@ -66,10 +67,17 @@ struct fetch_retention {
   reply_ptr<retention_view> answer;
 };
 
+using control_values = std::map<std::string, std::string>;
+
+/// Asks for all values of the control group, which are few.
+struct fetch_control {
+  reply_ptr<control_values> answer;
+};
+
 /// One of them. A struct can be declared ahead.
 struct look_up {
   std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_note,
-               fetch_retention>
+               fetch_retention, fetch_control>
     what;
 };
 

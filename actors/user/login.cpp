@@ -40,15 +40,26 @@ login login_of(user_state* self, const user_delivery_ptr& from) {
   return res;
 }
 
+static errc authenticate_manager(const user_services& services,
+                                 std::string_view token) {
+  if (services.manager_token.empty()
+      || device_policy::same_secret(token, services.manager_token))
+    return errc::none;
+  if (services.tokens && !services.tokens->current())
+    return errc::unavailable;
+  return services.tokens && !services.tokens->name_of(token).empty()
+           ? errc::none
+           : errc::auth_failed;
+}
+
 errc authenticate(const user_services& services,
                   const wire::connect_frame& frame, const user_view& view,
                   session_identity& who) {
   using device_policy::same_secret;
   who.level = device_level::slave;
   if (frame.uid == services.config->http.manager_uid) {
-    if (!services.manager_token.empty()
-        && !same_secret(frame.token, services.manager_token))
-      return errc::auth_failed;
+    if (auto e = authenticate_manager(services, frame.token); e != errc::none)
+      return e;
   } else if (services.config->auth.token_auth_on
              && services.is_visitor(frame.uid)) {
     // The flag is what he says: a token of any device binds him.

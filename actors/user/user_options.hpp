@@ -2,6 +2,7 @@
 
 #include "actors/handler_chain.hpp"
 #include "actors/inspection/traces.hpp"
+#include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/timed_event.hpp"
@@ -47,6 +48,8 @@ struct user_services {
   std::function<std::int64_t()> steady_ms;
   node_id node = 1;
   std::string manager_token;
+  /// These serve as well; may be null.
+  std::shared_ptr<const named_tokens> tokens;
   /// SENDs of all users behind one address. Never null.
   std::shared_ptr<rate_table> address_rates
     = std::make_shared<rate_table>(limits::rated_addresses_max);

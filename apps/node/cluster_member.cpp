@@ -2,7 +2,6 @@
 
 #include "apps/node/member_wiring.hpp"
 #include "apps/node/peer_tls.hpp"
-#include "apps/node/secret_file.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "configs/address.hpp"
@@ -10,12 +9,9 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/start/first_rows.hpp"
 
-#include <openssl/sha.h>
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <array>
-#include <filesystem>
 #include <random>
 #include <thread>
 #include <utility>
@@ -25,13 +21,6 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
-
-std::string hash_of_token(const std::string& text) {
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> res{};
-  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(),
-         res.data());
-  return {res.begin(), res.end()};
-}
 
 peer::address peer_listener(const option_values& x,
                             const std::vector<peer::address>& all) {
@@ -55,15 +44,12 @@ bool votes_alone(const raft_snapshot::group& x) {
 
 cluster_member::cluster_member(shared_options config,
                                const local_replicas& replicas,
-                               std::shared_ptr<cluster::link::hub_port> peers,
-                               const std::string& token)
+                               std::shared_ptr<cluster::link::hub_port> peers)
     : config_(std::move(config)),
       replicas_(replicas),
       peers_(std::move(peers)),
       self_(replicas.first_hello()) {
   self_.process = std::random_device{}();
-  if (!token.empty())
-    self_.token_hash = hash_of_token(self_.cluster_id + '\n' + token);
 }
 
 result<void, start_error> cluster_member::open() {
@@ -151,21 +137,6 @@ void cluster_member::close() {
   if (network_)
     network_->close();
   writer_ = nullptr;
-}
-
-result<std::string, start_error> manager_token_of(const option_values& x,
-                                                  const std::string& file) {
-  auto members = peer::member_ids(x.cluster.members);
-  std::error_code unreadable;
-  if (members.empty() || members.front() == x.node.id
-      || std::filesystem::exists(file, unreadable) || unreadable)
-    return secret_of({"manager token", file});
-  return start_error{
-    configs::exit_config,
-    fmt::format(
-      "manager token {}: not there; copy that of node {}, which makes "
-      "one at its first start",
-      file, members.front())};
 }
 
 } // namespace jindou::app

@@ -14,10 +14,9 @@ namespace jindou::app {
 /// What a node has beyond a node alone: its links to the other members.
 class cluster_member {
 public:
-  /// `replicas` live until `close`. `token`: that of the manager, or "".
+  /// `replicas` live until `close`.
   cluster_member(shared_options config, const local_replicas& replicas,
-                 std::shared_ptr<cluster::link::hub_port> peers,
-                 const std::string& token);
+                 std::shared_ptr<cluster::link::hub_port> peers);
 
   /// Listens and dials. All services have subscribed.
   result<void, start_error> open();
@@ -47,10 +46,5 @@ private:
   std::atomic<actors::tls_context_ptr> tls_;
   std::unique_ptr<cluster::link::network> network_;
 };
-
-/// Reads the manager token. Only a founder or a node alone makes one: a back
-/// end must get in at every member.
-result<std::string, start_error> manager_token_of(const option_values& x,
-                                                  const std::string& file);
 
 } // namespace jindou::app

@@ -115,13 +115,14 @@ void add_reads(const local_replicas& replicas,
   };
 }
 
-/// Names each data group: one without a leader must be waited for, too.
+/// Names the groups from `first` to before `end`: one without a leader must be
+/// waited for, too.
 std::function<void(bool, reply_ptr<void>)>
-barrier_on_all_groups(const slot_map& slots) {
+barrier_on(const slot_map& slots, group_id first, std::size_t end) {
   if (!slots.barrier)
     return {};
-  std::vector<group_id> all(slots.groups.size() - 1);
-  std::iota(all.begin(), all.end(), group_id{1});
+  std::vector<group_id> all(end - first);
+  std::iota(all.begin(), all.end(), first);
   return [ask = slots.barrier, all](bool in_force, reply_ptr<void> answer) {
     ask(std::make_shared<barrier>(barrier{all, in_force, std::move(answer)}));
   };
@@ -144,7 +145,12 @@ actors::http::node_functions node::impl::node_functions_of() {
         proposer_->propose(hash_of_user(uid), std::move(commands),
                            std::move(answer));
       };
-  x.barrier = barrier_on_all_groups(*replicas_->slots());
+  x.propose_control = [this](const command::any& one, auto answer) {
+    proposer_->propose_to(0, {one}, std::move(answer));
+  };
+  const auto& slots = *replicas_->slots();
+  x.control_barrier = barrier_on(slots, 0, 1);
+  x.barrier = barrier_on(slots, 1, slots.groups.size());
   x.online = online_;
   x.ready = [this] { return not_ready(); };
   x.healthy = [this] {
@@ -178,6 +184,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.own_id = replicas_->node();
   x.members = peer::member_ids(config_->cluster.members);
   x.manager_token = token_;
+  x.tokens = tokens_;
   x.addresses = addresses();
   if (config_->demo.on)
     x.demo_folder = find_demo();
@@ -201,8 +208,7 @@ result<void, start_error> node::impl::open_links() {
   peers_->subscribe(peer::service::shell,
                     {[relay](const peer::link_state& x) { relay->on_link(x); },
                      [relay](const peer::parcel& x) { relay->on_parcel(x); }});
-  member_
-    = std::make_unique<cluster_member>(config_, *replicas_, peers_, token_);
+  member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
   return member_->open();
 }
 

@@ -20,7 +20,7 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
                   const storage::start_report& found,
                   std::vector<node_id> members);
 
-/// What a store says of itself when it starts; without process and token.
+/// What a store says of itself when it starts; without process.
 cluster::link::hello hello_of(const storage::start_report& found);
 
 /// Has the writer keep a row of this node. Whoever held the writer itself

@@ -2,6 +2,7 @@
 #include "apps/node/channel_links.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
+#include "apps/node/secret_file.hpp"
 #include "configs/logging.hpp"
 #include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"
@@ -61,6 +62,7 @@ result<void, start_error> node::impl::build() {
     share_presence();
   if (auto ok = open_back_end(); !ok)
     return ok;
+  tokens_ = follow_named_tokens(*news_, *replicas_);
   build_pools();
   if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
       !ok)
@@ -109,7 +111,7 @@ result<void, start_error> node::impl::open_store() {
                   ? config_->node.data_dir + "/manager.token"
                   : config_->http.manager_token_file;
   if (config_->http.manager_token_on) {
-    auto token = manager_token_of(*config_, token_file_);
+    auto token = secret_of({"manager token", token_file_});
     if (!token)
       return token.error();
     token_ = *token;
@@ -164,6 +166,7 @@ actors::user_services node::impl::user_services_of() {
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();
   x.manager_token = token_;
+  x.tokens = tokens_;
   x.traces = traces_;
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
   x.forget = [this](std::string_view uid, const lease* who) {

@@ -26,6 +26,7 @@
 #include "apps/node/secret_file.hpp"
 #include "apps/node/store_upkeep.hpp"
 #include "apps/node/sweeper.hpp"
+#include "apps/node/token_wiring.hpp"
 #include "cluster/link/hub_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
@@ -97,6 +98,7 @@ private:
   bool demo_there_ = false;
   std::string token_;
   std::string token_file_;
+  std::shared_ptr<actors::named_tokens> tokens_;
   metrics_ptr stats_ = std::make_shared<metrics>();
   actors::inspection::traces_ptr traces_
     = std::make_shared<actors::inspection::traces>(

@@ -39,9 +39,6 @@ std::string other_settings(const hello& a, const hello& b) {
   if (a.groups.size() != b.groups.size())
     return differs("cluster.groups of the store",
                    [](auto& x) { return std::to_string(x.groups.size() - 1); });
-  if (a.token_hash != b.token_hash)
-    return "the manager token differs between " + name_of(a.node) + " and "
-           + name_of(b.node) + "; all need the file of the founder";
   return {};
 }
 
@@ -117,8 +114,7 @@ byte_vector encode(const hello& x) {
   append_le(out, x.to);
   append_le(out, x.boot);
   append_le(out, x.process);
-  for (auto* text :
-       {&x.cluster_id, &x.data_uuid, &x.founder_uuid, &x.token_hash}) {
+  for (auto* text : {&x.cluster_id, &x.data_uuid, &x.founder_uuid}) {
     auto cut = text->substr(0, UINT8_MAX);
     append_le(out, static_cast<std::uint8_t>(cut.size()));
     append_text(out, cut);
@@ -148,8 +144,7 @@ std::optional<hello> decode_hello(byte_span bytes) {
   x.to = in.number<node_id>();
   x.boot = in.number<std::uint64_t>();
   x.process = in.number<std::uint64_t>();
-  for (auto* text :
-       {&x.cluster_id, &x.data_uuid, &x.founder_uuid, &x.token_hash})
+  for (auto* text : {&x.cluster_id, &x.data_uuid, &x.founder_uuid})
     *text = in.text(in.number<std::uint8_t>());
   x.hands_out_copies = in.number<std::uint8_t>() != 0;
   x.blank = in.number<std::uint8_t>() != 0;

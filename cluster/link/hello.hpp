@@ -40,8 +40,6 @@ struct hello {
   std::uint64_t boot = 0;
   /// Random; tells two processes apart that run on copies of one directory.
   std::uint64_t process = 0;
-  /// A hash of the manager token; empty: it asks for none.
-  std::string token_hash;
   /// As configured; the first founds.
   std::vector<node_id> members;
   /// Its log cannot be replayed from the first entry.

@@ -29,7 +29,12 @@ channel_key person(const std::string& uid) {
 
 template <class Fetch>
 void applier_reads::answer_fetch(const Fetch& what, std::uint64_t hash) {
-  auto index = replicas_.of_hash(hash);
+  answer_at(what, replicas_.of_hash(hash));
+}
+
+template <class Fetch>
+void applier_reads::answer_at(const Fetch& what,
+                              jindou::result<std::size_t> index) {
   if (!index)
     return what.answer->answer(index.error());
   auto view = view_of(what, replicas_[*index]);
@@ -67,8 +72,10 @@ void applier_reads::on_look_up(const look_up& x) {
   auto answer = [this](const auto& what) {
     if constexpr (requires { what.channel; })
       answer_fetch(what, hash_of(what.channel));
-    else
+    else if constexpr (requires { what.name; })
       answer_fetch(what, hash_of_user(what.name));
+    else
+      answer_at(what, replicas_.of_group(0));
   };
   std::visit(answer, x.what);
 }

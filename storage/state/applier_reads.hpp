@@ -33,6 +33,8 @@ private:
   const reader_actor& next_reader();
   template <class Fetch>
   void answer_fetch(const Fetch& what, std::uint64_t hash);
+  template <class Fetch>
+  void answer_at(const Fetch& what, jindou::result<std::size_t> index);
 
   applier_actor::pointer self_;
   const applier_options& options_;

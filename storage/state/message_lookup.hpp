@@ -22,4 +22,8 @@ result<number_candidates> view_of(const fetch_candidates& what,
 result<std::string> view_of(const fetch_note& what, state& of);
 result<retention_view> view_of(const fetch_retention& what, state& of);
 
+inline result<control_values> view_of(const fetch_control&, replica_store& of) {
+  return of.all_control();
+}
+
 } // namespace jindou::storage

@@ -74,8 +74,8 @@ void news_teller::note(const order_progress& x) const {
     return;
   auto& item = x.order()->items[x.next() - 1];
   auto op = op_in(item);
-  if (!changes_channel(op) && op != command::op::user_put
-      && op != command::op::device_put)
+  if (x.order()->group != 0 && !changes_channel(op)
+      && op != command::op::user_put && op != command::op::device_put)
     return;
   if (auto what = command::decode(item.record.span()))
     options_.listener->on_command(*what, item.pos < options_.first_fresh);

@@ -48,6 +48,14 @@ replica_store::control(std::string_view name) {
   return tables_.control(rep(), name);
 }
 
+result<std::map<std::string, std::string>> replica_store::all_control() {
+  auto all = tables_.all_control(rep());
+  if (all)
+    for (auto& [name, x] : control_.changes())
+      (*all)[name] = x.row.value_or("");
+  return all;
+}
+
 void replica_store::put_control(const std::string& name, const std::string& x) {
   control_.set(name, x);
 }

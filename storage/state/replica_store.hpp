@@ -8,6 +8,7 @@
 #include "storage/state/user_overlay.hpp"
 
 #include <deque>
+#include <map>
 
 namespace jindou::storage {
 
@@ -91,6 +92,7 @@ public:
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
   result<std::optional<std::string>> control(std::string_view name) override;
+  result<std::map<std::string, std::string>> all_control();
   void put_control(const std::string& name, const std::string& x) override;
 
   /// Returns the block of the log that holds an index.

@@ -231,6 +231,17 @@ state_tables::control(rep_t rep, std::string_view name) {
   });
 }
 
+result<std::map<std::string, std::string>>
+state_tables::all_control(rep_t rep) {
+  std::map<std::string, std::string> res;
+  statement rows{*db_, "SELECT name, value FROM control WHERE rep = ?1"};
+  auto done = rows.bind(rep).each(
+    [&] { res.emplace(rows.text(0), as_text(rows.blob(1))); });
+  if (!done)
+    return done.error();
+  return res;
+}
+
 // -- journal and duplicates ---------------------------------------------------
 
 result<std::optional<state_tables::journal_row>>

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -75,6 +76,7 @@ public:
   conversations_after(rep_t rep, std::string_view uid, std::uint8_t kind,
                       const channel_key& after, std::size_t limit);
   result<std::optional<std::string>> control(rep_t rep, std::string_view name);
+  result<std::map<std::string, std::string>> all_control(rep_t rep);
 
   /// A row of `journal`.
   struct journal_row {

@@ -1,5 +1,6 @@
 // A back end behind a load balancer: each call reaches another of three nodes.
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 
 import { Api, group, moved, movedId, plain, words } from './support/api.mjs';
@@ -11,7 +12,9 @@ import { eventually } from './support/node_process.mjs';
 let cluster, apis, turn = 0;
 
 before(async () => {
-  cluster = await Cluster.start('--auth.token-auth-on=false', '--cluster.groups=4');
+  cluster = await Cluster.plan(['--auth.token-auth-on=false', '--cluster.groups=4']);
+  rmSync(`${cluster.node(3).dataFolder}/manager.token`); // it makes its own
+  await cluster.run();
   apis = await Promise.all(cluster.nodes.map(Api.of));
 });
 
@@ -96,4 +99,21 @@ test('a connection is served, listed and kicked from elsewhere', async (t) => {
   await apis[0].ok('/conn/kick', { uid: 'far', conn_id: found.id });
   await eventually(() => far.disconnect?.text === 'server kick', 'the kick');
   assert.equal((await apis[1].ok('/varz')).server_id, '2');
+});
+
+test('a named token counts at all nodes at once, and at none that is cut off', async () => {
+  const statuses = (token) => Promise.all(apis.map(async (x) =>
+    (await x.as(token).call('/varz')).status));
+  assert.deepEqual(await statuses(cluster.node(3).token), [401, 401, 200]);
+  let token = 'none';
+  for (const at of apis) {
+    const old = token;
+    ({ token } = (await at.ok('/tokens/set', { name: 'shop' })).data);
+    assert.deepEqual(await Promise.all([old, token].map(statuses)),
+      [[401, 401, 401], [200, 200, 200]]);
+  }
+  await Promise.all([1, 2].map((id) => cluster.kill(id)));
+  await eventually(async () =>
+    /unavailable/.test((await apis[2].as(token).call('/varz')).body.msg), 'doubt');
+  await apis[2].ok('/varz');
 });

@@ -82,13 +82,6 @@ function strangers() {
     (x) => { x.members = x.members.replace('2@', '4@'); },
     /node 1 has \(1, 2, 3\), node 3 has \(1, 4, 3\)/));
 
-  test('with another manager token, or none', async () => {
-    await refused(c, (x) => x.giveToken('other'), /the manager token differs/);
-    await assert.rejects(
-      refused(c, (x) => rmSync(join(x.dataFolder, 'manager.token'))),
-      /manager.token: not there; copy that of node 1/);
-  });
-
   test('with the id of a member', () => refused(c, (x) => { x.id = 2; },
     /node 2 .* another node has its id/));
 

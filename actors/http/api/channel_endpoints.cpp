@@ -52,10 +52,6 @@ read_list_in_path(http_call& call, std::monostate) {
   co_return *std::move(found);
 }
 
-std::string uids_json(const std::vector<list_member>& members) {
-  return json_array(members, [](auto& x) { return json_text(x.uid); });
-}
-
 std::string members_json(const std::vector<list_member>& members) {
   return json_array(members, [](const list_member& x) {
     auto since = time_text(x.since);

@@ -2,6 +2,7 @@
 
 #include "actors/http/server/http_listener.hpp"
 #include "actors/inspection/traces.hpp"
+#include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "messages/channel.hpp"
 #include "messages/session.hpp"
@@ -72,6 +73,11 @@ struct node_functions {
   online_users online;
   /// Asks for a `barrier` on all groups. Empty on a node alone.
   std::function<void(bool in_force, reply_ptr<void>)> barrier;
+  /// The same on the control group, and the way into its log.
+  std::function<void(bool in_force, reply_ptr<void>)> control_barrier;
+  std::function<void(const command::any&,
+                     reply_ptr<std::vector<command::applied>>)>
+    propose_control;
   /// Those of this node.
   std::shared_ptr<const session_table> sessions;
   /// Returns why the node may not take traffic; empty: it may.
@@ -102,6 +108,8 @@ struct http_options : server_options {
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.
   std::string manager_token;
+  /// These serve as well; may be null.
+  std::shared_ptr<const named_tokens> tokens;
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;

@@ -82,25 +82,32 @@ void start_submit(const http_call& call, submit_batch batch,
 
 /// An election may take a good part of the time of a call, so a barrier has
 /// time of its own.
-waiting<result<void>> pass_barrier(http_call& call, bool in_force, errc late) {
-  if (!call.options.node.barrier)
+waiting<result<void>>
+pass_barrier(http_call& call, bool in_force,
+             const std::function<void(bool, reply_ptr<void>)>& ask) {
+  if (!ask)
     co_return result<void>{};
   call.renew_deadline();
   auto slots = make_slots<void>(call);
-  call.options.node.barrier(in_force, make_reply<void>(answer_to(slots)));
+  ask(in_force, make_reply<void>(answer_to(slots)));
   co_await slots->wait();
   call.renew_deadline();
+  auto late = in_force ? errc::unknown : errc::unavailable;
   co_return slots->take(0) ? result<void>{} : late;
 }
 
 } // namespace
 
 waiting<result<void>> catch_up(http_call& call) {
-  return pass_barrier(call, false, errc::unavailable);
+  return pass_barrier(call, false, call.options.node.barrier);
 }
 
 waiting<result<void>> bring_into_force(http_call& call) {
-  return pass_barrier(call, true, errc::unknown);
+  return pass_barrier(call, true, call.options.node.barrier);
+}
+
+waiting<result<void>> pass_control_barrier(http_call& call, bool in_force) {
+  return pass_barrier(call, in_force, call.options.node.control_barrier);
 }
 
 bool is_down(errc e) {

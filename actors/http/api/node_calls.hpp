@@ -30,6 +30,8 @@ struct http_call {
   std::chrono::steady_clock::time_point deadline = {};
   /// It has asked for a change of something that nodes keep views of.
   bool changed = false;
+  /// The name of its manager token; empty: none was asked for.
+  std::string caller = {};
 
   /// As long as all goes well, each part of a long answer has the time of a
   /// whole request.
@@ -55,6 +57,9 @@ waiting<result<void>> catch_up(http_call& call);
 /// In a cluster, waits until no node can use a view from before.
 /// Errors: `errc::unknown`.
 waiting<result<void>> bring_into_force(http_call& call);
+
+/// Either of them for the control group.
+waiting<result<void>> pass_control_barrier(http_call& call, bool in_force);
 
 /// Reads what is applied of a channel, without its lists.
 waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel);

@@ -885,6 +885,50 @@ R"json({
      "description": "Done",
      "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Imported"}}}},
     "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/tokens/set": {"post": {
+   "tags": ["tokens"],
+   "summary": "Makes a token and shows it once; an earlier one of that name ends",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["name"],
+     "properties": {"name": {"type": "string", "pattern": "^[A-Za-z0-9._-]{1,64}$"}}}}}},
+   "responses": {
+    "200": {
+     "description": "Done",
+     "content": {"application/json": {"schema": {
+      "type": "object",
+      "required": ["status", "data"],
+      "additionalProperties": false,
+      "properties": {
+       "status": {"type": "integer"},
+       "data": {
+        "type": "object",
+        "required": ["name", "token"],
+        "additionalProperties": false,
+        "properties": {"name": {"type": "string"}, "token": {"type": "string"}}}}}}}},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/tokens": {"get": {
+   "tags": ["tokens"],
+   "summary": "Lists the names of the tokens",
+   "responses": {
+    "200": {
+     "description": "Done",
+     "content": {"application/json": {"schema": {"type": "array", "items": {"type": "string"}}}}},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
+  "/tokens/remove": {"post": {
+   "tags": ["tokens"],
+   "summary": "Removes a token",
+   "requestBody": {
+    "required": true,
+    "content": {"application/json": {"schema": {
+     "type": "object",
+     "required": ["name"],
+     "properties": {"name": {"type": "string", "pattern": "^[A-Za-z0-9._-]{1,64}$"}}}}}},
+   "responses": {
+    "200": {"$ref": "#/components/responses/Done"},
+    "4XX": {"$ref": "#/components/responses/Refused"}}}},
   "/connz": {"get": {
    "tags": ["node"],
    "summary": "Lists connections; sorts by id, uptime, idle or protoVersion, also with Desc",
@@ -1103,7 +1147,8 @@ R"json({
      "status": {"type": "string"},
      "message": {"type": "string"},
      "reason": {"type": "string"},
-     "detail": {"type": "string"}}},
+     "detail": {"type": "string"},
+     "missing": {"type": "string"}}},
    "Imported": {
     "type": "object",
     "required": ["status", "data"],

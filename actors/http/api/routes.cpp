@@ -4,6 +4,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
+#include "messages/visible_text.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/sha.h>
@@ -86,24 +87,52 @@ public:
     auto found = route_of(head);
     auto open = found ? open_to_all(found->who, head.port)
                       : head.port == http_port::monitor;
-    if (!open && !options_.manager_token.empty()
-        && !same_token(head.token, options_.manager_token))
+    auto asks = !open && !options_.manager_token.empty();
+    auto caller = asks ? caller_of(head) : "";
+    if (asks && caller.empty())
       return {.answer = unauthorized(head)};
     if (!found)
       return {.answer = no_such_call(head)};
-    return admit_to(found->handler, open);
+    return admit_to(found->handler, open, std::move(caller));
   }
 
 private:
-  admission admit_to(http_handler handler, bool open) {
-    return {[this, handler](auto& x) { return run(handler, x); }, {}, open};
+  std::string caller_of(const http_request& x) const {
+    if (same_token(x.token, options_.manager_token))
+      return std::string{named_tokens::of_file};
+    return options_.tokens ? options_.tokens->name_of(x.token) : "";
   }
 
-  waiting<http_answer> run(http_handler handler, const http_request& request) {
+  admission admit_to(http_handler handler, bool open, std::string caller = {}) {
+    auto answer = [this, handler, who = std::move(caller)](auto& x) {
+      return run(handler, x, who);
+    };
+    return {std::move(answer), {}, open};
+  }
+
+  /// Its token may have been removed while the body came, or at another node.
+  waiting<http_answer> run_named(http_handler handler, http_call& call) const {
+    if (!options_.tokens->current())
+      if (auto here = co_await pass_control_barrier(call, false); !here)
+        co_return failure(here.error(), options_.node);
+    if (options_.tokens->name_of(call.request.token).empty())
+      co_return unauthorized(call.request);
+    co_return co_await handler(call);
+  }
+
+  waiting<http_answer> run(http_handler handler, const http_request& request,
+                           std::string caller) {
     http_call call{request, options_, demo_, synced_};
     call.renew_deadline();
+    auto named = !caller.empty() && caller != named_tokens::of_file;
+    call.caller = std::move(caller);
     try {
-      co_return co_await handler(call);
+      auto work = named ? run_named(handler, call) : handler(call);
+      auto answer = co_await std::move(work);
+      if (!call.caller.empty() && log().should_log(spdlog::level::debug))
+        log().debug("[http-call] {} calls {} {}: {}", call.caller,
+                    request.method, visible(request.path), answer.status);
+      co_return answer;
     } catch (const std::exception& e) {
       log().error("[http-endpoint-threw] {} threw: {}", request.path, e.what());
     }
@@ -120,10 +149,11 @@ private:
 std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
-    for (auto some : {channel_routes(), command_routes(), connection_routes(),
-                      conversation_routes(), event_routes(), import_routes(),
-                      message_routes(), retention_routes(), search_routes(),
-                      state_routes(), system_account_routes(), user_routes()})
+    for (auto some :
+         {channel_routes(), command_routes(), connection_routes(),
+          conversation_routes(), event_routes(), import_routes(),
+          message_routes(), retention_routes(), search_routes(), state_routes(),
+          system_account_routes(), token_routes(), user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();
@@ -152,6 +182,10 @@ std::string ok_json() {
 
 std::string ok_with(const std::string& json) {
   return json_object{}.number("status", 200).json("data", json).end();
+}
+
+std::string uids_json(const std::vector<list_member>& members) {
+  return json_array(members, [](auto& x) { return json_text(x.uid); });
 }
 
 std::string as_written(std::string json) {

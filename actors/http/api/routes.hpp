@@ -50,6 +50,7 @@ std::span<const route> retention_routes();
 std::span<const route> search_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();
+std::span<const route> token_routes();
 std::span<const route> user_routes();
 
 /// All of them.
@@ -75,6 +76,9 @@ std::string ok_json();
 /// `{"status":200,"data":...}`.
 std::string ok_with(const std::string& json);
 
+/// `["uid",...]`.
+std::string uids_json(const std::vector<list_member>& members);
+
 /// For an action that writes its answer part by part.
 std::string as_written(std::string json);
 
@@ -99,7 +103,7 @@ result<std::monostate, bad_request> parse_nothing(std::string_view query);
 
 /// What a call needs of the applied state.
 enum class reads : bool {
-  /// It ends sessions, or sends messages: channels see to their own views.
+  /// It reads no data group, or sends messages: channels see to their views.
   nothing,
   /// All that any node has acknowledged before the call.
   newest,

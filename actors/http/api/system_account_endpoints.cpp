@@ -1,4 +1,3 @@
-#include "actors/http/api/json_text.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/system_accounts.hpp"
@@ -31,11 +30,6 @@ auto read_accounts(http_call& call, std::monostate) {
   return read_members(call, system_accounts::kept_in(), kept_as);
 }
 
-/// `["uid",...]`.
-std::string accounts_json(const std::vector<list_member>& all) {
-  return json_array(all, [](const list_member& x) { return json_text(x.uid); });
-}
-
 } // namespace
 
 std::span<const route> system_account_routes() {
@@ -44,8 +38,7 @@ std::span<const route> system_account_routes() {
      steps<parse_accounts, add_accounts, ok_json>},
     {"POST", "/user/systemuids_remove",
      steps<parse_accounts, remove_accounts, ok_json>},
-    {"GET", "/user/systemuids",
-     steps<parse_nothing, read_accounts, accounts_json>},
+    {"GET", "/user/systemuids", steps<parse_nothing, read_accounts, uids_json>},
   };
   return rows;
 }

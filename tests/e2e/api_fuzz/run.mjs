@@ -7,11 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { NodeProcess } from '../support/node_process.mjs';
 
 const [venv, examples, ...more] = process.argv.slice(2);
-const node = await NodeProcess.start('--http.manager-token-on=false');
+const node = await NodeProcess.start();
 try {
   const child = spawn(resolve(venv, 'bin/schemathesis'), [
     'run', `http://${node.http}/docs/openapi.json`, `--url=http://${node.http}`,
     '--checks=not_a_server_error,response_schema_conformance,refusal_is_clean',
+    `--header=token: ${node.token}`,
     '--workers=1', // so that an entry of the log belongs to one request
     '--phases=coverage,fuzzing', '--request-timeout=10', '--warnings=off',
     '--suppress-health-check=all', `--max-examples=${examples}`, ...more,

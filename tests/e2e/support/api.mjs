@@ -22,6 +22,11 @@ export class Api {
     return api;
   }
 
+  /** The same node, called with another token. */
+  as(token) {
+    return Object.assign(new Api(), { node: { http: this.node.http, token } });
+  }
+
   /** Insists that `value` is what the description says at `...place`. */
   static check(value, ...place) {
     const pointer = place

@@ -298,8 +298,6 @@ TEST_F(hub_test, lets_the_same_process_replace_a_half_open_link) {
 
 TEST_F(hub_test, refuses_other_settings_with_the_same_words_on_both_sides) {
   expect_refusal("node 2 looks for node 3 where node 1 listens", 3);
-  b.self.token_hash = "other";
-  expect_refusal("the manager token differs");
   b.self.groups.emplace_back();
   expect_refusal("node 1 has 1, node 2 has 2");
   b.options.members = {2, 1, 3};
@@ -309,7 +307,7 @@ TEST_F(hub_test, refuses_other_settings_with_the_same_words_on_both_sides) {
   expect_refusal(R"(node 1 has "east", node 2 has "west")");
   b.self.protocol_min = b.self.protocol_max = 9;
   expect_refusal("the protocol differs");
-  EXPECT_EQ(a.it->status().refused, 6u);
+  EXPECT_EQ(a.it->status().refused, 5u);
 }
 
 TEST_F(hub_test, refuses_its_own_id_and_one_that_is_not_listed) {
@@ -371,8 +369,8 @@ TEST_F(hub_test, ends_a_founder_that_was_rolled_back_only_for_its_own_cluster) {
   expect_refusal("node 1 was rolled back");
   EXPECT_EQ(a.notices.back().what, notice::kind::rolled_back);
   EXPECT_EQ(b.notices.back().what, notice::kind::refused);
-  b.self.token_hash = "of a namesake";
-  expect_refusal("token");
+  b.self.cluster_id = "west";
+  expect_refusal("cluster.id");
   EXPECT_EQ(a.notices.back().what, notice::kind::refused);
 }
 
