@@ -205,6 +205,15 @@ async function read(node, to) {
     : res.status;
 }
 
+test('a chat whose messages are all damaged was left out', () =>
+  withStore(async (node, file) => {
+    file.find(Buffer.from('needle-c-')).forEach((at) => file.flip(at));
+    await node.run();
+    const chats = await node.must('/conversation/sync', { uid: 'c', msg_count: 1 });
+    assert.deepEqual(chats.map((x) => [x.channel_id, x.unread, x.recents]),
+      [['a', 3, []]]);
+  }));
+
 test('a damaged message costs itself, now and after a start', () =>
   withStore(async (node, file) => {
     file.find(Buffer.from('needle-c-1')).forEach((at) => file.flip(at));

@@ -36,7 +36,7 @@ test('no token, no answer but 401', async () => {
   const res = await fetch(`http://${node.http}/user/token`,
     { method: 'POST', body: '{"uid":"x","token":"y"}' });
   assert.equal(res.status, 401);
-  assert.equal(await res.text(), '');
+  assert.match(await res.text(), /'token' is missing/);
 });
 
 test('health, readiness, metrics and route are open', async () => {
