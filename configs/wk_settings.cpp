@@ -65,6 +65,18 @@ private:
   std::size_t bytes_ = 0;
 };
 
+/// Names what pasted text often brings, if the line of a fault has it.
+std::string likely_cause(std::string_view text, int lines_before) {
+  for (; lines_before > 0; --lines_before)
+    text.remove_prefix(text.find('\n') + 1);
+  auto line = text.substr(0, text.find('\n'));
+  if (line.starts_with("```"))
+    return "; remove the lines with ```";
+  if (line.find('\t') != line.npos || line.find("\u00a0") != line.npos)
+    return "; write plain blanks in place of tabs and no-break spaces";
+  return {};
+}
+
 } // namespace
 
 result<wk_settings, config_error> read_wk_settings(std::string_view text) {
@@ -76,7 +88,8 @@ result<wk_settings, config_error> read_wk_settings(std::string_view text) {
     if (auto root = YAML::Load(*plain); !root.IsNull())
       all.take_map(root, "", 1, false);
   } catch (const YAML::Exception& e) {
-    return config_error{.line = e.mark.line + 1, .text = e.msg};
+    return config_error{.line = e.mark.line + 1,
+                        .text = e.msg + likely_cause(*plain, e.mark.line)};
   }
   std::erase_if(all.found, [](auto& x) { return x.second.text.empty(); });
   return std::move(all.found);

@@ -36,7 +36,8 @@ std::string wk_time(std::string x) {
     left.remove_prefix(static_cast<std::size_t>(read.ptr - left.data()));
     auto name = left.substr(0, left.find_first_of("0123456789."));
     auto unit = parse_time("1" + std::string{name});
-    if (read.ec != std::errc{} || !unit || !(count >= 0 && count < 1e9))
+    auto sane = count >= 0 && count < 1e9; // and a number at all
+    if (read.ec != std::errc{} || !unit || !sane)
       return x;
     ns += count * static_cast<double>(*unit);
     left.remove_prefix(name.size());
@@ -109,7 +110,7 @@ constexpr wk_counterpart wk_counterparts[]{
 /// counts.
 constexpr std::pair<std::string_view, std::string_view> wk_remarks[]{
   {"managertoken",
-   "TO DO: put it into the file that http.manager-token-file names, mode 600"},
+   "TO DO: put it into manager.token in node.data-dir, mode 600"},
   {"rootdir datadir", "node.data-dir is a new folder, which jindou-move fills"},
   {"webhook.grpcaddr", "TO DO: there is no gRPC; set webhook.http-addr"},
   {"external.autoget", "nobody is asked; set gateway.external-ip"},

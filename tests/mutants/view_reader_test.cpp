@@ -40,6 +40,7 @@ protected:
 
   outcome with_fault(const char* name) {
     return outcome_of([&] {
+      // NOLINTNEXTLINE(concurrency-mt-unsafe): a forked process has one thread
       ::setenv("JINDOU_MUTANT", name, 1);
       change_behind_a_read();
     });

@@ -86,6 +86,7 @@ TEST(wk_yaml_test, refuses_with_the_line) {
     auto text = made_of_yaml(std::string{"mode: release\n"} + wrong);
     EXPECT_TRUE(text.starts_with("2 ")) << text;
   }
+  EXPECT_NE(made_of_yaml("a:\n\tb: 1\n").find("tabs"), std::string::npos);
   EXPECT_FALSE(conf_of_wk_yaml("WK_MODE=release\n"));
 }
 
