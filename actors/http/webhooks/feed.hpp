@@ -37,8 +37,8 @@ struct feed_services {
   post_fun post;
 
   /// Makes a reply that is heard in that thread.
-  template <class T>
-  reply_ptr<T> reply_to(std::function<void(result<T>)> f) const {
+  template <class T, class F>
+  reply_ptr<T> reply_to(F f) const {
     return make_reply<T>([to = run, heard = std::move(f)](result<T> x) {
       to([heard, got = std::move(x)]() mutable { heard(std::move(got)); });
     });
