@@ -1,4 +1,14 @@
 cmake_minimum_required(VERSION 3.25)
+# Who names no preset gets what users run.
+if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED ENV{CMAKE_BUILD_TYPE})
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
+  set(CMAKE_UNITY_BUILD ON CACHE BOOL "")
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 40 CACHE STRING "")
+  find_program(JINDOU_CLANG clang++-19)
+  if(JINDOU_CLANG AND NOT DEFINED ENV{CXX})
+    set(CMAKE_CXX_COMPILER "${JINDOU_CLANG}" CACHE FILEPATH "")
+  endif()
+endif()
 project(jindou VERSION 0.1.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)

@@ -1,27 +1,30 @@
-# The Debian package (scripts/deb.sh). Nothing else installs anything.
+# What `cmake --install` puts below its prefix, and the Debian package of the same
+# (scripts/deb.sh).
 set(debian "${PROJECT_SOURCE_DIR}/configs/debian")
-install(TARGETS jindou-node jindou-client jindou-shell jindou-bench jindou-move
-        RUNTIME DESTINATION usr/bin)
-# Its man page says what `jindou-shell --help` says.
+get_directory_property(programs BUILDSYSTEM_TARGETS)
+list(FILTER programs INCLUDE REGEX "^jindou-(node|client|shell|bench|move)$")
+add_custom_target(programs DEPENDS ${programs})
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
 install(
-  CODE "set(man \"\$ENV{DESTDIR}/usr/share/man/man1\")
-        file(MAKE_DIRECTORY \"\${man}\")
-        execute_process(
-          COMMAND \"$<TARGET_FILE:jindou-shell>\" --man-page
-          COMMAND gzip -9n
-          OUTPUT_FILE \"\${man}/jindou-shell.1.gz\" COMMAND_ERROR_IS_FATAL ANY)")
-install(FILES "${debian}/node.conf" DESTINATION etc/jindou)
-install(FILES "${debian}/jindou-node.service"
-        DESTINATION lib/systemd/system)
-install(FILES "${PROJECT_SOURCE_DIR}/README.md"
-              "${PROJECT_SOURCE_DIR}/CHANGELOG.md"
-              "${PROJECT_SOURCE_DIR}/configs/node.conf"
-              "${PROJECT_SOURCE_DIR}/configs/alerts.rules.yml"
-              "${PROJECT_SOURCE_DIR}/configs/grafana.json"
-        DESTINATION usr/share/doc/jindou)
-install(FILES "${PROJECT_SOURCE_DIR}/LICENSE"
-        DESTINATION usr/share/doc/jindou
-        RENAME copyright)
+  CODE "set(jindou_source \"${PROJECT_SOURCE_DIR}\")
+        set(jindou_build \"${CMAKE_BINARY_DIR}\")
+        set(jindou_programs ${programs})
+        set(jindou_version ${PROJECT_VERSION})
+        foreach(program \${jindou_programs})
+          if(NOT EXISTS \"\${jindou_build}/bin/\${program}\")
+            execute_process(
+              COMMAND \"${CMAKE_COMMAND}\" --build \"\${jindou_build}\" --target programs
+                      --parallel ${cores} COMMAND_ERROR_IS_FATAL ANY)
+          endif()
+        endforeach()")
+install(TARGETS ${programs} RUNTIME DESTINATION bin)
+install(SCRIPT cmake/install.cmake)
+install(DIRECTORY apps/node/demo DESTINATION share/jindou)
+install(FILES configs/node.conf configs/alerts.rules.yml configs/grafana.json
+        DESTINATION share/doc/jindou)
+install(FILES configs/single.conf configs/cluster-1.conf configs/cluster-2.conf
+              configs/cluster-3.conf DESTINATION share/doc/jindou/examples)
+install(FILES LICENSE DESTINATION share/doc/jindou RENAME copyright)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME jindou)
@@ -31,12 +34,13 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "instant-messaging server made of actors")
 set(CPACK_PACKAGE_DESCRIPTION
     "Serves clients and back ends of WuKongIM v2. Every acknowledged message is on disk."
 )
-set(CPACK_PACKAGING_INSTALL_PREFIX "/")
+set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_OUTPUT_FILE_PREFIX "${CMAKE_BINARY_DIR}/package")
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, init-system-helpers")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS ca-certificates) # webhooks over HTTPS
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA

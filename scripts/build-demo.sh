@@ -4,6 +4,6 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-to=${1:-build/share/demo}
+to=${1:-build/share/jindou/demo}
 mkdir -p "$to"
 cp apps/node/demo/* "$to/"

@@ -49,7 +49,7 @@ stage_asan() {
 
 # Against the programs of a build folder.
 run_clients() {
-  scripts/build-demo.sh "$1/share/demo"
+  scripts/build-demo.sh "$1/share/jindou/demo"
   (cd tests/e2e && npm ci --no-audit --no-fund && timeout 900 npm test)
 }
 

@@ -389,7 +389,7 @@ void local_replicas::stop(caf::actor_system& system) {
 std::string demo_folder() {
   std::error_code ignored;
   auto self = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  return (self.parent_path().parent_path() / "share" / "demo").string();
+  return (self.parent_path().parent_path() / "share/jindou/demo").string();
 }
 
 } // namespace jindou::app

@@ -182,7 +182,7 @@ private:
   std::shared_ptr<const storage::group_map> group_of_slot_;
 };
 
-/// Where the built demo page lies: beside the program, in ../share/demo.
+/// Where the built demo page lies: in ../share/jindou/demo of the program.
 std::string demo_folder();
 
 } // namespace jindou::app

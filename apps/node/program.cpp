@@ -1,5 +1,6 @@
 #include "apps/node/program.hpp"
 
+#include "actors/http/webhooks/destinations.hpp"
 #include "actors/net/address_list.hpp"
 #include "actors/net/tls_context.hpp"
 #include "apps/node/maintenance.hpp"
@@ -25,6 +26,7 @@
 #include <optional>
 #include <sys/stat.h>
 #include <thread>
+#include <unistd.h>
 #include <variant>
 
 namespace jindou::app {
@@ -40,10 +42,45 @@ void warn(const std::string& text) {
   std::fprintf(stderr, "warning: %s\n", visible(text).c_str());
 }
 
+/// systemd shows credentials to the start of a unit: neither a check before the
+/// first restart nor that of a reload can read them.
+bool has_unseen_credential(std::initializer_list<std::string> files) {
+  auto* found = std::ranges::find_if(files, [](const std::string& x) {
+    return x.starts_with("/run/credentials/") && access(x.c_str(), R_OK) != 0;
+  });
+  if (found != files.end())
+    warn("the credential '" + *found
+         + "' is not checked before the unit starts");
+  return found != files.end();
+}
+
+result<void, configs::config_error>
+check_certificates(const configs::options& x) {
+  if (!has_unseen_credential({x.cluster.tls_cert_file, x.cluster.tls_key_file,
+                              x.cluster.tls_ca_file})) {
+    auto peers = load_peer_tls(x);
+    if (!peers)
+      return peers.error();
+    if (auto doubt = doubt_of_certificate(peers->get()); !doubt.empty())
+      warn(doubt);
+  }
+  auto& gateway = x.gateway;
+  if ((gateway.tls_addr.empty() && gateway.wss_addr.empty())
+      || has_unseen_credential({gateway.tls_cert_file, gateway.tls_key_file}))
+    return {};
+  auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);
+  if (!tls)
+    return explained(tls.error(), x);
+  if (auto validity = actors::validity_of(**tls); validity.over)
+    warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
+         + "' ended on " + validity.until + "; clients refuse it");
+  return {};
+}
+
 /// Checks what only the room that uses an option can check: addresses of
-/// proxies and, where nothing is to be run, certificate and key: a start reads
-/// these itself, and what is wrong with them may be over at the next one. Then
-/// it also writes to standard error what is doubtful.
+/// proxies and of the back end and, where nothing is to be run, certificate and
+/// key: a start reads these itself, and what is wrong with them may be over at
+/// the next one. Then it also writes to standard error what is doubtful.
 /// Errors: names option and fault; the loader adds file and line.
 result<void, configs::config_error> check_further(const configs::options& x,
                                                   bool only_checked) {
@@ -54,24 +91,16 @@ result<void, configs::config_error> check_further(const configs::options& x,
   auto required = actors::address_list::parse(gateway.proxy_header_required);
   if (!required)
     return about("gateway.proxy-header-required", required.error());
+  if (auto hooks = actors::webhooks::destinations::of(x); !hooks) {
+    auto& text = hooks.error(); // begins with the option
+    return configs::config_error{
+      .key = text.substr(0, text.find_first_of(" :")), .text = text};
+  }
   if (!only_checked)
     return {};
   for (auto& doubt : doubts(x))
     warn(doubt);
-  auto peers = load_peer_tls(x);
-  if (!peers)
-    return peers.error();
-  if (auto doubt = doubt_of_certificate(peers->get()); !doubt.empty())
-    warn(doubt);
-  if (gateway.tls_addr.empty() && gateway.wss_addr.empty())
-    return {};
-  auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);
-  if (!tls)
-    return explained(tls.error(), x);
-  if (auto validity = actors::validity_of(**tls); validity.over)
-    warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
-         + "' ended on " + validity.until + "; clients refuse it");
-  return {};
+  return check_certificates(x);
 }
 
 /// Those that end the process.

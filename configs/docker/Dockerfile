@@ -7,6 +7,7 @@ RUN scripts/deb.sh
 FROM debian:12-slim
 COPY --from=build /src/build/package/*.deb /tmp/
 RUN apt-get update && apt-get install -y --no-install-recommends /tmp/*.deb \
+  ca-certificates \
   && rm -rf /tmp/*.deb /var/lib/apt/lists/*
 USER jindou
 VOLUME /var/lib/jindou

@@ -13,7 +13,7 @@ let node;
 let browser;
 
 before(async () => {
-  assert.ok(existsSync(join(binFolder, '../share/demo/app.js')),
+  assert.ok(existsSync(join(binFolder, '../share/jindou/demo/app.js')),
     'run scripts/build-demo.sh first');
   node = await NodeProcess.start('--demo.on=true');
   await node.addUsers('alice', 'bob');

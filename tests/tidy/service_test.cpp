@@ -35,5 +35,9 @@ TEST(service_test, said_that_a_faulty_file_was_reloaded) {
   EXPECT_TRUE(ends_with(first, file));
 }
 
+TEST(service_test, checks_the_file_before_a_start_as_before_a_reload) {
+  EXPECT_EQ(setting("ExecStartPre"), setting("ExecReload"));
+}
+
 } // namespace
 } // namespace jindou::tidy

@@ -1,0 +1,26 @@
+// --check-config beyond the bounds of single options.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { binFolder } from './support/node_process.mjs';
+
+const check = (...options) => spawnSync(join(binFolder, 'jindou-node'),
+  ['--check-config', ...options], { encoding: 'utf8' });
+
+test('a credential that only the unit will see is no fault', () => {
+  const withFilesIn = (folder) => check('--gateway.tls-addr=127.0.0.1:5110',
+    `--gateway.tls-cert-file=${folder}/cert.pem`,
+    `--gateway.tls-key-file=${folder}/key.pem`);
+  const got = withFilesIn('/run/credentials/jindou-never-started.service');
+  assert.equal(got.status, 0);
+  assert.match(got.stderr, /warning: .*cert.pem.* not checked/);
+  assert.notEqual(withFilesIn(join(binFolder, 'nowhere')).status, 0);
+});
+
+test('a wrong address of the back end is one', () => {
+  const got = check('--webhook.http-addr=server:6979');
+  assert.notEqual(got.status, 0);
+  assert.match(got.stderr, /webhook.http-addr must begin with http/);
+});
