@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test year format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -63,6 +63,9 @@ deb: ## a Debian package, in build/package
 
 deb-test: ## installs, upgrades and removes it in a clean root, runs its unit
 	@scripts/deb-test.sh
+
+year: ## docs/operations.md, command by command, from the last release on
+	@scripts/year.sh
 
 format: ## clang-format over all sources
 	@scripts/format.sh

@@ -1,0 +1,165 @@
+// What happens to a node in a year (scripts/year.sh). `follow` does what
+// docs/operations.md says; `run` is fate, or a look at what came of it.
+import assert from 'node:assert/strict';
+import { readdirSync, renameSync } from 'node:fs';
+
+import { Ledger } from './ledger.mjs';
+import { Machine, unfollowed, until } from './machine.mjs';
+
+const machine = new Machine(process.argv[2]);
+const follow = machine.follow.bind(machine);
+const run = machine.run.bind(machine);
+const ledger = new Ledger();
+const half = Number(process.env.MESSAGES ?? 200_000) / 2;
+const asNode = 'sudo -u jindou';
+const config = '--config-file=/etc/jindou/node.conf';
+
+const monitor = async (path) => (await fetch(`http://127.0.0.1:5300${path}`)).text();
+const metric = async (name) =>
+  Number(new RegExp(`^${name}\\S* (.*)`, 'm').exec(await monitor('/metrics'))[1]);
+const restart = () => follow('--check-config');
+
+async function installTheLastRelease() {
+  await follow('apt-get install -y ./');
+  await ledger.open((await run('cat /var/lib/jindou/manager.token')).trim());
+  await ledger.send(half);
+}
+
+async function upgrade() {
+  await run('cp /usr/bin/jindou-node /srv/old');
+  machine.folder = '/srv/new';
+  await follow('before-upgrade');
+  await run('journalctl --sync; journalctl -u jindou-node | grep -F store-upgraded');
+  await ledger.send(half);
+  await run('systemctl stop jindou-node');
+  assert.match(await run(`${asNode} /srv/old/jindou-node ${config}`, 1),
+    /restore a backup made before the upgrade/);
+  machine.configure('[demo]\non = true');
+  await restart();
+  await run(`curl -fsS 127.0.0.1:5001/demo/ | grep -F app.js
+    zgrep -F 'SS [backup]' /usr/share/man/man5/jindou.conf.5.gz
+    ls /usr/share/doc/jindou/{docs/operations.md,examples/cluster-1.conf}`);
+}
+
+async function renewACertificate() {
+  const certify = (days) => run(`install -d -m 0700 /etc/letsencrypt/live/im
+    cd /etc/letsencrypt/live/im
+    openssl req -x509 -newkey ed25519 -nodes -days ${days} -subj /CN=for-${days}-days \\
+      -keyout privkey.pem -out fullchain.pem`);
+  const shown = () => run('openssl s_client -connect 127.0.0.1:5110');
+  await certify(10);
+  await follow('LoadCredential=');
+  await follow('tls-cert-file');
+  await restart();
+  await run('systemctl reload jindou-node');
+  assert.match(await shown(), /for-10-days/);
+  await certify(90);
+  await restart();
+  assert.match(await shown(), /for-90-days/);
+  const end = await metric('jindou_certificate_end_timestamp_seconds');
+  assert.equal(Math.round((end - Date.now() / 1_000) / 86_400), 90);
+}
+
+const backups = `${machine.root}/var/backups/jindou`;
+const dailies = () => readdirSync(backups).filter((x) => /^node-1-.*Z$/.test(x)).sort();
+
+/** The clock is that of this machine, so the backups grow older instead. */
+async function nextDay() {
+  await run('systemctl stop jindou-node');
+  for (const name of dailies())
+    renameSync(`${backups}/${name}`, `${backups}/${name.replace(/\d{4}-\d\d-\d\d/,
+      (day) => new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10))}`);
+  const last = dailies().at(-1);
+  await restart();
+  await until('a daily backup', async () => dailies().at(-1) !== last
+    && dailies().length <= 7 && await metric('jindou_backup_age_seconds') < 600);
+}
+
+async function backUpDaily() {
+  await follow('[backup]');
+  for (let day = 0; day < 9; ++day) {
+    await ledger.send(100);
+    await nextDay();
+  }
+  assert.equal(dailies().length, 7);
+  await run('ls /var/backups/jindou/before-upgrade/store.db');
+}
+
+async function fillTheDisk() {
+  await run(`mount -o remount,size=$(($(df -m --output=used /var/lib/jindou | tail -n 1) + 8))m /var/lib/jindou
+    cat /dev/zero >/var/lib/jindou/junk || true`);
+  await until('a full disk', async () => /disk-full/.test(await monitor('/readyz')));
+  await ledger.send(100, 15);
+  await restart();
+  await ledger.check();
+  await run('rm /var/lib/jindou/junk; mount -o remount,size=8G /var/lib/jindou');
+  await until('room', async () => !/disk-full/.test(await monitor('/readyz')));
+  await ledger.send(100);
+}
+
+async function damageAMessage() {
+  await follow('--backup-to /var/backups/jindou/monday');
+  await follow('--check-store');
+  assert.equal(await run('wc -l <all.jsonl; wc -l <crew.jsonl'),
+    `${ledger.size}\n${ledger.messages.crew.length}\n`);
+  await follow('sqlite3 -readonly');
+  const [victim] = ledger.messages.crew.splice(4, 1);
+  await run(`systemctl stop jindou-node
+    ${asNode} sqlite3 /var/lib/jindou/store.db "UPDATE log
+      SET rec = substr(rec, 1, length(rec) - 1) WHERE instr(rec, CAST('${victim.text}' AS BLOB))"
+    systemctl start jindou-node`);
+  assert.deepEqual((await ledger.page('crew', 1)).missing_seqs, [5]);
+  assert.match(await run(`${asNode} jindou-node --check-store /var/lib/jindou`, 65),
+    /damaged: message 5 of channel 2\/crew/);
+  await ledger.check();
+  await follow('--restore-from /var/backups/jindou/monday');
+  ledger.messages.crew.splice(4, 0, victim);
+}
+
+async function loseTheDataDirectory() {
+  await nextDay();
+  const backedUp = structuredClone(ledger.messages);
+  await ledger.send(100);
+  await run('find /var/lib/jindou -mindepth 1 -delete');
+  await until('the end of the node', () => run('systemctl is-failed jindou-node'));
+  await follow('newest=');
+  ledger.messages = backedUp;
+  await ledger.send(100);
+}
+
+async function removeOldMessages() {
+  const size = async () => Number(await run('stat -c %s /var/lib/jindou/store.db'));
+  machine.configure('[retention]\ninterval = 1s');
+  await restart();
+  await follow('/retention/set');
+  const gone = ledger.messages.crew.splice(0, ledger.messages.crew.length - 500).at(-1);
+  await until('their removal', async () => (await ledger.post('/retention/get',
+    { channel_id: 'crew', channel_type: 2 })).removed_to_seq === gone.seq);
+  const before = await size();
+  await follow('--shrink');
+  assert.ok(await size() < before);
+  await run(`grep -cF '${gone.text}' /var/lib/jindou/store.db`, 1);
+}
+
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.on(signal, () => machine.halt().then(() => process.exit(1)));
+try {
+  await machine.boot();
+  for (const event of [installTheLastRelease, upgrade, renewACertificate, backUpDaily,
+    fillTheDisk, damageAMessage, loseTheDataDirectory, removeOldMessages]) {
+    console.log(`== ${event.name.replace(/[A-Z]/g, (c) => ` ${c.toLowerCase()}`)}`);
+    await event();
+    await ledger.check();
+    console.log(`   all ${ledger.size} messages are there (${process.uptime().toFixed()} s)`);
+  }
+  assert.deepEqual([...unfollowed], [], 'blocks of the manual that nobody has tried');
+  console.log('== a good year');
+} catch (e) {
+  console.error(e);
+  process.exitCode = 1;
+  if (machine.booted)
+    console.error(await run('journalctl -u jindou-node -n 30'));
+} finally {
+  await machine.halt();
+}
+process.exit();
