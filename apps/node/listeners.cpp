@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <numeric>
 
 namespace jindou::app {
 
@@ -112,19 +111,6 @@ void add_reads(const local_replicas& replicas,
   x.fetch_ends = to_applier<fetch_ends>(replicas, [](auto&) { return 0; });
   x.look_up = [&replicas](look_up_ptr f) {
     caf::anon_send(replicas.applier(), std::move(f));
-  };
-}
-
-/// Names the groups from `first` to before `end`: one without a leader must be
-/// waited for, too.
-std::function<void(bool, reply_ptr<void>)>
-barrier_on(const slot_map& slots, group_id first, std::size_t end) {
-  if (!slots.barrier)
-    return {};
-  std::vector<group_id> all(end - first);
-  std::iota(all.begin(), all.end(), first);
-  return [ask = slots.barrier, all](bool in_force, reply_ptr<void> answer) {
-    ask(std::make_shared<barrier>(barrier{all, in_force, std::move(answer)}));
   };
 }
 

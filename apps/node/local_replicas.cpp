@@ -5,6 +5,7 @@
 #include "apps/node/proposer.hpp"
 #include "apps/node/repairer.hpp"
 #include "apps/node/retention_runner.hpp"
+#include "apps/node/spawn_detached.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "apps/node/store_fault.hpp"
 #include "apps/node/sudden_end.hpp"
@@ -187,8 +188,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.probe = probe_interval;
   x->health_ = writer.health;
   auto copies = writer.copies;
-  x->writer_ = system.spawn<caf::detached + caf::hidden>(storage::log_writer,
-                                                         std::move(writer));
+  x->writer_ = spawn_detached(system, storage::log_writer, std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, config->storage.free_bytes_min, x->writer_,
@@ -208,10 +208,11 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
     auto reader = storage::reader::open(store_options);
     if (!reader)
       return store_fault(store_options.dir, reader.error());
-    readers_.push_back(system.spawn<caf::detached + caf::hidden>(
-      storage::reading, storage::reader_options{
-                          std::make_shared<storage::reader>(*std::move(reader)),
-                          stats, store_failed, damage_}));
+    readers_.push_back(
+      spawn_detached(system, storage::reading,
+                     storage::reader_options{
+                       std::make_shared<storage::reader>(*std::move(reader)),
+                       stats, store_failed, damage_}));
   }
   introduce(system, config, stats);
   if (auto done = start_upkeep(system, config, std::move(stats)); !done)
@@ -272,8 +273,7 @@ void local_replicas::introduce(caf::actor_system& system,
   options.listener = listener_;
   options.readers = readers_;
   options.state.damage = damage_;
-  applier_ = system.spawn<caf::detached + caf::hidden>(storage::applier,
-                                                       std::move(options));
+  applier_ = spawn_detached(system, storage::applier, std::move(options));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
   map->standing = std::move(versions);
@@ -287,8 +287,7 @@ void local_replicas::introduce(caf::actor_system& system,
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_,
                  peer::member_ids(config->cluster.members));
-  host_ = system.spawn<caf::detached + caf::hidden>(cluster::raft_host,
-                                                    std::move(hosting));
+  host_ = spawn_detached(system, cluster::raft_host, std::move(hosting));
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);

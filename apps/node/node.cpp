@@ -1,4 +1,3 @@
-#include "actors/steady_ms.hpp"
 #include "apps/node/channel_links.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
@@ -47,11 +46,6 @@ std::string sibling_program(const std::string& name) {
 
 using namespace std::chrono_literals;
 
-std::int64_t wall_clock_ms() {
-  auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-}
-
 // -- start --------------------------------------------------------------------
 
 result<void, start_error> node::impl::build() {
@@ -59,11 +53,12 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_store(); !ok)
     return ok;
   if (peers_)
-    share_presence();
+    share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
   tokens_ = follow_named_tokens(*news_, *replicas_);
-  build_pools();
+  build_pools(*system_);
+  probe_ = std::make_unique<scheduler_probe>(*system_);
   if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
       !ok)
     return ok;
@@ -127,87 +122,6 @@ result<void, start_error> node::impl::open_back_end() {
   if (ok)
     back_end_.attach(*watch_);
   return ok;
-}
-
-actors::channel_services node::impl::channel_services_of() {
-  actors::channel_services x;
-  x.config = config_;
-  x.slots = replicas_->slots();
-  x.stats = stats_;
-  x.ids = ids_;
-  x.now_ms = wall_clock_ms;
-  x.steady_ms = actors::steady_ms;
-  x.traces = traces_;
-  x.is_system
-    = [of = accounts_](std::string_view uid) { return of->contains(uid); };
-  x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
-  x.sessions = sessions_;
-  if (peers_)
-    x.relay = link_pushes(*peers_, news_, online_, stats_);
-  x.forget = [this](std::string_view key, const lease* who) {
-    channels_->forget(key, who);
-  };
-  x.quarantine = replicas_->quarantine();
-  back_end_.attach(x);
-  x.build_chains();
-  return x;
-}
-
-actors::user_services node::impl::user_services_of() {
-  actors::user_services x;
-  x.config = config_;
-  x.slots = replicas_->slots();
-  x.stats = stats_;
-  x.ids = ids_;
-  x.sessions = sessions_;
-  x.online = online_;
-  x.member = presence_ ? presence_->parts() : nullptr;
-  x.now_ms = wall_clock_ms;
-  x.steady_ms = actors::steady_ms;
-  x.node = replicas_->node();
-  x.manager_token = token_;
-  x.tokens = tokens_;
-  x.traces = traces_;
-  x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
-  x.forget = [this](std::string_view uid, const lease* who) {
-    users_->forget(uid, who);
-  };
-  x.quarantine = replicas_->quarantine();
-  back_end_.attach(x);
-  x.build_chains();
-  return x;
-}
-
-void node::impl::share_presence() {
-  presence_ = std::make_unique<member_presence>(
-    *system_, *replicas_->slots(),
-    actors::presence_options{sessions_, peers_->sender(), stats_, wall_clock_ms,
-                             actors::steady_ms, senders_});
-  peers_->subscribe(peer::service::presence, presence_->receiver());
-  news_->watch(presence_->watcher());
-  online_ = actors::online_users{sessions_, presence_->parts()->presence};
-}
-
-void node::impl::build_pools() {
-  ids_ = replicas_->ids();
-  actors::pusher_options push{sessions_, stats_, actors::steady_ms,
-                              replicas_->quarantine(), traces_};
-  pushers_ = std::make_shared<actors::pusher_pool>(
-    *system_, config_->pusher.workers, config_->pusher.queue_max, push);
-  channel_services_
-    = std::make_shared<actors::channel_services>(channel_services_of());
-  channels_ = actors::make_channel_directory(
-    *system_, config_->channel.queue_max, stats_,
-    [this] { return channel_services_; });
-  news_->open(channels_, sessions_, replicas_->slots());
-  user_services_ = std::make_shared<actors::user_services>(user_services_of());
-  users_
-    = actors::make_user_directory(*system_, config_->user.queue_max, stats_,
-                                  [this] { return user_services_; });
-  sweeper_ = system_->spawn<caf::detached + caf::hidden>(
-    sweeper,
-    sweeper_options{users_, channels_, pushers_, config_, stats_, watch_});
-  probe_ = std::make_unique<scheduler_probe>(*system_);
 }
 
 bool node::impl::lives() {
@@ -347,14 +261,6 @@ void node::impl::stop() {
   pushers_ = nullptr;
   system_ = nullptr; // waits for its actors
   spdlog::info("[node-stopped] node has written everything");
-}
-
-void node::impl::deliver(const user_delivery_ptr& d) {
-  users_->deliver(d->content.uid, d);
-}
-
-void node::impl::deliver(const channel_delivery_ptr& d) {
-  channels_->deliver(actors::directory_key(channel_of(d->content)), d);
 }
 
 // -- the node -----------------------------------------------------------------

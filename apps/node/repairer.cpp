@@ -1,5 +1,6 @@
 #include "apps/node/repairer.hpp"
 
+#include "apps/node/spawn_detached.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/repair/entry_repair.hpp"
 
@@ -73,8 +74,8 @@ storage::result<caf::actor> start_repairer(caf::actor_system& system,
     *std::move(db), storage::repair_options{
                       std::move(options.damage), std::move(options.counters),
                       std::move(options.send), std::move(write)});
-  return system.spawn<caf::detached + caf::hidden>(repairing, std::move(repair),
-                                                   std::move(options.fatal));
+  return spawn_detached(system, repairing, std::move(repair),
+                        std::move(options.fatal));
 }
 
 peer::receiver repair_receiver(const caf::actor& repairer) {

@@ -1,6 +1,7 @@
 #include "apps/node/retention_runner.hpp"
 
 #include "apps/node/proposer.hpp"
+#include "apps/node/spawn_detached.hpp"
 #include "apps/node/start_deadline.hpp"
 #include "messages/counter.hpp"
 #include "storage/retention/group_retention.hpp"
@@ -150,6 +151,8 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group) {
 
 storage::result<std::jthread> start_retention(caf::actor_system& system,
                                               retention_options options) {
+  if (!allows_threads(system))
+    return std::jthread{};
   auto db = storage::connection::open(
     {.path = options.config->node.data_dir + "/store.db",
      .read_only = true,
