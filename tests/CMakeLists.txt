@@ -11,6 +11,7 @@ jindou_test(node unit/node MAY_USE jindou_test_stores jindou_storage jindou_clus
             jindou_configs jindou_app_node LABELS unit)
 jindou_test(apps unit/apps MAY_USE jindou_app_bench jindou_app_client jindou_app_node
             jindou_app_shell jindou_messages jindou_asio LABELS unit)
+jindou_test(whole_cluster whole_cluster OPTIMISED MAY_USE jindou_app_node LABELS unit)
 jindou_test(
   fuzz fuzz
   MAY_USE jindou_actors jindou_cluster jindou_configs jindou_test_stores

@@ -155,6 +155,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
            || starts_with(wanted, "actors/presence/");
   if (starts_with(path, "tests/mutants/"))
     return room == "actors";
+  if (starts_with(path, "tests/whole_cluster/"))
+    return true;
   if (starts_with(path, "tests/fuzz/"))
     return room != "apps"; // a target takes one decoder of any room
   auto own = tested_room(path);

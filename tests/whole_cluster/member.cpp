@@ -1,0 +1,164 @@
+#include "tests/whole_cluster/member.hpp"
+
+#include "apps/node/node_core.hpp"
+#include "tests/whole_cluster/sabotage.hpp"
+
+#include <map>
+#include <stdexcept>
+#include <utility>
+
+namespace jindou::whole {
+
+using cluster::link::hub;
+
+struct member::parts final : app::node_core {
+  using node_core::online_;
+  using node_core::peers_;
+  using node_core::replicas_;
+
+  parts(process& in, const member_options& options)
+      : node_core(options.config), life(in), broken(options.broken) {
+    auto opened
+      = app::local_replicas::open(in.system(), config_, stats_, peers_, news_);
+    if (!opened)
+      throw std::runtime_error{opened.error().text};
+    replicas_ = *std::move(opened);
+    share_presence(in.system());
+    build_pools(in.system());
+  }
+
+  process& life;
+  defect broken;
+  /// Null until the host can say what a greeting needs.
+  std::unique_ptr<hub> links;
+  std::map<node_id, nanos> linked_since;
+  std::uint64_t connections = 0;
+
+private:
+  void complete(actors::user_services& x) override {
+    sabotage(broken, x, life);
+  }
+
+  void complete(actors::channel_services& x) override {
+    sabotage(broken, x);
+  }
+};
+
+member::member(timeline& time, const scheduling& turns,
+               const member_options& options)
+    : id(options.config.node.id), life(time, turns) {
+  life.run([&] { parts_ = std::make_unique<parts>(life, options); });
+  start_hub(time, options);
+}
+
+member::~member() = default;
+
+void member::deliver(user_batch x, user_delivery::answer_fun done) {
+  auto places = std::ssize(x.events);
+  auto batch
+    = std::make_shared<user_delivery>(std::move(x), places, std::move(done));
+  life.run([this, batch] { parts_->deliver(batch); });
+}
+
+void member::deliver(channel_batch x) {
+  sabotage(parts_->broken, x);
+  auto batch = std::make_shared<channel_delivery>(std::move(x), 1,
+                                                  [](channel_batch&, errc) {});
+  life.run([this, batch] { parts_->deliver(batch); });
+}
+
+void member::barrier(bool in_force, const reply_ptr<void>& passed) {
+  life.run([=, this] {
+    auto& slots = *parts_->replicas_->slots();
+    app::barrier_on(slots, 1, slots.groups.size())(in_force, passed);
+  });
+}
+
+void member::at_hub(const std::function<void(hub&)>& input) {
+  life.run([this, input] {
+    auto& links = *parts_->links;
+    input(links);
+    links.send(parts_->peers_->take());
+    links.flush();
+  });
+}
+
+void member::transfer(group_id group, node_id to) {
+  life.run([=, this] {
+    parts_->replicas_->host()->transfer(group, to,
+                                        make_reply<void>([](result<void>) {}));
+  });
+}
+
+connection_id member::next_connection() {
+  return connection_id_of(id, parts_->replicas_->boot(), ++parts_->connections);
+}
+
+bool member::has_made(connection_id x) const {
+  return connection_id_of(id, parts_->replicas_->boot(), x) == x;
+}
+
+const actors::online_users& member::online() const {
+  return parts_->online_;
+}
+
+nanos member::linked_since(node_id other) const {
+  auto i = parts_->linked_since.find(other);
+  return i == parts_->linked_since.end() ? never : i->second;
+}
+
+bool member::listens() const {
+  return parts_->links && !life.dead();
+}
+
+bool member::is_whole() const {
+  auto& replicas = *parts_->replicas_;
+  return listens() && replicas.not_ready().empty()
+         && replicas.host()->snapshot()->missing.empty();
+}
+
+void member::start_hub(timeline& time, const member_options& options) {
+  auto host = parts_->replicas_->host();
+  if (host->snapshot()->groups.empty())
+    return life.after(1ms,
+                      [this, &time, options] { start_hub(time, options); });
+  auto self = parts_->replicas_->first_hello();
+  self.process = time.below(UINT64_MAX);
+  cluster::link::hub_options x;
+  x.self = id;
+  x.members = peer::member_ids(options.config.cluster.members);
+  x.greeting = [self, host](node_id to) {
+    return up_to_date(self, *host->snapshot(), to);
+  };
+  x.wake = [this, &time] {
+    time.after(time.between(1us, 200us), [this] { at_hub([](hub&) {}); });
+  };
+  x.receivers = parts_->peers_->open(x.wake);
+  x.write = options.write;
+  x.close = options.close;
+  x.note = [this, &time](const cluster::link::notice& what) {
+    using enum cluster::link::notice::kind;
+    if (what.what == rolled_back)
+      throw std::runtime_error{what.why};
+    time.note("link " + std::to_string(id) + '-' + std::to_string(what.node)
+              + ": " + (what.what == up ? "up" : what.why));
+  };
+  auto& raft = x.receivers[static_cast<std::size_t>(peer::service::raft)];
+  raft.link = [&since = parts_->linked_since, &time,
+               tell = raft.link](const peer::link_state& state) {
+    since[state.node] = state.up ? time.now() : never;
+    tell(state);
+  };
+  sabotage(options.broken, x);
+  parts_->links = std::make_unique<hub>(std::move(x));
+  tick_hub();
+}
+
+void member::tick_hub() {
+  life.after(cluster::link::tick_interval, [this] {
+    at_hub(&hub::tick);
+    tick_hub();
+  });
+}
+
+} // namespace jindou::whole

@@ -1,0 +1,71 @@
+#include "tests/whole_cluster/sabotage.hpp"
+
+#include "tests/whole_cluster/process.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <variant>
+
+namespace jindou::whole {
+
+namespace {
+
+/// Returns what goes on to the channel, if anything.
+channel_delivery_ptr spoiled(defect how, const channel_delivery_ptr& x) {
+  auto& items = std::get<submit_batch>(x->content).items;
+  if (how == defect::reverses_batches)
+    std::ranges::reverse(items);
+  if (how == defect::ignores_client_numbers)
+    for (auto& item : items)
+      item.client_msg_no = {};
+  if (how == defect::acknowledges_unstored) {
+    x->answer(errc::none);
+    return nullptr;
+  }
+  if (how != defect::refuses_stored)
+    return x;
+  auto refuse = [x](channel_batch&, errc) { x->answer(errc::busy); };
+  return std::make_shared<channel_delivery>(x->content, x->places(), refuse);
+}
+
+} // namespace
+
+void sabotage(defect x, actors::user_services& users, process& in) {
+  users.submit = [x, submit = users.submit](const channel_delivery_ptr& batch) {
+    if (auto rest = spoiled(x, batch))
+      submit(rest);
+  };
+  if (x == defect::trusts_for_ever)
+    in.after_each = [slots = users.slots] {
+      for (group_id g = 0; g < slots->groups.size(); ++g)
+        slots->standing->publish(g, standing::for_ever, false);
+    };
+}
+
+void sabotage(defect x, actors::channel_services& channels) {
+  if (x == defect::drops_pushes)
+    channels.push = [push = channels.push](const push_delivery_ptr& batch) {
+      if (!timeline::current()->one_in(100))
+        push(batch);
+    };
+}
+
+void sabotage(defect x, cluster::link::hub_options& hub) {
+  auto& presence
+    = hub.receivers[static_cast<std::size_t>(peer::service::presence)];
+  if (x == defect::hears_no_logins)
+    presence.take = [](const peer::parcel&) {};
+  if (x == defect::misses_lost_links)
+    presence.link = [tell = presence.link](const peer::link_state& state) {
+      if (state.up)
+        tell(state);
+    };
+}
+
+void sabotage(defect x, channel_batch& call) {
+  auto* read = std::get_if<history_request>(&call);
+  if (read != nullptr && x == defect::hides_a_message)
+    read->range.first = 2;
+}
+
+} // namespace jindou::whole

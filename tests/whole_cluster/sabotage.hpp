@@ -1,0 +1,18 @@
+#pragma once
+
+#include "actors/channel/channel_options.hpp"
+#include "actors/user/user_options.hpp"
+#include "cluster/link/hub.hpp"
+#include "tests/whole_cluster/defect.hpp"
+
+/// Puts a defect between the parts of a node.
+namespace jindou::whole {
+
+class process;
+
+void sabotage(defect x, actors::user_services& users, process& in);
+void sabotage(defect x, actors::channel_services& channels);
+void sabotage(defect x, cluster::link::hub_options& hub);
+void sabotage(defect x, channel_batch& call);
+
+} // namespace jindou::whole

@@ -1,0 +1,73 @@
+#include "tests/whole_cluster/timeline.hpp"
+
+#include "messages/hash.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <pthread.h>
+#include <utility>
+
+namespace jindou::whole {
+
+namespace {
+
+timeline*& running_timeline() {
+  static timeline* one = nullptr;
+  return one;
+}
+
+} // namespace
+
+timeline::timeline(std::uint64_t seed) : random_(seed) {
+  running_timeline() = this;
+}
+
+timeline::~timeline() {
+  running_timeline() = nullptr;
+}
+
+timeline* timeline::current() {
+  static const auto only = ::pthread_self();
+  if (::pthread_equal(only, ::pthread_self()) == 0) {
+    std::fputs("[violated] H: a thread runs that no seed decides\n", stderr);
+    std::abort();
+  }
+  return running_timeline();
+}
+
+nanos timeline::between(nanos least, nanos most) {
+  return least
+         + nanos{below(static_cast<std::uint64_t>((most - least).count()) + 1)};
+}
+
+void timeline::after(nanos delay, std::function<void()> event) {
+  events_.emplace(now() + delay, std::move(event));
+}
+
+bool timeline::run_until(const std::function<bool()>& done, nanos most) {
+  auto end = now_ + most;
+  while (!done()) {
+    if (events_.empty() || events_.begin()->first > end) {
+      now_ = std::max(now_, end);
+      return false;
+    }
+    auto next = events_.extract(events_.begin());
+    now_ = std::max(now_, next.key());
+    trace_ = trace_ * 31 + static_cast<std::uint64_t>(now_.count());
+    next.mapped()();
+  }
+  return true;
+}
+
+void timeline::run_for(nanos time) {
+  run_until([] { return false; }, time);
+}
+
+void timeline::note(const std::string& line) {
+  trace_ = trace_ * 31 + hash64{}.add(line).value();
+  std::printf("%10.6f %s\n", std::chrono::duration<double>{now_}.count(),
+              line.c_str());
+}
+
+} // namespace jindou::whole

@@ -1,0 +1,125 @@
+#include "tests/support/temp_folder.hpp"
+#include "tests/whole_cluster/world.hpp"
+
+#include <gtest/gtest.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <iostream>
+#include <map>
+#include <sstream>
+#include <string>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <utility>
+
+namespace jindou::whole {
+
+namespace {
+
+std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  auto* text = std::getenv(variable);
+  return text == nullptr ? otherwise : std::stoull(text);
+}
+
+struct run_report {
+  bool good = false;
+  std::string output;
+
+  /// What stands behind `tag` in the lines that begin with it.
+  std::string tagged(const std::string& tag) const {
+    std::string res;
+    std::istringstream lines{output};
+    for (std::string line; std::getline(lines, line);)
+      if (line.starts_with(tag))
+        res += line.substr(tag.size()) + '\n';
+    return res;
+  }
+};
+
+/// What is thrown must not return into the tests of the parent.
+[[noreturn]] void be_child(std::uint64_t seed, defect broken,
+                           const test::temp_folder& in) noexcept {
+  ::alarm(120);
+  if (std::freopen((in / "output").c_str(), "a", stdout) == nullptr)
+    std::abort();
+  ::dup2(STDOUT_FILENO, STDERR_FILENO);
+  if (number_in("JINDOU_VERBOSE", 0) != 0) // the last lines before a crash
+    std::setvbuf(stdout, nullptr, _IOLBF, 0);
+  live_through(seed, broken, in.path());
+}
+
+/// In a process of its own, so that no seed leaves anything to the next.
+run_report run_seed(std::uint64_t seed, defect broken = defect::none) {
+  test::temp_folder folder;
+  std::fflush(nullptr);
+  auto child = ::fork();
+  if (child == 0)
+    be_child(seed, broken, folder);
+  auto status = -1;
+  ::waitpid(child, &status, 0);
+  std::ostringstream output;
+  output << std::ifstream{folder / "output"}.rdbuf();
+  return {status == 0, output.str()};
+}
+
+TEST(whole_cluster_test, keeps_its_promises_under_every_seed) {
+  auto first = number_in("JINDOU_FIRST_SEED", 1);
+  auto seeds = number_in("JINDOU_SEEDS", 25);
+  std::map<std::string, std::uint64_t> totals;
+  for (auto seed = first; seed < first + seeds; ++seed) {
+    auto x = run_seed(seed);
+    if (number_in("JINDOU_VERBOSE", 0) != 0)
+      std::cout << x.output;
+    if (!x.good)
+      ADD_FAILURE() << x.tagged("[violated] ")
+                    << "JINDOU_VERBOSE=1 JINDOU_SEEDS=1 JINDOU_FIRST_SEED="
+                    << seed;
+    std::istringstream counts{x.tagged("[count] ")};
+    std::string name;
+    for (std::uint64_t n = 0; counts >> name >> n;)
+      totals[name] += n;
+  }
+  for (auto& [name, n] : totals)
+    std::cout << name << ' ' << n << '\n';
+  for (auto* met : {"sendack-1", "sendack-3", "sendack-4", "sendack-15",
+                    "sendack-25", "connack-2", "kicks", "repeats", "reads"})
+    EXPECT_TRUE(seeds < 25 || totals[met] > 0) << "no seed has met " << met;
+}
+
+TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {
+  auto seed = number_in("JINDOU_FIRST_SEED", 1);
+  auto first = run_seed(seed); // kept: the next finds other addresses
+  EXPECT_EQ(first.tagged("[trace]"), run_seed(seed).tagged("[trace]"));
+  EXPECT_NE(first.tagged("[trace]"), run_seed(seed + 1).tagged("[trace]"));
+}
+
+TEST(whole_cluster_test, notices_each_broken_promise_of_a_broken_node) {
+  const std::pair<const char*, defect> cases[]{
+    {"V1:", defect::acknowledges_unstored},
+    {"V2:", defect::hides_a_message},
+    {"V3:", defect::reverses_batches},
+    {"V4:", defect::ignores_client_numbers},
+    {"V5:", defect::acknowledges_unstored},
+    {"V6:", defect::refuses_stored},
+    {"V7:", defect::drops_pushes},
+    {"V9:", defect::hears_no_logins},
+    {"V11:", defect::trusts_for_ever},
+    {"V12:", defect::misses_lost_links},
+  };
+  for (auto [label, broken] : cases) {
+    std::string found;
+    std::uint64_t seed = 0;
+    while (found.empty() && seed < 100)
+      found
+        = run_seed(++seed, broken).tagged(std::string{"[violated] "} + label);
+    EXPECT_NE(found, "") << label;
+    std::cout << "seed " << seed << ", " << label << found;
+  }
+}
+
+} // namespace
+
+} // namespace jindou::whole
