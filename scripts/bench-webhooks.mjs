@@ -41,9 +41,11 @@ const metric = (name, unit = 1) => (file) =>
  * @param {boolean} judged whether all should be as without a receiver
  */
 function row(load, title, read, judged) {
+  const digits = title.endsWith('ms') ? 2 : 0;
   const cells = kinds.map((kind) => {
     const runs = Array.from({ length: Number(rounds) },
       (_, i) => read(`${folder}/${kind}.${load}.${i + 1}`))
+      .map((x) => Number(x.toFixed(digits)))
       .sort((a, b) => a - b);
     return { kind, median: runs[runs.length >> 1],
       spread: runs[runs.length - 1] - runs[0] };
@@ -51,7 +53,6 @@ function row(load, title, read, judged) {
   const [base] = cells;
   const apart = cells.filter((x) =>
     !(Math.abs(x.median - base.median) <= Math.max(x.spread, base.spread)));
-  const digits = title.endsWith('ms') ? 2 : 0;
   const verdict = apart.length === 0 ? 'within the spread'
     : `APART: ${apart.map((x) => x.kind).join(', ')}`;
   console.log(`${load}, ${title}`.padEnd(28), ...cells.map((x) =>
