@@ -67,6 +67,15 @@ void add_pairs(CLI::App& app, int& code) {
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
   add_pairs_options(*cmd, *o);
+  cmd->add_option_function<std::string>(
+    "--receivers-addr",
+    [o](const std::string& text) {
+      if (o->receivers_server = client::parse_address(text);
+          !o->receivers_server)
+        throw CLI::ValidationError{
+          "--receivers-addr is no address like 127.0.0.1:5120: " + text};
+    },
+    "Another node of a cluster, for the receivers");
   on_run(
     *cmd, w, code,
     [w, o] {

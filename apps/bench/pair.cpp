@@ -51,7 +51,8 @@ client::login pair::login_of(const std::string& uid) const {
 }
 
 void pair::connect() {
-  in_.link.start(options_.server, login_of(receiver_uid_));
+  in_.link.start(options_.receivers_server.value_or(options_.server),
+                 login_of(receiver_uid_));
   out_.link.start(options_.server, login_of(sender_uid_));
 }
 

@@ -7,12 +7,15 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace jindou::bench {
 
 struct pairs_options {
   client::endpoint server;
+  /// Where the receivers connect, if at another node of a cluster.
+  std::optional<client::endpoint> receivers_server;
   http_access http;
   plan when;
   unsigned pairs = 100;
