@@ -4,7 +4,7 @@
 #   CORES, A, B, C  seeds, from FIRST on: of bare raft cores, of nodes in memory,
 #                   of nodes on SQLite, of all actors of three nodes
 #   X, MUTANTS      1: the larger searches; the whole table of mutants
-#   ROUNDS          of real processes
+#   ROUNDS          of faults of real processes; as many kills are timed
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -28,7 +28,7 @@ seeds() {
 
 targets=(test_simulation)
 [ "$C" -eq 0 ] || targets+=(test_whole_cluster)
-[ "$ROUNDS" -eq 0 ] || targets+=(all)
+[ "$ROUNDS" -eq 0 ] || targets+=(jindou-node jindou-shell jindou-node-mutant bad_machine)
 scripts/build.sh release "${targets[@]}"
 
 {
@@ -42,5 +42,8 @@ scripts/build.sh release "${targets[@]}"
 } | xargs --no-run-if-empty -L 1 -P "$processors" env
 
 # Alone on the machine: these measure real time.
-[ "$ROUNDS" -eq 0 ] ||
-  JINDOU_CLUSTER_ROUNDS=$ROUNDS node --test tests/cluster/campaign.test.mjs
+[ "$ROUNDS" -gt 0 ] || exit 0
+scripts/install.sh test
+JINDOU_CLUSTER_ROUNDS=$ROUNDS node tests/cluster/campaign.test.mjs
+JINDOU_CLUSTER_KILLS=$ROUNDS node tests/cluster/failover.test.mjs
+[ "$MUTANTS" -eq 0 ] || node tests/cluster/broken.test.mjs

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-all_stages="install format build tidy unit lint e2e clients asan"
+all_stages="install format build tidy unit lint e2e clients cluster asan"
 # Decoders and whatever shares memory between threads: those marked SANITIZED in
 # tests/CMakeLists.txt. `make sanitize` runs the others too, and real processes.
 asan_tests=${ASAN_TESTS:-messages actors}
@@ -71,6 +71,11 @@ stage_e2e() {
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
   run_clients build
+}
+
+# Three real nodes through each kind of fault, once.
+stage_cluster() {
+  timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
 }
 
 run_stage() {

@@ -21,13 +21,15 @@ jindou_test(tidy tidy LABELS tidy)
 jindou_test(e2e e2e MAY_USE jindou_messages LABELS e2e)
 jindou_test(crash crash MAY_USE jindou_test_stores jindou_asio LABELS e2e)
 
-# Preloaded into a node by tests/e2e/disk_faults.test.mjs.
+# Preloaded into nodes by tests/e2e/disk_faults.test.mjs and tests/cluster.
 add_library(failing_disk MODULE e2e/preload/failing_disk.cpp)
-target_compile_options(failing_disk PRIVATE -Wall -Wextra -Wpedantic -Werror)
-target_link_libraries(failing_disk PRIVATE ${CMAKE_DL_LIBS})
-set_target_properties(
-  failing_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY
-                                    "${CMAKE_BINARY_DIR}/tests")
+add_library(bad_machine MODULE cluster/preload/bad_machine.cpp)
+foreach(preload failing_disk bad_machine)
+  target_compile_options(${preload} PRIVATE -Wall -Wextra -Wpedantic -Werror)
+  target_link_libraries(${preload} PRIVATE ${CMAKE_DL_LIBS})
+  set_target_properties(${preload} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY
+                                              "${CMAKE_BINARY_DIR}/tests")
+endforeach()
 
 # The shipped program on the shipped vectors.
 add_test(NAME vectors COMMAND jindou-vectors

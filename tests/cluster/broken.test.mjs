@@ -1,0 +1,58 @@
+// Each check fails on nodes that are broken on purpose.
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { campaign } from './campaign.mjs';
+
+const calm = () => sleep(1_500);
+
+/** Disks that say "synced" of what a power cut then takes. */
+async function lyingDisks(rig) {
+  rig.nodes.forEach((x) => x.machine.set({ syncLies: 1 }));
+  await calm();
+  await Promise.all(rig.nodes.map((x) => x.kill()));
+  rig.nodes.forEach((x) => x.machine.losePower(0));
+}
+
+async function killAll(rig) {
+  await calm();
+  await Promise.all(rig.nodes.map((x) => x.kill()));
+}
+
+/** Proposals meet their deadline, and are committed later. */
+async function hangingDisks(rig) {
+  rig.nodes.forEach((x) => x.machine.set({ syncMs: 6_000 }));
+  await calm();
+}
+
+async function farNode(rig) {
+  rig.linksOf(rig.nodes[2]).forEach((x) => x.set({ delayMs: 100 }));
+  await sleep(4_000);
+}
+
+const cases = [
+  [['V1', 'V5', 'V7'], undefined, lyingDisks],
+  [['V2', 'V8'], 'apply-twice', calm],
+  [['V3'], 'proposals-reversed', calm],
+  [['V4'], 'duplicates-in-memory', killAll],
+  [['V6'], 'expired-is-busy', hangingDisks],
+  [['V9'], 'presence-dropped', calm],
+  [['V10'], 'never-founds', calm],
+  [['V11'], 'in-force-when-committed', farNode],
+];
+
+describe('broken nodes', { concurrency: 3 }, () => {
+  for (const [labels, mutant, fault] of cases)
+    it(`${labels.join(', ')} fail with ${mutant ?? fault.name}`, async () => {
+      const found = new Map();
+      const silent = () => labels.filter((x) => !found.has(x));
+      for (let i = 0; i < 5 && silent().length > 0; ++i) { // most need a race
+        const { violations } = await campaign({ mutant, patienceMs: 2_000,
+          seed: `${labels[0]}-${i}`, rounds: [['fault', fault], ['calm', calm]] });
+        violations.forEach((x) => found.set(x.split(' ')[0], x));
+      }
+      assert.deepEqual(silent(), [], [...found.values()].join('\n'));
+      console.log(labels.map((x) => found.get(x)).join('\n'));
+    });
+});

@@ -1,0 +1,100 @@
+// Rounds of faults under load, on one cluster; then all checks.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { binFolder } from '../e2e/support/node_process.mjs';
+import { checkChannel, checkPresence, checkReplicas } from './checks.mjs';
+import { roughFounding } from './faults.mjs';
+import { History } from './history.mjs';
+import { Dice, Rig } from './rig.mjs';
+import { Workload } from './workload.mjs';
+
+class Campaign {
+  history = new History();
+
+  constructor(rig, seed, patienceMs) {
+    Object.assign(this, { rig, patienceMs, dice: new Dice(seed) });
+    this.load = new Workload(rig, this.history, new Dice(`load ${seed}`));
+  }
+
+  /** For what holds only when all that is under way has arrived. */
+  async inTheEnd(check) {
+    const end = Date.now() + this.patienceMs;
+    for (;; await sleep(200)) {
+      const found = [...await check()];
+      if (found.length === 0 || Date.now() > end)
+        return found.forEach((x) => this.history.violations.push(x));
+    }
+  }
+
+  async presence() {
+    const { sessions } = this.history;
+    const uids = [...new Set(sessions.map((x) => x.uid))];
+    return checkPresence(await Promise.all(this.rig.nodes.map(async (x) =>
+      (await x.must('/user/onlinestatus', uids)).map((y) => y.uid))), sessions);
+  }
+
+  async channels() {
+    const res = [];
+    for (const x of this.history.channels) {
+      const rows = await Promise.all(this.rig.nodes.map((y) => x.all(y)));
+      res.push([...checkChannel(x, rows, this.history.sessions)]);
+    }
+    return res.flat();
+  }
+
+  async round(name, fault) {
+    const { history, load, dice } = this;
+    await sleep(300);
+    const { errors } = history.totals;
+    const twins = sleep(dice.between(0, 1_500)).then(() => load.logInTwins());
+    await fault(this.rig, dice, history.tally);
+    await this.rig.heal();
+    await load.settle();
+    await twins;
+    await this.inTheEnd(() => this.presence());
+    if (name === 'rolling restart' && history.totals.errors !== errors)
+      history.violations.push('R a client has got an error');
+    history.tally(name);
+    // Under steady writes a wrong candidate lacks an entry and loses anyway.
+    load.quiet = dice.chance(0.25);
+  }
+
+  async run(rounds, say) {
+    await roughFounding(this.rig, this.dice);
+    await this.rig.heal();
+    await this.load.start();
+    for (const [i, [name, fault]] of rounds.entries()) {
+      say(`${new Date().toISOString()} round ${i + 1}: ${name}`);
+      await this.round(name, fault);
+      if (this.history.violations.length > 0)
+        break;
+    }
+    await this.load.stop();
+    await this.inTheEnd(() => this.channels());
+    await this.inTheEnd(() => checkReplicas(this.rig.replicas()));
+  }
+}
+
+/**
+ * Plays `rounds`, pairs of a name and a fault, and returns the history. What the
+ * nodes have logged stays in build/logs.
+ */
+export async function campaign({ rounds, seed, mutant, patienceMs = 20_000,
+  say = () => {} }) {
+  const rig = await Rig.plan(mutant);
+  const x = new Campaign(rig, seed, patienceMs);
+  try {
+    await x.run(rounds, say);
+  } catch (e) {
+    x.history.violations.push(`L ${e.stack}`);
+  } finally {
+    x.load.abandon();
+    await rig.discard();
+    mkdirSync(join(binFolder, '../logs'), { recursive: true });
+    writeFileSync(join(binFolder, `../logs/cluster-${seed}.log`), rig.logs);
+  }
+  x.history.tally('pushes', x.history.sessions.reduce((n, y) => n + y.recvs.length, 0));
+  return x.history;
+}

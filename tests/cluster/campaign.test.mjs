@@ -1,0 +1,26 @@
+// JINDOU_CLUSTER_ROUNDS: how many faults; each kind once unless given.
+// JINDOU_CLUSTER_SEED: the same faults again, at other moments of the nodes.
+import assert from 'node:assert/strict';
+import { randomInt } from 'node:crypto';
+import { test } from 'node:test';
+
+import { campaign } from './campaign.mjs';
+import { faults } from './faults.mjs';
+import { Dice } from './rig.mjs';
+
+const kinds = Object.entries(faults);
+const count = Number(process.env.JINDOU_CLUSTER_ROUNDS ?? kinds.length);
+const seed = process.env.JINDOU_CLUSTER_SEED ?? randomInt(1e9);
+
+test(`three nodes keep their promises through ${count} faults`, async () => {
+  console.log(`seed ${seed}`);
+  const dice = new Dice(`order ${seed}`);
+  const rounds = [];
+  while (rounds.length < count)
+    rounds.push(...dice.shuffle(kinds).slice(0, count - rounds.length));
+  const { violations, totals } = await campaign({ rounds, seed, say: console.log });
+  console.log(JSON.stringify(totals));
+  assert.deepEqual(violations.slice(0, 20), []);
+  for (const x of ['acknowledged', 'pushes', 'changes', 'reads'])
+    assert.ok(totals[x] >= count, `too few ${x} to prove anything`);
+});

@@ -1,0 +1,130 @@
+// What users were promised; README.md has the labels. Each check yields a
+// sentence for each violation. `rows` are a channel's at the end, by seq.
+
+const same = (row, x) =>
+  row?.seq === x.seq && row.id === x.id && row.text === x.text;
+
+const acksOf = (message) => message.attempts.filter((x) => x.reason === 1);
+
+function* kept(channel, rows, node) {
+  const texts = new Set(rows.map((x) => x.text));
+  for (const x of channel.messages)
+    if (acksOf(x).length > 0 && !texts.has(x.text))
+      yield `V1 node ${node} lacks the acknowledged ${x.text}`;
+}
+
+function* numbered(rows, first, node) {
+  if (rows.length !== first.length)
+    yield `V2 node ${node} has ${rows.length} rows, node 1 ${first.length}`;
+  for (const [i, x] of rows.entries()) {
+    if (x.seq !== i + 1 || !same(first[i], x) || first[i].time !== x.time)
+      yield `V2 row ${i + 1} of node ${node} is ${x.text} with seq ${x.seq}`;
+    if (x.id <= rows[i - 1]?.id)
+      yield `V2 the id of ${x.text} does not rise`;
+  }
+}
+
+/** Of messages whose first attempt was accepted. */
+function* inOrderOfSessions(channel) {
+  const last = new Map();
+  const firsts = channel.messages.map((x) => ({ ...x.attempts[0], text: x.text }))
+    .filter((x) => x.reason === 1).sort((a, b) => a.start - b.start);
+  for (const x of firsts) {
+    if (x.seq <= last.get(x.session)?.seq)
+      yield `V3 ${x.text} has passed ${last.get(x.session).text}`;
+    last.set(x.session, x);
+  }
+}
+
+function* once(channel, rows) {
+  const found = new Map();
+  for (const x of rows) {
+    if (found.has(x.text))
+      yield `V4 ${x.text} is stored twice`;
+    found.set(x.text, x);
+  }
+  for (const { text, attempts } of channel.messages)
+    for (const x of attempts)
+      if (x.reason === 1 && found.has(text) && !same(found.get(text), { ...x, text }))
+        yield `V4 ${text} was acknowledged with another seq or id`;
+}
+
+function* inOrderOfTime(channel) {
+  const events = channel.messages.flatMap((x) => acksOf(x).slice(0, 1)
+    .flatMap(({ seq, end }) =>
+      [{ at: x.attempts[0].start, seq, begins: x.text }, { at: end, seq }]));
+  let acknowledged = 0;
+  for (const x of events.sort((a, b) => a.at - b.at))
+    if (!x.begins)
+      acknowledged = Math.max(acknowledged, x.seq);
+    else if (x.seq <= acknowledged)
+      yield `V5 ${x.begins} has seq ${x.seq}, sent behind the ack of ${acknowledged}`;
+}
+
+function* onlyWhatMayBe(channel, rows) {
+  const may = new Set(channel.messages.filter((x) => x.attempts.some((y) =>
+    [1, 15, undefined].includes(y.reason))).map((x) => x.text));
+  for (const x of rows)
+    if (!may.has(x.text))
+      yield `V6 ${x.text} is stored, but was refused or never sent`;
+}
+
+/** A session is owed what others began to send behind its CONNACK. */
+function* heard(channel, rows, session, sent) {
+  const who = `${session.uid} at node ${session.node}`;
+  const recvs = session.recvs.filter((x) => x.channelType === channel.type
+    && x.channelId === channel.idFor(session.uid));
+  for (const [i, x] of recvs.entries())
+    if (!same(rows[x.seq - 1], x) || x.seq <= recvs[i - 1]?.seq)
+      yield `V7 ${who} has heard ${x.text} as ${x.seq}, behind ${recvs[i - 1]?.seq}`;
+  const seqs = new Set(recvs.map((x) => x.seq));
+  for (const x of session.closed ? rows.slice(0, recvs.at(-1)?.seq ?? 0) : rows) {
+    const { from, attempts } = sent.get(x.text) ?? {};
+    if (from !== session.uid && attempts?.[0].start > session.since && !seqs.has(x.seq))
+      yield `V7 ${who} has missed ${x.text}`;
+  }
+}
+
+/** V1 to V7. `ofNodes`: the rows of each node. */
+export function* checkChannel(channel, ofNodes, sessions) {
+  const [rows] = ofNodes;
+  for (const [i, x] of ofNodes.entries()) {
+    yield* kept(channel, x, i + 1);
+    yield* numbered(x, rows, i + 1);
+  }
+  yield* inOrderOfSessions(channel);
+  yield* once(channel, rows);
+  yield* inOrderOfTime(channel);
+  yield* onlyWhatMayBe(channel, rows);
+  for (const x of channel.read)
+    if (!same(rows[x.seq - 1], x))
+      yield `V7 ${x.text} was read as ${x.seq}`;
+  const sent = new Map(channel.messages.map((x) => [x.text, x]));
+  for (const x of sessions)
+    if (channel.members.includes(x.uid))
+      yield* heard(channel, rows, x, sent);
+}
+
+/** V8 and V10, of nodes that name nobody as missing; see `Rig.replicas`. */
+export function* checkReplicas(ofNodes) {
+  for (const [group, first] of ofNodes[0].entries()) {
+    const all = ofNodes.map((x) => x[group]);
+    const ids = all.map((x) => x.id.match(/../g).reverse().join(''));
+    if (all.some((x) => x.applied !== first.applied))
+      yield `L3 group ${group} stands at ${all.map((x) => x.applied)}`;
+    else if (all.some((x) => x.digest !== first.digest))
+      yield `V8 group ${group} has the digests ${all.map((x) => x.digest)}`;
+    if (!all.every((x) => ids.every((id) => x.members.includes(id))))
+      yield `V10 a member of group ${group} is no voter`;
+  }
+}
+
+/** V9. `ofNodes`: the uids that each node calls on line. */
+export function* checkPresence(ofNodes, sessions) {
+  const living = sessions.filter((x) => !x.closed).map((x) => x.uid).sort();
+  if (living.filter((x) => x === 'twin').length > 1)
+    yield 'V9 two master devices of one user stay';
+  for (const [i, x] of ofNodes.entries())
+    if (`${x.sort()}` !== `${living}`)
+      yield `V9 node ${i + 1} knows ${x}; connected are ${living}`;
+}
