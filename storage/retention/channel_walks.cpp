@@ -1,5 +1,7 @@
 #include "storage/retention/channel_walks.hpp"
 
+#include "storage/retention/stream_owner.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -119,7 +121,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
                 pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
       break;
     auto message = in.message_at(pos);
-    if (in.has_streams(res.chan_no, message.client_msg_no))
+    if (takes_streams(in, message, res.to + 1, 0, out))
       res.streamed.push_back(std::move(message.client_msg_no));
   }
   removed_to_ = res.to;

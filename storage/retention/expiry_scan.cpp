@@ -1,5 +1,7 @@
 #include "storage/retention/expiry_scan.hpp"
 
+#include "storage/retention/stream_owner.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -57,7 +59,7 @@ void expiry_scan::scan_block(stored_history& in, std::uint64_t now,
       = index <= removable ? visible_seq_at(in, x.chan_no, block.at(i)) : 0;
     if (seq == 0)
       continue;
-    if (!in.has_streams(x.chan_no, x.client_msg_no))
+    if (!takes_streams(in, x, seq, now, out))
       x.client_msg_no.clear();
     out.commands.emplace_back(
       command::message_expire{x.chan_no, seq, index, x.id, x.client_msg_no});

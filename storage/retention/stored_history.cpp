@@ -1,5 +1,6 @@
 #include "storage/retention/stored_history.hpp"
 
+#include "messages/wire/frame.hpp"
 #include "storage/columns.hpp"
 
 #include <utility>
@@ -109,11 +110,26 @@ position stored_history::entry_position(raft::log_index index) {
 }
 
 position stored_history::position_of(const channel& in, message_seq seq) {
+  return nth_position(block_of(in, seq), seq);
+}
+
+position_block stored_history::block_of(const channel& in, message_seq seq) {
   auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
   if (no == in.head.last_seq / position_block::capacity)
-    return nth_position(in.head.open, seq);
-  auto block = or_absent(tables_.block(ix_key(cut_.rep, in.row.chan_no, no)));
-  return block ? nth_position(*block, seq) : 0;
+    return in.head.open;
+  return or_absent(tables_.block(ix_key(cut_.rep, in.row.chan_no, no)))
+    .value_or(position_block{});
+}
+
+std::vector<journal_entry> stored_history::unfolded() {
+  std::vector<journal_entry> res;
+  std::uint64_t cut_no = 0;
+  while (auto row = or_absent(tables_.journal_from(cut_.rep, cut_no))) {
+    if (auto x = decode_journal(row->bytes))
+      res.insert(res.end(), x->entries.begin(), x->entries.end());
+    cut_no = row->cut_no + 1;
+  }
+  return res;
 }
 
 message_facts stored_history::message_at(position pos) {
@@ -125,6 +141,7 @@ message_facts stored_history::message_at(position pos) {
     return res;
   res.readable = true;
   res.expired = (x->flags & command::append_flags::expired) != 0;
+  res.streamed = (x->setting & wire::setting::stream) != 0;
   res.time = head->time;
   res.expires
     = x->expire == 0 ? 0 : res.time + std::uint64_t{x->expire} * 1'000;

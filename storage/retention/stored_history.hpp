@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/retention.hpp"
+#include "storage/state/journal.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <cstdint>
@@ -16,6 +17,8 @@ struct message_facts {
   bool readable = false;
   /// Its row is a tombstone.
   bool expired = false;
+  /// Histories show the streams of its number with it.
+  bool streamed = false;
   /// Units: ms since 1970.
   std::uint64_t time = 0;
   /// Likewise; 0: never.
@@ -73,6 +76,12 @@ public:
 
   /// Likewise. Shape: `1 <= seq <= last_seq`.
   position position_of(const channel& in, message_seq seq);
+
+  /// Returns the block that says so; empty if it is lost.
+  position_block block_of(const channel& in, message_seq seq);
+
+  /// Returns the messages of all channels that await a fold.
+  std::vector<journal_entry> unfolded();
 
   message_facts message_at(position pos);
 

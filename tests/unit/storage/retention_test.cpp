@@ -1,3 +1,4 @@
+#include "messages/wire/frame.hpp"
 #include "storage/retention/group_retention.hpp"
 #include "storage/state/entry_lookup.hpp"
 #include "storage/state/state_views.hpp"
@@ -46,6 +47,19 @@ struct retention_world {
     return run(x);
   }
 
+  /// Sends to a with the number "same", and adds to its stream.
+  void send_streamed(const char* from, std::uint32_t expire = 0) {
+    command::append_message x;
+    x.channel_type = 2;
+    x.channel_id = "a";
+    x.from_uid = from;
+    x.client_msg_no = "same";
+    x.setting = wire::setting::stream;
+    x.expire = expire;
+    run(x);
+    stream("a", "same");
+  }
+
   /// Sends to a and b in turn, a second apart.
   void fill(int first, int last) {
     for (int i = first; i <= last; ++i, terms.now += 1'000)
@@ -71,6 +85,10 @@ struct retention_world {
   /// Returns the number of entries that it took.
   int round() {
     node.fold();
+    return unfolded_round();
+  }
+
+  int unfolded_round() {
     stored_history store{node.connect()};
     EXPECT_TRUE(work.look(store, terms, true));
     auto res = 0;
@@ -193,6 +211,37 @@ TEST_F(retention_test, purges_repeats_and_streams_too_and_counts_on) {
   EXPECT_EQ(send("a", 71).seq, 71U);
   EXPECT_EQ(shown("a"), 1U);
   EXPECT_EQ(node.tables.damage->size(), 0U);
+}
+
+TEST_F(retention_test, drops_a_stream_with_the_last_message_of_its_number) {
+  terms.expire = true;
+  send_streamed("bot");
+  fill(1, 70);
+  send_streamed("ann", 1);
+  terms.now += 1'000;
+  settle();
+  EXPECT_EQ(count("msg_event"), 1);
+  send_streamed("ben", 1);
+  send_streamed("cem", 1);
+  policy("a", {0, 10});
+  settle();
+  EXPECT_EQ(count("msg_event"), 1);
+  terms.now += 1'000;
+  settle();
+  EXPECT_EQ(count("msg_event"), 0);
+}
+
+TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
+  send_streamed("ann");
+  send("a", 1);
+  purge("a");
+  round();
+  send_streamed("ben");
+  node.cut();
+  unfolded_round();
+  node.cut();
+  EXPECT_EQ(on_disk("a"), 0);
+  EXPECT_EQ(count("msg_event"), 1);
 }
 
 TEST_F(retention_test, keeps_what_a_member_may_still_fetch) {

@@ -1,0 +1,54 @@
+#include "storage/retention/stream_owner.hpp"
+
+#include "messages/hash.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+/// So far to either side a number is looked for: 64 blocks.
+constexpr message_seq same_number_reach = 4'096;
+
+/// Adds where the folded messages around `seq` lie.
+void add_neighbours(stored_history& in, const channel& of, message_seq seq,
+                    std::vector<journal_entry>& to) {
+  constexpr auto capacity = position_block::capacity;
+  message_seq hidden = of.row.hidden_to;
+  auto passed = std::max(hidden, seq - std::min(seq, same_number_reach));
+  auto last
+    = std::min(of.head.last_seq, std::max(hidden, seq) + same_number_reach);
+  for (passed -= passed % capacity; passed < last; passed += capacity) {
+    auto block = in.block_of(of, passed + 1);
+    for (unsigned i = 0; i < block.size(); ++i)
+      to.push_back(
+        {of.row.chan_no, passed + i + 1, block.at(i), block.hint(i)});
+  }
+}
+
+} // namespace
+
+bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
+                   std::uint64_t now, retention_step& out) {
+  if (!in.has_streams(x.chan_no, x.client_msg_no))
+    return false;
+  auto others = in.unfolded(); // before the head, into which a fold moves them
+  auto of = in.channel_at(x.chan_no).value_or(channel{});
+  add_neighbours(in, of, seq, others);
+  out.reads += others.size() / position_block::capacity;
+  const auto& key = of.row.key;
+  auto hint = number_hint(hash_of_number(key.type, key.id, x.client_msg_no));
+  return std::ranges::none_of(others, [&](const journal_entry& at) {
+    if (at.chan_no != x.chan_no || at.hint != hint || at.seq == seq
+        || at.seq <= of.row.hidden_to)
+      return false;
+    ++out.reads;
+    auto other = in.message_at(at.pos);
+    return other.streamed && other.client_msg_no == x.client_msg_no
+           && (other.expires == 0 || other.expires > now);
+  });
+}
+
+} // namespace jindou::storage
