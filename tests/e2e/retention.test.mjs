@@ -7,6 +7,7 @@ import { describe, test } from 'node:test';
 
 import { Cluster } from './support/cluster.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
+import { say } from './support/verbs.mjs';
 
 const quick = ['--cluster.groups=2', '--retention.interval=100ms',
   '--storage.cut-age=20ms', '--storage.fold-age=100ms'];
@@ -76,6 +77,21 @@ describe('retention', { concurrency: true }, () => {
     await node.run();
     assert.deepEqual(await seqs(node, 'a'), [69, 70]);
     assert.deepEqual(await seqs(node, 'kept'), [1, 2, 3, 4]);
+  });
+
+  test('a chat of two is found by each of its names', async (t) => {
+    const node = await NodeProcess.start(...quick);
+    t.after(() => node.discard());
+    for (const id of ['ben', 'ann@ben', 'ben@ann']) {
+      await say(node, 'hi');
+      await node.must('/channel/purge',
+        { channel_id: id, channel_type: 1, login_uid: 'ann' });
+      assert.deepEqual(await node.history('ann', 'ben', 1), [], id);
+    }
+    await node.must('/retention/set',
+      { channel_id: 'bot', channel_type: 11, login_uid: 'ann', max_count: 7 });
+    assert.equal((await node.must('/retention/get',
+      { channel_id: 'ann@bot', channel_type: 11 })).max_count, 7);
   });
 
   test('options turn on expiry and age for what is stored', async (t) => {

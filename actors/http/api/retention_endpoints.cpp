@@ -22,14 +22,21 @@ struct policy_request {
   std::optional<retention_policy> policy = {};
 };
 
+/// An id that nothing is stored under would purge or exempt nothing, with a
+/// 200: so two uids count in either order.
 channel_key parse_retained_channel(json_fields& x) {
   auto named = read_stored_channel(x);
   auto uid = x.name("login_uid");
   x.refuse_if(named.type == 0, "channel_type must not be 0");
-  x.refuse_if(named.type == channel_type::person && is_blank(uid)
-                && !split_channel_id(named.id),
-              "login_uid must not be empty");
-  return stored_channel(std::move(named), uid, channel_use::read);
+  if (named.type != channel_type::person && named.type != channel_type::agent)
+    return named;
+  auto plain = without_command_suffix(named.id);
+  auto ends = split_channel_id(plain);
+  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
+  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
+                 : stored_channel_id(uid, plain, named.type);
+  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
+                                                   : std::move(id)};
 }
 
 /// A whole type is never meant by a missing id: that mistake would cost too
