@@ -1,6 +1,7 @@
 #include "apps/exit_code.hpp"
 #include "apps/move/copy.hpp"
 #include "apps/move/old_messages.hpp"
+#include "messages/channel_id.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
@@ -205,6 +206,14 @@ void copy_messages(worker& by, const old_nodes& nodes,
   std::map<std::uint64_t, std::size_t> open; // by leader
   for (auto& x : used) {
     auto [last_seq, leader] = x.second;
+    // v2 takes a sender with an @. As a fault it would fail every run.
+    if (x.first.type == channel_type::person && !split_channel_id(x.first.id)) {
+      by.log.note("messages of " + name_of(x.first)
+                  + " stay behind: that id does not name two users");
+      by.log.count(subject::messages, {last_seq, 0, 0});
+      by.log.count(subject::channels, {1, 0, 0});
+      continue;
+    }
     auto [i, fresh] = open.try_emplace(leader, 0);
     if (fresh || all[i->second].channels.size() == channels_per_call
         || all[i->second].messages + last_seq > messages_per_call) {

@@ -27,7 +27,10 @@ uid_set uids_in(const json& xs) {
   uid_set res;
   for (auto& x : xs)
     res.insert(x.is_string() ? x.get<std::string>() : text_in(x, "uid"));
-  res.erase("");
+  // v2 keeps blank ones, which a node leaves out.
+  std::erase_if(res, [](const std::string& uid) {
+    return uid.find_first_not_of(" \t\r\n\v\f") == std::string::npos;
+  });
   return res;
 }
 

@@ -58,7 +58,9 @@ void read_conversations(worker& by, old_tables& to) {
       return;
     for (auto& row : field(page, "data")) {
       auto& x = to.users[text_in(row, "uid")][channel_in(row)];
-      x.read_to = std::max(x.read_to, number_in(row, "readed_to_msg_seq"));
+      // setUnread on an empty channel has v2 store 2^64 - 1.
+      if (auto seq = number_in(row, "readed_to_msg_seq"); seq <= UINT32_MAX)
+        x.read_to = std::max(x.read_to, seq);
       x.listed = true;
     }
     before = std::move(page);

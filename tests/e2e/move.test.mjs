@@ -164,6 +164,20 @@ test('of a cluster the leaders are asked, and none may be missing', async (t) =>
   assert.equal((await history('far')).length, 5);
 });
 
+test('what faults of v2 have left does not bar the switch', async () => {
+  v2.add('a@example.org@ben', 1, { from_uid: 'a@example.org' });
+  v2.used('a@example.org@ben').channel_type = 1;
+  v2.answers['/cluster/channels/far/2/subscribers'] = [' ', 'leo'];
+  const quiet = { channel_id: 'quiet', channel_type: 2 };
+  v2.rows['/cluster/conversations']
+    .push({ uid: 'alice', ...quiet, readed_to_msg_seq: 2n ** 64n - 1n });
+  assert.match(await move(0), /^note: .*a@example.org@ben .* stay behind/m);
+  assert.deepEqual(await list('far', 2, 'subscribers'), ['leo']);
+  await node.must('/message/send', { ...quiet, payload: btoa('first') });
+  const all = await node.must('/conversation/sync', { uid: 'alice', msg_count: 1 });
+  assert.equal(all.find((x) => x.channel_id === 'quiet').unread, 1);
+});
+
 test('a bad list empties none, and late messages fail the last run', async () => {
   v2.meddle = (req, res) => {
     if (req.url !== '/cluster/channels/news/7/subscribers')
