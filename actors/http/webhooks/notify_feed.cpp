@@ -123,10 +123,13 @@ void notify_feed::on_response(const batch& x, const response& answer) {
       late.pause.fail(now, backoff::of_report_ms);
 }
 
-/// Only a status counts, and only where it can mean but one message.
+/// Only a status counts, and only where it can mean but one message: not that
+/// of a proxy whose back end is down or busy.
 bool notify_feed::gives_up(const batch& x, const response& answer) {
   auto late = arrears_.find(x.counts.begin()->first);
-  if (x.size != 1 || answer.status == 0 || late == arrears_.end())
+  auto away = answer.status == 0 || answer.status == 429
+              || (answer.status >= 502 && answer.status <= 504);
+  if (x.size != 1 || away || late == arrears_.end())
     return false;
   auto refusals = ++late->second.refusals;
   auto most = services_.config->webhook.refusals_max;

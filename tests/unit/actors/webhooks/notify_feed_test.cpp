@@ -107,6 +107,11 @@ TEST_F(notify_feed_test, takes_over_how_often_one_message_may_be_refused) {
   status_of_bad = 0;
   pass(10'000);
   EXPECT_EQ(told().size(), 2U) << "no answer is no refusal";
+  for (auto status : {429U, 502U, 503U, 504U}) {
+    status_of_bad = status;
+    pass(10'000);
+    EXPECT_EQ(told().size(), 2U) << status << " says nothing of the message";
+  }
   status_of_bad = 400;
   pass(10'000);
   EXPECT_EQ(told(), (texts{"before", "elsewhere", "behind"}));
