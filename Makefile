@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test year format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test year format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -24,6 +24,12 @@ bench-peers: ## 1:1 and fan-out beside mosquitto and nats-server
 
 bench-webhooks: ## SENDs without a webhook receiver, with a good and a dead one
 	@scripts/bench-webhooks.sh
+
+bench-cluster: ## one node and three in turn; ARGS=sizing: what users and messages cost
+	@scripts/bench-cluster.sh $(ARGS)
+
+bench-retention: ## SENDs on a quiet store, and while messages are removed
+	@scripts/bench-retention.sh
 
 overload: ## three times what a node can do, for 60 s
 	@scripts/load.sh overload

@@ -1,7 +1,8 @@
 // One node and three in turn, under the same load: 100 pairs, senders at the
 // first node, receivers at the last. RUNS and DURATION as for `make bench`.
+// With the argument `sizing`: what a user and a message cost.
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -9,7 +10,9 @@ import { promisify } from 'node:util';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { binFolder, NodeProcess } from '../e2e/support/node_process.mjs';
 
-const option = '--gateway.connections-per-ip-max=100000';
+// Without tokens, whose freed memory the users would take over.
+const options = ['--gateway.connections-per-ip-max=100000',
+  '--auth.token-auth-on=false'];
 const figures = new Map();
 
 function note(name, nodes, value) {
@@ -18,10 +21,11 @@ function note(name, nodes, value) {
   figures.get(name)[nodes.length].push(value);
 }
 
-const processorNs = (nodes) => nodes.flatMap(({ child }) =>
+const sum = (all) => all.reduce((a, b) => a + b);
+
+const processorNs = (nodes) => sum(nodes.flatMap(({ child }) =>
   readdirSync(`/proc/${child.pid}/task`).map((x) =>
-    parseInt(readFileSync(`/proc/${child.pid}/task/${x}/schedstat`), 10)))
-  .reduce((a, b) => a + b);
+    parseInt(readFileSync(`/proc/${child.pid}/task/${x}/schedstat`), 10))));
 
 async function stored(node) {
   const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
@@ -29,40 +33,81 @@ async function stored(node) {
 }
 
 async function idle(nodes) {
-  await sleep(4_000); // leaders spread meanwhile
+  await sleep(1_500); // for the cuts behind a start
   const before = processorNs(nodes);
   await sleep(2_000);
   note('idle, % of a core per node', nodes,
     (processorNs(nodes) - before) / 2e7 / nodes.length);
 }
 
-async function pairs(nodes, window) {
-  const [first] = nodes;
-  const [ns, messages] = [processorNs(nodes), await stored(first)];
-  const { stdout } = await promisify(execFile)(join(binFolder, 'jindou-bench'), [
-    'pairs', '--json', '--runs=1', '--warmup=500ms', `--window=${window}`,
-    `--duration=${process.env.DURATION ?? '5s'}`, `--addr=${first.tcp}`,
-    `--receivers-addr=${nodes.at(-1).tcp}`, `--http=${first.http}`,
-    `--manager-token-file=${join(first.dataFolder, 'manager.token')}`]);
-  for (const x of JSON.parse(stdout).figures)
-    if (/delivered|ack.p(50|99)$/.test(x.name))
-      note(`${x.name}, ${x.unit}`, nodes, x.runs[0]);
-  note(`pairs.window_${window}, us of all nodes each`, nodes,
-    (processorNs(nodes) - ns) / 1e3 / (await stored(first) - messages));
+async function bench(nodes, ...words) {
+  const { stdout } = await promisify(execFile)(join(binFolder, 'jindou-bench'),
+    [...words, '--json', `--addr=${nodes[0].tcp}`]);
+  return JSON.parse(stdout).figures;
 }
 
+const talk = (nodes, ...words) => bench(nodes, 'pairs', '--runs=1',
+  '--warmup=500ms', `--duration=${process.env.DURATION ?? '5s'}`,
+  `--receivers-addr=${nodes.at(-1).tcp}`, ...words);
+
+/** By how much `amount` grows with each message of `load`. */
+async function perMessage(nodes, amount, load) {
+  const [before, messages] = [amount(nodes), await stored(nodes[0])];
+  await load();
+  return (amount(nodes) - before) / (await stored(nodes[0]) - messages);
+}
+
+async function rates(nodes) {
+  await idle(nodes);
+  for (const window of [1, 16])
+    note(`pairs.window_${window}, us of all nodes each`, nodes,
+      await perMessage(nodes, processorNs, async () => {
+        for (const x of await talk(nodes, `--window=${window}`))
+          if (/delivered|ack.p(50|99)$/.test(x.name))
+            note(`${x.name}, ${x.unit}`, nodes, x.runs[0]);
+      }) / 1e3);
+}
+
+const residentKb = (nodes) => sum(nodes.map(({ child }) =>
+  Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`))[1])));
+
+const storeBytes = (nodes) =>
+  sum(nodes.map((x) => statSync(join(x.dataFolder, 'store.db')).size));
+
+/** By how much memory grows at most during `load`. */
+async function peakKb(nodes, load) {
+  const seen = [residentKb(nodes)];
+  const timer = setInterval(() => seen.push(residentKb(nodes)), 20);
+  await load().finally(() => clearInterval(timer));
+  return Math.max(...seen) - seen[0];
+}
+
+async function idleUsersAndDisk(nodes) {
+  note('KB of all nodes, empty', nodes, residentKb(nodes));
+  note('KB of all nodes per idle user', nodes, await peakKb(nodes, () => bench(
+    nodes, 'idle', '--users=7500', '--before=500', `--pid=${nodes[0].child.pid}`))
+    / 8_000);
+  note('bytes of all stores per message', nodes,
+    await perMessage(nodes, storeBytes, () => talk(nodes, '--window=16')));
+}
+
+async function processorAndBusyUsers(nodes) {
+  for (const rate of [1_000, 5_000])
+    note(`% of a core per 1,000/s, at ${rate}/s`, nodes,
+      await perMessage(nodes, processorNs, () => talk(nodes, `--rate=${rate}`)) / 1e4);
+  note('KB of all nodes per busy user', nodes, await peakKb(nodes, () =>
+    talk(nodes, '--prefix=busy', '--pairs=2000', '--rate=2000')) / 4_000);
+}
+
+const parts = process.argv[2] === 'sizing'
+  ? [idleUsersAndDisk, processorAndBusyUsers] : [rates];
 for (let run = 0; run < (process.env.RUNS ?? 5); ++run)
-  for (const kind of [NodeProcess, Cluster]) {
-    const started = await kind.start(option);
-    const nodes = started.nodes ?? [started];
-    try {
-      await idle(nodes);
-      await pairs(nodes, 1);
-      await pairs(nodes, 16);
-    } finally {
-      await started.discard();
+  for (const measure of parts)
+    for (const kind of [NodeProcess, Cluster]) {
+      const started = await kind.start(...options);
+      await sleep(2_000); // leaders spread meanwhile
+      await measure(started.nodes ?? [started]).finally(() => started.discard());
     }
-  }
 
 const short = (x) => Number(x.toPrecision(3));
 const median = (all) => all.sort((a, b) => a - b)[all.length >> 1];
