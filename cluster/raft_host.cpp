@@ -125,17 +125,31 @@ void raft_host_state::on_tick() {
   self_->let_in();
   take_inputs(); // first: after a pause, peers are heard before they are missed
   host_->tick();
+  if (skipped_tick_) { // its time has passed, too: no promise ends early
+    host_->tick();
+    ++ticks_;
+  }
   if (has_peers())
     flush();
   else
     dispatch();
-  if (ticks_++ % snapshot_ticks == 0
+  if (++ticks_ % snapshot_ticks == 0 || ticks_ == 1
       || (has_peers() && !options_.port->snapshot()->not_ready.empty()))
     publish();
   if (stopping_ && options_.drain_ticks-- == 0)
     return self_->quit(*stopping_);
-  self_->delayed_send(static_cast<raft_host_actor>(self_), options_.tick,
+  skipped_tick_ = ticks_ % 2 == 0 && is_quiet_member();
+  self_->delayed_send(static_cast<raft_host_actor>(self_),
+                      options_.tick * (skipped_tick_ ? 2 : 1),
                       atom::tick::value);
+}
+
+/// Such a one wakes only for the ticks that send beats, every second one.
+bool raft_host_state::is_quiet_member() const {
+  if (!has_peers() || stopping_ || host_->unapplied_entries() != 0)
+    return false;
+  auto last = options_.port->snapshot();
+  return last->not_ready.empty() && last->missing.empty();
 }
 
 std::string raft_host_state::on_status() const {

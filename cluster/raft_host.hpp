@@ -94,6 +94,7 @@ private:
     return options_.cluster.members.size() > 1;
   }
 
+  bool is_quiet_member() const;
   void plan_flush();
   void after_input();
   void take_inputs();
@@ -113,6 +114,7 @@ private:
   std::uint64_t ticks_ = 0;
   bool flush_sent_ = false;
   bool full_ = false;
+  bool skipped_tick_ = false;
   std::optional<caf::error> stopping_;
 };
 
