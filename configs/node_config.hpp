@@ -22,7 +22,6 @@ public:
 
 private:
   void set_scheduler();
-  void set_network();
 
   options chosen_;
 };

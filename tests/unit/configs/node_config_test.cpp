@@ -7,7 +7,6 @@
 
 using namespace jindou;
 using namespace jindou::configs;
-using namespace std::chrono_literals;
 
 TEST(node_config_test, sets_what_a_server_needs) {
   node_config cfg{options{}};
@@ -15,11 +14,6 @@ TEST(node_config_test, sets_what_a_server_needs) {
   EXPECT_EQ(caf::get<caf::atom_value>(content, "scheduler.policy"),
             caf::atom("sharing"));
   EXPECT_EQ(caf::get<std::int64_t>(content, "scheduler.max-throughput"), 50);
-  EXPECT_EQ(caf::get<std::int64_t>(content, "middleman.workers"), 0);
-  EXPECT_EQ(caf::get<caf::timespan>(content, "middleman.heartbeat-interval"),
-            500ms);
-  EXPECT_EQ(caf::get<caf::timespan>(content, "middleman.connection-timeout"),
-            3s);
 }
 
 TEST(node_config_test, takes_as_many_threads_as_asked_for) {
@@ -28,15 +22,6 @@ TEST(node_config_test, takes_as_many_threads_as_asked_for) {
   node_config cfg{x};
   EXPECT_EQ(caf::get<std::int64_t>(cfg.content, "scheduler.max-threads"), 3);
   EXPECT_GE(scheduler_threads({}), 1u);
-}
-
-TEST(node_config_test, names_the_cluster_in_the_handshake) {
-  options x;
-  x.cluster.id = "east";
-  node_config cfg{x};
-  using texts = std::vector<std::string>;
-  EXPECT_EQ(caf::get<texts>(cfg.content, "middleman.app-identifiers"),
-            texts{"jindou/east"});
 }
 
 TEST(node_config_test, keeps_the_options) {
