@@ -258,13 +258,16 @@ void member::judge() {
     auto follows = [g](const peer_node& p) {
       return p.beats.alive() && p.last.rows[g].raft.leader != 0;
     };
+    // It gets no entries and takes no SENDs, while the others do.
+    auto spared = roster_.replicas.store_full() && !roster_.out_of_space(*x)
+                  && !x->core.shared().sole_voter();
     readiness_.note(
       g,
       {.guest = is_guest(*x),
        .sole_voter = x->core.shared().sole_voter(),
        .has_leader = x->core.leader_id() != 0
                      || std::ranges::any_of(roster_.peers, follows),
-       .trusted = views_.trusted(g),
+       .trusted = views_.trusted(g) && !spared,
        .commit = leader != nullptr ? leader->last.rows[g].raft.commit
                                    : x->core.shared().commit(),
        .applied = x->core.applied_index()},

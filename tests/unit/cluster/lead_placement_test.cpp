@@ -115,6 +115,17 @@ TEST_F(lead_placement_test, moves_leads_off_a_full_disk_and_spares_it) {
   EXPECT_EQ(world.history(1, 0), "a");
 }
 
+TEST_F(lead_placement_test, kept_clients_on_the_only_full_disk_while_idle) {
+  world.transfer(1, 0, 2); // a new term would leave it behind
+  world.run(500);
+  world[1].host->disk_space(false);
+  world.run(5'500);
+  EXPECT_FALSE(world[1].standing->serves());
+  world[2].host->disk_space(false); // now no node is better
+  world.run(3'000);
+  EXPECT_TRUE(world[1].standing->serves());
+}
+
 TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {
   world[1].disk_hangs = true;
   world.propose(3, 0, {"a"});
