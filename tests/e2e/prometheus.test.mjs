@@ -7,6 +7,7 @@ import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 
 import { Client } from './support/client5.mjs';
+import { Cluster } from './support/cluster.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 const run = promisify(execFile);
@@ -16,8 +17,8 @@ const file = (path) => new URL(path, import.meta.url).pathname;
 let node;
 const clients = [];
 
-const page = async () =>
-  (await fetch(`http://${node.monitor}/metrics`)).text();
+const page = async (of = node) =>
+  (await fetch(`http://${of.monitor}/metrics`)).text();
 
 /// Value of a sample; its labels must hold `labels`.
 function value(text, name, labels = []) {
@@ -60,9 +61,13 @@ test('each rule is broken by what it is for', async () => {
   await run(promtool, ['test', 'rules', file('prometheus/alerts.test.yml')]);
 });
 
-test('rules and dashboard ask for metrics that exist', async () => {
-  const known = new Set((await page()).match(/^[a-z]\w*/gm));
-  for (const path of ['alerts.rules.yml', 'grafana.json']) {
+test('rules and dashboard ask for metrics that exist', async (t) => {
+  // Only a member has the links that the dashboard shows.
+  const cluster = await Cluster.start();
+  t.after(() => cluster.discard());
+  for (const [path, of] of [['alerts.rules.yml', node],
+    ['grafana.json', cluster.node(1)]]) {
+    const known = new Set((await page(of)).match(/^[a-z]\w*/gm));
     const asked = (await readFile(file(`../../configs/${path}`), 'utf8'))
       .match(/\bjindou_\w+/g);
     assert.ok(asked.length > 5);
