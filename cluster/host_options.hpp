@@ -68,6 +68,10 @@ struct member_options {
   std::uint64_t seed = 0;
   /// Written by the host, from its construction on.
   std::shared_ptr<jindou::standing> standing = {};
+  /// A founder on a new directory cannot tell its first start from one after
+  /// the loss of its disk. It takes nothing until a majority is linked with it:
+  /// those of a cluster that is founded already would refuse.
+  bool needs_witnesses = false;
 };
 
 /// The two clocks of a node, read together.

@@ -74,7 +74,7 @@ result<void, start_error> cluster_member::open() {
   return {};
 }
 
-/// A founder cannot tell a first start from one after the loss of its disk, and
+/// A founder cannot tell its directory from a copy of before the founding, and
 /// would acknowledge messages alone. Members that live dial once a second.
 void cluster_member::wait_for_witness() const {
   if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
@@ -103,12 +103,21 @@ cluster::link::hello cluster_member::greeting(node_id to) const {
   return x;
 }
 
-/// The note reaches the writer in front of the first entry of that founder.
+/// A guest notes its founder, in front of the first entry from there. The
+/// founder notes itself when a majority has accepted it.
 void cluster_member::met(const cluster::link::hello& other) {
-  if (other.node != other.members.front() || !self_.founder_uuid.empty())
+  if (!self_.founder_uuid.empty())
     return;
-  self_.founder_uuid = other.data_uuid;
-  keep_note(writer_, storage::founder_row(other.data_uuid));
+  greeted_by_.insert(other.node);
+  auto founder = other.members.front();
+  if (founder == other.node)
+    self_.founder_uuid = other.data_uuid;
+  else if (founder == other.to
+           && greeted_by_.size() >= other.members.size() / 2)
+    self_.founder_uuid = self_.data_uuid;
+  else
+    return;
+  keep_note(writer_, storage::founder_row(self_.founder_uuid));
 }
 
 std::string cluster_member::with_reasons(std::string text) const {

@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <memory>
+#include <set>
 #include <string>
 
 namespace jindou::app {
@@ -41,8 +42,9 @@ private:
   const local_replicas& replicas_;
   caf::actor_addr writer_ = replicas_.writer();
   std::shared_ptr<cluster::link::hub_port> peers_;
-  /// Belongs to the thread of the network.
+  /// These two belong to the thread of the network.
   cluster::link::hello self_;
+  std::set<node_id> greeted_by_;
   std::atomic<actors::tls_context_ptr> tls_;
   std::unique_ptr<cluster::link::network> network_;
 };

@@ -1,14 +1,32 @@
 #include "apps/node/member_wiring.hpp"
 
 #include "storage/cut_work.hpp"
+#include "storage/start/first_rows.hpp"
 
 #include <caf/send.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::app {
 
 using cluster::link::hello;
+
+namespace {
+
+/// Says whether a store was made to found a cluster, and has met no majority
+/// yet. One that was made for a node alone has no offset in its replica ids.
+bool is_unwitnessed(const storage::start_report& found) {
+  auto offset = storage::replica_offset_of(found.data_uuid);
+  return found.founder_uuid.empty() && found.restored_at == 0
+         && std::ranges::all_of(found.replicas, [offset](const auto& x) {
+              return x.healthy() && x.members().all.size() == 1
+                     && x.row.replica_id > offset
+                     && x.cut.apply_schema == storage::state_by_log;
+            });
+}
+
+} // namespace
 
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
                   cluster::link::hub_port& peers,
@@ -19,6 +37,7 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
   host.cluster.members = std::move(members);
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
   host.cluster.standing = slots.standing;
+  host.cluster.needs_witnesses = is_unwitnessed(found);
   host.send = peers.sender();
   host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {
     auto work = std::make_shared<storage::cut_work>();

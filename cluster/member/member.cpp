@@ -274,7 +274,9 @@ void member::judge() {
       now);
   }
   readiness_.judge(now);
-  roster_.options.standing->serve(readiness_.serves());
+  auto& waits = roster_.options.needs_witnesses;
+  waits = waits && roster_.hears() < roster_.size() / 2;
+  roster_.options.standing->serve(readiness_.serves() && !waits);
 }
 
 // -- what leaves --------------------------------------------------------------
@@ -348,7 +350,9 @@ raft_snapshot member::snapshot() const {
     x.trusted = views_.trusted(x.id);
     x.waiting = proposals_.waiting(x.id);
   }
-  res.not_ready = readiness_.not_ready();
+  res.not_ready = roster_.options.needs_witnesses
+                    ? "a new cluster waits for a majority of its members"
+                    : readiness_.not_ready();
   return res;
 }
 

@@ -58,6 +58,9 @@ void proposal_router::restore(const restored_group& from) {
 errc proposal_router::add(const propose_ptr& what) {
   if (what->group >= groups_.size())
     return errc::not_leader;
+  // The start itself puts the slots into group 0.
+  if (roster_.options.needs_witnesses && what->group != 0)
+    return errc::unavailable;
   auto& x = groups_[what->group];
   auto to = roster_.replicas.find(what->group);
   if (to == nullptr || to->aside || x.line.overdue()

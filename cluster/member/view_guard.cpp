@@ -139,7 +139,8 @@ void view_guard::admit(barrier& what) {
   auto usable = [&](group_id g) {
     return replicas.find(g) != nullptr && !replicas.find(g)->aside;
   };
-  if (what.groups.empty() || !std::ranges::all_of(what.groups, usable)) {
+  if (roster_.options.needs_witnesses || what.groups.empty()
+      || !std::ranges::all_of(what.groups, usable)) {
     replicas.out().outcomes.push_back({what.answer, errc::unavailable});
     return;
   }

@@ -74,6 +74,28 @@ describe('the disk of a member', { concurrency: true }, () => {
     assert.deepEqual(await said(three), ['meanwhile']);
   });
 
+  test('is lost at the founder: it takes nothing by itself', async (t) => {
+    const cluster = await (await plan(t, 2)).run();
+    const [one, two, three] = cluster.nodes;
+    await say(one, 'kept');
+    await Promise.all(cluster.nodes.map((x) => x.kill()));
+    for (const name of ['db', 'db-wal', 'db-shm', 'made'])
+      rmSync(join(one.dataFolder, `store.${name}`), { force: true });
+    for (const start of ['first', 'second']) {
+      if (one.running)
+        await one.stop();
+      await one.run();
+      assert.equal(await takes(one, start), false);
+      assert.match((await one.readiness()).text, /waits for a majority/);
+      await logIn(t, one, 15);
+    }
+    await Promise.all([two.run(), three.run()]);
+    await one.says(/node 1 has lost its data/);
+    assert.equal((await one.ended).code, 78);
+    await cluster.ready();
+    assert.deepEqual(await said(two), ['kept']);
+  });
+
   test('is gone at two of five: three go on', async (t) => {
     const cluster = await (await plan(t, 2, 5)).run();
     await say(cluster.node(1), 'five');

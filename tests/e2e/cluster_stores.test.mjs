@@ -139,8 +139,9 @@ describe('stores of a cluster', { concurrency: true }, () => {
 
   test('a founder that misses a message hands out copies, not its log',
     withCluster(small, async (cluster, one, two, three) => {
-      await one.run();
+      await Promise.all([one.run(), three.run()]);
       await one.ready();
+      await three.kill(); // from now on the founder serves alone
       await say(one, 'first', 'needle', 'third');
       await damage(one, 'needle');
       assert.deepEqual(await said(one), ['first', 'third']);

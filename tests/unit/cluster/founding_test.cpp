@@ -43,6 +43,32 @@ TEST_F(founding_test, serves_alone_while_nobody_comes) {
   EXPECT_EQ(x.missing, "node 2 is not linked, node 3 is not linked");
 }
 
+TEST(new_founder_test, takes_nothing_until_a_majority_has_been_linked) {
+  test::member_world world;
+  world[1].needs_witnesses = true;
+  world.start(1);
+  auto expect = [&](errc outcome) {
+    world.run(1'000);
+    auto write = world.propose(1, 1, {"a"});
+    auto read = world.await(1, {}, false);
+    world.settle();
+    EXPECT_EQ(*write, outcome);
+    EXPECT_EQ(*read, outcome);
+    EXPECT_EQ(world[1].standing->serves(), outcome == errc::none);
+    EXPECT_EQ(world[1].host->snapshot().not_ready.empty(),
+              outcome == errc::none);
+  };
+  expect(errc::unavailable);
+  auto slots = world.propose(1, 0, {"slots"});
+  world.settle();
+  EXPECT_EQ(*slots, errc::none);
+  EXPECT_EQ(world[1].host->ready_groups(), 3U) << "the start waits for that";
+  world.start(2);
+  expect(errc::none);
+  world.kill(2);
+  expect(errc::none);
+}
+
 TEST_F(founding_test, keeps_one_that_has_caught_up_as_a_guest) {
   world.start(2);
   world.run(2'000);

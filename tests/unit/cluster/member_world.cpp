@@ -53,7 +53,8 @@ void member_world::start(node_id id) {
   x.standing = std::make_shared<standing>([this] { return now_; });
   x.host.emplace(
     limits_, std::move(from), std::make_shared<id_generator>(id, 0),
-    cluster::member_options{id, ++x.boot, {1, 2, 3}, groups_, id, x.standing});
+    cluster::member_options{
+      id, ++x.boot, {1, 2, 3}, groups_, id, x.standing, x.needs_witnesses});
   for (auto& [other, y] : nodes_)
     if (other != id && y.host)
       link(id, other, true);

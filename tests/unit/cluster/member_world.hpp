@@ -33,7 +33,7 @@ struct model_member {
   std::uint64_t clock_lead = 0;
   std::uint64_t digest = 1;
   bool disk_hangs = false, disk_refuses = false, applier_hangs = false;
-  bool unreadable = false;
+  bool unreadable = false, needs_witnesses = false;
 };
 
 /// Members 1 to 3 on links without delay. Time passes only in `run`.
