@@ -29,7 +29,7 @@ std::string_view advice(fault what) {
     return "start the version that wrote it, or restore a backup made before "
            "the upgrade";
   case fault::foreign:
-    return "name another directory in node.data-dir";
+    return "mend that, or name another directory in node.data-dir";
   case fault::no_memory:
     return "give the process more memory";
   case fault::none:

@@ -67,7 +67,9 @@ result<std::string> give_identity(connection& db, const restore_target& to) {
 
 result<std::string> adopt(const std::string& path, const restore_target& to) {
   start_report report;
-  auto db = open_store(path, {}, report);
+  store_options of_any_node;
+  of_any_node.any_owner = true;
+  auto db = open_store(path, of_any_node, report);
   if (!db)
     return db.error();
   if (report.created)

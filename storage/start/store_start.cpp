@@ -73,6 +73,21 @@ result<void> make_store(connection& db, const store_options& x) {
   return {};
 }
 
+result<void> check_identity(connection& db, const store_options& x,
+                            start_report& found) {
+  if (auto done = read_identity(db, found); !done || x.any_owner)
+    return done;
+  if (x.config->node.id != found.node_id)
+    return error{fault::foreign, 0, 0,
+                 "the store belongs to node " + std::to_string(found.node_id)
+                   + ", but node.id is " + std::to_string(x.config->node.id)};
+  if (!x.config->cluster.id.empty() && x.config->cluster.id != found.cluster_id)
+    return error{fault::foreign, 0, 0,
+                 "the store belongs to cluster " + found.cluster_id
+                   + ", but cluster.id is " + x.config->cluster.id};
+  return {};
+}
+
 result<void> bring_up_to_date(connection& db, std::int64_t found,
                               const store_options& x) {
   auto tx = transaction::begin(db);
@@ -80,9 +95,10 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
     return tx.error();
   if (auto done = schema::migrate(db, found); !done)
     return done;
-  if (found == 0)
-    if (auto done = make_store(db, x); !done)
-      return done;
+  start_report owner; // the store of another node keeps its format
+  if (auto done = found == 0 ? make_store(db, x) : check_identity(db, x, owner);
+      !done)
+    return done;
   auto done = tx->commit();
   if (done && found != 0 && !x.dir.empty()) // a restore has its backup
     log().warn("[store-upgraded] store has format {} in place of {}, which "
@@ -199,20 +215,6 @@ result<void> count_boot(connection& db, start_report& report) {
   return {};
 }
 
-result<void> check_identity(const store_options& x, const start_report& found) {
-  if (x.any_owner)
-    return {};
-  if (x.config->node.id != found.node_id)
-    return error{fault::foreign, 0, 0,
-                 "the store belongs to node " + std::to_string(found.node_id)
-                   + ", but node.id is " + std::to_string(x.config->node.id)};
-  if (!x.config->cluster.id.empty() && x.config->cluster.id != found.cluster_id)
-    return error{fault::foreign, 0, 0,
-                 "the store belongs to cluster " + found.cluster_id
-                   + ", but cluster.id is " + x.config->cluster.id};
-  return {};
-}
-
 result<void> check_members(const store_options& x, const start_report& found) {
   auto why = misfit_of(found, peer::member_ids(x.config->cluster.members));
   if (x.any_owner || why.empty())
@@ -298,9 +300,7 @@ result<void> read_store(connection& db, const store_options& x,
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
-  if (auto done = read_identity(db, report); !done)
-    return done;
-  if (auto done = check_identity(x, report); !done)
+  if (auto done = check_identity(db, x, report); !done)
     return done;
   if (auto done = read_replicas(db, report); !done)
     return done;

@@ -190,6 +190,7 @@ async function releasedDirectory(t) {
   cpSync(join(golden, 'killed'), first.dataFolder, { recursive: true });
   await assert.rejects(first.run());
   await first.says(/belongs to cluster/);
+  assert.doesNotMatch(first.output, /store-upgraded/);
   for (const x of c.nodes)
     x.clusterId = first.address(/belongs to cluster (\S+),/);
   await first.run();
