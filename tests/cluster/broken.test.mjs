@@ -15,9 +15,9 @@ async function lyingDisks(rig) {
   rig.nodes.forEach((x) => x.machine.losePower(0));
 }
 
-async function killAll(rig) {
+async function killOne(rig) {
   await calm();
-  await Promise.all(rig.nodes.map((x) => x.kill()));
+  await rig.nodes[0].kill();
 }
 
 /** Proposals meet their deadline, and are committed later. */
@@ -26,20 +26,19 @@ async function hangingDisks(rig) {
   await calm();
 }
 
-async function farNode(rig) {
-  rig.linksOf(rig.nodes[2]).forEach((x) => x.set({ delayMs: 100 }));
+async function slowNode(rig) {
+  rig.nodes[2].machine.set({ syncMs: 150 });
   await sleep(4_000);
 }
 
 const cases = [
   [['V1', 'V5', 'V7'], undefined, lyingDisks],
-  [['V2', 'V8'], 'apply-twice', calm],
   [['V3'], 'proposals-reversed', calm],
-  [['V4'], 'duplicates-in-memory', killAll],
+  [['V2', 'V4', 'V8'], 'duplicates-in-memory', killOne],
   [['V6'], 'expired-is-busy', hangingDisks],
   [['V9'], 'presence-dropped', calm],
   [['V10'], 'never-founds', calm],
-  [['V11'], 'in-force-when-committed', farNode],
+  [['V11'], 'in-force-when-committed', slowNode],
 ];
 
 describe('broken nodes', { concurrency: 3 }, () => {
