@@ -76,7 +76,7 @@ test('the shell finds the secret of a node in the folder where it is called',
 
 test('config shows what is in force and what differs from the default',
   async () => {
-    const { rows, total, notes } = await ask(node, 'config --limit 100');
+    const { rows, total, notes } = await ask(node, 'config --limit 1000');
     assert.equal(rows.length, total);
     const dir = rows.find((x) => x.option === 'node.data-dir');
     assert.deepEqual([dir.value, dir.default],
