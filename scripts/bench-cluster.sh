@@ -6,7 +6,6 @@ cd "$(dirname "$0")/.."
 
 scripts/install.sh test >&2
 scripts/build.sh release jindou-node jindou-bench >&2
-# shellcheck source=/dev/null # keeps the processors awake
-. scripts/bench-node.sh
+. scripts/bench-node.sh # keeps the processors awake
 node tests/cluster/bench.mjs "$@"
 echo "taken by the hypervisor: $(stolen_percent) %"

@@ -97,7 +97,7 @@ lint_scripts() {
     if [ -f "$file" ] && head -n 1 "$file" | grep -qaE '^#!.*[/ ](ba|da)?sh\b'; then
       echo "$file"
     fi
-  done <"$1" | xargs -r -d '\n' shellcheck
+  done <"$1" | xargs -r -d '\n' shellcheck -x
 }
 
 main() {

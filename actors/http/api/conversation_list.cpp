@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <ranges>
 
 namespace jindou::actors::http {
 
@@ -220,9 +221,9 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
   auto read = reading_of(of, found);
   auto seconds = none ? 0 : found.messages.back().time / 1'000;
   std::vector<const stored_message*> recents;
-  for (auto i = found.messages.rbegin(); i != found.messages.rend(); ++i)
-    if (i->seq > show.after && recents.size() < show.count)
-      recents.push_back(&*i);
+  for (const auto& message : std::views::reverse(found.messages))
+    if (message.seq > show.after && recents.size() < show.count)
+      recents.push_back(&message);
   return json_object{}
     .text("channel_id", shown_to(uid, of.channel))
     .number("channel_type", of.channel.type)
