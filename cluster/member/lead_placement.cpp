@@ -13,8 +13,10 @@ constexpr std::uint64_t steady_ticks = 20;
 /// A disk hangs. A little later the cores would step down without a successor.
 constexpr unsigned hanging_ticks = 15;
 
-/// The applier hangs: it has applied nothing of any group for 3 s.
-constexpr unsigned stuck_ticks = 60;
+/// The applier hangs: it has applied nothing of any group for 2 s. The next
+/// leader takes 2 s more to end this node's trust, and a change that waits for
+/// both must still meet its deadline.
+constexpr unsigned stuck_ticks = 40;
 
 constexpr std::uint64_t transfer_retry_ticks = 80;
 constexpr std::int64_t hand_over_ms = 2'000;
