@@ -29,10 +29,14 @@ const say = (node, text) => eventually(() => takes(node, text), text, patience);
 const said = async (node) =>
   (await node.history('a', 'b', 1)).map((x) => atob(x.payload));
 
+/** `reason` undefined: closed without a CONNACK, on which SDKs try again. */
 async function logIn(t, node, reason) {
   const res = new Client('a', '');
   t.after(() => res.close());
-  assert.equal((await res.login(node.tcp)).reason, reason);
+  await res.open(node.tcp);
+  res.socket.write(res.connectFrame());
+  await eventually(() => res.connack ?? res.closed, 'an answer');
+  assert.equal(res.connack?.reason, reason);
   return res;
 }
 
@@ -67,7 +71,7 @@ describe('the disk of a member', { concurrency: true }, () => {
     machine.set({ full: 1 });
     await eventually(() => client.closed, 'the end of the session', patience);
     assert.match((await three.readiness()).text, /not ready.*disk-full/);
-    await logIn(t, three, 15);
+    await logIn(t, three, undefined);
     await say(one, 'meanwhile');
     machine.set({});
     await cluster.ready();
@@ -87,7 +91,7 @@ describe('the disk of a member', { concurrency: true }, () => {
       await one.run();
       assert.equal(await takes(one, start), false);
       assert.match((await one.readiness()).text, /waits for a majority/);
-      await logIn(t, one, 15);
+      await logIn(t, one, undefined);
     }
     await Promise.all([two.run(), three.run()]);
     await one.says(/node 1 has lost its data/);
