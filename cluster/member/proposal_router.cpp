@@ -58,8 +58,11 @@ void proposal_router::restore(const restored_group& from) {
 errc proposal_router::add(const propose_ptr& what) {
   if (what->group >= groups_.size())
     return errc::not_leader;
-  // The start itself puts the slots into group 0.
-  if (roster_.options.needs_witnesses && what->group != 0)
+  // The start itself writes: the slots into group 0, and into the others where
+  // webhooks begin, which the next leader must find in front of any message.
+  if (roster_.options.needs_witnesses && what->group != 0
+      && record::peek(*what->block).op
+           != static_cast<std::uint8_t>(command::op::control_put))
     return errc::unavailable;
   auto& x = groups_[what->group];
   auto to = roster_.replicas.find(what->group);
