@@ -11,4 +11,9 @@ scripts/install.sh python
 scripts/build.sh release jindou-node
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/pip" install --quiet -r tests/e2e/api_fuzz/requirements.txt
-node tests/e2e/api_fuzz/run.mjs "$venv" "${1:-100}" "${@:2}"
+# Retention gets a node without messages: what it writes by itself would be
+# counted against some refused request.
+for which in exclude include; do
+  node tests/e2e/api_fuzz/run.mjs "$venv" "${1:-100}" \
+    "--$which-path-regex=^/(retention/|channel/purge)" "${@:2}"
+done
