@@ -1,5 +1,6 @@
 #include "cluster/host.hpp"
 
+#include "cluster/given_ids.hpp"
 #include "cluster/member/member.hpp"
 #include "cluster/replica_set.hpp"
 #include "cluster/snapshot.hpp"
@@ -60,8 +61,10 @@ host::host(host_limits limits, std::vector<restored_group> groups,
     member_ = std::make_unique<member>(*replicas_, cluster, std::move(groups));
     return;
   }
-  for (auto& x : groups)
+  for (auto& x : groups) {
+    pass_id(replicas_->ids(), highest_id(x), 0);
     replicas_->add(std::move(x), {}, 0);
+  }
 }
 
 host::host(host&&) noexcept = default;

@@ -1,5 +1,6 @@
 #include "cluster/member/proposal_router.hpp"
 
+#include "cluster/given_ids.hpp"
 #include "messages/command.hpp"
 #include "messages/little_endian.hpp"
 #include "messages/mutant.hpp"
@@ -7,33 +8,8 @@
 
 #include <algorithm>
 #include <memory>
-#include <variant>
 
 namespace jindou::cluster {
-
-namespace {
-
-/// Returns the id that a leader has given to this entry, or 0.
-message_id given_id(byte_span rec) {
-  auto body = record::body_of(rec);
-  if (record::peek(rec).op
-        != static_cast<std::uint8_t>(command::op::append_message)
-      || body.size() < sizeof(message_id))
-    return 0;
-  auto decoded = command::decode(rec);
-  auto x = decoded ? std::get_if<command::append_message>(&*decoded) : nullptr;
-  if (x != nullptr && (x->flags & command::append_flags::moved) != 0)
-    return 0;
-  return load_le<message_id>(body.data());
-}
-
-/// Has the ids to come lie more than `margin_ms` above `id`.
-void pass_id(id_generator& ids, message_id id, std::int64_t margin_ms) {
-  if (id != 0)
-    ids.next(id_generator::milliseconds_of(id) + margin_ms + 1);
-}
-
-} // namespace
 
 proposal_router::proposal_router(roster& all)
     : roster_(all),
@@ -47,10 +23,7 @@ void proposal_router::restore(const restored_group& from) {
   x.last_id = from.state.last_id;
   // Others may have committed ids of this node that its own disk never got.
   constexpr std::int64_t unwritten_ms = 1'000;
-  auto highest = x.last_id;
-  for (const auto& t : from.tail)
-    highest = std::max(highest, given_id(t.entry.bytes.span()));
-  pass_id(roster_.replicas.ids(), highest, unwritten_ms);
+  pass_id(roster_.replicas.ids(), highest_id(from), unwritten_ms);
 }
 
 // -- the own lines ------------------------------------------------------------

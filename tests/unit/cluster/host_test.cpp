@@ -194,6 +194,19 @@ TEST_F(host_test, gives_ids_that_rise_over_restarts_whatever_the_clock_does) {
   }
 }
 
+TEST_F(host_test, fell_below_stored_ids_that_were_ahead_of_all_log_times) {
+  now = message_id_epoch_ms + 5'000;
+  auto stored = test::first_mark(1);
+  stored.last_id = id_generator{7, 0}.next(message_id_epoch_ms + 3'600'000);
+  host again{{}, {{stored, {}}}};
+  again.tick();
+  settle(again);
+  propose(again, proposal(1, 1, {std::string(8, '\0')}));
+  auto orders = settle(again);
+  auto body = record::body_of(orders.at(0)->items.at(0).record.span());
+  EXPECT_GT(load_le<message_id>(body.data()), stored.last_id);
+}
+
 TEST_F(host_test, aged_every_group_by_the_ids_of_a_clock_that_was_ahead) {
   now = message_id_epoch_ms + 5'000;
   auto a_month_on = static_cast<std::int64_t>(now) + 2'592'000'000;
