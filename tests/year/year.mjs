@@ -71,8 +71,10 @@ async function nextDay() {
       (day) => new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10))}`);
   const last = dailies().at(-1);
   await restart();
-  await until('a daily backup', async () => dailies().at(-1) !== last
-    && dailies().length <= 7 && await metric('jindou_backup_age_seconds') < 600);
+  await until('a daily backup', async () => {
+    const age = await metric('jindou_backup_age_seconds'); // -1: none yet
+    return dailies().at(-1) !== last && dailies().length <= 7 && age >= 0 && age < 600;
+  });
 }
 
 async function backUpDaily() {
