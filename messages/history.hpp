@@ -11,7 +11,7 @@
 namespace jindou {
 
 /// Asks for messages of one channel by range of seqs.
-/// Shape: at most `limits::history_rows_max` rows.
+/// Shape: at most `limits::history_rows_max` rows; expired ones do not count.
 struct history_range {
   enum class order : std::uint8_t {
     /// The newest `limit` of first...last.
@@ -29,8 +29,8 @@ struct history_range {
   /// nobody's.
   std::string own_of = {};
   message_seq own_above = 0;
-  /// In place of damaged messages older ones down to here are found, too; 0:
-  /// none below `first`.
+  /// In place of damaged or expired messages older ones down to here are found,
+  /// too; 0: none below `first`.
   message_seq spare_from = 0;
 };
 
@@ -47,11 +47,14 @@ struct history {
   /// The last message that `own_of` sent to the channel, however long ago; 0 =
   /// none above `own_above`.
   message_seq own_seq = 0;
-  /// Seqs that were looked at and whose messages are damaged or have expired,
-  /// ascending. The page goes on behind them.
+  /// Seqs that were looked at and whose messages are damaged, ascending. The
+  /// page goes on behind them.
   std::vector<message_seq> missing = {};
   /// Retention has taken the messages up to here.
   message_seq hidden_to = 0;
+  /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
+  /// up to the newest seq of the page. Only with `own_of`.
+  message_seq expired_unread = 0;
 };
 
 } // namespace jindou

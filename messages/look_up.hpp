@@ -54,6 +54,15 @@ struct fetch_candidates {
   reply_ptr<number_candidates> answer;
 };
 
+/// Asks how far somebody has read who has `unread` messages left up to seq
+/// `last`. Expired ones do not count.
+struct fetch_read_to {
+  channel_key channel;
+  message_seq last = 0;
+  message_seq unread = 0;
+  reply_ptr<message_seq> answer;
+};
+
 /// Asks for what a `control_put` has left in the group that would keep a user
 /// of that name; empty: nothing.
 struct fetch_note {
@@ -76,8 +85,8 @@ struct fetch_control {
 
 /// One of them. A struct can be declared ahead.
 struct look_up {
-  std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_note,
-               fetch_retention, fetch_control>
+  std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_read_to,
+               fetch_note, fetch_retention, fetch_control>
     what;
 };
 

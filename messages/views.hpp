@@ -52,11 +52,18 @@ struct conversation_view {
 /// Where a channel ends. All zero: it has no message, or cannot be read.
 struct channel_end {
   message_seq last_seq = 0;
-  /// Place of that message among those of all channels of this node: the
+  /// Place of the newest message among those of all channels of this node: the
   /// greater, the newer.
   std::uint64_t last_at = 0;
   /// Says the same on every node, and of moved messages; 0: it is damaged.
   message_id last_id = 0;
+  /// So many at the end have expired.
+  message_seq expired = 0;
+
+  /// Returns the seq of the newest message that has not.
+  message_seq newest() const {
+    return last_seq - expired;
+  }
 };
 
 /// Somebody on a list of a channel.

@@ -26,6 +26,8 @@ constexpr std::array all_migrations{
   // Numbers of proposals, the duplicate window and resets of lists as state.
   // Events of messages; messages of another server; retention.
   migration{4, 19},
+  // Which messages have expired; `count_tombstones` fills that in.
+  migration{5, 19},
 };
 
 static_assert(std::ssize(all_migrations) == version);
@@ -75,6 +77,7 @@ std::array<shape, table_count> all_shapes() {
     with<event_to_keep>({"quarantine", 1, {{"no"}}}),
     with<last_sent>({"sender", 2, {{"k"}, {"uid", "TEXT"}}, "", 4}),
     with<moved_row>({"moved", 2, {{"k"}}, "", 5}),
+    {"expired", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
   }};
 }
 

@@ -14,7 +14,7 @@ namespace jindou::storage::schema {
 constexpr std::int64_t application_id = 0x6a646f75;
 
 /// What this program writes; earlier programs must not open the file.
-constexpr std::int64_t version = 5;
+constexpr std::int64_t version = 6;
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {
@@ -55,7 +55,7 @@ struct shape {
   int owner_columns = 0;
 };
 
-constexpr std::size_t table_count = 18;
+constexpr std::size_t table_count = 19;
 
 const shape& shape_of(table t);
 

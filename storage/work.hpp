@@ -83,6 +83,7 @@ enum class table : std::uint8_t {
   quarantine,
   sender,
   moved,
+  expired,
 };
 
 /// INTEGER, TEXT or BLOB.
@@ -166,7 +167,7 @@ struct event_to_keep {
 
 // -- keys ---------------------------------------------------------------------
 
-/// Key of `ix`: rep 11 bits, chan_no 26, block_no 26.
+/// Key of `ix` and `expired`: rep 11 bits, chan_no 26, block or node 26.
 constexpr std::int64_t ix_key(rep_t rep, chan_t chan, std::uint32_t block) {
   return static_cast<std::int64_t>(rep) << 52
          | static_cast<std::int64_t>(chan) << 26 | block;

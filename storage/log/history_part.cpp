@@ -14,19 +14,8 @@ using order = history_range::order;
 
 bool is_of(const jindou::result<command::append_message>& x,
            const channel_key& channel) {
-  return x && (x->flags & command::append_flags::expired) == 0
-         && x->channel_type == channel.type
+  return x && x->channel_type == channel.type
          && (x->chan_no != 0 || x->channel_id == channel.id);
-}
-
-message_seq first_of(const history& x) {
-  auto a = x.messages.empty() ? x.missing.front() : x.messages.front().seq;
-  return x.missing.empty() ? a : std::min(a, x.missing.front());
-}
-
-message_seq last_of(const history& x) {
-  auto a = x.messages.empty() ? x.missing.back() : x.messages.back().seq;
-  return x.missing.empty() ? a : std::max(a, x.missing.back());
 }
 
 template <class T>
@@ -47,6 +36,8 @@ history history_of(const channel_key& channel,
     auto body = records[i].size() == 0
                   ? jindou::result<command::append_message>{errc::corrupt}
                   : command::decode_append(records[i].span());
+    if (body && (body->flags & command::append_flags::expired) != 0)
+      continue;
     if (is_of(body, channel))
       res.messages.push_back(
         {records[i], *body, seqs[i], record::peek(records[i].span()).time});
@@ -57,20 +48,23 @@ history history_of(const channel_key& channel,
 }
 
 std::optional<history_range> rest_of(const history_range& page,
-                                     const history& part) {
+                                     std::span<const message_seq> seqs,
+                                     std::size_t found) {
+  if (found == seqs.size())
+    return std::nullopt;
   auto res = page;
-  res.limit = static_cast<std::uint32_t>(part.missing.size());
+  res.limit = static_cast<std::uint32_t>(seqs.size() - found);
   if (page.which == order::newest) {
     res.first = std::max<message_seq>(oldest_of(page), 1);
-    res.last = first_of(part) - 1;
+    res.last = seqs.front() - 1;
     if (res.last < res.first)
       return std::nullopt;
   } else {
-    res.first = last_of(part) + 1;
+    res.first = seqs.back() + 1;
     if (page.last != 0 && res.first > page.last)
       return std::nullopt;
   }
-  return res.limit == 0 ? std::nullopt : std::optional{std::move(res)};
+  return res;
 }
 
 void add_part(history& to, history&& part, order which) {

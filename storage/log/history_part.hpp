@@ -6,21 +6,22 @@
 #include <span>
 
 /// A page of history that is read in several parts, because some of its
-/// messages are damaged. Pure.
+/// messages are damaged, or expire while it is read. Pure.
 namespace jindou::storage {
 
 /// Turns records into the messages of one channel. One that is empty, or no
-/// message of this channel, is missing.
+/// message of this channel, is missing; a tombstone is neither.
 /// Shape: `records[i]` is the message `seqs[i]`.
 history history_of(const channel_key& channel,
                    std::span<const message_seq> seqs,
                    std::span<const shared_bytes> records);
 
-/// Where the page goes on for as many messages as are missing in `part`;
-/// nothing if it ends with it.
-/// Shape: `part` is not empty.
+/// Where the page goes on for as many messages as it lacks, when `seqs` have
+/// brought only `found`; nothing if it ends with them.
+/// Shape: `seqs` ascend.
 std::optional<history_range> rest_of(const history_range& page,
-                                     const history& part);
+                                     std::span<const message_seq> seqs,
+                                     std::size_t found);
 
 /// Adds a part that lies beyond all of `to`, seen from where the page begins.
 void add_part(history& to, history&& part, history_range::order which);

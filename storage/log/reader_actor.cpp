@@ -44,8 +44,7 @@ void reader_state::on_read(const read_rows& x) {
   auto part = read(x);
   if (!part)
     return request.answer->answer(part.error());
-  auto rest = part->missing.empty() ? std::optional<history_range>{}
-                                    : rest_of(request.range, *part);
+  auto rest = rest_of(request.range, x.seqs, part->messages.size());
   add_part(request.so_far, *std::move(part), request.range.which);
   if (!rest || request.so_far.missing.size() >= limits::history_rows_max)
     return request.answer->answer(std::move(request.so_far));
@@ -83,21 +82,18 @@ jindou::result<history> reader_state::read(const read_rows& x) {
   res.last_seq = x.last_seq;
   res.own_seq = x.own_seq;
   if (!res.missing.empty() && x.removals == options_.damage->removals())
-    note_missing(x, res, *records);
+    note_missing(x, res);
   return res;
 }
 
 /// Where the position itself is lost, the applier has said so.
-void reader_state::note_missing(const read_rows& x, const history& part,
-                                const std::vector<shared_bytes>& records) {
+void reader_state::note_missing(const read_rows& x, const history& part) {
   auto missing = part.missing.begin();
   for (std::size_t i = 0; i < x.seqs.size(); ++i) {
     if (missing == part.missing.end() || x.seqs[i] != *missing)
       continue;
     ++missing;
-    auto left = command::decode_append(records[i].span());
-    auto expired = left && (left->flags & command::append_flags::expired) != 0;
-    if (x.positions[i] != 0 && !expired)
+    if (x.positions[i] != 0)
       options_.damage->add({table::log,
                             static_cast<std::int64_t>(x.positions[i]),
                             words_of(x.request->range.channel, x.seqs[i])});

@@ -45,8 +45,7 @@ public:
 
 private:
   jindou::result<history> read(const read_rows& x);
-  void note_missing(const read_rows& x, const history& part,
-                    const std::vector<shared_bytes>& records);
+  void note_missing(const read_rows& x, const history& part);
   errc errc_of(const error& why) const;
 
   reader_actor::pointer self_;

@@ -30,7 +30,7 @@ public:
              retention_step& out);
 
 private:
-  void scan_block(stored_history& in, std::uint64_t now,
+  bool scan_block(stored_history& in, std::uint64_t now,
                   raft::log_index removable, retention_step& out);
 
   /// By block. Units: s since 1970.
@@ -39,6 +39,9 @@ private:
   raft::log_index end_ = 0;
   raft::log_index wanted_ = 0;
   std::size_t next_ = 0;
+  /// So many entries of that block are done, and the first of them is due then.
+  unsigned scanned_ = 0;
+  std::uint64_t earliest_ = UINT32_MAX;
   bool busy_ = false;
 };
 

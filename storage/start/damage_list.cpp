@@ -85,6 +85,16 @@ bool damage_list::removed(position pos) {
   return rows_.erase({table::log, number(pos)}) != 0;
 }
 
+std::vector<damaged_row> damage_list::removed(const row_drop_range& blocks) {
+  std::lock_guard guard{mutex_};
+  std::vector<damaged_row> res;
+  auto end = rows_.upper_bound({blocks.from, blocks.last});
+  for (auto i = rows_.lower_bound({blocks.from, blocks.first}); i != end;
+       i = rows_.erase(i))
+    res.push_back({blocks.from, i->first.second, i->second});
+  return res;
+}
+
 std::size_t damage_list::size() const {
   std::lock_guard guard{mutex_};
   return rows_.size();

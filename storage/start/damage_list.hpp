@@ -60,6 +60,9 @@ public:
     return removals_;
   }
 
+  /// Retention is about to take these blocks. Returns the damaged ones.
+  std::vector<damaged_row> removed(const row_drop_range& blocks);
+
   std::size_t size() const;
 
   /// Names one of them; empty if there is none.

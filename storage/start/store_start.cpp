@@ -15,6 +15,7 @@
 #include "storage/start/member_check.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
+#include "storage/start/tombstone_scan.hpp"
 #include "storage/state/block.hpp"
 
 #include <algorithm>
@@ -99,6 +100,9 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
   if (auto done = found == 0 ? make_store(db, x) : check_identity(db, x, owner);
       !done)
     return done;
+  if (found == 5)
+    if (auto done = count_tombstones(db); !done)
+      return done;
   auto done = tx->commit();
   if (done && found != 0 && !x.dir.empty()) // a restore has its backup
     log().warn("[store-upgraded] store has format {} in place of {}, which "

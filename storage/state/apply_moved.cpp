@@ -19,9 +19,10 @@ result<void> applying::move_in(const command::append_message& x) {
     auto seq = state_.messages().moved_seq(to.row.chan_no, x.message_id);
     if (!seq)
       return seq.error();
-    if (*seq != x.moved_seq)
+    // The id of a removed one has gone with it.
+    if (*seq != x.moved_seq && x.moved_seq > to.row.removed_to)
       return refuse(errc::not_allowed);
-    repeats(to, *seq, x.message_id);
+    repeats(to, x.moved_seq, x.message_id);
     return {};
   }
   if (to.head.last_seq != to.row.moved_to || x.moved_seq != to.row.moved_to + 1)

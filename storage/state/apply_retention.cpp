@@ -1,10 +1,47 @@
 #include "storage/state/apply_retention.hpp"
 
 #include "storage/state/applying.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 #include <algorithm>
 
 namespace jindou::storage {
+
+namespace {
+
+/// The id of one whose row is damaged stays; nobody asks for it again.
+result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
+  auto at = in.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  auto rec = in.channels().record_at(*at);
+  if (!rec)
+    return rec.error();
+  auto x = command::decode_append(*rec);
+  if (!x)
+    return {};
+  auto named = in.messages().moved_seq(of.row.chan_no, x->message_id);
+  if (!named)
+    return named.error();
+  if (*named == seq) // a later one may have the same id
+    in.messages().drop_moved(of.row.chan_no, x->message_id);
+  return {};
+}
+
+/// Drops the messages behind `removed_to` with what is noted of each.
+result<void> remove_messages(state& in, channel& of, message_seq to) {
+  expired_seqs expired{in.messages(), of.row};
+  for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
+    auto done = expired.mark(seq, false);
+    if (done && seq <= of.row.moved_to)
+      done = drop_moved_id(in, of, seq);
+    if (!done)
+      return done;
+  }
+  return in.removal().drop_messages(of, to);
+}
+
+} // namespace
 
 result<retention_view> retention_of(state& in, const channel_key& key) {
   auto own = in.control(policy_name(key));
@@ -56,7 +93,7 @@ result<void> applying::on(const command::messages_remove& x) {
   auto& row = (*found)->row;
   if (x.to > row.hidden_to || x.to - row.removed_to > removed_rows_max)
     return refuse(errc::invalid_argument);
-  if (auto gone = state_.removal().drop_messages(**found, x.to); !gone)
+  if (auto gone = remove_messages(state_, **found, x.to); !gone)
     return gone;
   for (const auto& client_msg_no : x.streamed)
     if (!client_msg_no.empty())
@@ -79,6 +116,10 @@ result<void> applying::on(const command::message_expire& x) {
   auto at = state_.channels().locate(**found, x.seq);
   if (!at)
     return at.error();
+  expired_seqs expired{state_.messages(), (*found)->row};
+  if (auto marked = expired.mark(x.seq, true); !marked)
+    return marked;
+  state_.channels().touch(**found);
   command::append_message left;
   left.message_id = x.message_id;
   left.chan_no = x.chan_no;

@@ -2,6 +2,7 @@
 
 #include "messages/hash.hpp"
 #include "storage/state/apply_retention.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 #include <algorithm>
 #include <bitset>
@@ -20,14 +21,28 @@ constexpr std::size_t candidates_max = 16;
 
 using hint_set = std::bitset<1 << 16>;
 
-/// Shape: `block` holds the seq `to.rest`.
-void add_candidates(const position_block& block, const hint_set& wanted,
-                    number_candidates& to) {
+/// Goes on in the block that holds the seq `to.rest`.
+result<void> add_candidates(const result<const position_block*>& block,
+                            const hint_set& wanted, expired_seqs& expired,
+                            number_candidates& to) {
+  if (!block && !is_damage(block.error()))
+    return block.error();
   auto left
     = static_cast<unsigned>((to.rest - 1) % position_block::capacity) + 1;
-  for (; left > 0 && to.seqs.size() < candidates_max; --left, --to.rest)
-    if (wanted[block.hint(left - 1)])
+  for (; left > 0 && to.seqs.size() < candidates_max; --left, --to.rest) {
+    if (!block || !wanted[(*block)->hint(left - 1)])
+      continue;
+    auto kept = expired.last_kept(to.rest);
+    if (!kept)
+      return kept.error();
+    if (*kept == to.rest)
       to.seqs.push_back(to.rest);
+  }
+  auto next = expired.last_kept(to.rest);
+  if (!next)
+    return next.error();
+  to.rest = *next;
+  return {};
 }
 
 } // namespace
@@ -91,20 +106,27 @@ result<number_candidates> view_of(const fetch_candidates& what,
     wanted.set(number_hint(hash_of_number(key.type, key.id, x)));
   res.rest = std::min(what.up_to, (*found)->head.last_seq);
   auto enough = std::min(what.client_msg_nos.size(), candidates_max);
+  expired_seqs expired{of.messages(), (*found)->row};
   for (std::size_t blocks = 0;
        blocks < hint_blocks_max && res.rest > 0 && res.seqs.size() < enough;
        ++blocks) {
     auto block = of.channels().block_of(**found, res.rest);
-    if (block)
-      add_candidates(**block, wanted, res);
-    else if (is_damage(block.error()))
-      res.rest -= (res.rest - 1) % position_block::capacity + 1;
-    else
-      return block.error();
+    if (auto done = add_candidates(block, wanted, expired, res); !done)
+      return done.error();
   }
   if (res.rest <= (*found)->row.hidden_to)
     res.rest = 0;
   return res;
+}
+
+result<message_seq> view_of(const fetch_read_to& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return message_seq{0};
+  return expired_seqs{of.messages(), (*found)->row}.last_kept(
+    std::min(what.last, (*found)->head.last_seq), what.unread);
 }
 
 result<std::string> view_of(const fetch_note& what, state& of) {

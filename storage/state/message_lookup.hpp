@@ -19,6 +19,7 @@ result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of);
 result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of);
 
+result<message_seq> view_of(const fetch_read_to& what, state& of);
 result<std::string> view_of(const fetch_note& what, state& of);
 result<retention_view> view_of(const fetch_retention& what, state& of);
 

@@ -46,7 +46,7 @@ void message_overlay::drop_streams(chan_t chan_no,
 
 result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
   if (auto x = moved_.find(std::pair{chan_no, id}))
-    return (*x)->seq;
+    return x->value_or(moved_row{}).seq;
   auto row = tables_.moved(chan_key(rep_, chan_no), id);
   if (!row)
     return row.error();
@@ -55,6 +55,23 @@ result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
 
 void message_overlay::put_moved(chan_t chan_no, const moved_row& x) {
   moved_.set({chan_no, x.id}, x);
+}
+
+void message_overlay::drop_moved(chan_t chan_no, message_id id) {
+  moved_.set({chan_no, id}, std::nullopt);
+}
+
+result<byte_vector> message_overlay::expired_node(chan_t chan_no,
+                                                  std::uint32_t no) {
+  auto key = ix_key(rep_, chan_no, no);
+  if (const auto* x = expired_.find(key))
+    return **x;
+  return tables_.expired_node(key);
+}
+
+void message_overlay::put_expired_node(chan_t chan_no, std::uint32_t no,
+                                       byte_vector x) {
+  expired_.set(ix_key(rep_, chan_no, no), std::move(x));
 }
 
 void message_overlay::seal(state_change& to) {
@@ -68,13 +85,26 @@ void message_overlay::seal(state_change& to) {
       to.drops.back().key.emplace_back(key.second);
   });
   streams_.seal(put);
-  moved_.seal(put);
+  moved_.seal([&](const auto& key, const auto& row) {
+    if (row)
+      put(key, row);
+    else
+      to.drops.push_back(
+        {table::moved, {chan_key(rep_, key.first), column_value(key.second)}});
+  });
+  expired_.seal([&](std::int64_t key, const auto& bytes) {
+    if (bytes->empty())
+      to.drops.push_back({table::expired, {key}});
+    else
+      to.puts.push_back({table::expired, {key, *bytes}});
+  });
 }
 
 void message_overlay::done() {
   dropped_.done();
   streams_.done();
   moved_.done();
+  expired_.done();
 }
 
 } // namespace jindou::storage

@@ -25,13 +25,17 @@ public:
   void drop_streams(chan_t chan_no, const std::string& client_msg_no) override;
   result<message_seq> moved_seq(chan_t chan_no, message_id id) override;
   void put_moved(chan_t chan_no, const moved_row& x) override;
+  void drop_moved(chan_t chan_no, message_id id) override;
+  result<byte_vector> expired_node(chan_t chan_no, std::uint32_t no) override;
+  void put_expired_node(chan_t chan_no, std::uint32_t no,
+                        byte_vector x) override;
 
   void seal(state_change& to);
   void done();
 
   /// Rows changed since the last cut.
   std::size_t open() const {
-    return streams_.open() + dropped_.open() + moved_.open();
+    return streams_.open() + dropped_.open() + moved_.open() + expired_.open();
   }
 
 private:
@@ -44,6 +48,7 @@ private:
   /// Overrules the table, but not `streams_`.
   overlay<std::pair<chan_t, std::string>, bool> dropped_;
   overlay<std::pair<chan_t, message_id>, moved_row> moved_;
+  overlay<std::int64_t, byte_vector> expired_;
 };
 
 } // namespace jindou::storage

@@ -58,6 +58,10 @@ void removal_overlay::seal(state_change& to) {
       to.drops.push_back(
         {table::store_meta, {name_of({table::log, number(pos), {}})}});
   });
+  if (damage_ != nullptr)
+    for (const auto& range : blocks_)
+      for (const auto& x : damage_->removed(range))
+        to.drops.push_back({table::store_meta, {name_of(x)}});
   to.ranges.insert(to.ranges.end(), blocks_.begin(), blocks_.end());
   blocks_.clear();
 }

@@ -25,6 +25,8 @@ struct channel_row {
   /// Messages up to here are hidden from reads, and up to there deleted.
   std::uint32_t hidden_to = 0;
   std::uint32_t removed_to = 0;
+  /// So many behind `removed_to` are tombstones; see `expired_seqs`.
+  std::uint32_t expired = 0;
   /// Sizes of the lists, by `command::list`.
   std::array<std::uint64_t, 3> counts{};
   std::uint64_t list_version = 0;
@@ -51,6 +53,7 @@ struct channel_row {
     f({.name = "moved_to", .since = 5}, x.moved_to);
     f({.name = "hidden_to", .since = 5}, x.hidden_to);
     f({.name = "removed_to", .since = 5}, x.removed_to);
+    f({.name = "expired", .since = 6}, x.expired);
   }
 
   friend bool operator==(const channel_row&, const channel_row&) = default;

@@ -147,6 +147,13 @@ public:
   /// Returns 0 if no message with that id has come from another server.
   virtual result<message_seq> moved_seq(chan_t chan_no, message_id id) = 0;
   virtual void put_moved(chan_t chan_no, const moved_row& x) = 0;
+  virtual void drop_moved(chan_t chan_no, message_id id) = 0;
+
+  /// Returns a node of `expired_seqs`. No bytes stand for no row.
+  virtual result<byte_vector> expired_node(chan_t chan_no, std::uint32_t no)
+    = 0;
+  virtual void put_expired_node(chan_t chan_no, std::uint32_t no, byte_vector x)
+    = 0;
 };
 
 /// Takes rows out of the log of a replica.

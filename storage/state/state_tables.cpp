@@ -69,6 +69,14 @@ result<std::optional<Row>> decoded(statement& from,
   return std::optional<Row>{std::move(*row)};
 }
 
+result<byte_vector> bytes_or_none(statement& from) {
+  auto row
+    = one<byte_vector>(from, [](const statement& x) { return x.bytes(0); });
+  if (!row)
+    return row.error();
+  return std::move(*row).value_or(byte_vector{});
+}
+
 } // namespace
 
 state_tables::state_tables(connection& db)
@@ -89,6 +97,7 @@ state_tables::state_tables(connection& db)
       streams_(db, rows_sql(table::msg_event, "k = ?1 AND client_msg_no = ?2 "
                                               "ORDER BY event_key")),
       moved_(db, rows_sql(table::moved, "k = ?1 AND id = ?2")),
+      expired_(db, "SELECT b FROM expired WHERE k = ?1"),
       user_(db, rows_sql(table::user, "rep = ?1 AND uid = ?2")),
       device_(db,
               rows_sql(table::device, "rep = ?1 AND uid = ?2 AND flag = ?3")),
@@ -144,16 +153,7 @@ result<std::optional<position_block>> state_tables::block(std::int64_t key) {
 }
 
 result<byte_vector> state_tables::record_at(position pos) {
-  record_.bind(pos);
-  auto there = record_.step();
-  if (!there)
-    return there.error();
-  byte_vector res;
-  if (*there) {
-    res = record_.bytes(0);
-    record_.reset();
-  }
-  return res;
+  return bytes_or_none(record_.bind(pos));
 }
 
 // -- lists --------------------------------------------------------------------
@@ -188,6 +188,10 @@ state_tables::streams(std::int64_t chan, std::string_view client_msg_no) {
 result<std::optional<moved_row>> state_tables::moved(std::int64_t chan,
                                                      message_id id) {
   return one<moved_row>(moved_.bind(chan, id));
+}
+
+result<byte_vector> state_tables::expired_node(std::int64_t key) {
+  return bytes_or_none(expired_.bind(key));
 }
 
 // -- users and what belongs to them -------------------------------------------

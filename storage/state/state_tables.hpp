@@ -62,6 +62,9 @@ public:
                                             std::string_view client_msg_no);
   result<std::optional<moved_row>> moved(std::int64_t chan, message_id id);
 
+  /// A row of `expired`; empty = there is none.
+  result<byte_vector> expired_node(std::int64_t key);
+
   result<std::optional<user_row>> user(rep_t rep, std::string_view uid);
   result<std::optional<device_row>> device(rep_t rep, std::string_view uid,
                                            std::uint8_t flag);
@@ -109,6 +112,7 @@ private:
   statement last_of_;
   statement streams_;
   statement moved_;
+  statement expired_;
   statement user_;
   statement device_;
   statement devices_;

@@ -1,5 +1,7 @@
 #include "storage/state/state_views.hpp"
 
+#include "storage/state/expired_seqs.hpp"
+
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -12,26 +14,52 @@ namespace {
 /// nobody waits for a long channel.
 constexpr message_seq search_max = 2'048;
 
-/// The seqs of a range, within what there is.
-struct seq_range {
-  message_seq first = 1;
-  message_seq last = 0;
-};
-
-seq_range clamp(const history_range& x, const channel& in) {
-  const auto& head = in.head;
-  seq_range res;
-  res.first
-    = std::max({x.first, head.first_seq, message_seq{in.row.hidden_to} + 1});
-  res.last = x.last == 0 ? head.last_seq : std::min(x.last, head.last_seq);
-  message_seq limit = std::min(x.limit, limits::history_rows_max);
-  if (res.last < res.first || limit == 0)
-    return {};
-  if (x.which == history_range::order::newest)
-    res.first = std::max(res.first, res.last - std::min(res.last, limit) + 1);
-  else
-    res.last = std::min(res.last, res.first + limit - 1);
+/// Returns the seqs of a page: of what is there, and has not expired.
+result<std::vector<message_seq>>
+seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
+  std::vector<message_seq> res;
+  auto begin = std::max(in.head.first_seq, message_seq{in.row.hidden_to} + 1);
+  auto first = std::max(x.first, begin);
+  auto last
+    = x.last == 0 ? in.head.last_seq : std::min(x.last, in.head.last_seq);
+  if (last < first)
+    return res;
+  auto below = expired.kept_to(std::clamp(oldest_of(x), begin, first) - 1);
+  auto end = below ? expired.kept_to(last) : below;
+  if (!end)
+    return end.error();
+  auto size = std::min<message_seq>(
+    {x.limit, limits::history_rows_max, last - first + 1, *end - *below});
+  auto passed = x.which == history_range::order::newest ? *end - size : *below;
+  res.reserve(size);
+  while (res.size() < size) {
+    auto seq = expired.nth_kept(++passed);
+    if (!seq)
+      return seq.error();
+    res.push_back(*seq);
+  }
   return res;
+}
+
+/// Adds what the unread messages of `own_of` are counted from.
+result<void> add_reading(state& of, channel& in, expired_seqs& expired,
+                         read_rows& to) {
+  const auto& range = to.request->range;
+  auto own = of.channels().last_of(in, range.own_of);
+  if (!own)
+    return own.error();
+  to.own_seq = own->seq > range.own_above ? own->seq : 0;
+  auto& page = to.request->so_far;
+  auto read_to = std::max({range.own_above, to.own_seq, page.hidden_to});
+  auto begun = !page.messages.empty() || !page.missing.empty();
+  if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
+    return {};
+  auto all = expired.kept_to(to.seqs.back());
+  auto read = all ? expired.kept_to(read_to) : all;
+  if (!read)
+    return read.error();
+  page.expired_unread = (to.seqs.back() - *all) - (read_to - *read);
+  return {};
 }
 
 } // namespace
@@ -146,22 +174,30 @@ result<channel_end> end_of(const channel_key& key, state& of) {
     return found.error();
   if (*found == nullptr || (*found)->head.last_seq == 0)
     return channel_end{};
-  auto last_seq = (*found)->head.last_seq;
-  if (last_seq <= (*found)->row.hidden_to)
-    return channel_end{last_seq, 0, 0};
-  auto last_at = of.channels().locate(**found, last_seq);
+  auto& in = **found;
+  channel_end res{in.head.last_seq};
+  auto seq = expired_seqs{of.messages(), in.row}.last_kept(res.last_seq);
+  if (!seq)
+    return seq.error();
+  res.expired = res.last_seq - *seq;
+  if (*seq <= in.row.hidden_to)
+    return res;
+  auto last_at = of.channels().locate(in, *seq);
   if (!last_at)
     return last_at.error();
-  auto& last_id = (*found)->last_id;
-  if (last_id == 0) {
+  res.last_at = *last_at;
+  res.last_id = res.expired == 0 ? in.last_id : 0;
+  if (res.last_id == 0) {
     auto rec = of.channels().record_at(*last_at);
     if (!rec)
       return rec.error();
     // Without its crc: a damaged payload does not move a chat.
     if (auto last = command::decode_append(*rec))
-      last_id = last->message_id;
+      res.last_id = last->message_id;
   }
-  return channel_end{last_seq, *last_at, last_id};
+  if (res.expired == 0)
+    in.last_id = res.last_id;
+  return res;
 }
 
 result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
@@ -176,18 +212,18 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
   auto& from = **found;
   res->last_seq = from.head.last_seq;
   what->so_far.hidden_to = from.row.hidden_to;
-  if (auto& uid = what->range.own_of; !uid.empty()) {
-    auto own = of.channels().last_of(from, uid);
-    if (!own)
-      return own.error();
-    res->own_seq = own->seq > what->range.own_above ? own->seq : 0;
-  }
-  auto range = clamp(what->range, from);
-  for (auto seq = range.first; seq <= range.last; ++seq) {
+  expired_seqs expired{of.messages(), from.row};
+  auto seqs = seqs_in(what->range, from, expired);
+  if (!seqs)
+    return seqs.error();
+  res->seqs = *std::move(seqs);
+  if (!what->range.own_of.empty())
+    if (auto done = add_reading(of, from, expired, *res); !done)
+      return done.error();
+  for (auto seq : res->seqs) {
     auto pos = of.channels().locate(from, seq);
     if (!pos)
       return pos.error();
-    res->seqs.push_back(seq);
     res->positions.push_back(*pos);
   }
   return res;
@@ -209,10 +245,13 @@ result<search_own_ptr> search_for(const history_request_ptr& what, state& of) {
     return own.error();
   if (own->exact || own->seq <= above)
     return search_own_ptr{};
+  auto last = expired_seqs{of.messages(), (*found)->row}.last_kept(own->seq);
+  if (!last)
+    return last.error();
   auto res = std::make_shared<search_own>();
   res->request = what;
-  res->first = std::max(above, own->seq - std::min(own->seq, search_max)) + 1;
-  for (auto seq = res->first; seq <= own->seq; ++seq) {
+  res->first = std::max(above, *last - std::min(*last, search_max)) + 1;
+  for (auto seq = res->first; seq <= *last; ++seq) {
     auto pos = of.channels().locate(**found, seq);
     if (!pos)
       return pos.error();

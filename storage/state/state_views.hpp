@@ -17,10 +17,10 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
 
-/// Returns the last seq of a channel, and where that message lies.
+/// Returns the last seq of a channel, and where its newest message lies.
 result<channel_end> end_of(const channel_key& key, state& of);
 
-/// Turns seqs into positions; never beyond what was applied.
+/// Turns seqs into positions; never of what has expired or is not applied.
 result<read_rows_ptr> resolve(const history_request_ptr& what, state& of);
 
 /// Says which records must be looked at before the last message of the one who

@@ -22,9 +22,10 @@ storage::result<position_block> block_of(replica_store& x, chan_t chan_no,
   return **found;
 }
 
-void expect_same_places(const both& twin, chan_t chan_no) {
+void expect_same_places(const both& twin, chan_t chan_no,
+                        std::size_t removed = 0) {
   auto& places = twin.memory.places(chan_no);
-  for (std::size_t i = 0; i < places.size(); ++i) {
+  for (auto i = removed; i < places.size(); ++i) {
     auto block = block_of(twin.tables, chan_no, i + 1);
     ASSERT_TRUE(block) << block.error().context;
     auto at = static_cast<unsigned>(i % position_block::capacity);
@@ -66,7 +67,7 @@ void expect_same_channel(const both& twin, chan_t chan_no) {
     ASSERT_EQ(*last, *twin.memory.last_of(**here, uid))
       << uid << " in channel " << chan_no;
   }
-  expect_same_places(twin, chan_no);
+  expect_same_places(twin, chan_no, (*here)->row.removed_to);
   auto key = (*here)->row.key;
   auto by_key = twin.tables.channels().find(key.type, key.id);
   ASSERT_TRUE(by_key && *by_key != nullptr);
@@ -120,6 +121,8 @@ void expect_same_messages(const both& twin) {
               *here.streams(of.first, of.second));
   for (auto& [of, seq] : here.by_id)
     ASSERT_EQ(*there.moved_seq(of.first, of.second), seq);
+  for (auto& [of, bytes] : here.nodes)
+    ASSERT_EQ(*there.expired_node(of.first, of.second), bytes);
 }
 
 void expect_same_ring(const both& twin) {

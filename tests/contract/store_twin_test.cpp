@@ -4,6 +4,27 @@ namespace jindou::test {
 
 namespace {
 
+/// Expires, hides or removes messages that are there.
+void retain(twin_driver& twin, random_commands& next) {
+  auto chan_no = static_cast<storage::chan_t>(1 + next.below(13));
+  const auto* x = *twin.memory->find(chan_no);
+  if (x == nullptr || x->head.last_seq == 0)
+    return;
+  auto seq = 1 + next.below(x->head.last_seq);
+  auto pos = twin.memory->places(chan_no)[seq - 1].pos;
+  auto rec = *twin.memory->record_at(pos);
+  if (next.below(4) == 0) {
+    twin.run(command::messages_hide{x->row.key, x->row.hidden_to + 3, {}});
+    return twin.run(command::messages_remove{chan_no, x->row.hidden_to, {}});
+  }
+  twin.run(command::log_trim{twin.memory->mark().applied - 1});
+  twin.run(command::message_expire{chan_no,
+                                   seq,
+                                   record::peek(rec).index,
+                                   command::decode_append(rec)->message_id,
+                                   {}});
+}
+
 /// A few commands in one flush, with entries of the consensus between them.
 std::vector<byte_vector> some(twin_driver& twin, random_commands& next) {
   std::vector<byte_vector> res;
@@ -38,6 +59,7 @@ void run_random(std::uint64_t seed, duplicate_window limits,
   random_commands next{seed};
   for (int i = 0; i < 300; ++i) {
     ASSERT_NO_FATAL_FAILURE(twin.run(some(twin, next)));
+    ASSERT_NO_FATAL_FAILURE(retain(twin, next));
     ASSERT_NO_FATAL_FAILURE(upkeep(twin, next.below(20)));
     if (i % 15 == 0) {
       ASSERT_NO_FATAL_FAILURE(expect_same_state(twin));
@@ -45,6 +67,7 @@ void run_random(std::uint64_t seed, duplicate_window limits,
   }
   twin.open();
   expect_same_state(twin);
+  EXPECT_FALSE(twin.memory->messages().nodes.empty());
 }
 
 } // namespace

@@ -1,12 +1,15 @@
 #include "messages/little_endian.hpp"
 #include "messages/record.hpp"
 #include "storage/state/block.hpp"
+#include "storage/state/expired_seqs.hpp"
 #include "storage/state/head.hpp"
 #include "tests/fuzz/target.hpp"
+#include "tests/support/memory_tables.hpp"
 
 #include <algorithm>
 
-// Position blocks and heads of channels. Behind a right crc anything may stand.
+// Position blocks, heads and expired seqs of channels. Behind a right crc
+// anything may stand.
 
 namespace jindou::fuzz {
 
@@ -71,8 +74,24 @@ void head(byte_span bytes) {
   require(storage::encode_head(*x) == copy);
 }
 
+/// As the leaf and as the root of a tree that counts two.
+void expired_node(byte_span bytes) {
+  for (auto no : {0U, 3U << 24}) {
+    storage::memory_messages tables;
+    storage::channel_row row;
+    storage::expired_seqs before{tables, row};
+    require(before.mark(1, true) && before.mark(3, true));
+    tables.put_expired_node(0, no, {bytes.begin(), bytes.end()});
+    storage::expired_seqs after{tables, row};
+    auto last = after.last_kept(3);
+    require(!last || (*last >= 1 && *last <= 3 && after.mark(*last, true)));
+  }
+}
+
 void run(byte_span input) {
-  auto [which, rest] = choose(input, 2);
+  auto [which, rest] = choose(input, 3);
+  if (which == 2)
+    return expired_node(rest);
   which == 0 ? block(rest) : head(rest);
 }
 
@@ -85,6 +104,7 @@ inputs seeds() {
     res.push_back(chosen(0, some.encode()));
     res.push_back(chosen(1, storage::encode_head({128 + n, 1, some})));
   }
+  res.push_back(chosen(2, byte_vector(2, std::byte{1})));
   return res;
 }
 

@@ -69,6 +69,8 @@ result<last_sent> memory_tables::last_of(channel& x, std::string_view uid) {
 }
 
 result<position> memory_tables::locate(channel& x, message_seq seq) {
+  if (seq <= x.row.removed_to)
+    return position{0};
   return places_[x.row.chan_no].at(seq - 1).pos;
 }
 

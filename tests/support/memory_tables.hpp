@@ -38,9 +38,25 @@ struct memory_messages final : message_tables {
     by_id[{chan_no, x.id}] = x.seq;
   }
 
+  void drop_moved(chan_t chan_no, message_id id) override {
+    by_id[{chan_no, id}] = 0;
+  }
+
+  result<byte_vector> expired_node(chan_t chan_no, std::uint32_t no) override {
+    ++nodes_read;
+    return nodes[{chan_no, no}];
+  }
+
+  void put_expired_node(chan_t chan_no, std::uint32_t no,
+                        byte_vector x) override {
+    nodes[{chan_no, no}] = std::move(x);
+  }
+
   std::map<std::pair<chan_t, std::string>, std::map<std::string, stream_state>>
     by_number;
   std::map<std::pair<chan_t, message_id>, message_seq> by_id;
+  std::map<std::pair<chan_t, std::uint32_t>, byte_vector> nodes;
+  std::size_t nodes_read = 0;
 };
 
 /// Keeps all rows, as a replica that never cuts: apply must not notice.

@@ -70,7 +70,7 @@ waiting<errc> add_unread(http_call& call,
   if (!ends)
     co_return ends.error();
   for (std::size_t i = 0; i < page.size() && !to.full(limit); ++i) {
-    if ((*ends)[i].last_seq <= page[i].read_to)
+    if ((*ends)[i].newest() <= page[i].read_to)
       continue;
     history_range range;
     range.channel = page[i].channel;

@@ -2,6 +2,7 @@
 #include "actors/http/api/newest_conversations.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/stream_calls.hpp"
 
 #include <algorithm>
@@ -58,6 +59,17 @@ private:
   bool more_ = true;
 };
 
+/// Asks for the newest message, and for an answer to it that has expired.
+history_range last_word_range(const std::string& uid,
+                              const listed_conversation& x) {
+  history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
+  if (x.end.expired != 0) {
+    out.own_of = uid;
+    out.own_above = x.end.newest();
+  }
+  return out;
+}
+
 /// Drops conversations in which the user had the last word, until as many as
 /// are needed are left.
 waiting<errc> drop_answered(http_call& call, const std::string& uid,
@@ -70,13 +82,13 @@ waiting<errc> drop_answered(http_call& call, const std::string& uid,
     left = left.subspan(wave.size());
     std::vector<history_range> ranges;
     for (const auto& x : wave)
-      ranges.push_back({x.of.channel, x.end.last_seq, x.end.last_seq, 1});
+      ranges.push_back(last_word_range(uid, x));
     auto found = co_await read_applied_all(call, ranges);
     for (std::size_t i = 0; i < wave.size(); ++i) {
       if (!found[i] && !is_down(found[i].error()))
         co_return found[i].error();
       // Whose word a damaged one was, nobody knows.
-      if (found[i]
+      if (found[i] && found[i]->own_seq <= wave[i].end.newest()
           && (found[i]->messages.empty()
               || found[i]->messages.back().body.from_uid != uid))
         open.push_back(std::move(wave[i]));
@@ -218,6 +230,15 @@ change_one(http_call& call, const conversation_request& request,
   put.channel = request.channel;
   put.how = command::conversation_put::mode::raise;
   what(request, view->last_seq, put);
+  if (put.read_to != 0 && put.read_to < view->last_seq) {
+    // Some are to stay unread, which expired ones cannot.
+    fetch_read_to question{
+      request.channel, view->last_seq, view->last_seq - put.read_to, {}};
+    auto read_to = co_await ask_store(call, std::move(question));
+    if (!read_to)
+      co_return read_to.error();
+    put.read_to = *read_to;
+  }
   std::vector<command::any> commands;
   commands.emplace_back(std::move(put));
   co_return co_await propose_for(call, request.uid, std::move(commands));

@@ -128,8 +128,17 @@ reading reading_of(const conversation_view& of, const history& found) {
   auto last = newest_of(found);
   res.read_to = std::max({of.read_to, of.deleted_at, found.hidden_to,
                           std::min(found.own_seq, last)});
-  if (last > res.read_to)
-    res.unread = last - res.read_to;
+  if (last <= res.read_to)
+    return res;
+  // `expired_unread` reaches up to the damaged ones behind `last`.
+  auto end = last;
+  auto passed = res.read_to + found.expired_unread;
+  for (auto seq : found.missing)
+    if (seq > last) {
+      end = seq;
+      ++passed;
+    }
+  res.unread = end > passed ? end - passed : 1;
   return res;
 }
 

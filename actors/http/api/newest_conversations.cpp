@@ -15,8 +15,8 @@ bool is_newer(const listed_conversation& a, const listed_conversation& b) {
 } // namespace
 
 void newest_conversations::add(conversation_view of, const channel_end& end) {
-  if (end.last_seq <= shown_after(by_, of, end.last_seq) || is_left_out(of, by_)
-      || (by_.only_unread && end.last_seq <= of.read_to))
+  if (end.newest() <= shown_after(by_, of, end.last_seq) || is_left_out(of, by_)
+      || (by_.only_unread && end.newest() <= of.read_to))
     return;
   kept_.push_back({std::move(of), end});
   if (most_ != 0 && kept_.size() >= 2 * most_) // each is moved about once

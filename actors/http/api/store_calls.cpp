@@ -30,6 +30,10 @@ waiting<result<number_candidates>> ask_store(http_call& call,
   return start_look_up(call, std::move(x));
 }
 
+waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x) {
+  return start_look_up(call, std::move(x));
+}
+
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x) {
   return start_look_up(call, std::move(x));
 }

@@ -17,6 +17,7 @@ waiting<result<std::vector<seq_span>>> ask_store(http_call& call,
                                                  fetch_id_spans x);
 waiting<result<number_candidates>> ask_store(http_call& call,
                                              fetch_candidates x);
+waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
 
 /// Proposes wave by wave, each with the time of a request.

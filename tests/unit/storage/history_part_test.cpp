@@ -1,4 +1,5 @@
 #include "storage/log/history_part.hpp"
+#include "tests/support/entry_maker.hpp"
 
 #include <gtest/gtest.h>
 
@@ -35,20 +36,27 @@ message_seqs seqs_of(const history& x) {
   return res;
 }
 
+auto rest_behind(const history_range& range, const history& read) {
+  auto all = seqs_of(read);
+  all.insert(all.end(), read.missing.begin(), read.missing.end());
+  std::ranges::sort(all);
+  return rest_of(range, all, read.messages.size());
+}
+
 } // namespace
 
 TEST(history_part_test, reads_older_ones_in_place_of_damaged_ones) {
-  auto rest = rest_of(page(order::newest, 1, 0), part(91, 100, {93, 99}));
+  auto rest = rest_behind(page(order::newest, 1, 0), part(91, 100, {93, 99}));
   ASSERT_TRUE(rest);
   EXPECT_EQ(rest->first, 1U);
   EXPECT_EQ(rest->last, 90U);
   EXPECT_EQ(rest->limit, 2U);
-  rest = rest_of(page(order::newest, 1, 0), part(92, 100, {91}));
+  rest = rest_behind(page(order::newest, 1, 0), part(92, 100, {91}));
   EXPECT_EQ(rest->last, 90U) << "the edge itself is damaged";
 }
 
 TEST(history_part_test, reads_newer_ones_where_the_page_goes_up) {
-  auto rest = rest_of(page(order::oldest, 5, 0), part(5, 14, {5}));
+  auto rest = rest_behind(page(order::oldest, 5, 0), part(5, 14, {5}));
   ASSERT_TRUE(rest);
   EXPECT_EQ(rest->first, 15U);
   EXPECT_EQ(rest->last, 0U);
@@ -56,13 +64,23 @@ TEST(history_part_test, reads_newer_ones_where_the_page_goes_up) {
 }
 
 TEST(history_part_test, ends_where_nothing_more_was_asked_for) {
-  EXPECT_FALSE(rest_of(page(order::newest, 1, 0), part(91, 100, {})));
-  EXPECT_FALSE(rest_of(page(order::newest, 1, 9), part(1, 9, {1})));
-  EXPECT_FALSE(rest_of(page(order::newest, 4, 9), part(4, 9, {5})));
-  EXPECT_FALSE(rest_of(page(order::oldest, 4, 9), part(4, 9, {9})));
+  EXPECT_FALSE(rest_behind(page(order::newest, 1, 0), part(91, 100, {})));
+  EXPECT_FALSE(rest_behind(page(order::newest, 1, 9), part(1, 9, {1})));
+  EXPECT_FALSE(rest_behind(page(order::newest, 4, 9), part(4, 9, {5})));
+  EXPECT_FALSE(rest_behind(page(order::oldest, 4, 9), part(4, 9, {9})));
   auto down = page(order::newest, 4, 9);
   down.spare_from = 1; // the window of `first` is one of messages
-  EXPECT_EQ(rest_of(down, part(4, 9, {5}))->first, 1U);
+  EXPECT_EQ(rest_behind(down, part(4, 9, {5}))->first, 1U);
+}
+
+TEST(history_part_test, does_not_miss_what_expires_while_it_is_read) {
+  command::append_message left;
+  left.chan_no = 1;
+  left.flags = command::append_flags::expired;
+  const std::vector records{shared_bytes{test::entry_maker{}(left)}};
+  auto read = history_of({2, "g"}, message_seqs{7}, records);
+  EXPECT_TRUE(read.messages.empty() && read.missing.empty());
+  EXPECT_EQ(rest_of(page(order::newest, 1, 0), message_seqs{7}, 0)->last, 6U);
 }
 
 TEST(history_part_test, keeps_parts_in_the_order_of_seqs) {

@@ -1,6 +1,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/retention/group_retention.hpp"
 #include "storage/state/entry_lookup.hpp"
+#include "storage/state/message_lookup.hpp"
 #include "storage/state/state_views.hpp"
 #include "tests/support/memory_tables.hpp"
 #include "tests/support/sim_vfs.hpp"
@@ -117,10 +118,23 @@ struct retention_world {
     return count("log WHERE instr(rec, CAST('text of " + id + "' AS BLOB))");
   }
 
-  std::size_t shown(const char* id) {
+  read_rows_ptr rows_of(history_range range) {
     auto request = std::make_shared<history_request>();
-    request->range = {{2, id}, 1, 0, 1'000};
-    return (*resolve(request, node.replica()))->seqs.size();
+    request->range = std::move(range);
+    return *resolve(request, node.replica());
+  }
+
+  std::size_t shown(const char* id) {
+    return rows_of({{2, id}, 1, 0, 1'000})->seqs.size();
+  }
+
+  /// Of 300 messages to a all expire but 1, 101 and 201.
+  void leave_three() {
+    terms.expire = true;
+    for (int i = 1; i <= 300; ++i)
+      send("a", i, i % 100 == 1 ? 0 : 1);
+    terms.now += 1'000;
+    settle();
   }
 
   test::sim_disk disk;
@@ -293,10 +307,93 @@ TEST_F(retention_test, removes_a_message_between_others_when_it_expires) {
   terms.now += 50'000;
   settle();
   EXPECT_EQ(on_disk("a"), 1);
-  EXPECT_EQ(shown("a"), 2U) << "a tombstone in front goes, too";
+  EXPECT_EQ(shown("a"), 1U);
+  EXPECT_EQ(count("channel WHERE removed_to = 1"), 1)
+    << "a tombstone in front goes, too";
   node.sql("UPDATE store_meta SET value = 0 WHERE name = 'clean_pos'");
   ASSERT_EQ(node.open(), "");
   EXPECT_TRUE(node.drv.report.damaged.empty());
+}
+
+TEST_F(retention_test, fills_pages_with_what_lies_behind_expired_messages) {
+  using page = std::vector<message_seq>;
+  leave_three();
+  history_range range{{2, "a"}, 1, 0, 2};
+  EXPECT_EQ(rows_of(range)->seqs, (page{101, 201}));
+  range.first = 149;
+  range.last = 150;
+  EXPECT_EQ(rows_of(range)->seqs, page{});
+  range.spare_from = 1;
+  EXPECT_EQ(rows_of(range)->seqs, (page{1, 101}));
+  range = {{2, "a"}, 2, 0, 2, history_range::order::oldest};
+  EXPECT_EQ(rows_of(range)->seqs, (page{101, 201}));
+  fetch_candidates wanted{{2, "a"}, {"101", "102"}, 300, {}};
+  EXPECT_EQ(view_of(wanted, node.replica())->seqs, page{101});
+}
+
+TEST_F(retention_test, takes_no_expired_message_for_the_newest_or_unread) {
+  leave_three();
+  auto end = *end_of({2, "a"}, node.replica());
+  EXPECT_EQ(end.last_seq, 300U);
+  EXPECT_EQ(end.newest(), 201U);
+  EXPECT_EQ(end.last_id, 201U);
+  auto rows = rows_of(
+    {.channel = {2, "a"}, .limit = 1, .own_of = "ben", .own_above = 50});
+  EXPECT_EQ(rows->request->so_far.expired_unread, 149U);
+  EXPECT_EQ(*view_of(fetch_read_to{{2, "a"}, 300, 1, {}}, node.replica()),
+            101U);
+  purge("a");
+  settle();
+  EXPECT_EQ(count("expired"), 0);
+}
+
+TEST_F(retention_test, counts_the_tombstones_of_format_5_folded_or_not) {
+  leave_three();
+  send("a", 301);
+  auto index = node.make.head().index;
+  send("a", 302);
+  run(command::log_trim{index});
+  run(command::message_expire{1, 301, index, 0, {}});
+  node.cut();
+  node.close();
+  node.sql("ALTER TABLE expired RENAME TO applied; ALTER TABLE channel DROP "
+           "expired; PRAGMA user_version = 5");
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(shown("a"), 4U);
+  EXPECT_EQ(count("expired NATURAL JOIN applied"), count("applied"));
+}
+
+TEST_F(retention_test, forgets_a_damaged_block_that_it_has_dropped) {
+  fill(1, 70);
+  node.fold();
+  for (chan_t chan_no : {1U, 2U}) {
+    damaged_row x{table::ix, ix_key(2, chan_no, 0), "x"};
+    node.sql("UPDATE ix SET b = x'00' WHERE k = " + std::to_string(x.key)
+             + "; INSERT INTO store_meta VALUES('" + name_of(x) + "', 'x')");
+    node.tables.damage->add(x);
+  }
+  purge("a");
+  settle();
+  EXPECT_EQ(node.tables.damage->size(), 1U);
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(node.drv.report.damaged.size(), 1U);
+}
+
+TEST_F(retention_test, drops_the_id_of_an_imported_message_with_it) {
+  command::append_message x;
+  x.flags = command::append_flags::moved;
+  x.channel_type = 2;
+  x.channel_id = "a";
+  for (message_id id : {7U, 8U, 7U}) {
+    x.message_id = id;
+    ++x.moved_seq;
+    run(x);
+  }
+  policy("a", {0, 1});
+  settle();
+  EXPECT_EQ(count("moved"), 1);
+  x.moved_seq = 1;
+  EXPECT_TRUE(run(x).duplicate);
 }
 
 TEST_F(retention_test, uses_freed_pages_again) {

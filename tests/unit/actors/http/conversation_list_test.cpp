@@ -100,6 +100,15 @@ TEST(conversation_list_test, does_not_count_what_was_deleted) {
   EXPECT_EQ(gone["unread"], 0);
 }
 
+TEST(conversation_list_test, does_not_count_what_has_expired) {
+  auto found = said_by({"a"}, 10);
+  found.expired_unread = 5;
+  EXPECT_EQ(shown(of_group("g", 0, 2), found)["unread"], 3);
+  found.missing = {14};
+  found.expired_unread += 3; // 11 to 13
+  EXPECT_EQ(shown(of_group("g", 0, 2), found)["unread"], 3);
+}
+
 TEST(conversation_list_test, leaves_types_out_unless_they_are_named) {
   conversation_sync_request by;
   by.excluded = {channel_type::group};

@@ -1,0 +1,122 @@
+#include "storage/start/tombstone_scan.hpp"
+
+#include "messages/record.hpp"
+#include "storage/columns.hpp"
+#include "storage/log/row_writer.hpp"
+#include "storage/state/expired_seqs.hpp"
+#include "storage/state/journal.hpp"
+#include "storage/state/message_overlay.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Those of one channel. A tombstone does not know its seq.
+struct tombstones {
+  /// Ascending.
+  std::vector<position> positions;
+  std::vector<message_seq> seqs;
+
+  void match(message_seq seq, position pos) {
+    if (std::ranges::binary_search(positions, pos))
+      seqs.push_back(seq);
+  }
+
+  void match(message_seq block_no, const position_block& block) {
+    for (unsigned i = 0; i < block.size(); ++i)
+      match(block_no * position_block::capacity + i + 1, block.at(i));
+  }
+};
+
+using tombstones_by_channel = std::map<chan_t, tombstones>;
+
+/// A follower may not have folded what its leader had.
+result<void> match_journal(connection& db, rep_t rep,
+                           tombstones_by_channel& all) {
+  statement rows{db, "SELECT b FROM journal WHERE k >= ? AND k < ?"};
+  rows.bind(serial_key(rep, 0), serial_key(static_cast<rep_t>(rep + 1), 0));
+  return rows.each([&] {
+    auto found = decode_journal(rows.blob(0));
+    if (!found)
+      return;
+    for (const auto& x : found->entries)
+      if (auto i = all.find(x.chan_no); i != all.end())
+        i->second.match(x.seq, x.pos);
+  });
+}
+
+result<void> match_blocks(connection& db, state_tables& tables, rep_t rep,
+                          chan_t chan_no, tombstones& to) {
+  auto head = tables.head(rep, chan_no);
+  if (!head && !is_damage(head.error()))
+    return head.error();
+  if (head && *head)
+    to.match((*head)->last_seq / position_block::capacity, (*head)->open);
+  statement rows{db, "SELECT k - ?1, b FROM ix WHERE k >= ?1 AND k < ?2"};
+  rows.bind(ix_key(rep, chan_no, 0), ix_key(rep, chan_no + 1, 0));
+  return rows.each([&] {
+    if (auto block = position_block::decode(rows.blob(1)))
+      to.match(static_cast<message_seq>(rows.integer(0)), *block);
+  });
+}
+
+result<void> count_in_channel(connection& db, state_tables& tables, rep_t rep,
+                              chan_t chan_no, tombstones found) {
+  auto row = tables.channel(rep, chan_no);
+  if (!row)
+    return row.error();
+  if (!*row)
+    return {};
+  if (auto done = match_blocks(db, tables, rep, chan_no, found); !done)
+    return done;
+  message_overlay nodes{tables, rep};
+  expired_seqs expired{nodes, **row};
+  for (auto seq : found.seqs)
+    if (auto done = expired.mark(seq, true); !done)
+      return done;
+  state_change change;
+  nodes.seal(change);
+  change.puts.push_back(put_of(**row, chan_key(rep, chan_no), rep));
+  return row_writer{db}.write(change);
+}
+
+result<void> find_tombstones(connection& db,
+                             std::map<rep_t, tombstones_by_channel>& to) {
+  statement rows{db, "SELECT pos, rec FROM log ORDER BY pos"};
+  return rows.each([&] {
+    auto x = command::decode_append(rows.blob(1));
+    if (!x || (x->flags & command::append_flags::expired) == 0)
+      return;
+    if (auto head = record::read(rows.blob(1)))
+      to[head->rep][x->chan_no].positions.push_back(
+        static_cast<position>(rows.integer(0)));
+  });
+}
+
+} // namespace
+
+result<void> count_tombstones(connection& db) {
+  auto trimmed = db.number("SELECT count(*) FROM cut WHERE keep_from > 0");
+  if (!trimmed)
+    return trimmed.error();
+  if (*trimmed == 0)
+    return {};
+  std::map<rep_t, tombstones_by_channel> all;
+  auto done = find_tombstones(db, all);
+  state_tables tables{db};
+  for (auto& [rep, channels] : all) {
+    if (done)
+      done = match_journal(db, rep, channels);
+    for (auto& [chan_no, found] : channels)
+      if (done)
+        done = count_in_channel(db, tables, rep, chan_no, std::move(found));
+  }
+  return done;
+}
+
+} // namespace jindou::storage

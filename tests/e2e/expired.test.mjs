@@ -1,0 +1,68 @@
+// Reads behind expired messages. The golden stores have what ann has sent to
+// ben's groups: to `a` 150 messages, numbered as their seqs, of which all but
+// 1, 71 and 141 expire; to `b` one, behind the 145th. In that of format 5 they
+// are tombstones already; format 4 knew no retention.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+
+import { NodeProcess, eventually } from './support/node_process.mjs';
+
+const a = { channel_id: 'a', channel_type: 2, login_uid: 'ben', uid: 'ben' };
+const seqs = (page) => page.messages.map((x) => x.message_seq);
+
+async function open(t, format, ...options) {
+  const node = new NodeProcess(options);
+  t.after(() => node.discard());
+  writeFileSync(join(node.dataFolder, 'store.db'), gunzipSync(readFileSync(
+    new URL(`../golden/expiring-v${format}.db.gz`, import.meta.url))));
+  await node.run();
+  return node;
+}
+
+async function chats(node, more = {}) {
+  const all = await node.must('/conversation/sync',
+    { uid: 'ben', msg_count: 1, ...more });
+  return all.map((x) => `${x.channel_id} ${x.last_msg_seq} ${x.unread}`);
+}
+
+async function checkReads(node) {
+  for (const [pull_mode, start_message_seq, expected, more] of [
+    [0, 0, [71, 141], 1], [0, 70, [1], 0], [1, 1, [1, 71], 1],
+    [1, 72, [141], 0]]) {
+    const page = await node.must('/channel/messagesync',
+      { ...a, pull_mode, start_message_seq, limit: 2 });
+    assert.deepEqual([seqs(page), page.more, page.missing_seqs],
+      [expected, more, undefined]);
+  }
+  assert.deepEqual(seqs(await node.must('/messages',
+    { ...a, message_seqs: [70, 71], client_msg_nos: ['1', '2'] })), [71, 1]);
+  assert.deepEqual(await chats(node), ['b 1 1', 'a 141 3']);
+  assert.deepEqual(await chats(node, { last_msg_seqs: 'a:2:150' }), ['b 1 1']);
+  await node.must('/conversations/setUnread', { ...a, unread: 2 });
+  assert.deepEqual(await chats(node, { only_unread: 1 }), ['b 1 1', 'a 141 2']);
+}
+
+test('reads pass the tombstones of a store of format 5', async (t) => {
+  const node = await open(t, 5);
+  await checkReads(node);
+  await node.must('/conversations/clearUnread', a);
+  assert.deepEqual(await chats(node), ['b 1 1', 'a 141 0']);
+});
+
+test('reads pass what expires in a store of format 4', async (t) => {
+  const node = await open(t, 4, '--retention.expire-on=true',
+    '--retention.interval=100ms', '--storage.cut-age=20ms',
+    '--storage.fold-age=100ms');
+  const expired = () => eventually(async () =>
+    (await node.history('ben', 'a', 2)).length === 3, 'expiry', 60_000);
+  await expired();
+  await checkReads(node);
+  await node.must('/message/send',
+    { ...a, from_uid: 'ben', payload: 'aGk=', expire: 1 });
+  await expired();
+  assert.deepEqual(await chats(node, { only_unread: 1 }), ['b 1 1'],
+    'who has answered has read, also when the answer has expired');
+});
