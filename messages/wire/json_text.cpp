@@ -2,7 +2,10 @@
 
 #include "messages/wire/base64.hpp"
 
+#include <algorithm>
+#include <array>
 #include <charconv>
+#include <utility>
 
 namespace jindou::wire {
 
@@ -23,7 +26,7 @@ bool continues(std::string_view text, std::size_t from, std::size_t to) {
 
 /// Escape of a single byte, "" if it stands for itself. Beyond what JSON needs
 /// also the characters that are special in HTML, as the original writes them.
-std::string_view short_escape(char c) {
+constexpr std::string_view short_escape(char c) {
   switch (c) {
   case '"':
     return "\\\"";
@@ -84,6 +87,19 @@ std::size_t broken_size(std::string_view text) {
       || !second_fits(lead, octet(text[1])))
     return 1;
   return continues(text, 2, 3) ? 3 : 2;
+}
+
+/// Whether a byte is a character that stands for itself.
+constexpr auto plain_bytes = [] {
+  std::array<bool, 256> res{};
+  for (std::size_t i = 0x20; i < 0x80; ++i)
+    res[i] = short_escape(static_cast<char>(i)).empty();
+  return res;
+}();
+
+bool needs_no_escape(std::string_view text) {
+  return std::ranges::all_of(text,
+                             [](char c) { return plain_bytes[octet(c)]; });
 }
 
 /// Gives a string of JSON to `raw`, part by part.
@@ -165,34 +181,45 @@ void json_writer::raw(std::string_view text) {
   out_.insert(out_.end(), bytes.begin(), bytes.end());
 }
 
-void json_writer::quoted(std::string_view text) {
-  append_quoted(text, [this](std::string_view part) { raw(part); });
+/// Returns where the value goes. Growing the vector is most of the work, so it
+/// is done once for a member.
+char* json_writer::member(std::string_view field, std::size_t value_bytes) {
+  std::size_t comma = std::exchange(first_, false) ? 0 : 1;
+  auto at = out_.size();
+  out_.resize(at + comma + field.size() + 3 + value_bytes);
+  auto* to = reinterpret_cast<char*>(out_.data() + at);
+  to[0] = ',';
+  to[comma] = '"';
+  to = std::ranges::copy(field, to + comma + 1).out;
+  *to++ = '"';
+  *to++ = ':';
+  return to;
 }
 
-void json_writer::name(std::string_view text) {
-  if (!first_)
-    raw(",");
-  first_ = false;
-  raw("\"");
-  raw(text);
-  raw("\":");
+/// The same between quotes.
+char* json_writer::text_member(std::string_view field, std::size_t text_bytes) {
+  auto* to = member(field, text_bytes + 2);
+  to[0] = to[text_bytes + 1] = '"';
+  return to + 1;
 }
 
 void json_writer::text(std::string_view field, std::string_view value) {
-  name(field);
-  quoted(value);
+  if (needs_no_escape(value)) {
+    std::ranges::copy(value, text_member(field, value.size()));
+    return;
+  }
+  member(field, 0);
+  append_quoted(value, [this](std::string_view part) { raw(part); });
 }
 
 void json_writer::put_signed(std::string_view field, std::int64_t value) {
   char digits[24];
-  name(field);
-  raw(decimal(value, digits));
+  json(field, decimal(value, digits));
 }
 
 void json_writer::put_unsigned(std::string_view field, std::uint64_t value) {
   char digits[24];
-  name(field);
-  raw(decimal(value, digits));
+  json(field, decimal(value, digits));
 }
 
 void json_writer::number_text(std::string_view field, std::int64_t value) {
@@ -201,27 +228,19 @@ void json_writer::number_text(std::string_view field, std::int64_t value) {
 }
 
 void json_writer::base64(std::string_view field, std::string_view bytes) {
-  name(field);
-  raw("\"");
-  auto at = out_.size();
-  out_.resize(at + base64_size(bytes.size()));
-  base64_encode(as_bytes(bytes), reinterpret_cast<char*>(out_.data() + at));
-  raw("\"");
+  base64_encode(as_bytes(bytes), text_member(field, base64_size(bytes.size())));
 }
 
 void json_writer::truth(std::string_view field) {
-  name(field);
-  raw("true");
+  json(field, "true");
 }
 
 void json_writer::json(std::string_view field, std::string_view value) {
-  name(field);
-  raw(value);
+  std::ranges::copy(value, member(field, value.size()));
 }
 
 void json_writer::open(std::string_view field) {
-  name(field);
-  raw("{");
+  json(field, "{");
   first_ = true;
 }
 

@@ -36,9 +36,9 @@ public:
 private:
   void put_signed(std::string_view name, std::int64_t value);
   void put_unsigned(std::string_view name, std::uint64_t value);
-  void name(std::string_view text);
+  char* member(std::string_view name, std::size_t value_bytes);
+  char* text_member(std::string_view name, std::size_t text_bytes);
   void raw(std::string_view text);
-  void quoted(std::string_view text);
 
   byte_vector& out_;
   bool first_ = true;
