@@ -15,7 +15,10 @@ namespace {
 
 constexpr std::size_t offline_channels_bytes = 64 << 20;
 
-result<connection> open_unchanged(const std::string& path) {
+} // namespace
+
+result<connection> open_unchanged(const std::string& dir) {
+  auto path = dir + "/store.db";
   std::error_code code;
   if (!std::filesystem::exists(path, code) && !code)
     return error{fault::not_found, 0, 0, path + " is not there"};
@@ -38,8 +41,6 @@ result<connection> open_unchanged(const std::string& path) {
   return db;
 }
 
-} // namespace
-
 offline_store::offline_store(connection db, finding_fun on_damage)
     : found(std::move(on_damage)),
       db_(std::move(db)),
@@ -51,7 +52,7 @@ offline_store::offline_store(connection db, finding_fun on_damage)
 result<std::unique_ptr<offline_store>>
 offline_store::open(const std::string& dir, duplicate_window window,
                     finding_fun found) {
-  auto db = open_unchanged(dir + "/store.db");
+  auto db = open_unchanged(dir);
   if (!db)
     return db.error();
   std::unique_ptr<offline_store> res{
@@ -66,24 +67,37 @@ result<void> offline_store::read(duplicate_window window) {
     if (auto done = step(db_, report_); !done)
       return done;
   for (auto& x : report_.replicas) {
-    auto group = "group " + std::to_string(x.row.group);
-    if (!x.healthy()) {
-      found(group + ": " + x.quarantine_reason);
-    } else if (auto done = load(x, window); !done) {
-      left_out_.insert(replicas_.extract(x.row.group));
-      if (done = bear(group, done.error()); !done)
-        return done;
-    }
+    auto done = load(x, window);
+    if (!done)
+      done = bear("group " + std::to_string(x.row.group), done.error());
+    if (!done)
+      return done;
   }
   return {};
 }
 
+/// Heads, journal and blocks have checksums of their own, so they say where
+/// messages lie whatever else of a replica is damaged.
+result<void> offline_store::salvage(replica_store& x) {
+  auto last = tables_.last_channel(x.rep());
+  x.mark().cut_no = UINT64_MAX;
+  x.mark().next_chan = last ? *last + 1 : 1;
+  return last ? x.channels().load() : last.error();
+}
+
 result<void> offline_store::load(replica_start& x, duplicate_window window) {
+  if (!x.healthy()) {
+    x.cut = {};
+    x.cut.rep = x.row.rep;
+  }
   replica_context shared{tables_, clean_, report_.unnoted_to, nullptr};
   auto& to
     = replicas_.try_emplace(x.row.group, shared, x, window, 0U).first->second;
-  if (auto done = to.load(); !done)
-    return done;
+  if (auto done = x.healthy() ? to.load() : damaged(x.quarantine_reason);
+      !done) {
+    auto saved = salvage(to);
+    return saved || saved.error().what == fault::corrupt ? done : saved;
+  }
   std::vector<slot_id> changed;
   for (const auto& t : std::exchange(x.tail, {}))
     if (auto done = apply(to, t.entry.bytes.span(), t.pos, changed); !done)

@@ -13,6 +13,12 @@ namespace jindou::storage {
 /// Hears of one piece of damage, in words.
 using finding_fun = std::function<void(const std::string&)>;
 
+/// Opens the store of a directory for one read transaction, with the tables of
+/// the present format.
+/// Errors: `fault::not_found`, `foreign`, `newer_schema`, `corrupt`, and those
+///         of the disk.
+result<connection> open_unchanged(const std::string& dir);
+
 /// The store of a data directory or backup, of any format, as a start would
 /// find it: the log behind the cuts is applied in memory. Writes nothing, and
 /// sees one moment of a store that a node is writing.
@@ -20,11 +26,9 @@ class offline_store {
 public:
   using channel_fun = std::function<result<void>(replica_store&, channel&)>;
 
-  /// Groups that cannot be read are told to `found` and left out. `window` is
-  /// for logs that do not say theirs.
-  /// Errors: `fault::not_found`, `foreign`, `newer_schema`, `corrupt`, and
-  /// those
-  ///         of the disk.
+  /// Damaged groups are told to `found`, and show what can be read of them.
+  /// `window` is for logs that do not say theirs.
+  /// Errors: those of `open_unchanged`.
   static result<std::unique_ptr<offline_store>>
   open(const std::string& dir, duplicate_window window, finding_fun found);
 
@@ -34,7 +38,10 @@ public:
   /// Calls `f` for each channel that can be read.
   result<void> each_channel(const channel_fun& f);
 
-  /// Returns the replica of a whole record; null if it is left out.
+  /// The same for one of them.
+  result<void> visit(replica_store& in, chan_t no, const channel_fun& f) const;
+
+  /// Returns the replica of a whole record; null if there is none.
   replica_store* replica_of(const record::head& x);
 
   /// Tells of damage in `what` and returns success; passes other errors on.
@@ -59,14 +66,13 @@ private:
 
   result<void> read(duplicate_window window);
   result<void> load(replica_start& x, duplicate_window window);
-  result<void> visit(replica_store& in, chan_t no, const channel_fun& f) const;
+  result<void> salvage(replica_store& x);
 
   connection db_;
   state_tables tables_;
   clean_channels clean_;
   start_report report_;
   std::map<group_id, replica_store> replicas_;
-  std::map<group_id, replica_store> left_out_; // `clean_` may name their rows
 };
 
 } // namespace jindou::storage

@@ -2,9 +2,10 @@
 
 #include "storage/start/damage_list.hpp"
 
+#include <array>
 #include <bitset>
-#include <map>
 #include <set>
+#include <unordered_map>
 
 namespace jindou::storage {
 
@@ -18,8 +19,8 @@ public:
 
   result<store_census> run() {
     using self = store_checker;
-    for (auto step : {&self::check_pages, &self::scan_log, &self::check_blocks,
-                      &self::check_channels}) {
+    for (auto step :
+         {&self::scan_log, &self::check_blocks, &self::check_channels}) {
       auto done = (this->*step)();
       if (!done)
         done = store_.bear("pages", done.error());
@@ -28,20 +29,13 @@ public:
     }
     for (auto pos : unnamed_)
       store_.found("the entry at position " + std::to_string(pos));
-    measure();
+    if (auto format = store_.db().number("PRAGMA user_version"))
+      census_.format = *format;
     return census_;
   }
 
 private:
   static constexpr position chunk = 4'096;
-
-  result<void> check_pages() {
-    statement rows{store_.db(), "PRAGMA main.quick_check(20)"};
-    return rows.each([&] {
-      if (rows.text(0) != "ok")
-        store_.found("pages: " + std::string{rows.text(0)});
-    });
-  }
 
   result<void> scan_log() {
     statement rows{store_.db(), "SELECT pos, rec FROM log"};
@@ -58,7 +52,7 @@ private:
   /// Those of the logs, which a member needs to help another one catch up.
   result<void> check_blocks() {
     for (auto& [group, x] : store_.replicas()) {
-      for (auto i = x.mark().keep_from + 1; i <= x.mark().applied;
+      for (auto i = x.mark().keep_from + 1; x.loaded() && i <= x.mark().applied;
            i += position_block::capacity) {
         auto block = x.log_block_of(i);
         if (block)
@@ -82,38 +76,33 @@ private:
   }
 
   result<void> check_channels() {
-    return store_.each_channel(
-      [this](replica_store& in, channel& x) -> result<void> {
-        ++census_.channels;
-        for (message_seq seq = x.row.hidden_to + message_seq{1};
-             seq <= x.head.last_seq; ++seq, ++census_.messages) {
-          auto pos = in.channels().locate(x, seq);
-          if (!pos)
-            return pos.error();
-          if (is_whole(in, *pos))
-            continue;
-          unnamed_.erase(*pos);
-          store_.found(words_of(x.row.key, seq));
-        }
-        return {};
-      });
+    return store_.each_channel([this](replica_store& in, channel& x) {
+      ++census_.channels;
+      return check_messages(in, x);
+    });
   }
 
-  void measure() {
-    if (auto format = store_.db().number("PRAGMA user_version"))
-      census_.format = *format;
-    statement rows{store_.db(), "SELECT name, pgsize FROM dbstat('main', 1) "
-                                "ORDER BY pgsize DESC LIMIT 6"};
-    auto done = rows.each([&] {
-      census_.tables.emplace_back(rows.text(0),
-                                  static_cast<std::uint64_t>(rows.integer(1)));
-    });
-    if (!done)
-      census_.tables.clear();
+  result<void> check_messages(replica_store& in, channel& x) {
+    std::array<position, position_block::capacity> places{};
+    auto first = x.row.hidden_to + message_seq{1};
+    for (auto seq = first; seq <= x.head.last_seq; ++seq, ++census_.messages) {
+      auto i = (seq - 1) % places.size();
+      if (i == 0 || seq == first) {
+        auto block = in.channels().block_of(x, seq);
+        if (!block && !is_damage(block.error()))
+          return block.error();
+        places = block ? (*block)->positions() : decltype(places){};
+      }
+      if (is_whole(in, places[i]))
+        continue;
+      unnamed_.erase(places[i]);
+      store_.found(words_of(x.row.key, seq));
+    }
+    return {};
   }
 
   offline_store& store_;
-  std::map<position, std::bitset<chunk>> whole_;
+  std::unordered_map<position, std::bitset<chunk>> whole_;
   std::set<position> unnamed_; // damaged, and so far no message
   store_census census_;
 };

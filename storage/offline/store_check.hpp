@@ -3,9 +3,6 @@
 #include "storage/offline/offline_store.hpp"
 
 #include <cstdint>
-#include <string>
-#include <utility>
-#include <vector>
 
 namespace jindou::storage {
 
@@ -15,12 +12,10 @@ struct store_census {
   std::uint64_t channels = 0;
   /// Damaged and expired ones included.
   std::uint64_t messages = 0;
-  /// Bytes of the largest tables; none where SQLite cannot tell.
-  std::vector<std::pair<std::string, std::uint64_t>> tables;
 };
 
-/// Looks at every page, every record and where each message lies, and tells
-/// what is damaged. Reads in the order of the file; keeps a bit for each row.
+/// Looks at every record and where each message lies, and tells what is
+/// damaged. Reads in the order of the file; keeps a bit for each row.
 /// Errors: those of the disk.
 result<store_census> check_store(offline_store& store);
 

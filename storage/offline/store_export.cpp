@@ -1,14 +1,36 @@
 #include "storage/offline/store_export.hpp"
 
+#include "messages/command_parts.hpp"
 #include "storage/start/damage_list.hpp"
 
-#include <algorithm>
-#include <map>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
 
 namespace {
+
+/// How far the export of a channel is. The log goes from channel to channel,
+/// and a million of these fit where their rows and heads would not.
+struct export_cursor {
+  export_cursor() = default;
+
+  explicit export_cursor(const channel& x)
+      : id(x.row.key.id),
+        given(x.row.hidden_to),
+        last(static_cast<std::uint32_t>(x.head.last_seq)) {
+    // nop
+  }
+
+  std::string id;
+  /// Rows in front of this one are hidden; 0 if that is not known.
+  position first_at = 1;
+  std::uint32_t given = 0;
+  std::uint32_t last = 0;
+};
 
 /// Follows the log, and reads by position whatever that has passed over: so a
 /// damaged page or block costs no message but its own.
@@ -19,6 +41,54 @@ public:
     // nop
   }
 
+  result<void> run() {
+    auto done = store_.each_channel(
+      [this](replica_store& in, channel& x) { return add_cursor(in, x); });
+    if (done)
+      done = follow_log();
+    return done ? read_rest() : done;
+  }
+
+  /// Gives the messages up to `last` that were not given yet.
+  result<void> read_up_to(replica_store& in, channel& x, export_cursor& at,
+                          message_seq last) const {
+    while (at.given < last) {
+      auto pos = in.channels().locate(x, ++at.given);
+      auto rec = pos ? in.channels().record_at(*pos) : pos.error();
+      if (!rec && rec.error().what != fault::corrupt)
+        return rec.error();
+      auto head = rec ? record::read(*rec) : errc::corrupt;
+      auto body = head ? command::decode_append(*rec) : errc::corrupt;
+      if (!body)
+        store_.found(words_of(x.row.key, at.given));
+      else if (auto done = give(at, *rec, *body); !done)
+        return done;
+    }
+    return {};
+  }
+
+private:
+  static constexpr position log_end = UINT64_MAX;
+
+  struct group {
+    /// By number of the channel.
+    std::vector<export_cursor> cursors;
+    /// The one of the log that was used last.
+    std::optional<std::uint64_t> block_no;
+    position_block block;
+  };
+
+  result<void> add_cursor(replica_store& in, channel& x) {
+    auto& all = groups_[in.group()].cursors;
+    all.resize(in.mark().next_chan);
+    auto& at = all[x.row.chan_no] = export_cursor{x};
+    if (at.given == 0 || at.given >= at.last)
+      return {};
+    auto first = in.channels().locate(x, at.given + message_seq{1});
+    at.first_at = first ? *first : 0;
+    return {};
+  }
+
   result<void> follow_log() {
     statement rows{store_.db(), "SELECT pos, rec FROM log"};
     auto done = rows.each([&] {
@@ -27,55 +97,66 @@ public:
     return done ? done : store_.bear("pages", done.error());
   }
 
-  /// Gives the messages up to `last` that were not given yet.
-  result<void> read_up_to(replica_store& in, channel& x, message_seq last) {
-    for (auto& seq = given(in, x); seq < last;) {
-      auto pos = in.channels().locate(x, ++seq);
-      auto rec = pos ? in.channels().record_at(*pos) : pos.error();
-      if (!rec && rec.error().what != fault::corrupt)
-        return rec.error();
-      auto head = rec ? record::read(*rec) : errc::corrupt;
-      auto body = head ? command::decode_append(*rec) : errc::corrupt;
-      if (!body)
-        store_.found(words_of(x.row.key, seq));
-      else if (auto done = give({x.row.key, seq, head->time, *body}); !done)
-        return done;
+  result<void> read_rest() {
+    for (auto& [id, in] : store_.replicas()) {
+      auto& all = groups_[id].cursors;
+      for (chan_t no = 1; no < all.size(); ++no)
+        if (auto done = catch_up(in, no, all[no], log_end); !done)
+          return done;
     }
     return {};
   }
 
-private:
-  std::uint32_t& given(replica_store& in, const channel& x) {
-    auto& all = given_[in.group()];
-    all.resize(std::max<std::size_t>(all.size(), x.row.chan_no + 1));
-    return all[x.row.chan_no] = std::max(all[x.row.chan_no], x.row.hidden_to);
+  /// Goes by the blocks of the channel. Those of a damaged one are left to the
+  /// hints, unless a later message is due.
+  static message_seq last_up_to(replica_store& in, channel& x,
+                                const export_cursor& at, position pos) {
+    message_seq res = at.given;
+    for (auto seq = res + 1; seq <= at.last; ++seq) {
+      auto place = in.channels().locate(x, seq);
+      if (place && *place > pos)
+        break;
+      res = place && *place != 0 ? seq : res;
+    }
+    return res;
   }
 
-  result<void> give(const exported_message& x) const {
-    auto gone = (x.body.flags & command::append_flags::expired) != 0;
-    return gone ? result<void>{} : to_(x);
+  /// Gives the messages of a channel that lie up to `pos`.
+  result<void> catch_up(replica_store& of, chan_t no, export_cursor& at,
+                        position pos) const {
+    if (at.given >= at.last)
+      return {};
+    return store_.visit(of, no, [&](replica_store& in, channel& x) {
+      return read_up_to(in, x, at,
+                        pos == log_end ? at.last : last_up_to(in, x, at, pos));
+    });
+  }
+
+  result<void> give(const export_cursor& at, byte_span rec,
+                    const command::append_message& body) const {
+    auto gone = (body.flags & command::append_flags::expired) != 0;
+    return gone ? result<void>{} : to_({at.id, at.given, rec});
   }
 
   /// Says whether the log's own block names `seq` for an entry. That one is at
   /// hand, while the block of the channel would have to be read.
-  static bool hints_at(replica_store& in, raft::log_index index,
+  static bool hints_at(replica_store& in, group& of, raft::log_index index,
                        message_seq seq) {
-    auto block = in.log_block_of(index);
+    auto no = (index - 1) / position_block::capacity;
+    if (std::exchange(of.block_no, no) != no) {
+      auto block = in.log_block_of(index);
+      of.block = block ? *std::move(block) : position_block{};
+    }
     auto i = static_cast<unsigned>((index - 1) % position_block::capacity);
-    return block && i < block->size() && block->hint(i) == log_hint(seq);
+    return i < of.block.size() && of.block.hint(i) == log_hint(seq);
   }
 
-  /// Returns the seq of the message at `pos`; 0 for a repeat or a hidden one.
-  message_seq seq_of(replica_store& in, channel& x, raft::log_index index,
-                     position pos) {
-    auto seq = given(in, x) + message_seq{1};
-    // Hints repeat, so a hidden message may have that of the first one shown.
-    if (seq > x.row.hidden_to + message_seq{1} && hints_at(in, index, seq))
-      return seq;
-    for (; seq <= x.head.last_seq; ++seq)
-      if (auto at = in.channels().locate(x, seq); at && *at >= pos)
-        return *at == pos ? seq : 0;
-    return 0;
+  static chan_t chan_no_of(replica_store& in,
+                           const command::append_message& x) {
+    if (x.chan_no != 0)
+      return x.chan_no;
+    auto found = in.channels().find(x.channel_type, x.channel_id);
+    return found && *found != nullptr ? (*found)->row.chan_no : 0;
   }
 
   result<void> on_row(position pos, byte_span rec) {
@@ -84,32 +165,29 @@ private:
     auto body = command::decode_append(rec);
     if (in == nullptr || !body)
       return {};
-    auto x = body->chan_no != 0
-               ? in->channels().find(body->chan_no)
-               : in->channels().find(body->channel_type, body->channel_id);
-    auto seq = x && *x != nullptr ? seq_of(*in, **x, head->index, pos) : 0;
-    if (seq == 0)
+    auto& of = groups_[in->group()];
+    auto no = chan_no_of(*in, *body);
+    if (no >= of.cursors.size())
       return {};
-    if (auto done = read_up_to(*in, **x, seq - 1); !done)
-      return done;
-    ++given(*in, **x);
-    return give({(*x)->row.key, seq, head->time, *body});
+    auto& at = of.cursors[no];
+    if (pos < at.first_at || at.given >= at.last)
+      return {};
+    // Hints repeat, so a hidden message may have that of the next one.
+    if (at.first_at == 0 || !hints_at(*in, of, head->index, at.given + 1))
+      return catch_up(*in, no, at, pos);
+    ++at.given;
+    return give(at, rec, *body);
   }
 
   offline_store& store_;
   const export_fun& to_;
-  std::map<group_id, std::vector<std::uint32_t>> given_; // seqs, by channel
+  std::unordered_map<group_id, group> groups_;
 };
 
 } // namespace
 
 result<void> export_all(offline_store& store, const export_fun& to) {
-  message_exporter all{store, to};
-  if (auto done = all.follow_log(); !done)
-    return done;
-  return store.each_channel([&](replica_store& in, channel& x) {
-    return all.read_up_to(in, x, x.head.last_seq);
-  });
+  return message_exporter{store, to}.run();
 }
 
 result<void> export_channel(offline_store& store, const channel_key& key,
@@ -118,9 +196,10 @@ result<void> export_channel(offline_store& store, const channel_key& key,
     auto x = in.channels().find(key.type, key.id);
     if (!x)
       return x.error();
-    if (*x != nullptr)
-      return message_exporter{store, to}.read_up_to(in, **x,
-                                                    (*x)->head.last_seq);
+    if (*x == nullptr)
+      continue;
+    export_cursor at{**x};
+    return message_exporter{store, to}.read_up_to(in, **x, at, at.last);
   }
   return error{fault::not_found, 0, 0,
                "no channel " + std::to_string(key.type) + '/' + key.id};

@@ -1,20 +1,18 @@
 #pragma once
 
-#include "messages/command_parts.hpp"
 #include "storage/offline/offline_store.hpp"
 
-#include <cstdint>
 #include <functional>
+#include <string_view>
 
 namespace jindou::storage {
 
 /// A message for the time of one call.
 struct exported_message {
-  const channel_key& channel;
+  std::string_view channel_id;
   message_seq seq = 0;
-  /// Units: ms since 1970.
-  std::uint64_t time = 0;
-  const command::append_message& body;
+  /// Whole, and a `command::append_message`.
+  byte_span record;
 };
 
 /// An error ends the export.

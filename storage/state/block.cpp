@@ -48,6 +48,17 @@ position position_block::at(unsigned i) const {
   return res;
 }
 
+std::array<position, position_block::capacity>
+position_block::positions() const {
+  std::array<position, capacity> res{first_};
+  auto from = static_cast<std::size_t>(hint_bytes(n_));
+  for (unsigned k = 1; k < n_; ++k) {
+    read_varint(body_, from, res[k]);
+    res[k] += res[k - 1];
+  }
+  return res;
+}
+
 std::uint16_t position_block::hint(unsigned i) const {
   assert(i < n_);
   return load_le<std::uint16_t>(body_.data() + hint_bytes(i));

@@ -4,6 +4,7 @@
 #include "messages/result.hpp"
 #include "messages/store.hpp"
 
+#include <array>
 #include <cstdint>
 
 namespace jindou::storage {
@@ -24,6 +25,9 @@ public:
 
   /// Shape: `i < size()`.
   position at(unsigned i) const;
+
+  /// Returns all for the price of one `at`; zeros behind them.
+  std::array<position, capacity> positions() const;
 
   /// Shape: `i < size()`.
   std::uint16_t hint(unsigned i) const;

@@ -1,14 +1,15 @@
 // --check-store and --export, on running, stopped, old and damaged stores.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync }
-  from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync,
+  writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { Client } from './support/client5.mjs';
-import { NodeProcess } from './support/node_process.mjs';
+import { binFolder, NodeProcess } from './support/node_process.mjs';
 import { damage, exported, say, verb } from './support/verbs.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-verbs-'));
@@ -92,6 +93,53 @@ for (const page of [false, true])
     assert.deepEqual(got.texts.filter((x) => x !== '2 kept'),
       texts.filter((_, i) => !lost.includes(i + 1)));
   });
+
+for (const [what, sql] of [
+  ['is set aside', 'UPDATE cut SET applied = 0'],
+  ['has lost its duplicates', "UPDATE dedupe SET b = x'00'"],
+  ['counts too many channels', 'UPDATE cut SET next_chan = 60000000'],
+  ['has no cut', 'DELETE FROM cut']])
+  test(`the messages of a group that ${what} are exported`, async () => {
+    await node.stop();
+    const dir = copyOf(node.dataFolder);
+    execFileSync('sqlite3', [join(dir, 'store.db'), sql]);
+    const got = await exported(dir);
+    assert.equal(got.code, 65);
+    assert.match(got.err, /^damaged: group \d+/);
+    assert.deepEqual(got.texts, [...texts, '2 kept']);
+    assert.match((await verb('--check-store', dir)).out, /^71 messages/m);
+  });
+
+test('a check names the size of the log, and a wrong free list', async () => {
+  await node.stop();
+  const dir = copyOf(node.dataFolder);
+  const file = join(dir, 'store.db');
+  const kib = Number(execFileSync('sqlite3',
+    [file, "SELECT sum(pgsize) / 1024 FROM dbstat WHERE name = 'log'"]));
+  assert.match((await verb('--check-store', dir)).out,
+    new RegExp(` ${kib} KiB log\n`));
+  const bytes = readFileSync(file);
+  bytes.writeUInt32BE(999, 36);
+  writeFileSync(file, bytes);
+  const got = await verb('--check-store', dir);
+  assert.equal(got.code, 65);
+  assert.match(got.out, /^damaged: pages: .*freelist/mi);
+});
+
+test('a long export keeps its order, and ends on a full disk', async (t) => {
+  const long = await NodeProcess.start('--storage.reserve-bytes=0');
+  t.after(() => long.discard());
+  const sent = [];
+  for (let seq = 1; seq <= 40; ++seq) {
+    await say(long, text(seq).repeat(300));
+    sent.push(`${seq} ${text(seq).repeat(300)}`);
+  }
+  assert.ok((await exported(long.dataFolder)).texts.join() === sent.join());
+  const full = spawnSync('sh', ['-c', '"$0" --export "$1" >/dev/full',
+    join(binFolder, 'jindou-node'), long.dataFolder], { encoding: 'utf8' });
+  assert.equal(full.status, 1);
+  assert.match(full.stderr, /write the export/);
+});
 
 test('an old store is read as it is; a start tells of its upgrade', async (t) => {
   const old = new NodeProcess();
