@@ -355,6 +355,8 @@ struct start_report {
   std::string data_uuid;
   /// Of the directory whose log this one began to follow as a guest; or empty.
   std::string founder_uuid;
+  /// Of a restored store: see `store_lineage`; else empty.
+  std::string origin_uuid;
   position next_position = 1;
   position clean_pos = 0;
   /// Rows up to here are from before the senders of messages were noted.

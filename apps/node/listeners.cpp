@@ -163,7 +163,7 @@ actors::http::http_options node::impl::http_options_of() {
     = std::tie(monitor->ip, monitor->port);
   x.group_keys = group_keys_of(*replicas_->slots());
   x.restored_at_ns
-    = static_cast<std::int64_t>(replicas_->restored_at()) * 1'000'000;
+    = static_cast<std::int64_t>(replicas_->lineage().restored_at) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
   x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
   x.version = configs::version;

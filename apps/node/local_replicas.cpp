@@ -173,7 +173,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));
-  x->restored_at_ = report->restored_at;
+  x->lineage_ = storage::lineage_of(*report);
   x->report_ = report;
   x->data_groups_ = data_groups_of(*report, config);
   if (x->data_groups_ == 0 || report->replicas.size() <= x->data_groups_)

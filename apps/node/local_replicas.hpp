@@ -12,6 +12,7 @@
 #include "messages/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/result.hpp"
+#include "storage/copies/copy_identity.hpp"
 #include "storage/state/applier.hpp"
 
 #include <caf/actor_system.hpp>
@@ -103,9 +104,9 @@ public:
   /// What is known to be damaged, in words; empty: nothing.
   std::string damage() const;
 
-  /// When the store was made from a backup, milliseconds since 1970; 0: never.
-  std::uint64_t restored_at() const {
-    return restored_at_;
+  /// Where the store comes from.
+  const storage::store_lineage& lineage() const {
+    return lineage_;
   }
 
   const storage::store_health& health() const {
@@ -176,7 +177,7 @@ private:
   node_id node_ = 1;
   std::uint64_t boot_ = 0;
   std::shared_ptr<id_generator> ids_;
-  std::uint64_t restored_at_ = 0;
+  storage::store_lineage lineage_;
   std::uint32_t groups_ = 0;
   std::uint32_t data_groups_ = 0;
   std::shared_ptr<const storage::group_map> group_of_slot_;

@@ -89,7 +89,7 @@ result<void, start_error> node::impl::open_store() {
     return replicas.error();
   replicas_ = *std::move(replicas);
   upkeep_ = std::make_shared<store_upkeep>(
-    config_, replicas_->backups(),
+    config_, replicas_->lineage(), replicas_->backups(),
     [of = replicas_->slots()->standing] { return of->serves(); });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,

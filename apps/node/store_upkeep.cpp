@@ -11,12 +11,12 @@
 
 namespace jindou::app {
 
-store_upkeep::store_upkeep(shared_options config, backup_runner& backups,
-                           std::function<bool()> serves)
+store_upkeep::store_upkeep(shared_options config, storage::store_lineage store,
+                           backup_runner& backups, std::function<bool()> serves)
     : config_(std::move(config)),
       backups_(backups),
       serves_(std::move(serves)),
-      series_(config_->backup.dir, config_->node.id) {
+      series_(config_->backup.dir, config_->node.id, std::move(store)) {
   thread_ = std::thread{[this, stopped = stop_.get_future()] {
     for (std::chrono::milliseconds pause{0};
          stopped.wait_for(pause) != std::future_status::ready;) {
@@ -77,16 +77,25 @@ void store_upkeep::begin_backup(std::int64_t now) {
     ended->set_value(x);
   };
   begun_ = now;
+  // Who restores the newest good one must not get a store that began empty.
+  foreign_ = series_.look(now).foreign;
+  auto path = series_.path_at(now, !foreign_.empty());
   // Refused while one runs that was asked for: it is due again at the next
   // look.
-  if (backups_.start(series_.path_at(now), config_->backup.free_bytes_min, then)
-        .empty())
+  if (backups_.start(path, config_->backup.free_bytes_min, then).empty())
     under_way_ = std::move(outcome);
 }
 
 void store_upkeep::end_backup(const backup_state& x, std::int64_t now) {
+  if (!foreign_.empty())
+    spdlog::error(
+      "[backup-foreign] {} is of another store, so backups of this "
+      "one are doubtful: restore it, or move the backups of that store away",
+      foreign_);
   if (x.at == backup_state::step::failed)
     plan_->failed(now, "the last one failed: " + x.why);
+  else if (!foreign_.empty())
+    plan_->made(begun_, foreign_ + " is of another store");
   else if (!x.damage.empty())
     plan_->made(begun_, "the last one has the damage of the store");
   else

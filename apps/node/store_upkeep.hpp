@@ -32,8 +32,8 @@ public:
   };
 
   /// No backup begins unless the node `serves`: a member would be behind.
-  store_upkeep(shared_options config, backup_runner& backups,
-               std::function<bool()> serves);
+  store_upkeep(shared_options config, storage::store_lineage store,
+               backup_runner& backups, std::function<bool()> serves);
   ~store_upkeep();
 
   /// Before the runner ends. `last` goes on answering.
@@ -59,6 +59,8 @@ private:
   std::optional<backup_plan> plan_;
   std::future<backup_state> under_way_;
   std::int64_t begun_ = 0;
+  /// The backup of another store that makes the one under way doubtful.
+  std::string foreign_;
   std::int64_t good_before_start_ = 0;
   std::atomic<std::shared_ptr<const report>> last_{
     std::make_shared<const report>()};

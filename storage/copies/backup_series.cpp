@@ -2,6 +2,7 @@
 
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/plain_file.hpp"
+#include "storage/start/start_rows.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -19,16 +20,35 @@ namespace {
 constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
 constexpr std::string_view doubtful_suffix = ".doubtful";
 
+/// Says whether a backup holds a store that `store` does not own.
+result<bool> is_foreign_copy(const std::string& dir, std::int64_t begun,
+                             const store_lineage& store) {
+  auto path = copy_store_path(dir);
+  if (std::error_code code; !std::filesystem::exists(path, code) && !code)
+    return false;
+  auto db
+    = connection::open({.path = path, .read_only = true, .immutable = true});
+  if (!db)
+    return db.error();
+  start_report found;
+  if (auto done = read_identity(*db, found); !done)
+    return done.error();
+  return !store.owns(lineage_of(found), begun);
+}
+
 } // namespace
 
-backup_series::backup_series(std::string dir, node_id node)
-    : dir_(std::move(dir)), prefix_("node-" + std::to_string(node) + '-') {
+backup_series::backup_series(std::string dir, node_id node, store_lineage store)
+    : dir_(std::move(dir)),
+      prefix_("node-" + std::to_string(node) + '-'),
+      store_(std::move(store)) {
   // nop
 }
 
-std::string backup_series::path_at(std::int64_t now) const {
+std::string backup_series::path_at(std::int64_t now, bool doubtful) const {
   return std::filesystem::path{dir_}
-         / (prefix_ + utc_text(now, series_time_format));
+         / (prefix_ + utc_text(now, series_time_format))
+             .append(doubtful ? doubtful_suffix : "");
 }
 
 std::vector<backup_series::entry>
@@ -46,8 +66,11 @@ backup_series::newest_first(std::int64_t now) const {
       continue;
     // One that cannot be looked into is neither counted nor removed.
     auto whole = std::filesystem::exists(copy_manifest_path(i->path()), code);
-    if (!code)
-      res.push_back({i->path(), ::timegm(&begun), whole, *rest != '\0'});
+    auto foreign = whole ? is_foreign_copy(i->path(), ::timegm(&begun), store_)
+                         : result<bool>{false};
+    if (!code && foreign)
+      res.push_back(
+        {i->path(), ::timegm(&begun), whole, *rest != '\0', *foreign});
   }
   std::ranges::sort(res, std::greater{}, &entry::begun);
   return res;
@@ -56,13 +79,20 @@ backup_series::newest_first(std::int64_t now) const {
 backup_series::newest backup_series::look(std::int64_t now) const {
   newest res;
   for (const auto& x : newest_first(now)) {
-    res.whole = std::max(res.whole, x.whole ? x.begun : 0);
-    res.good = std::max(res.good, x.whole && !x.doubtful ? x.begun : 0);
+    if (x.whole && !x.foreign) {
+      res.whole = std::max(res.whole, x.begun);
+      res.good = std::max(res.good, x.doubtful ? 0 : x.begun);
+    } else if (x.foreign && !x.doubtful && res.good == 0
+               && res.foreign.empty()) {
+      res.foreign = x.path;
+    }
   }
   return res;
 }
 
 result<void> backup_series::doubt(const std::string& path) {
+  if (path.ends_with(doubtful_suffix))
+    return {};
   auto marked = path + std::string{doubtful_suffix};
   if (std::rename(path.c_str(), marked.c_str()) != 0)
     return system_error(errno, "rename " + path);
@@ -73,7 +103,11 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
   result<void> res;
   std::size_t whole = 0;
   std::size_t good = 0;
+  // Then an unfinished one may be what the other store is making right now.
+  auto newcomer = !look(now).foreign.empty();
   for (const auto& x : newest_first(now)) {
+    if (x.foreign || (newcomer && !x.doubtful))
+      continue;
     if (x.whole && (x.doubtful ? whole : good) < keep) {
       ++whole;
       good += x.doubtful ? 0 : 1;

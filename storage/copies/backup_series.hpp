@@ -1,5 +1,6 @@
 #pragma once
 
+#include "storage/copies/copy_identity.hpp"
 #include "storage/work.hpp"
 
 #include <cstddef>
@@ -10,18 +11,21 @@
 namespace jindou::storage {
 
 /// The backups that one node has made by itself below one directory, known by
-/// their names: `node-1-2026-12-25T030000Z`. It touches nothing else there.
+/// their names: `node-1-2026-12-25T030000Z`. It touches nothing else there,
+/// nor those that another store has made under the same node id.
 /// Units: s since 1970.
 class backup_series {
 public:
-  backup_series(std::string dir, node_id node);
+  backup_series(std::string dir, node_id node, store_lineage store);
 
   /// Returns where one belongs that begins now.
-  std::string path_at(std::int64_t now) const;
+  std::string path_at(std::int64_t now, bool doubtful) const;
 
   /// When the last whole one began, and the last good one; 0: there is none.
   struct newest {
     std::int64_t whole = 0, good = 0;
+    /// The path of the last good one of all, if it is of another store.
+    std::string foreign;
   };
 
   /// Those dated after `now`, by a clock that was wrong, do not count.
@@ -39,13 +43,14 @@ private:
   struct entry {
     std::string path;
     std::int64_t begun = 0;
-    bool whole = false, doubtful = false;
+    bool whole = false, doubtful = false, foreign = false;
   };
 
   std::vector<entry> newest_first(std::int64_t now) const;
 
   std::string dir_;
   std::string prefix_;
+  store_lineage store_;
 };
 
 } // namespace jindou::storage

@@ -85,6 +85,19 @@ void leave_cluster(replica_start& x, state_change& out) {
 
 } // namespace
 
+bool store_lineage::owns(const store_lineage& backup,
+                         std::int64_t begun) const {
+  return backup.data_uuid == data_uuid
+         || (backup.origin_uuid == origin_uuid
+             && begun <= number(restored_at / 1'000));
+}
+
+store_lineage lineage_of(const start_report& x) {
+  const auto& first = x.founder_uuid.empty() ? x.data_uuid : x.founder_uuid;
+  return {x.data_uuid, x.origin_uuid.empty() ? first : x.origin_uuid,
+          x.restored_at};
+}
+
 result<state_change> new_identity(const start_report& copy,
                                   const restore_target& to,
                                   const std::string& data_uuid,
@@ -98,6 +111,7 @@ result<state_change> new_identity(const start_report& copy,
     res.puts.push_back({table::store_meta, {name, std::move(x)}});
   };
   put("data_uuid", data_uuid);
+  put("origin_uuid", lineage_of(copy).origin_uuid);
   put("node_id", number(as.node));
   res.puts.push_back(founder_row(as.guest ? copy.data_uuid : ""));
   if (!as.guest) // who follows the founder takes back nothing that clients saw

@@ -8,6 +8,23 @@
 
 namespace jindou::storage {
 
+/// Where a store comes from. Ids of node and cluster do not tell: an empty
+/// directory gets the same from the options.
+struct store_lineage {
+  std::string data_uuid;
+  /// Of the directory in which its history began; restores keep it.
+  std::string origin_uuid;
+  /// Units: ms since 1970; 0: never.
+  std::uint64_t restored_at = 0;
+
+  /// Says whether a backup is of this store, or of one whose place it has
+  /// taken since. Units: `begun` in s since 1970.
+  bool owns(const store_lineage& backup, std::int64_t begun) const;
+};
+
+/// Returns that of a store whose identity was read.
+store_lineage lineage_of(const start_report& x);
+
 /// Whom a backup is restored for. With members of which another one founds, it
 /// becomes a guest that gets the log behind the copy.
 struct restore_target {

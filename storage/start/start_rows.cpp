@@ -109,6 +109,8 @@ result<void> read_identity(connection& db, start_report& report) {
       report.data_uuid = rows.text(1);
     else if (name == "founder_uuid")
       report.founder_uuid = rows.text(1);
+    else if (name == "origin_uuid")
+      report.origin_uuid = rows.text(1);
     else if (name == "cluster_id")
       report.cluster_id = rows.text(1);
     else if (name == "node_id")

@@ -1,8 +1,8 @@
 // Backups that run by themselves, and the metrics of a long life.
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync,
-  writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync,
+  rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
@@ -10,7 +10,7 @@ import { after, describe, test } from 'node:test';
 import { makeCertificates } from './support/certificates.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { eventually, NodeProcess } from './support/node_process.mjs';
-import { damage, exported, say } from './support/verbs.mjs';
+import { damage, exported, say, verb } from './support/verbs.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-upkeep-'));
 const day = (n, node = 1) => `node-${node}-2020-01-0${n}T030000Z`;
@@ -90,6 +90,35 @@ describe('a node', { concurrency: true }, () => {
     assert.deepEqual(list().slice(0, 2), [day(1), day(2)]);
     assert.match(list()[3], /doubtful$/);
     await metric(node, 'jindou_backup_missing', (x) => x === 1);
+  });
+
+  test('that began empty displaces no backup, a restored one does', async (t) => {
+    const { dir, list, options } = series();
+    const node = new NodeProcess([options[0], options[2], '--backup.keep=1',
+      '--cluster.id=same', '--cluster.groups=1', '--storage.reserve-bytes=0']);
+    t.after(() => node.discard());
+    /** Loses its data, starts, and makes the backup of day `n`. */
+    const beginAnew = async (n, backup) => {
+      rmSync(node.dataFolder, { recursive: true });
+      if (backup)
+        assert.equal((await verb(`--node.data-dir=${node.dataFolder}`,
+          '--restore-from', join(dir, backup))).code, 0);
+      await node.run();
+      await backedUp(node);
+      await eventually(() => backup ? !list().includes(backup)
+        : n === 1 || /backup-foreign/.test(node.output), `the end of day ${n}`);
+      await metric(node, 'jindou_backup_missing', (x) => x === Number(n === 2));
+      await node.stop();
+      const made = list().at(-1);
+      renameSync(join(dir, made), join(dir, made.replace(/.*Z/, day(n))));
+    };
+    await beginAnew(1);
+    await beginAnew(2);
+    assert.deepEqual(list(), [day(1), `${day(2)}.doubtful`]);
+    assert.ok(node.output.includes(`[backup-foreign] ${join(dir, day(1))} `));
+    await beginAnew(3, day(1));
+    await beginAnew(4, day(3));
+    assert.deepEqual(list(), [`${day(2)}.doubtful`, day(4)]);
   });
 
   test('of three backs up what came while it was away', async (t) => {
