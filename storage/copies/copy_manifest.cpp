@@ -72,7 +72,10 @@ std::string render(const copy_manifest& x) {
          + std::to_string(x.made) + "\ndate " + date_of(x) + "\n";
 }
 
-result<copy_manifest> parse_manifest(std::string_view text) {
+result<copy_manifest> parse_manifest(std::string_view saved) {
+  // A .txt may come back from Windows, or from FTP, with other ends of lines.
+  std::string text{saved.substr(saved.starts_with("\xef\xbb\xbf") ? 3 : 0)};
+  std::erase(text, '\r');
   if (!text.starts_with(first_line))
     return unreadable("is of another kind or version");
   auto bytes = number_in(text, "bytes");

@@ -34,7 +34,7 @@ std::string date_of(const copy_manifest& x);
 std::string render(const copy_manifest& x);
 
 /// Errors: `fault::corrupt`.
-result<copy_manifest> parse_manifest(std::string_view text);
+result<copy_manifest> parse_manifest(std::string_view saved);
 
 /// Files of a backup.
 std::string copy_store_path(const std::string& dir);

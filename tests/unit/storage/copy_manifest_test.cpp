@@ -28,6 +28,13 @@ TEST(copy_manifest_test, refused_a_second_try_where_a_backup_had_failed) {
   EXPECT_TRUE(make_copy_folder(dir));
 }
 
+TEST(copy_manifest_test, refused_one_that_windows_had_saved) {
+  auto x = parse_manifest(
+    "\xef\xbb\xbfjindou-backup 1\r\nbytes 1\r\ncrc32c 2\r\nmade 3\r\n");
+  ASSERT_TRUE(x);
+  EXPECT_EQ(*x, (copy_manifest{1, 2, 3}));
+}
+
 TEST(copy_manifest_test, makes_directories_for_their_owner_alone) {
   test::temp_folder folder;
   ASSERT_TRUE(make_copy_folder(folder / "a/b/backup"));
