@@ -22,6 +22,11 @@ std::string leaders_in_words(const raft_snapshot& x) {
   return res;
 }
 
+/// Of a full disk the snapshot knows only that no entries come.
+std::string why_withdrawn(const raft_snapshot& x, bool full) {
+  return full ? "disk-full; " + x.not_ready : x.not_ready;
+}
+
 } // namespace
 
 bool host_log::topic::settles(const std::string& text, std::int64_t now) {
@@ -36,7 +41,8 @@ bool host_log::topic::settles(const std::string& text, std::int64_t now) {
   return true;
 }
 
-void host_log::note(const raft_snapshot& x, bool serves, std::int64_t now) {
+void host_log::note(const raft_snapshot& x, bool serves, bool full,
+                    std::int64_t now) {
   auto unfounded = std::ranges::any_of(
     x.groups, [](const auto& group) { return group.members.size() < 2; });
   if (std::exchange(unfounded_, unfounded) && !unfounded)
@@ -54,7 +60,7 @@ void host_log::note(const raft_snapshot& x, bool serves, std::int64_t now) {
       log().info("[member-serves] node takes clients");
     else
       log().warn("[member-withdrawn] node sends its clients away: {}",
-                 x.not_ready);
+                 why_withdrawn(x, full));
   }
   if (std::exchange(clock_ahead_, x.clock_ahead) == x.clock_ahead)
     return;

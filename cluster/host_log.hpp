@@ -12,8 +12,9 @@ namespace jindou::cluster {
 /// when a change has lasted.
 class host_log {
 public:
-  /// Logs what has changed. Units: `now` in ms by a steady clock.
-  void note(const raft_snapshot& x, bool serves, std::int64_t now);
+  /// Logs what has changed; `full`: the store takes no entries.
+  /// Units: `now` in ms by a steady clock.
+  void note(const raft_snapshot& x, bool serves, bool full, std::int64_t now);
 
   static void note(const host_alarm& x);
 

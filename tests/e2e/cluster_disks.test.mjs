@@ -71,6 +71,7 @@ describe('the disk of a member', { concurrency: true }, () => {
     machine.set({ full: 1 });
     await eventually(() => client.closed, 'the end of the session', patience);
     assert.match((await three.readiness()).text, /not ready.*disk-full/);
+    await three.says(/\[member-withdrawn\].*disk-full/);
     await logIn(t, three, undefined);
     await say(one, 'meanwhile');
     machine.set({});
