@@ -3,6 +3,7 @@
 #include "configs/scalar.hpp"
 
 #include <array>
+#include <chrono>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -69,12 +70,23 @@ bool is_whole(const ini_value& x) {
   return x.quoted || (!x.cut && x.text.find_first_of("\"'") == x.text.npos);
 }
 
+/// Where years are allowed, 6M may mean months; read as minutes it would have
+/// retention remove nearly everything.
+bool may_mean_months(const option& x, const ini_value& value) {
+  auto text = lower_case(value.text);
+  auto last = text.find_last_not_of(" \t");
+  return last != text.npos && text[last] == 'm'
+         && duration{x.max} > std::chrono::years{10};
+}
+
 config_error refuse(const option& x, const ini_value& value) {
   auto key = full_name(x);
   auto text = key + " must be " + render_bounds(x) + ", not "
               + quote(value.text.substr(0, repeated_bytes_max));
   if (holds<std::string>(x) && !is_whole(value))
     text = key + " must be in quotes: its text holds a quote, a ; or a #";
+  if (holds<duration>(x) && may_mean_months(x, value))
+    text += ": write min for minutes, and months as days, such as 180d";
   return {.key = std::move(key), .text = std::move(text)};
 }
 
@@ -111,6 +123,8 @@ public:
   }
 
   bool operator()(duration* member) const {
+    if (may_mean_months(option_, value_))
+      return false;
     auto time = parse_time(value_.text);
     return take(member, time && in_bounds(option_, *time)
                           ? std::optional{duration{*time}}

@@ -24,3 +24,11 @@ test('a wrong address of the back end is one', () => {
   assert.notEqual(got.status, 0);
   assert.match(got.stderr, /webhook.http-addr must begin with http/);
 });
+
+test('six months of retention are not taken for six minutes', () => {
+  for (const age of ['6m', '6 M'])
+    assert.match(check(`--retention.max-age=${age}`).stderr, /months as days/);
+  for (const age of ['6min', '180d'])
+    assert.equal(check(`--retention.max-age=${age}`, '--retention.interval=6m')
+      .status, 0);
+});
