@@ -45,6 +45,27 @@ test('log and store have the name, not the token', async () => {
   assert.ok(!(kept + node.output).includes(token));
 });
 
+test('grave calls, and no others, name their token at level info', async () => {
+  const named = api.as(await make('audit'));
+  const crew = { channel_id: 'crew', channel_type: 2 };
+  await named.ok('/retention/set', { ...crew, max_count: 5 });
+  await named.ok('/retention/clear', { all_channels: 1, channel_type: 2 });
+  await named.ok('/message/send', { ...crew, payload: 'aGk=' });
+  await named.ok('/channel/purge', crew);
+  await named.ok('/user/systemuids_add', { uids: ['bot', 'notice'] });
+  await named.ok('/user/systemuids_remove', { uids: ['bot'] });
+  await named.call('/tokens/set', { name: 'mine' });
+  await fetch(`http://${node.monitor}/backup`,
+    { method: 'POST', headers: { token: node.token }, body: '{"dir":"here"}' });
+  await eventually(() => /token file asks to back up into here: 400/
+    .test(node.output), 'the last line');
+  assert.deepEqual(node.output.match(/(?<= info .* token audit asks to ).*/g), [
+    'set max_age 0 and max_count 5 for channel 2/crew: 200',
+    'clear the policy of type 2: 200', 'purge channel 2/crew: 200',
+    'add the system account bot and 1 more: 200',
+    'remove the system account bot: 200', 'set the token mine: 400']);
+});
+
 test('only the token of the file manages them, and it stays', async () => {
   const named = api.as(await make('shop'));
   await named.refuses(/token-file only/, '/tokens');

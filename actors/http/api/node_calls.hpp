@@ -32,6 +32,9 @@ struct http_call {
   bool changed = false;
   /// The name of its manager token; empty: none was asked for.
   std::string caller = {};
+  /// What a rare and grave call asks for, such as "purge channel 2/g1": the log
+  /// has it at level info, with the caller. Never a secret.
+  std::string order = {};
 
   /// As long as all goes well, each part of a long answer has the time of a
   /// whole request.

@@ -7,7 +7,10 @@
 #include "messages/command.hpp"
 #include "messages/retention.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <optional>
+#include <string>
 #include <utility>
 
 // How long channels keep their messages, and the end of all in one.
@@ -58,7 +61,16 @@ policy_request parse_policy(json_fields& x) {
   return res;
 }
 
+std::string scope_in_words(const channel_key& x) {
+  auto type = std::to_string(x.type);
+  return x.id.empty() ? "type " + type : "channel " + type + '/' + x.id;
+}
+
 auto put_policy(http_call& call, const policy_request& x) {
+  call.order = x.policy ? fmt::format("set max_age {} and max_count {} for ",
+                                      x.policy->age_s_max, x.policy->count_max)
+                        : "clear the policy of ";
+  call.order += scope_in_words(x.of);
   const command::any put{
     command::control_put{policy_name(x.of), policy_value(x.policy)}};
   proposal_list all;
@@ -87,6 +99,7 @@ waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
 }
 
 auto purge_channel(http_call& call, const channel_key& x) {
+  call.order = "purge " + scope_in_words(x);
   proposal_list all;
   all.add(x, command::messages_hide{x, 0, {}});
   if (!is_command_channel(x.id)) {

@@ -70,6 +70,18 @@ http_answer no_such_call(const http_request& head) {
   return advice.empty() ? no_such_page() : refusal_with(404, advice);
 }
 
+/// Also a refused order is told: a part of it may have been done.
+void log_call(const http_call& call, unsigned status) {
+  if (!call.order.empty())
+    log().info("[http-operates] {} asks to {}: {}",
+               call.caller.empty() ? "a caller without token"
+                                   : "token " + call.caller,
+               visible(call.order), status);
+  if (!call.caller.empty() && log().should_log(spdlog::level::debug))
+    log().debug("[http-call] {} calls {} {}: {}", call.caller,
+                call.request.method, visible(call.request.path), status);
+}
+
 /// Finds the endpoint of a request and checks its token.
 class api_service final : public http_service {
 public:
@@ -129,9 +141,7 @@ private:
     try {
       auto work = named ? run_named(handler, call) : handler(call);
       auto answer = co_await std::move(work);
-      if (!call.caller.empty() && log().should_log(spdlog::level::debug))
-        log().debug("[http-call] {} calls {} {}: {}", call.caller,
-                    request.method, visible(request.path), answer.status);
+      log_call(call, answer.status);
       co_return answer;
     } catch (const std::exception& e) {
       log().error("[http-endpoint-threw] {} threw: {}", request.path, e.what());

@@ -29,7 +29,7 @@ enum class access : unsigned char {
 /// Answers one call.
 using http_handler = waiting<http_answer> (*)(http_call&);
 
-/// One endpoint. Its handler is made by `steps` or `at_once`.
+/// One endpoint. Most handlers are made by `steps` or `at_once`.
 struct route {
   std::string_view method;
   /// `{name}` stands for one segment.

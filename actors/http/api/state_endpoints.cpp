@@ -44,13 +44,14 @@ http_answer metrics_text(const http_call& call) {
           "text/plain; version=0.0.4; charset=utf-8"};
 }
 
-http_answer backup_begin(const http_call& call) {
+waiting<http_answer> backup_begin(http_call& call) {
   json_fields fields{call.request.body};
   auto dir = fields.text("dir", 4'095); // PATH_MAX
   if (!fields.good())
-    return failure(fields.error().text);
+    return ready_answer(failure(fields.error().text));
+  call.order = "back up into " + dir;
   auto why = call.options.node.begin_backup(dir);
-  return why.empty() ? http_answer{200, ok_json()} : failure(why);
+  return ready_answer(why.empty() ? http_answer{200, ok_json()} : failure(why));
 }
 
 http_answer backup_state(const http_call& call) {
@@ -93,7 +94,7 @@ std::span<const route> state_routes() {
     {"GET", "/healthz", at_once<healthz>, access::open_monitor},
     {"GET", "/readyz", at_once<readyz>, access::open_monitor},
     {"GET", "/metrics", at_once<metrics_text>, access::monitor},
-    {"POST", "/backup", at_once<backup_begin>, access::operation},
+    {"POST", "/backup", backup_begin, access::operation},
     {"GET", "/backup", at_once<backup_state>, access::operation},
     {"GET", "/route", at_once<route_one>, access::open},
     {"POST", "/route/batch", at_once<route_batch>},

@@ -17,11 +17,22 @@ account_uids parse_accounts(json_fields& x) {
   return x.names("uids");
 }
 
+std::string accounts_in_words(const account_uids& uids) {
+  if (uids.empty())
+    return "no system account";
+  auto first = "the system account " + uids.front();
+  return uids.size() == 1
+           ? first
+           : first + " and " + std::to_string(uids.size() - 1) + " more";
+}
+
 auto add_accounts(http_call& call, const account_uids& uids) {
+  call.order = "add " + accounts_in_words(uids);
   return carry_out(call, add_order(system_accounts::kept_in(), kept_as, uids));
 }
 
 auto remove_accounts(http_call& call, const account_uids& uids) {
+  call.order = "remove " + accounts_in_words(uids);
   return carry_out(call,
                    remove_order(system_accounts::kept_in(), kept_as, uids));
 }

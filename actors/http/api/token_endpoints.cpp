@@ -2,7 +2,6 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/log.hpp"
 #include "actors/named_tokens.hpp"
 
 #include <algorithm>
@@ -48,8 +47,6 @@ waiting<result<void>> put_token(http_call& call, const std::string& name,
   co_await slots->wait();
   if (auto done = first_error(slots->take(0)); !done)
     co_return done;
-  log().info("[manager-token-changed] the token {} is {}", name,
-             token.empty() ? "removed" : "new");
   co_return co_await pass_control_barrier(call, true);
 }
 
@@ -62,6 +59,7 @@ void end_manager_sessions(const http_options& of) {
 
 waiting<result<void, bad_request>>
 change_token(http_call& call, const std::string& name, std::string token) {
+  call.order = (token.empty() ? "remove the token " : "set the token ") + name;
   auto names = co_await token_names(call, {});
   if (!names)
     co_return names.error();
