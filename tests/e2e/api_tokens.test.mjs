@@ -24,6 +24,7 @@ const statuses = (...tokens) => Promise.all(tokens.map(async (x) =>
 test('tokens come, change and go at once, and stay so over restarts', async () => {
   const tokens = [await make('shop'), await make('shop'), await make('old'), ''];
   assert.deepEqual(await statuses(...tokens), [401, 200, 200, 401]);
+  await api.refuses(/no token has that name/, '/tokens/remove', { name: 'Old' });
   await api.ok('/tokens/remove', { name: 'old' });
   for (const end of ['kill', 'stop']) {
     assert.deepEqual(await statuses(...tokens), [401, 200, 401, 401]);

@@ -49,8 +49,11 @@ describe('retention', { concurrency: true }, () => {
       await send(node, id, 3);
     for (const body of [{ channel_type: 2 }, { ...group('a'), max_age: -1 },
       { ...group('a'), all_channels: 1 }, { channel_id: 'a', channel_type: 1 }])
-      assert.equal((await node.post('/retention/set', body)).status, 400);
-    await node.must('/retention/set', group('kept'));
+      assert.equal((await node.post('/retention/set', { max_count: 0, ...body }))
+        .status, 400);
+    assert.equal((await node.post('/retention/set',
+      { ...group('a'), 'max-count': 5 })).status, 400);
+    await node.must('/retention/set', { ...group('kept'), max_count: 0 });
     await node.must('/retention/set',
       { all_channels: 1, channel_type: 2, max_count: 2 });
     await node.must('/channel/purge', group('secret'));

@@ -58,6 +58,11 @@ policy_request parse_policy(json_fields& x) {
   res.policy
     = {static_cast<std::uint32_t>(x.number("max_age", 0, UINT32_MAX)),
        static_cast<std::uint32_t>(x.number("max_count", 0, UINT32_MAX))};
+  // Else a misspelt name would lift all bounds.
+  constexpr std::size_t digits_max = 20;
+  x.refuse_if(x.json("max_age", digits_max).empty()
+                && x.json("max_count", digits_max).empty(),
+              "max_age or max_count must be given; 0 means no bound");
   return res;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/named_tokens.hpp"
 
 #include <algorithm>
+#include <utility>
 
 // Manager tokens with names.
 
@@ -63,14 +64,21 @@ change_token(http_call& call, const std::string& name, std::string token) {
   auto names = co_await token_names(call, {});
   if (!names)
     co_return names.error();
-  auto adds = !token.empty() && !std::ranges::binary_search(*names, name);
+  auto known = std::ranges::binary_search(*names, name);
+  auto adds = !token.empty() && !known;
   if (adds && names->size() >= named_tokens_max)
     co_return bad_request{"there are 100 tokens already"};
-  auto done = co_await put_token(call, name, token);
+  // A typo, or the repeat of a removal that may not be in force yet.
+  auto absent = token.empty() && !known;
+  auto work
+    = absent ? pass_control_barrier(call, true) : put_token(call, name, token);
+  auto done = co_await std::move(work);
   if (!done)
     co_return refusal_of(done.error(), call.options.node);
   if (!adds)
     end_manager_sessions(call.options);
+  if (absent)
+    co_return bad_request{"no token has that name; GET /tokens lists them"};
   co_return result<void, bad_request>{};
 }
 
