@@ -1250,6 +1250,7 @@ R"json({
      "wss_addr": {"type": "string"},
      "uids": {"$ref": "#/components/schemas/Names"}}},
    "Connection": {
+    "description": "The fields in_... and out_... are not counted: they are always 0",
     "type": "object",
     "required": ["id", "uid", "ip", "port", "last_activity", "uptime", "idle", "pending_bytes",
      "in_msgs", "out_msgs", "in_msg_bytes", "out_msg_bytes", "in_packets", "out_packets",
