@@ -39,7 +39,7 @@ constexpr std::uint16_t no_duplicate_check = 16;
 constexpr std::uint16_t moved = 32;
 /// Not for the subscribers: it has receivers of its own, or none.
 constexpr std::uint16_t no_fan_out = 64;
-/// A tombstone: of the message only id and channel are left.
+/// A tombstone of store format 5: only id and channel are left.
 constexpr std::uint16_t expired = 128;
 } // namespace append_flags
 

@@ -70,6 +70,7 @@ enum class counter : std::uint8_t {
   history_reads,
   messages_repaired,
   messages_removed,
+  rows_erased,
   webhook_requests,
   webhook_requests_failed,
   webhook_reports,

@@ -98,6 +98,8 @@ constexpr std::array<counter_info, counters> infos{{
    "Damaged messages fetched anew from another member."},
   {"jindou_messages_removed_total",
    "Messages that retention has removed, counted by the leader."},
+  {"jindou_rows_erased_total",
+   "Rows of removed messages and old entries that have left this store."},
   {"jindou_webhook_requests_total",
    "Requests to the back end that have ended."},
   {"jindou_webhook_requests_failed_total",

@@ -47,8 +47,7 @@ struct retention_view {
   }
 };
 
-/// Rows that one command deletes. Each may cost a page of the flush that SENDs
-/// share.
+/// Rows that one command gives up.
 constexpr std::size_t removed_rows_max = 32;
 
 /// Entries that one `log_trim` passes.

@@ -24,7 +24,7 @@ struct messages_hide {
   bool operator==(const messages_hide&) const = default;
 };
 
-/// Deletes the rows of hidden messages up to seq `to`.
+/// Gives up the rows of hidden messages up to seq `to`.
 /// Shape: at most `removed_rows_max`, all in the part of the log that is
 /// trimmed.
 struct messages_remove {
@@ -40,7 +40,7 @@ struct messages_remove {
   bool operator==(const messages_remove&) const = default;
 };
 
-/// Puts a tombstone in the place of one message, which is entry `index`.
+/// Removes one message, which is entry `index`.
 struct message_expire {
   std::uint32_t chan_no = 0;
   message_seq seq = 0;

@@ -27,6 +27,7 @@ constexpr std::array all_migrations{
   // Events of messages; messages of another server; retention.
   migration{4, 19},
   // Which messages have expired; `count_tombstones` fills that in.
+  // Rows of the log that wait to be erased.
   migration{5, 19},
 };
 
@@ -78,6 +79,7 @@ std::array<shape, table_count> all_shapes() {
     with<last_sent>({"sender", 2, {{"k"}, {"uid", "TEXT"}}, "", 4}),
     with<moved_row>({"moved", 2, {{"k"}}, "", 5}),
     {"expired", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
+    {"erasure", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
   }};
 }
 

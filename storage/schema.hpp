@@ -55,7 +55,7 @@ struct shape {
   int owner_columns = 0;
 };
 
-constexpr std::size_t table_count = 19;
+constexpr std::size_t table_count = 20;
 
 const shape& shape_of(table t);
 

@@ -108,6 +108,7 @@ struct connection::inner {
   }
 };
 
+connection::connection() = default;
 connection::connection(connection&&) noexcept = default;
 connection& connection::operator=(connection&&) noexcept = default;
 connection::~connection() = default;

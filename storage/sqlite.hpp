@@ -54,7 +54,7 @@ error failure(sqlite3* db, int sqlite_code, std::string context);
 /// One connection with our settings.
 class connection {
 public:
-  connection() = default;
+  connection();
   connection(connection&&) noexcept;
   connection& operator=(connection&&) noexcept;
   ~connection();

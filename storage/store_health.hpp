@@ -21,6 +21,8 @@ public:
   std::atomic<std::shared_ptr<const std::string>> lacks{};
   /// Groups in which removing messages waits for a member or a webhook.
   std::atomic<std::size_t> retention_held{0};
+  /// What was removed before is erased. Units: ms since 1970.
+  std::atomic<std::int64_t> erased_to_ms{0};
 
   bool damaged(group_id group) const {
     return group < groups_.size() && groups_[group];

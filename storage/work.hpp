@@ -84,6 +84,7 @@ enum class table : std::uint8_t {
   sender,
   moved,
   expired,
+  erasure,
 };
 
 /// INTEGER, TEXT or BLOB.

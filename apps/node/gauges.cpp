@@ -105,6 +105,10 @@ void node::impl::add_gauges() {
   add(
     "jindou_retention_held_groups", "Groups that may not remove yet.", "",
     [=, this] { return as_double(replicas_->health().retention_held.load()); });
+  add("jindou_erased_timestamp_seconds",
+      "What retention removed before then has left this store.", "", [=, this] {
+        return as_double(replicas_->health().erased_to_ms.load()) / 1'000;
+      });
   add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
       [=, this] { return as_double(replicas_->damaged_groups().size()); });
   add("jindou_messages_damaged", "Messages that cannot be read any more.", "",

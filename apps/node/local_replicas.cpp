@@ -228,9 +228,9 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
 storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
                                                    const shared_options& config,
                                                    metrics_ptr stats) {
-  auto retention = start_retention(system, {config, slots_, stats,
-                                            peers_ ? host_port_ : nullptr,
-                                            health_, store_failed});
+  auto retention = start_retention(
+    system, {config, slots_, stats, peers_ ? host_port_ : nullptr, health_,
+             damage_, writer(), store_failed});
   if (!retention)
     return retention.error();
   retention_ = *std::move(retention);

@@ -1,5 +1,6 @@
 #include "apps/node/retention_runner.hpp"
 
+#include "apps/node/erasure_runner.hpp"
 #include "apps/node/proposer.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start_deadline.hpp"
@@ -37,9 +38,11 @@ public:
     std::promise<void> stopped;
     std::stop_callback wake{stop, [&stopped] { stopped.set_value(); }};
     auto end = stopped.get_future();
-    while (end.wait_until(turn()) == std::future_status::timeout) {
-      // nop
-    }
+    erasure_runner erasure{store_.db(), options_, look_interval()};
+    for (auto due = turn(); end.wait_until(std::min(due, erasure.turn()))
+                            == std::future_status::timeout;)
+      if (clock::now() >= due)
+        due = turn();
   }
 
 private:

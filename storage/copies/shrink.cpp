@@ -1,8 +1,11 @@
 #include "storage/copies/shrink.hpp"
 
+#include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
+#include "storage/retention/eraser.hpp"
 #include "storage/schema.hpp"
 #include "storage/start/data_folder.hpp"
+#include "storage/start/start_rows.hpp"
 
 #include <cerrno>
 #include <cstdio>
@@ -13,12 +16,32 @@ namespace jindou::storage {
 
 namespace {
 
+/// Does what the node has left to its eraser.
+result<void> erase_rest(connection& db) {
+  start_report known;
+  auto done = read_identity(db, known);
+  damage_list damage{known.damaged, {}};
+  eraser rest{db, &damage};
+  row_writer rows{db};
+  for (rest.begin(); done && rest.busy();) {
+    auto tx = transaction::begin(db);
+    auto next = tx ? rest.step(8 << 20) : tx.error();
+    done = next ? rows.write(next->change) : next.error();
+    if (done)
+      done = tx->commit();
+  }
+  return done;
+}
+
 /// Leaves the write-ahead log empty: it must not meet the new file.
 result<void> write_compacted(const std::string& from, const std::string& to) {
   auto db = connection::open({.path = from});
   auto ours = db ? schema::check(*db) : result<std::int64_t>{db.error()};
   if (!ours)
     return ours.error();
+  if (*ours >= schema::shape_of(table::erasure).since)
+    if (auto done = erase_rest(*db); !done)
+      return done;
   auto emptied = db->checkpoint(checkpoint_mode::truncate);
   if (!emptied)
     return emptied.error();

@@ -6,7 +6,7 @@
 #include <span>
 
 /// A page of history that is read in several parts, because some of its
-/// messages are damaged, or expire while it is read. Pure.
+/// messages are damaged. Pure.
 namespace jindou::storage {
 
 /// Turns records into the messages of one channel. One that is empty, or no

@@ -213,7 +213,7 @@ result<void> log_store::inner::write_cut(const state_change& cut) {
   JINDOU_MUTANT_POINT("split-cut", auto half = cut; half.puts.pop_back();
                       static_cast<void>(rows.write(half));
                       static_cast<void>(db.run("COMMIT;BEGIN IMMEDIATE")));
-  if (auto done = cut.erases ? rows.erase(cut) : rows.write(cut); !done)
+  if (auto done = rows.write(cut); !done)
     return done;
   return clean.bind(clean_pos_with(cut)).run();
 }

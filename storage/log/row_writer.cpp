@@ -46,7 +46,7 @@ result<void> row_writer::drop(const row_drop_range& rows) {
   return remove.bind(rows.first, rows.last).run();
 }
 
-result<void> row_writer::write(const state_change& change) {
+result<void> row_writer::write_rows(const state_change& change) {
   for (auto& x : change.drops)
     if (auto done = drop(x); !done)
       return done;
@@ -59,10 +59,12 @@ result<void> row_writer::write(const state_change& change) {
   return {};
 }
 
-result<void> row_writer::erase(const state_change& change) {
+result<void> row_writer::write(const state_change& change) {
+  if (!change.erases)
+    return write_rows(change);
   if (auto done = db_->run("PRAGMA secure_delete=ON"); !done)
     return done;
-  auto done = write(change);
+  auto done = write_rows(change);
   auto back = db_->run("PRAGMA secure_delete=OFF");
   return done ? back : done;
 }

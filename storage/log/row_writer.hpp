@@ -30,10 +30,8 @@ public:
   /// All of one cut or fold step.
   result<void> write(const state_change& change);
 
-  /// The same, with zeros over what it drops.
-  result<void> erase(const state_change& change);
-
 private:
+  result<void> write_rows(const state_change& change);
   result<void> mark(rep_t rep, replica_state state);
 
   /// The statement at `place`, made from what `sql` returns if it is missing.

@@ -1,6 +1,7 @@
 #include "storage/offline/store_check.hpp"
 
 #include "storage/start/damage_list.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 #include <array>
 #include <bitset>
@@ -84,8 +85,9 @@ private:
 
   result<void> check_messages(replica_store& in, channel& x) {
     std::array<position, position_block::capacity> places{};
+    expired_seqs expired{in.messages(), x.row};
     auto first = x.row.hidden_to + message_seq{1};
-    for (auto seq = first; seq <= x.head.last_seq; ++seq, ++census_.messages) {
+    for (auto seq = first; seq <= x.head.last_seq; ++seq) {
       auto i = (seq - 1) % places.size();
       if (i == 0 || seq == first) {
         auto block = in.channels().block_of(x, seq);
@@ -93,12 +95,22 @@ private:
           return block.error();
         places = block ? (*block)->positions() : decltype(places){};
       }
-      if (is_whole(in, places[i]))
-        continue;
-      unnamed_.erase(places[i]);
-      store_.found(words_of(x.row.key, seq));
+      auto gone = expired.contains(seq);
+      if (!gone)
+        return gone.error();
+      if (!*gone)
+        check_message(in, x, seq, places[i]);
     }
     return {};
+  }
+
+  void check_message(replica_store& in, const channel& of, message_seq seq,
+                     position pos) {
+    ++census_.messages;
+    if (is_whole(in, pos))
+      return;
+    unnamed_.erase(pos);
+    store_.found(words_of(of.row.key, seq));
   }
 
   offline_store& store_;

@@ -10,7 +10,7 @@ namespace jindou::storage {
 struct store_census {
   std::int64_t format = 0;
   std::uint64_t channels = 0;
-  /// Damaged and expired ones included.
+  /// Damaged ones included.
   std::uint64_t messages = 0;
 };
 

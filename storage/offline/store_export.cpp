@@ -2,6 +2,7 @@
 
 #include "messages/command_parts.hpp"
 #include "storage/start/damage_list.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 #include <optional>
 #include <string>
@@ -21,7 +22,8 @@ struct export_cursor {
   explicit export_cursor(const channel& x)
       : id(x.row.key.id),
         given(x.row.hidden_to),
-        last(static_cast<std::uint32_t>(x.head.last_seq)) {
+        last(static_cast<std::uint32_t>(x.head.last_seq)),
+        kept_to(x.row.expired == 0 ? last : 0) {
     // nop
   }
 
@@ -30,6 +32,8 @@ struct export_cursor {
   position first_at = 1;
   std::uint32_t given = 0;
   std::uint32_t last = 0;
+  /// None behind `given` and up to here has expired.
+  std::uint32_t kept_to = 0;
 };
 
 /// Follows the log, and reads by position whatever that has passed over: so a
@@ -52,18 +56,20 @@ public:
   /// Gives the messages up to `last` that were not given yet.
   result<void> read_up_to(replica_store& in, channel& x, export_cursor& at,
                           message_seq last) const {
+    expired_seqs expired{in.messages(), x.row};
     while (at.given < last) {
-      auto pos = in.channels().locate(x, ++at.given);
-      auto rec = pos ? in.channels().record_at(*pos) : pos.error();
-      if (!rec && rec.error().what != fault::corrupt)
-        return rec.error();
-      auto head = rec ? record::read(*rec) : errc::corrupt;
-      auto body = head ? command::decode_append(*rec) : errc::corrupt;
-      if (!body)
-        store_.found(words_of(x.row.key, at.given));
-      else if (auto done = give(at, *rec, *body); !done)
+      auto gone = expired.contains(++at.given);
+      if (!gone) {
+        at.given = at.last; // told once
+        return gone.error();
+      }
+      if (auto done = *gone ? result<void>{} : read_one(in, x, at); !done)
         return done;
     }
+    at.kept_to = std::max(at.kept_to, at.given);
+    for (; at.kept_to < at.last; ++at.kept_to)
+      if (auto gone = expired.contains(at.kept_to + 1); !gone || *gone)
+        break;
     return {};
   }
 
@@ -132,6 +138,20 @@ private:
     });
   }
 
+  result<void> read_one(replica_store& in, channel& x,
+                        const export_cursor& at) const {
+    auto pos = in.channels().locate(x, at.given);
+    auto rec = pos ? in.channels().record_at(*pos) : pos.error();
+    if (!rec && rec.error().what != fault::corrupt)
+      return rec.error();
+    auto head = rec ? record::read(*rec) : errc::corrupt;
+    auto body = head ? command::decode_append(*rec) : errc::corrupt;
+    if (body)
+      return give(at, *rec, *body);
+    store_.found(words_of(x.row.key, at.given));
+    return {};
+  }
+
   result<void> give(const export_cursor& at, byte_span rec,
                     const command::append_message& body) const {
     auto gone = (body.flags & command::append_flags::expired) != 0;
@@ -172,8 +192,9 @@ private:
     auto& at = of.cursors[no];
     if (pos < at.first_at || at.given >= at.last)
       return {};
-    // Hints repeat, so a hidden message may have that of the next one.
-    if (at.first_at == 0 || !hints_at(*in, of, head->index, at.given + 1))
+    // Hints repeat, so they say nothing where any number of seqs is left out.
+    if (at.first_at == 0 || at.given >= at.kept_to
+        || !hints_at(*in, of, head->index, at.given + 1))
       return catch_up(*in, no, at, pos);
     ++at.given;
     return give(at, rec, *body);

@@ -18,12 +18,13 @@ constexpr std::uint64_t ahead_ms_max = 86'400'000;
 
 enum class message_age { over, young, unknown };
 
-message_age age_by(const message_facts& x, const retention_policy& policy,
-                   std::uint64_t now) {
-  if (x.expired)
+message_age age_of(stored_history& in, channel& of, message_seq seq,
+                   const retention_policy& policy, std::uint64_t now) {
+  if (in.has_expired(of, seq))
     return message_age::over;
   if (policy.age_s_max == 0)
     return message_age::young;
+  auto x = in.message_at(in.position_of(of, seq));
   if (!x.readable || x.time > now + ahead_ms_max)
     return message_age::unknown;
   auto end = x.time + std::uint64_t{policy.age_s_max} * 1'000;
@@ -62,8 +63,7 @@ bool policy_walk::visit(stored_history& in, const retention_terms& by,
   looked_to_
     = policy.age_s_max != 0 || by.expire ? std::max(looked_to_, to) : last;
   for (; looked_to_ < last && !out.full(); ++out.reads) {
-    auto age
-      = age_by(in.message_at(in.position_of(*x, ++looked_to_)), policy, by.now);
+    auto age = age_of(in, *x, ++looked_to_, policy, by.now);
     if (age == message_age::over)
       to = looked_to_;
     else if (age == message_age::young)

@@ -11,8 +11,7 @@ namespace {
 
 /// Returns the seq of the message at a position; 0 if it is hidden, or not yet
 /// folded. Positions rise with seqs.
-message_seq visible_seq_at(stored_history& in, chan_t chan_no, position pos) {
-  auto x = in.channel_at(chan_no).value_or(channel{});
+message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
   auto low = message_seq{x.row.hidden_to} + 1;
   for (auto end = x.head.last_seq + 1; low < end;) {
     auto middle = low + (end - low) / 2;
@@ -27,13 +26,13 @@ message_seq visible_seq_at(stored_history& in, chan_t chan_no, position pos) {
   return 0;
 }
 
-void add_expiry(stored_history& in, const message_facts& of,
-                command::message_expire x, std::uint64_t now,
-                retention_step& out) {
-  if (takes_streams(in, of, x.seq, now, out))
-    x.client_msg_no = of.client_msg_no;
-  out.commands.emplace_back(std::move(x));
-  ++out.rows;
+/// Returns what one more message costs the cut, in rows. The log goes from
+/// channel to channel, and only neighbours share the pages of their tables.
+std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
+  auto near = std::ranges::any_of(in.commands, [=](const command::any& x) {
+    return std::get<command::message_expire>(x).chan_no / 64 == chan_no / 64;
+  });
+  return near || in.commands.empty() ? 1 : 16;
 }
 
 } // namespace
@@ -53,8 +52,8 @@ void expiry_scan::go_on(stored_history& in, std::uint64_t now,
   next_ = busy_ ? next_ : 0;
 }
 
-/// Returns whether the block is done. It stays due until a later look finds the
-/// tombstones.
+/// Returns whether the block is done. It stays due until a later look finds its
+/// messages gone.
 bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
                              raft::log_index removable, retention_step& out) {
   auto block = in.log_block(next_);
@@ -63,22 +62,37 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
       return false;
     auto i = scanned_++;
     auto x = block.hint(i) != 0 ? in.message_at(block.at(i)) : message_facts{};
-    if (x.expires == 0)
-      continue;
-    earliest_ = std::min(earliest_, x.expires / 1'000);
-    if (x.expires > now)
-      continue;
     raft::log_index index = next_ * position_block::capacity + i + 1;
-    wanted_ = std::max(wanted_, index);
-    auto seq
-      = index <= removable ? visible_seq_at(in, x.chan_no, block.at(i)) : 0;
-    if (seq != 0)
-      add_expiry(in, x, {x.chan_no, seq, index, x.id, {}}, now, out);
+    if (x.expires != 0
+        && (x.expires > now
+            || expire(in, {x, block.at(i), index}, now, removable, out)))
+      earliest_ = std::min(earliest_, x.expires / 1'000);
   }
   if (in.outcome())
     due_[next_] = static_cast<std::uint32_t>(earliest_);
   scanned_ = 0;
   earliest_ = UINT32_MAX;
+  return true;
+}
+
+/// Returns false if that is done, and only the row waits to be erased.
+bool expiry_scan::expire(stored_history& in, const overdue& found,
+                         std::uint64_t now, raft::log_index removable,
+                         retention_step& out) {
+  const auto& [x, pos, index] = found;
+  wanted_ = std::max(wanted_, index);
+  if (index > removable)
+    return true;
+  auto of = in.channel_at(x.chan_no).value_or(channel{});
+  auto seq = visible_seq_at(in, of, pos);
+  if (seq == 0)
+    return true;
+  if (in.has_expired(of, seq))
+    return false;
+  out.rows += expiry_cost(out, x.chan_no);
+  auto streamed = takes_streams(in, x, seq, now, out) ? x.client_msg_no : "";
+  out.commands.emplace_back(
+    command::message_expire{x.chan_no, seq, index, x.id, std::move(streamed)});
   return true;
 }
 

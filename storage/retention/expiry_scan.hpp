@@ -30,6 +30,14 @@ public:
              retention_step& out);
 
 private:
+  struct overdue {
+    const message_facts& message;
+    position pos = 0;
+    raft::log_index index = 0;
+  };
+
+  bool expire(stored_history& in, const overdue& found, std::uint64_t now,
+              raft::log_index removable, retention_step& out);
   bool scan_block(stored_history& in, std::uint64_t now,
                   raft::log_index removable, retention_step& out);
 

@@ -2,6 +2,8 @@
 
 #include "messages/wire/frame.hpp"
 #include "storage/columns.hpp"
+#include "storage/state/expired_seqs.hpp"
+#include "storage/state/message_overlay.hpp"
 
 #include <utility>
 
@@ -89,6 +91,11 @@ chan_t stored_history::first_with_hidden(chan_t first, chan_t last) {
   return static_cast<chan_t>(number_from(hidden_) & chan_max);
 }
 
+bool stored_history::has_expired(channel& in, message_seq seq) {
+  message_overlay nodes{tables_, cut_.rep};
+  return or_absent(expired_seqs{nodes, in.row}.contains(seq));
+}
+
 bool stored_history::has_streams(chan_t chan_no,
                                  const std::string& client_msg_no) {
   streams_.bind(chan_key(cut_.rep, chan_no), std::string_view{client_msg_no});
@@ -140,7 +147,6 @@ message_facts stored_history::message_at(position pos) {
   if (!head || !x)
     return res;
   res.readable = true;
-  res.expired = (x->flags & command::append_flags::expired) != 0;
   res.streamed = (x->setting & wire::setting::stream) != 0;
   res.time = head->time;
   res.expires

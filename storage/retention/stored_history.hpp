@@ -15,8 +15,6 @@ namespace jindou::storage {
 struct message_facts {
   /// False: its row is damaged or gone, and the rest says nothing.
   bool readable = false;
-  /// Its row is a tombstone.
-  bool expired = false;
   /// Histories show the streams of its number with it.
   bool streamed = false;
   /// Units: ms since 1970.
@@ -66,6 +64,9 @@ public:
   /// disk; 0: none.
   chan_t first_with_hidden(chan_t first, chan_t last);
 
+  /// Says no if the channel has changed since it was read.
+  bool has_expired(channel& in, message_seq seq);
+
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
 
   /// Returns block `no` of the log; empty if it is lost.
@@ -84,6 +85,10 @@ public:
   std::vector<journal_entry> unfolded();
 
   message_facts message_at(position pos);
+
+  connection& db() {
+    return db_;
+  }
 
 private:
   template <class T>

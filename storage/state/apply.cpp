@@ -6,6 +6,7 @@
 #include "messages/membership.hpp"
 #include "messages/mutant.hpp"
 #include "storage/state/applying.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 #include <algorithm>
 
@@ -149,10 +150,11 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   auto first = record::read(*rec)
                  ? command::decode_append(*rec)
                  : jindou::result<command::append_message>{errc::corrupt};
-  // Whether its row is still there depends on when this replica has cut.
-  auto removed
-    = seq <= to.row.hidden_to || state_.removal().is_buried(*at)
-      || (first && (first->flags & command::append_flags::expired) != 0);
+  auto expired = expired_seqs{state_.messages(), to.row}.contains(seq);
+  if (!expired)
+    return expired.error();
+  // Whether its row is still there differs from node to node.
+  auto removed = seq <= to.row.hidden_to || *expired;
   if (!first && !removed)
     state_.channels().pass_over(to, seq, *at);
   if (!first || removed) {

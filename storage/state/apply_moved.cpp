@@ -1,4 +1,5 @@
 #include "storage/state/applying.hpp"
+#include "storage/state/expired_seqs.hpp"
 
 // The rule of messages that another server has given their seqs and ids.
 
@@ -19,8 +20,14 @@ result<void> applying::move_in(const command::append_message& x) {
     auto seq = state_.messages().moved_seq(to.row.chan_no, x.message_id);
     if (!seq)
       return seq.error();
+    auto gone
+      = x.moved_seq <= to.row.removed_to
+          ? result<bool>{true}
+          : expired_seqs{state_.messages(), to.row}.contains(x.moved_seq);
+    if (!gone)
+      return gone.error();
     // The id of a removed one has gone with it.
-    if (*seq != x.moved_seq && x.moved_seq > to.row.removed_to)
+    if (*seq != x.moved_seq && !*gone)
       return refuse(errc::not_allowed);
     repeats(to, x.moved_seq, x.message_id);
     return {};

@@ -9,6 +9,18 @@ namespace jindou::storage {
 
 namespace {
 
+result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
+                           message_id id) {
+  if (seq > of.row.moved_to)
+    return {};
+  auto named = in.messages().moved_seq(of.row.chan_no, id);
+  if (!named)
+    return named.error();
+  if (*named == seq) // a later one may have the same id
+    in.messages().drop_moved(of.row.chan_no, id);
+  return {};
+}
+
 /// The id of one whose row is damaged stays; nobody asks for it again.
 result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   auto at = in.channels().locate(of, seq);
@@ -18,14 +30,7 @@ result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   if (!rec)
     return rec.error();
   auto x = command::decode_append(*rec);
-  if (!x)
-    return {};
-  auto named = in.messages().moved_seq(of.row.chan_no, x->message_id);
-  if (!named)
-    return named.error();
-  if (*named == seq) // a later one may have the same id
-    in.messages().drop_moved(of.row.chan_no, x->message_id);
-  return {};
+  return x ? drop_moved_id(in, of, seq, x->message_id) : result<void>{};
 }
 
 /// Drops the messages behind `removed_to` with what is noted of each.
@@ -104,7 +109,7 @@ result<void> applying::on(const command::messages_remove& x) {
   return {};
 }
 
-/// The tombstone is made of the command alone: the row may be damaged here.
+/// Goes by the command alone: the row may be damaged here.
 result<void> applying::on(const command::message_expire& x) {
   auto found = state_.channels().find(x.chan_no);
   if (!found)
@@ -120,22 +125,11 @@ result<void> applying::on(const command::message_expire& x) {
   if (auto marked = expired.mark(x.seq, true); !marked)
     return marked;
   state_.channels().touch(**found);
-  command::append_message left;
-  left.message_id = x.message_id;
-  left.chan_no = x.chan_no;
-  left.flags = command::append_flags::expired;
-  byte_vector tombstone;
-  res_.error = command::encode(left, tombstone);
-  auto head = record::peek(tombstone);
-  head.rep = state_.mark().rep;
-  head.group = head_.group;
-  head.index = x.index;
-  record::stamp(tombstone, head);
-  state_.removal().bury(*at, std::move(tombstone));
+  state_.removal().drop_row(*at);
   if (!x.client_msg_no.empty())
     state_.messages().drop_streams(x.chan_no, x.client_msg_no);
   res_.changed = 1;
-  return {};
+  return drop_moved_id(state_, **found, x.seq, x.message_id);
 }
 
 result<void> applying::on(const command::log_trim& x) {

@@ -46,6 +46,14 @@ std::uint64_t decode_counts(byte_span bytes, std::uint64_t most,
 
 } // namespace
 
+result<bool> expired_seqs::contains(message_seq seq) {
+  if (of_.expired == 0)
+    return false;
+  if (auto done = load_path(seq - 1); !done)
+    return done.error();
+  return path_[0].counts[child_at(0, seq - 1)] != 0;
+}
+
 result<message_seq> expired_seqs::kept_to(message_seq seq) {
   if (of_.expired == 0)
     return seq;

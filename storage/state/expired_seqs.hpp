@@ -7,7 +7,7 @@
 
 namespace jindou::storage {
 
-/// The seqs of one channel whose rows are tombstones; all others are *kept*.
+/// The seqs of one channel whose messages have expired; all others are *kept*.
 /// A tree of counts over the four bytes of `seq - 1`: passing or counting any
 /// number of them reads four nodes, however they are spread. Its total stands
 /// in the channel's row. A node that counts none or all of its seqs has no row,
@@ -21,6 +21,9 @@ public:
       : tables_(tables), of_(of) {
     // nop
   }
+
+  /// Shape: `1 <= seq <= seq_max`.
+  result<bool> contains(message_seq seq);
 
   /// Counts the kept seqs of 1...`seq`. Shape: `seq <= seq_max`.
   result<message_seq> kept_to(message_seq seq);

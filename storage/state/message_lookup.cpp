@@ -32,10 +32,10 @@ result<void> add_candidates(const result<const position_block*>& block,
   for (; left > 0 && to.seqs.size() < candidates_max; --left, --to.rest) {
     if (!block || !wanted[(*block)->hint(left - 1)])
       continue;
-    auto kept = expired.last_kept(to.rest);
-    if (!kept)
-      return kept.error();
-    if (*kept == to.rest)
+    auto gone = expired.contains(to.rest);
+    if (!gone)
+      return gone.error();
+    if (!*gone)
       to.seqs.push_back(to.rest);
   }
   auto next = expired.last_kept(to.rest);

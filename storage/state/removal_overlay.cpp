@@ -1,5 +1,6 @@
 #include "storage/state/removal_overlay.hpp"
 
+#include "storage/state/erasure_row.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <utility>
@@ -11,7 +12,7 @@ result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
     auto at = of_.channels().locate(x, seq);
     if (!at)
       return at.error();
-    replace(*at, std::nullopt);
+    drop_row(*at);
   }
   // From the first: a fold may have written one behind its removal.
   if (auto full = static_cast<std::uint32_t>(to / position_block::capacity))
@@ -29,45 +30,28 @@ result<void> removal_overlay::drop_entries(raft::log_index to) {
     for (auto i = static_cast<unsigned>(passed % capacity);
          i < capacity && passed < to; ++i, ++passed)
       if (block && block->hint(i) == 0)
-        replace(block->at(i), std::nullopt);
+        drop_row(block->at(i));
   }
   return {};
 }
 
-void removal_overlay::bury(position pos, byte_vector tombstone) {
-  replace(pos, std::move(tombstone));
-}
-
-bool removal_overlay::is_buried(position pos) const {
-  return rows_.find(pos) != nullptr;
-}
-
 /// A row whose position is lost stays.
-void removal_overlay::replace(position pos, std::optional<byte_vector> by) {
+void removal_overlay::drop_row(position pos) {
   if (pos != 0)
-    rows_.set(pos, std::move(by));
+    rows_.push_back(pos);
 }
 
 void removal_overlay::seal(state_change& to) {
-  rows_.seal([&](position pos, const auto& tombstone) {
-    to.erases = true;
-    to.drops.push_back({table::log, {number(pos)}});
-    if (tombstone)
-      to.puts.push_back({table::log, {number(pos), *tombstone}});
-    if (damage_ != nullptr && damage_->removed(pos))
-      to.drops.push_back(
-        {table::store_meta, {name_of({table::log, number(pos), {}})}});
-  });
+  if (!rows_.empty())
+    to.puts.push_back({table::erasure,
+                       {serial_key(of_.rep(), of_.mark().cut_no),
+                        encode_erasure(std::exchange(rows_, {}))}});
   if (damage_ != nullptr)
     for (const auto& range : blocks_)
       for (const auto& x : damage_->removed(range))
         to.drops.push_back({table::store_meta, {name_of(x)}});
   to.ranges.insert(to.ranges.end(), blocks_.begin(), blocks_.end());
   blocks_.clear();
-}
-
-void removal_overlay::done() {
-  rows_.done();
 }
 
 } // namespace jindou::storage

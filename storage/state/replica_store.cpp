@@ -119,7 +119,6 @@ void replica_store::done(state_change::kind what) {
   users_.done();
   messages_.done();
   control_.done();
-  removal_.done();
   while (!log_full_.empty() && log_full_.front().sealed)
     log_full_.pop_front();
 }

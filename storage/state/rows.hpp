@@ -25,7 +25,7 @@ struct channel_row {
   /// Messages up to here are hidden from reads, and up to there deleted.
   std::uint32_t hidden_to = 0;
   std::uint32_t removed_to = 0;
-  /// So many behind `removed_to` are tombstones; see `expired_seqs`.
+  /// So many behind `removed_to` have expired; see `expired_seqs`.
   std::uint32_t expired = 0;
   /// Sizes of the lists, by `command::list`.
   std::array<std::uint64_t, 3> counts{};

@@ -156,7 +156,8 @@ public:
     = 0;
 };
 
-/// Takes rows out of the log of a replica.
+/// Gives up rows of the log of a replica. Each node erases them in its own
+/// time, so nothing may depend on whether they are still there.
 class row_removal {
 public:
   virtual ~row_removal() = default;
@@ -167,10 +168,7 @@ public:
   /// Drops the entries behind `keep_from` that stored none, up to an index.
   virtual result<void> drop_entries(raft::log_index to) = 0;
 
-  virtual void bury(position pos, byte_vector tombstone) = 0;
-
-  /// Says whether `record_at` may still show what was buried.
-  virtual bool is_buried(position pos) const = 0;
+  virtual void drop_row(position pos) = 0;
 };
 
 /// The applied state of one replica, as `apply` changes it and reads see it.

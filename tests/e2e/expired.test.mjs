@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 
 import { NodeProcess, eventually } from './support/node_process.mjs';
+import { erased, exported, verb } from './support/verbs.mjs';
 
 const a = { channel_id: 'a', channel_type: 2, login_uid: 'ben', uid: 'ben' };
 const seqs = (page) => page.messages.map((x) => x.message_seq);
@@ -28,7 +29,16 @@ async function chats(node, more = {}) {
   return all.map((x) => `${x.channel_id} ${x.last_msg_seq} ${x.unread}`);
 }
 
+async function checkOffline({ dataFolder }) {
+  const { all, err } = await exported(dataFolder);
+  assert.deepEqual([all.map((x) => x.channel_id + x.message_seq), err],
+    [['a1', 'a71', 'a141', 'b1'], '']);
+  assert.match((await verb('--check-store', dataFolder)).out,
+    /^4 messages .* nothing/m);
+}
+
 async function checkReads(node) {
+  await checkOffline(node);
   for (const [pull_mode, start_message_seq, expected, more] of [
     [0, 0, [71, 141], 1], [0, 70, [1], 0], [1, 1, [1, 71], 1],
     [1, 72, [141], 0]]) {
@@ -59,6 +69,8 @@ test('reads pass what expires in a store of format 4', async (t) => {
   const expired = () => eventually(async () =>
     (await node.history('ben', 'a', 2)).length === 3, 'expiry', 60_000);
   await expired();
+  await checkOffline(node);
+  await erased(node);
   await checkReads(node);
   await node.must('/message/send',
     { ...a, from_uid: 'ben', payload: 'aGk=', expire: 1 });

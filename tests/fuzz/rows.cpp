@@ -3,6 +3,7 @@
 #include "messages/record.hpp"
 #include "storage/repair/repair_record.hpp"
 #include "storage/state/dedupe_ring.hpp"
+#include "storage/state/erasure_row.hpp"
 #include "storage/work.hpp"
 #include "tests/fuzz/target.hpp"
 
@@ -71,8 +72,17 @@ void repair(byte_span bytes) {
     require(as_text(storage::encode_repair(*x).body.span()) == as_text(body));
 }
 
+void erasure(byte_span bytes) {
+  byte_vector copy;
+  append_le(copy, record::crc32c(bytes));
+  copy.insert(copy.end(), bytes.begin(), bytes.end());
+  if (auto x = storage::decode_erasure(copy))
+    require(storage::encode_erasure(*x) == copy);
+}
+
 using part = void (*)(byte_span);
-constexpr part parts[] = {duplicates, members, terms, marks, window, repair};
+constexpr part parts[]
+  = {duplicates, members, terms, marks, window, repair, erasure};
 
 void run(byte_span input) {
   auto [which, rest] = choose(input, std::size(parts));
@@ -97,7 +107,8 @@ inputs seeds() {
           chosen(2, storage::encode(runs)),
           chosen(3, byte_vector(8, std::byte{1})),
           chosen(4, {set.end() - 12, set.end()}),
-          chosen(5, chosen(2, found.body.span()))};
+          chosen(5, chosen(2, found.body.span())),
+          chosen(6, byte_vector(8, std::byte{1}))};
 }
 
 } // namespace

@@ -54,6 +54,7 @@ list(APPEND decoders
      storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
      storage/state/apply_moved.cpp storage/state/apply_streams.cpp
      storage/state/apply_retention.cpp storage/state/expired_seqs.cpp messages/retention.cpp
+     storage/state/erasure_row.cpp
      storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)

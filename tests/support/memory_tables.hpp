@@ -69,15 +69,9 @@ struct memory_removal final : row_removal {
     return {};
   }
 
-  void bury(position pos, byte_vector) override {
-    buried.insert(pos);
+  void drop_row(position) override {
+    // nop
   }
-
-  bool is_buried(position pos) const override {
-    return buried.contains(pos);
-  }
-
-  std::set<position> buried;
 };
 
 /// The twin of the tables: the same state over plain maps, without cuts and

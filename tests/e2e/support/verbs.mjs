@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { binFolder } from './node_process.mjs';
+import { binFolder, eventually } from './node_process.mjs';
 
 /** Runs jindou-node to its end. */
 export const verb = (...args) => new Promise((done) => {
@@ -23,6 +23,15 @@ export async function exported(...args) {
   const all = got.out.split('\n').slice(0, -1).map((x) => JSON.parse(x));
   return { ...got, all,
     texts: all.map((x) => `${x.message_seq} ${atob(x.payload)}`) };
+}
+
+/** Waits until what a node has removed by now has left its store. */
+export async function erased(node) {
+  const now = Date.now() / 1000;
+  await eventually(async () => {
+    const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+    return /^jindou_erased_timestamp_seconds (\S+)/m.exec(page)[1] > now;
+  }, 'a sweep', 60_000);
 }
 
 /** Damages `text` wherever it stands in a store, or its whole page. */

@@ -1,4 +1,5 @@
 #include "messages/wire/frame.hpp"
+#include "storage/retention/eraser.hpp"
 #include "storage/retention/group_retention.hpp"
 #include "storage/state/entry_lookup.hpp"
 #include "storage/state/message_lookup.hpp"
@@ -83,9 +84,24 @@ struct retention_world {
     run(x);
   }
 
+  /// Returns whether the disk has taken a whole sweep.
+  bool erase() {
+    auto db = connection::open({.path = node.tables.path, .vfs = disk.vfs()});
+    if (!db)
+      return false;
+    eraser rows{*db, node.tables.damage.get()};
+    for (rows.begin(); rows.busy();) {
+      auto step = rows.step(16 << 10);
+      if (!step || !node.drv.store->flush({nullptr, &step->change, {}, {}}))
+        return false;
+    }
+    return true;
+  }
+
   /// Returns the number of entries that it took.
   int round() {
     node.fold();
+    EXPECT_TRUE(!erases || erase());
     return unfolded_round();
   }
 
@@ -143,6 +159,7 @@ struct retention_world {
   std::optional<memory_tables> follower;
   retention_terms terms{1'700'000'000'000, index_max};
   group_retention work{1};
+  bool erases = true;
 };
 
 struct retention_test : testing::Test, retention_world {};
@@ -254,6 +271,7 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
   node.cut();
   unfolded_round();
   node.cut();
+  erase();
   EXPECT_EQ(on_disk("a"), 0);
   EXPECT_EQ(count("msg_event"), 1);
 }
@@ -309,7 +327,7 @@ TEST_F(retention_test, removes_a_message_between_others_when_it_expires) {
   EXPECT_EQ(on_disk("a"), 1);
   EXPECT_EQ(shown("a"), 1U);
   EXPECT_EQ(count("channel WHERE removed_to = 1"), 1)
-    << "a tombstone in front goes, too";
+    << "an expired one in front goes for good";
   node.sql("UPDATE store_meta SET value = 0 WHERE name = 'clean_pos'");
   ASSERT_EQ(node.open(), "");
   EXPECT_TRUE(node.drv.report.damaged.empty());
@@ -348,16 +366,31 @@ TEST_F(retention_test, takes_no_expired_message_for_the_newest_or_unread) {
 }
 
 TEST_F(retention_test, counts_the_tombstones_of_format_5_folded_or_not) {
+  erases = false;
   leave_three();
-  send("a", 301);
+  send("a", 301, 1);
   auto index = node.make.head().index;
   send("a", 302);
   run(command::log_trim{index});
   run(command::message_expire{1, 301, index, 0, {}});
   node.cut();
   node.close();
+  auto db = node.connect();
+  for (position pos = 1; pos <= node.last_at; ++pos) {
+    auto rec = *follower->record_at(pos);
+    auto x = command::decode_append(rec);
+    if (!x || x->expire == 0)
+      continue;
+    x->chan_no = 1;
+    x->flags = command::append_flags::expired;
+    auto tombstone = node.make(*x);
+    record::stamp(tombstone, record::peek(rec));
+    record::stamp_rep(tombstone, 2);
+    statement put{db, "REPLACE INTO log VALUES(?, ?)"};
+    ASSERT_TRUE(put.bind(pos, byte_span{tombstone}).run());
+  }
   node.sql("ALTER TABLE expired RENAME TO applied; ALTER TABLE channel DROP "
-           "expired; PRAGMA user_version = 5");
+           "expired; DROP TABLE erasure; PRAGMA user_version = 5");
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(shown("a"), 4U);
   EXPECT_EQ(count("expired NATURAL JOIN applied"), count("applied"));
@@ -396,6 +429,35 @@ TEST_F(retention_test, drops_the_id_of_an_imported_message_with_it) {
   EXPECT_TRUE(run(x).duplicate);
 }
 
+TEST_F(retention_test, knows_an_expired_import_again_without_its_id) {
+  command::append_message x;
+  x.flags = command::append_flags::moved;
+  x.channel_type = 2;
+  x.channel_id = "a";
+  for (auto expire : {0U, 1U}) {
+    x.message_id = ++x.moved_seq;
+    x.expire = expire;
+    run(x);
+  }
+  terms.expire = true;
+  terms.now += 1'000;
+  settle();
+  EXPECT_EQ(count("moved"), 1);
+  EXPECT_TRUE(run(x).duplicate);
+}
+
+TEST_F(retention_test, goes_by_its_state_while_expired_rows_are_still_there) {
+  erases = false;
+  leave_three();
+  EXPECT_EQ(on_disk("a"), 300);
+  EXPECT_EQ(shown("a"), 3U);
+  EXPECT_EQ(send("a", 2, 1).seq, 2U);
+  erase();
+  EXPECT_EQ(on_disk("a"), 4) << "with the entry of the repeat";
+  EXPECT_EQ(send("a", 2, 1).seq, 2U);
+  EXPECT_EQ(node.tables.damage->size(), 0U);
+}
+
 TEST_F(retention_test, uses_freed_pages_again) {
   policy("", {0, 20});
   std::array<std::int64_t, 5> pages{};
@@ -420,7 +482,7 @@ TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
       x.round();
     ASSERT_EQ(x.on_disk("a"), 20);
     x.disk.cut_after(calls);
-    if (x.node.drv.flush_cut(x.node.replica().seal()))
+    if (x.node.drv.flush_cut(x.node.replica().seal()) && x.erase())
       static_cast<void>(x.node.drv.store->checkpoint());
     cut_off = x.disk.off();
     x.disk.cut_power();
@@ -428,11 +490,13 @@ TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
     x.disk.power_on();
     ASSERT_EQ(x.node.open(), "");
     auto& state = x.node.replica();
+    EXPECT_TRUE(x.erase());
     EXPECT_EQ(x.on_disk("a"), 20 - (*state.channels().find(1))->row.removed_to);
     std::vector<slot_id> changed;
     for (const auto& t : x.node.start().tail)
       ASSERT_TRUE(apply(state, t.entry.bytes.span(), t.pos, changed));
     x.node.cut();
+    EXPECT_TRUE(x.erase());
     EXPECT_EQ(state.mark().digest, x.follower->mark().digest);
     EXPECT_EQ(x.on_disk("a"), 3);
     EXPECT_EQ(x.on_disk("b"), 20);

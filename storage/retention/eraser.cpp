@@ -1,0 +1,121 @@
+#include "storage/retention/eraser.hpp"
+
+#include "messages/record.hpp"
+#include "storage/log.hpp"
+#include "storage/state/erasure_row.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr std::size_t erased_page_bytes = 8'192;
+
+/// What reading a row counts as, and dropping one of `erasure`.
+constexpr std::size_t erasure_read_bytes = 32;
+constexpr std::size_t erasure_drop_bytes = 256;
+
+/// Rows of `erasure` in one read: no checkpoint waits for it.
+constexpr std::size_t erasure_rows_per_load = 1'024;
+
+} // namespace
+
+eraser::eraser(connection& db, damage_list* damage)
+    : db_(db),
+      damage_(damage),
+      given_up_(db, "SELECT k, b FROM erasure WHERE k > ? ORDER BY k LIMIT ?"),
+      row_(db, "SELECT rec FROM log WHERE pos = ?") {
+  // nop
+}
+
+void eraser::begin() {
+  keys_ = std::vector<std::int64_t>{};
+  left_.clear();
+  taken_ = erased_ = 0;
+  loading_ = true;
+}
+
+result<erasure_step> eraser::step(std::size_t bytes) {
+  erasure_step res;
+  res.change.what = state_change::kind::note;
+  res.change.erases = true;
+  auto held = transaction::begin(db_, transaction::kind::read);
+  if (!held)
+    return held.error();
+  if (auto done = loading_ ? load() : result<void>{}; !done)
+    return done.error();
+  while (!loading_ && !keys_.empty() && res.bytes < bytes) {
+    if (left_.empty()) {
+      res.change.drops.push_back({table::erasure, {keys_.back()}});
+      res.bytes += erasure_drop_bytes;
+      keys_.pop_back();
+    } else if (auto done = erase(take_first(), res); !done) {
+      return done.error();
+    }
+  }
+  return res;
+}
+
+result<void> eraser::load() {
+  auto before = keys_.size();
+  given_up_.bind(keys_.empty() ? 0 : keys_.back(), erasure_rows_per_load);
+  auto done = given_up_.each([this] {
+    keys_.push_back(given_up_.integer(0));
+    auto all = decode_erasure(given_up_.blob(1));
+    if (!all)
+      return log().error("[erasure-damaged] store has lost the places of some "
+                         "removed messages, whose rows stay in the file");
+    for (auto pos : *all)
+      left_[pos / chunk].set(pos % chunk);
+  });
+  loading_ = keys_.size() == before + erasure_rows_per_load;
+  return !done || loading_ || keys_.empty() ? done : read_trims();
+}
+
+result<void> eraser::read_trims() {
+  statement rows{db_, "SELECT grp, keep_from FROM replica JOIN cut USING(rep)"};
+  return rows.each([&] {
+    trimmed_[static_cast<group_id>(rows.integer(0))]
+      = static_cast<raft::log_index>(rows.integer(1));
+  });
+}
+
+position eraser::take_first() {
+  auto& [no, bits] = *left_.begin();
+  taken_ = std::max(taken_, no * chunk);
+  while (!bits.test(taken_ % chunk))
+    ++taken_;
+  if (bits.reset(taken_ % chunk).none())
+    left_.erase(left_.begin());
+  return taken_;
+}
+
+result<void> eraser::erase(position pos, erasure_step& out) {
+  auto there = row_.bind(pos).step();
+  if (!there)
+    return there.error();
+  auto size = *there ? row_.blob(0).size() : 0;
+  auto head = *there ? record::read(row_.blob(0)) : errc::not_found;
+  row_.reset();
+  out.bytes += erasure_read_bytes;
+  // A log that has lost its end gives positions out again.
+  if (head && head->index > trimmed_[head->group])
+    return {};
+  auto& drops = out.change.drops;
+  if (damage_ != nullptr && damage_->removed(pos))
+    drops.push_back(
+      {table::store_meta, {name_of({table::log, number(pos), {}})}});
+  if (!*there)
+    return {};
+  drops.push_back({table::log, {number(pos)}});
+  ++out.rows;
+  // The rows in between are taken to be like this one, or a short message.
+  auto between = std::min(pos - std::exchange(erased_, pos) - 1, chunk)
+                 * std::max<std::size_t>(size, 256);
+  out.bytes += size + std::min<std::size_t>(between, erased_page_bytes);
+  return {};
+}
+
+} // namespace jindou::storage
