@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test year format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign fuzz api-fuzz deb deb-test year format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -30,6 +30,9 @@ bench-cluster: ## one node and three in turn; ARGS=sizing: what users and messag
 
 bench-retention: ## SENDs on a quiet store, and while messages are removed
 	@scripts/bench-retention.sh
+
+bench-store: ## check and export of ten million messages; ARGS=a backup of yours
+	@scripts/bench-store.sh $(ARGS)
 
 overload: ## three times what a node can do, for 60 s
 	@scripts/load.sh overload

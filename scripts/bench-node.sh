@@ -83,3 +83,28 @@ restart_node() {
   launch_node || { tail -n 5 "$data/log" >&2 && exit 1; }
   ready_ms=$((($(date +%s%N) - begin) / 1000000))
 }
+
+# The median of the figure that ends in $2, of a report.
+figure() {
+  node -e '
+    const r = JSON.parse(require("fs").readFileSync(process.argv[1]));
+    const f = r.figures.find((x) => x.name.endsWith(process.argv[2]));
+    const v = [...f.runs].sort((a, b) => a - b);
+    console.log(v[v.length >> 1].toFixed(Number(process.argv[3])));
+  ' "$1" "$2" "${3:-0}"
+}
+
+metric() {
+  curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" |
+    awk -v n="$1" '$1 == n { printf "%.0f", $2 }'
+}
+
+# Prints $1 with median and spread of the numbers in file $2, and that median
+# as a multiple of the one in file $3.
+print_spread() {
+  paste <(sort -n "$2") <(sort -n "$3") | awk -v name="$1" '
+    { own[NR] = $1; base[NR] = $2 }
+    END { m = int(NR / 2) + 1
+          printf "%-36s %8.2f (%.2f to %.2f), ratio %.2f\n", name, own[m],
+            own[1], own[NR], own[m] / base[m] }'
+}

@@ -1,11 +1,13 @@
 #!/bin/bash
-# Measures paced SENDs on one filled store: quiet, and while retention removes
-# that filling at its pace.
+# Measures paced SENDs on one filled store, in turn: quiet, and while retention
+# removes that filling at its pace. Each message of a channel lies in another
+# page, which is the most that a removal can cost.
 # usage: scripts/bench-retention.sh [options of the node]
-#        ROUNDS=3, FILL=10 s of flood, SECONDS_LONG=10 of each load, RATE=1000
+#        ROUNDS=9, SECONDS_LONG=10 of each load, RATE=1000
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+scripts/install.sh test >&2 # reports are read with Node.js
 scripts/build.sh release jindou-node jindou-bench >&2
 mkdir -p build/bench
 work=$(mktemp -d build/bench/retention.XXXXXX)
@@ -18,32 +20,54 @@ pairs() {
     --http "127.0.0.1:$http" --manager-token-file "$data/manager.token" "$@"
 }
 
-removed() {
-  curl -sf --noproxy '*' "http://127.0.0.1:$monitor/metrics" |
-    awk '$1 == "jindou_messages_removed_total" { printf "%d", $2 }'
-}
-
 measure() {
-  local before
-  before=$(removed)
-  echo "== round $round, $1"
-  pairs --prefix "$1" --rate "${RATE:-1000}" --duration "${SECONDS_LONG:-10}s"
-  echo "removed meanwhile: $(($(removed) - before))"
+  local before erased
+  erased=$(metric jindou_rows_erased_total)
+  before=$(metric jindou_messages_removed_total)
+  pairs --prefix "$1" --rate "${RATE:-1000}" --warmup 1s --duration "${long}s" \
+    --json >"$work/report" 2>"$work/said" || { cat "$work/said" >&2 && exit 1; }
+  figure "$work/report" .ack.p50 3 >>"$work/$1.p50"
+  figure "$work/report" .ack.p99 3 >>"$work/$1.p99"
+  echo "$1: ack P99 $(tail -n 1 "$work/$1.p99") ms," \
+    "$(($(metric jindou_messages_removed_total) - before)) removed," \
+    "$(($(metric jindou_rows_erased_total) - erased)) erased" >&2
 }
 
-for round in $(seq "${ROUNDS:-3}"); do
-  start_node --storage.fold-age=5s "$@"
-  pairs --prefix fill --window 16 --duration "${FILL:-10}s" >/dev/null
-  sleep 10 # for its folds
+# Removal goes on after a restart, so the quiet runs need a store of their own.
+restart_on() {
+  stop_node
+  data=$work/$1
+  shift
+  node_arguments=("${arguments[@]}" --node.data-dir="$data" "$@")
   restart_node TERM
+}
+
+rounds=${ROUNDS:-9} long=${SECONDS_LONG:-10}
+start_node --storage.fold-age=5s "$@"
+mapfile -t arguments < <(printf '%s\n' "${node_arguments[@]}" |
+  grep -v -e --node.data-dir= -e --storage.fold-age=5s)
+until (($(metric jindou_messages_stored_total) > rounds * (long + 5) * 4000)); do
+  pairs --prefix "fill$SECONDS" --pairs 1000 --duration 10s >/dev/null
+done
+sleep 10 # for its folds
+stop_node
+cp -a "$data" "$work/quiet"
+cp -a "$data" "$work/removing"
+sync -f "$work"
+for _ in $(seq "$rounds"); do
+  restart_on quiet
   measure quiet
-  node_arguments+=(--retention.max-count=1)
-  restart_node TERM
+  restart_on removing --retention.max-count=1
   for _ in $(seq 60); do
-    [ "$(removed)" != 0 ] || sleep 1
+    [ "$(metric jindou_messages_removed_total)" = 0 ] ||
+      [ "$(metric jindou_rows_erased_total)" = 0 ] || break
+    sleep 1
   done
   measure removing
-  stop_node
-  rm -rf "$data"
+done
+for part in p50 p99; do
+  for kind in quiet removing; do
+    print_spread "$kind, ack ${part^^}, ms" "$work/$kind.$part" "$work/quiet.$part"
+  done
 done
 echo "taken by the hypervisor: $(stolen_percent) %"

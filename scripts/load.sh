@@ -54,22 +54,8 @@ pairs() {
     --manager-token-file "$data/manager.token" --json "$@" >"$file"
 }
 
-# The median of the figure that ends in $2, of a report.
-figure() {
-  node -e '
-    const r = JSON.parse(require("fs").readFileSync(process.argv[1]));
-    const f = r.figures.find((x) => x.name.endsWith(process.argv[2]));
-    const v = [...f.runs].sort((a, b) => a - b);
-    console.log(v[v.length >> 1].toFixed(Number(process.argv[3])));
-  ' "$1" "$2" "${3:-0}"
-}
-
 resident_kb() {
   awk '/^VmRSS/ {print $2}' "/proc/$node/status"
-}
-
-metric() {
-  curl -s "http://127.0.0.1:$monitor/metrics" | awk -v n="$1" '$1 == n {print $2}'
 }
 
 capacity() {

@@ -1,0 +1,55 @@
+#!/bin/bash
+# Times --check-store and --export of a backup beside what its disk needs to
+# read it and to copy it, in turn and with nothing of it in the kernel's cache.
+# usage: scripts/bench-store.sh [backup or stopped data directory]
+#        ROUNDS=5; MESSAGES=10000000 of the store that is made if none is given
+set -euo pipefail
+store=${1:+$(realpath "$1")}
+cd "$(dirname "$0")/.."
+
+scripts/build.sh release jindou-node jindou-bench >&2
+mkdir -p build/bench
+work=$(mktemp -d build/bench/store.XXXXXX)
+. scripts/bench-node.sh
+trap 'stop_node; rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+
+make_backup() {
+  start_node --auth.token-auth-on=false
+  until (($(metric jindou_messages_stored_total) >= ${MESSAGES:-10000000})); do
+    build/bin/jindou-bench pairs --addr "127.0.0.1:$tcp" --window 64 --runs 1 \
+      --warmup 0s --verify-every 1000 --prefix "fill$SECONDS" >/dev/null
+  done
+  store=$PWD/$work/backup
+  build/bin/jindou-node --node.data-dir="$data" \
+    --monitor.addr="127.0.0.1:$monitor" --backup-to "$store" >&2
+  stop_node
+  rm -rf "$data"
+}
+
+# Adds to the times named $1 that of a command whose output goes to $2.
+timed() {
+  local name=$1 to=$2 TIMEFORMAT=%R
+  shift 2
+  rm -f "$work/out"
+  sync -f "$work"
+  dd if="$store/store.db" iflag=nocache count=0 status=none
+  { time { "$@" >"$to" 2>&3; sync -f "$work"; }; } 3>&2 2>>"$work/$name"
+}
+
+[ -n "$store" ] || make_backup
+for _ in $(seq "${ROUNDS:-5}"); do
+  timed read /dev/null dd if="$store/store.db" bs=1M status=none
+  timed check "$work/found" build/bin/jindou-node --check-store "$store"
+  timed export /dev/null build/bin/jindou-node --export "$store"
+  timed copy "$work/out" dd if="$store/store.db" bs=1M status=none
+  timed file "$work/out" build/bin/jindou-node --export "$store"
+done
+tail -n 1 "$work/found"
+echo "$(du -m "$store/store.db" | cut -f1) MiB, exported $(du -m "$work/out" | cut -f1) MiB"
+print_spread 'reading the file, s' "$work/read" "$work/read"
+print_spread '  check' "$work/check" "$work/read"
+print_spread '  export to nowhere' "$work/export" "$work/read"
+print_spread 'copying it, s' "$work/copy" "$work/copy"
+print_spread '  export to a file' "$work/file" "$work/copy"
+echo "taken by the hypervisor: $(stolen_percent) %"
