@@ -46,6 +46,12 @@ result<void> entry_repair::on_tick() {
       log().info("[message-repaired] store has entry {} of group {} again",
                  row.entry->name.index, row.entry->name.group);
     }
+    // Retention may erase the row before a start can find it whole.
+    state_change note;
+    note.what = state_change::kind::note;
+    note.drops.push_back(
+      {table::store_meta, {name_of({table::log, number(pos), {}})}});
+    options_.write(std::move(note));
     options_.damage->forget(pos);
     rows_.erase(pos);
   }

@@ -48,7 +48,7 @@ public:
   /// Returns where the damaged rows of the log lie.
   std::vector<position> positions() const;
 
-  /// That row of the log is whole again; the next start drops its note.
+  /// That row of the log is whole again; the caller drops its note.
   void forget(position pos);
 
   /// Retention is about to take that row. Returns whether it was damaged.

@@ -95,6 +95,17 @@ TEST_F(entry_repair_test, brings_back_damaged_and_missing_rows_in_one_tick) {
   EXPECT_EQ(node(1).open(), "");
 }
 
+TEST_F(entry_repair_test, misses_no_row_that_was_erased_after_its_repair) {
+  lose(10);
+  node(1).sql("INSERT INTO store_meta VALUES('" + name_of({table::log, 10, {}})
+              + "', 'x')");
+  tick(2);
+  ASSERT_FALSE(node(1).damaged->removed(10));
+  node(1).sql("DELETE FROM log WHERE pos = 10");
+  ASSERT_EQ(node(1).open(), "");
+  EXPECT_TRUE(node(1).drv.report.damaged.empty());
+}
+
 TEST_F(entry_repair_test, asks_the_next_member_if_one_lacks_it_or_is_silent) {
   lose(10);
   node(2).damage(11);
