@@ -117,8 +117,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
     // Where its place is lost here, other members still know theirs.
-    if (!may_go(x, res.to + 1,
-                pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
+    if (!may_go(pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
       break;
     auto message = in.message_at(pos);
     if (takes_streams(in, message, res.to + 1, 0, out))
@@ -130,11 +129,11 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   return removed_to_ >= last || !out.full();
 }
 
-bool removal_walk::may_go(const channel& x, message_seq seq, position pos) {
+bool removal_walk::may_go(position pos) {
   if (pos == 0 || pos > bounds_.trimmed_at)
     return false;
-  // Nobody reports what has come from another server.
-  auto reported = pos <= bounds_.reported_at || seq <= x.row.moved_to;
+  // Also an imported one: only its row tells a webhook that nothing is lost.
+  auto reported = pos <= bounds_.reported_at;
   awaits_webhook_ = awaits_webhook_ || !reported;
   return reported;
 }

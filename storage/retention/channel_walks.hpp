@@ -59,7 +59,7 @@ private:
   };
 
   bool visit(stored_history& in, const channel& x, retention_step& out);
-  bool may_go(const channel& x, message_seq seq, position pos);
+  bool may_go(position pos);
 
   bounds bounds_;
   chan_t next_ = 0;

@@ -307,6 +307,23 @@ TEST_F(retention_test, keeps_what_a_webhook_has_not_told) {
   EXPECT_EQ(on_disk("a"), 0);
 }
 
+TEST_F(retention_test, keeps_an_import_that_a_webhook_has_not_passed) {
+  run(command::control_put{"webhook x", "2"});
+  command::append_message x;
+  x.flags = command::append_flags::moved;
+  x.channel_type = 2;
+  x.channel_id = "a";
+  x.message_id = x.moved_seq = 1;
+  x.payload = "text of a";
+  run(x);
+  purge("a");
+  settle();
+  EXPECT_EQ(on_disk("a"), 1);
+  run(command::control_put{"webhook x", "3"});
+  settle();
+  EXPECT_EQ(on_disk("a"), 0);
+}
+
 TEST_F(retention_test, removes_a_message_between_others_when_it_expires) {
   terms.expire = true;
   send("a", 1, 60);
