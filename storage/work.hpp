@@ -59,6 +59,12 @@ struct error {
   std::string context;
 };
 
+/// The disk has answered, but with bytes that SQLite cannot make sense of.
+inline bool is_malformed_page(const error& x) {
+  constexpr auto sqlite_corrupt = 11;
+  return x.sqlite_code == sqlite_corrupt;
+}
+
 template <class T>
 using result = jindou::result<T, error>;
 

@@ -119,6 +119,14 @@ void log_writer_state::flush() {
     return;
   auto mine = take_share();
   auto done = write(mine);
+  // Deleting a row touches the pages beside it, and each start would try again.
+  if (!done && is_malformed_page(done.error()) && mine.fold
+      && mine.fold->erases) {
+    log().error("[erasure-damaged] store has removed messages beside a damaged "
+                "page, whose rows stay in the file");
+    mine.fold = nullptr;
+    done = write(mine);
+  }
   if (done)
     succeeded(mine, std::move(*done));
   else if (passes(done.error().what))

@@ -35,6 +35,7 @@ void eraser::begin() {
   left_.clear();
   taken_ = erased_ = 0;
   loading_ = true;
+  damage_told_ = false;
 }
 
 result<erasure_step> eraser::step(std::size_t bytes) {
@@ -47,6 +48,8 @@ result<erasure_step> eraser::step(std::size_t bytes) {
   if (auto done = loading_ ? load() : result<void>{}; !done)
     return done.error();
   while (!loading_ && !keys_.empty() && res.bytes < bytes) {
+    if (left_.empty() && res.rows != 0)
+      break; // the writer may refuse these, and the sweep must end all the same
     if (left_.empty()) {
       res.change.drops.push_back({table::erasure, {keys_.back()}});
       res.bytes += erasure_drop_bytes;
@@ -94,12 +97,18 @@ position eraser::take_first() {
 
 result<void> eraser::erase(position pos, erasure_step& out) {
   auto there = row_.bind(pos).step();
-  if (!there)
+  out.bytes += erasure_read_bytes;
+  if (!there && !is_malformed_page(there.error()))
     return there.error();
+  if (!there) {
+    if (!std::exchange(damage_told_, true))
+      log().error("[erasure-damaged] store has removed messages in a damaged "
+                  "page, whose rows stay in the file");
+    return {};
+  }
   auto size = *there ? row_.blob(0).size() : 0;
   auto head = *there ? record::read(row_.blob(0)) : errc::not_found;
   row_.reset();
-  out.bytes += erasure_read_bytes;
   // A log that has lost its end gives positions out again.
   if (head && head->index > trimmed_[head->group])
     return {};

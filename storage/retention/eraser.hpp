@@ -62,6 +62,7 @@ private:
   position taken_ = 0;
   position erased_ = 0;
   bool loading_ = false;
+  bool damage_told_ = false;
 };
 
 } // namespace jindou::storage

@@ -140,7 +140,10 @@ std::vector<journal_entry> stored_history::unfolded() {
 }
 
 message_facts stored_history::message_at(position pos) {
-  auto rec = or_absent(tables_.record_at(pos));
+  auto row = tables_.record_at(pos);
+  if (!row && is_malformed_page(row.error()))
+    return {}; // every start would come upon it again
+  auto rec = or_absent(std::move(row));
   auto head = record::read(rec);
   auto x = command::decode_append(rec);
   message_facts res;

@@ -21,14 +21,14 @@ result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
   return {};
 }
 
-/// The id of one whose row is damaged stays; nobody asks for it again.
+/// The id of one whose row or page is damaged stays; nobody asks for it again.
 result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   auto at = in.channels().locate(of, seq);
   if (!at)
     return at.error();
   auto rec = in.channels().record_at(*at);
   if (!rec)
-    return rec.error();
+    return is_malformed_page(rec.error()) ? result<void>{} : rec.error();
   auto x = command::decode_append(*rec);
   return x ? drop_moved_id(in, of, seq, x->message_id) : result<void>{};
 }

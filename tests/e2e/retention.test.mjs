@@ -7,7 +7,7 @@ import { describe, test } from 'node:test';
 
 import { Cluster } from './support/cluster.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
-import { say } from './support/verbs.mjs';
+import { damage, erased, say } from './support/verbs.mjs';
 
 const quick = ['--cluster.groups=2', '--retention.interval=100ms',
   '--storage.cut-age=20ms', '--storage.fold-age=100ms'];
@@ -112,6 +112,31 @@ describe('retention', { concurrency: true }, () => {
     assert.equal(await metric(node, 'messages_damaged'), 0);
     await choose('--retention.max-age=1s');
     await until(async () => await removed(node, 'a') === 3);
+  });
+
+  test('a damaged page of purged messages stops no node', async (t) => {
+    const node = await NodeProcess.start(...quick);
+    t.after(() => node.discard());
+    const messages = Array.from({ length: 200 }, (_, i) => ({
+      message_seq: i + 1, message_id: i + 1, timestamp: 1,
+      payload: btoa(`<${i + 1}>`.padEnd(900)) }));
+    await node.must('/import/messages',
+      { channels: [{ ...group('a'), messages }] });
+    await send(node, 'kept', 5);
+    await node.stop();
+    for (const text of ['<30>', '<190>'])
+      damage(node.dataFolder, text, true);
+    await node.run();
+    await node.must('/channel/purge', group('a'));
+    await until(async () => await removed(node, 'a') === 200);
+    await erased(node);
+    assert.deepEqual(await seqs(node, 'kept'), [1, 2, 3, 4, 5]);
+    await node.stop();
+    assert.match(node.output, /erasure-damaged.* in a damaged page/);
+    assert.match(node.output, /erasure-damaged.* beside a damaged page/);
+    assert.ok(file(node).toString('latin1').match(/<\d+> {99}/g).length < 150);
+    assert.equal(String(spawnSync('sqlite3', [join(node.dataFolder, 'store.db'),
+      'SELECT count(*) FROM erasure']).stdout), '0\n');
   });
 
   test('three nodes remove nothing while one is away', async (t) => {
