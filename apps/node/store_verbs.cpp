@@ -1,7 +1,6 @@
 #include "apps/node/store_verbs.hpp"
 
 #include "apps/node/export_printer.hpp"
-#include "apps/node/read_ahead.hpp"
 #include "apps/node/store_fault.hpp"
 #include "configs/command_line.hpp"
 #include "messages/channel_id.hpp"
@@ -10,6 +9,7 @@
 #include "storage/offline/page_check.hpp"
 #include "storage/offline/store_check.hpp"
 #include "storage/offline/store_export.hpp"
+#include "storage/plain_file.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -18,6 +18,7 @@
 #include <future>
 #include <optional>
 #include <string>
+#include <unistd.h>
 
 namespace jindou::app {
 
@@ -54,12 +55,39 @@ bool is_backup(const std::string& dir) {
              && !has("/store.made"));
 }
 
-void check_manifest(const std::string& dir, damage_lines& damage) {
-  auto x = storage::verify_copy(dir);
+void tell_checksum(const storage::result<storage::copy_manifest>& x,
+                   damage_lines& damage) {
   if (!x)
     return damage(x.error().context);
   std::printf("backup of %s: the checksum is right\n",
               storage::date_of(*x).c_str());
+}
+
+/// Brings a file into the kernel's cache, as much as half of the memory holds.
+/// SQLite checks single pages from the end backwards, at a fraction of what a
+/// disk gives to long reads. Errors are left to it.
+void read_ahead(storage::plain_file& file) {
+  auto left
+    = std::int64_t{::sysconf(_SC_PHYS_PAGES)} / 2 * ::sysconf(_SC_PAGESIZE);
+  for (byte_vector chunk(256 << 10); left > 0; left -= std::ssize(chunk))
+    if (auto n = file.read(chunk); !n || *n == 0)
+      return;
+}
+
+void print_census(const storage::start_report& found,
+                  const storage::store_census& census,
+                  const storage::page_census& pages,
+                  const damage_lines& damage) {
+  auto text
+    = fmt::format("node {} of cluster {}, store format {}\n", found.node_id,
+                  visible(found.cluster_id), census.format);
+  for (const auto& [name, bytes] : pages.tables)
+    text += fmt::format("{:>12} KiB {}\n", bytes >> 10, visible(name));
+  text += fmt::format("{} messages in {} channels, damaged: {}\n",
+                      census.messages, census.channels,
+                      damage.count == 0 ? "nothing"
+                                        : std::to_string(damage.count));
+  std::fputs(text.c_str(), stdout);
 }
 
 /// The two uids of a person channel may be given in either order.
@@ -75,31 +103,29 @@ channel_key as_stored(channel_key x) {
 int check_store(const configs::options& chosen) {
   const auto& dir = chosen.maintenance.check_store;
   damage_lines damage{stdout};
-  std::optional<read_ahead> ahead;
-  if (is_backup(dir))
-    check_manifest(dir, damage); // which reads ahead, too
-  else
-    ahead.emplace(storage::copy_store_path(dir));
-  auto checking = std::async(storage::check_pages, dir);
+  // Outlives the connections, whose locks its end would drop.
+  auto file = storage::plain_file::open(storage::copy_store_path(dir),
+                                        storage::plain_file::mode::read);
   auto store
     = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
+  // Not earlier: the single pages of opening would wait behind long reads.
+  std::optional<storage::result<storage::copy_manifest>> sum;
+  auto checking = std::async([&] {
+    if (is_backup(dir))
+      sum = storage::verify_copy(dir); // which reads ahead, too
+    else if (file && store)
+      read_ahead(*file);
+    return storage::check_pages(dir);
+  });
   auto census = store ? storage::check_store(**store) : store.error();
   auto pages = checking.get();
+  if (sum)
+    tell_checksum(*sum, damage);
   if (!census || !pages)
     return give_up(dir, census ? pages.error() : census.error());
   for (const auto& what : pages->damage)
     damage("pages: " + what);
-  const auto& found = (*store)->report();
-  auto text
-    = fmt::format("node {} of cluster {}, store format {}\n", found.node_id,
-                  visible(found.cluster_id), census->format);
-  for (const auto& [name, bytes] : pages->tables)
-    text += fmt::format("{:>12} KiB {}\n", bytes >> 10, visible(name));
-  text += fmt::format("{} messages in {} channels, damaged: {}\n",
-                      census->messages, census->channels,
-                      damage.count == 0 ? "nothing"
-                                        : std::to_string(damage.count));
-  std::fputs(text.c_str(), stdout);
+  print_census((*store)->report(), *census, *pages, damage);
   return damage.exit_code();
 }
 
@@ -107,9 +133,6 @@ int export_store(const configs::options& chosen) {
   const auto& dir = chosen.maintenance.export_from;
   const auto& only = chosen.maintenance.channel;
   damage_lines damage{stderr};
-  std::optional<read_ahead> ahead;
-  if (only.id.empty())
-    ahead.emplace(storage::copy_store_path(dir));
   auto store
     = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
   if (!store)

@@ -1,6 +1,7 @@
 #include "messages/record.hpp"
 #include "storage/state/block.hpp"
 #include "storage/state/dedupe_ring.hpp"
+#include "storage/state/erasure_row.hpp"
 #include "storage/state/head.hpp"
 #include "storage/state/journal.hpp"
 #include "storage/varint.hpp"
@@ -139,6 +140,10 @@ TEST(store_format_test, keeps_the_bytes_of_dedupe_records) {
                                          "03000000");
 }
 
+TEST(store_format_test, keeps_the_bytes_of_an_erasure_row) {
+  EXPECT_EQ(hex(encode_erasure({307, 5, 7})), "e94982170502ac02");
+}
+
 TEST(store_format_test, reads_dedupe_records_whose_hashes_cover_less) {
   std::vector<dedupe_record> records{{9, 8, 7}, {6, 5, 4}};
   for (auto format : {std::byte{1}, std::byte{2}, std::byte{4}}) {
@@ -189,6 +194,10 @@ TEST(store_format_test, sees_every_flipped_bit_of_dedupe_records) {
   expect_flips_seen(encode_dedupe(records), decode_dedupe);
 }
 
+TEST(store_format_test, sees_every_flipped_bit_of_an_erasure_row) {
+  expect_flips_seen(encode_erasure({307, 5, 7}), decode_erasure);
+}
+
 TEST(store_format_test, sees_every_missing_tail) {
   expect_cuts_seen(encode_head({67, 2, sample_block()}), decode_head);
   expect_cuts_seen(sample_block().encode(), position_block::decode);
@@ -237,6 +246,7 @@ TEST(store_format_test, finds_each_position_of_a_block) {
   EXPECT_TRUE(block.full());
   for (unsigned i = 0; i < block.size(); ++i) {
     EXPECT_EQ(block.at(i), 10 + 300ULL * i * i);
+    EXPECT_EQ(block.positions()[i], block.at(i));
     EXPECT_EQ(block.hint(i), static_cast<std::uint16_t>(i * 1'000));
   }
 }
