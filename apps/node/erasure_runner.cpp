@@ -36,11 +36,13 @@ erasure_runner::clock::time_point erasure_runner::turn() {
 erasure_runner::clock::duration erasure_runner::step() {
   if (begun_.count() == 0) {
     begun_ = std::chrono::system_clock::now().time_since_epoch();
+    cuts_wait_ = options_.health->lacks.load() != nullptr;
     eraser_.begin();
   } else if (!eraser_.busy()) {
     // What was applied just before the sweep may have missed its cut.
-    options_.health->erased_to_ms = whole_ms(
-      std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age);
+    auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
+    if (!cuts_wait_)
+      options_.health->erased_to_ms = whole_ms(to);
     return pause_;
   }
   auto next = eraser_.step(erasure_step_bytes);

@@ -31,6 +31,8 @@ private:
   clock::time_point due_ = clock::now() + pause_;
   /// Since when a sweep is under way; zero if none is.
   std::chrono::system_clock::duration begun_{};
+  /// The store refused writes then, so the sweep may lack rows of any age.
+  bool cuts_wait_ = false;
   /// The writer lets go of it when it is durable.
   std::weak_ptr<storage::cut_work> writing_;
 };

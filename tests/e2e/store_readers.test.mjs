@@ -4,9 +4,11 @@ import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
+import { erased } from './support/verbs.mjs';
 
 /** Somebody with the shell of SQLite. */
 class Visitor {
@@ -105,4 +107,19 @@ test('who writes the store has SENDs refused, not the node ended', async () => {
     await other.leave();
     await node.discard();
   }
+});
+
+test('nothing is called erased while cuts cannot be written', async (t) => {
+  const node = await NodeProcess.start('--auth.token-auth-on=false',
+    '--retention.interval=50ms', '--storage.cut-age=20ms');
+  const other = new Visitor(node);
+  t.after(() => other.leave().then(() => node.discard()));
+  const c = await login(node);
+  await other.run('.timeout 5000\nBEGIN IMMEDIATE;');
+  const underWay = sendMany(c, 1, 'meanwhile');
+  await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
+  const swept = erased(node);
+  assert.equal(await Promise.race([swept, sleep(500, 'waits')]), 'waits');
+  await other.run('ROLLBACK;');
+  await Promise.all([swept, underWay]);
 });
