@@ -114,11 +114,15 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   command::messages_remove res{x.row.chan_no, before, {}};
   awaits_fold_ = awaits_fold_ || x.head.last_seq < x.row.hidden_to;
   auto last = std::min<message_seq>(x.row.hidden_to, x.head.last_seq);
+  // Else no row is read: old ones are cold, and each in a page of its own.
+  auto streamed = in.has_streams(x.row.chan_no);
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
     // Where its place is lost here, other members still know theirs.
     if (!may_go(pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
       break;
+    if (!streamed)
+      continue;
     auto message = in.message_at(pos);
     if (takes_streams(in, message, res.to + 1, 0, out))
       res.streamed.push_back(std::move(message.client_msg_no));

@@ -33,6 +33,7 @@ stored_history::stored_history(connection db)
         "name > 'webhook ' AND name < 'webhook!' AND length(value) > 0"),
       hidden_(db_, "SELECT k FROM channel WHERE k BETWEEN ? AND ? AND "
                    "hidden_to > removed_to ORDER BY k LIMIT 1"),
+      any_stream_(db_, "SELECT 1 FROM msg_event WHERE k = ? LIMIT 1"),
       streams_(
         db_,
         "SELECT 1 FROM msg_event WHERE k = ? AND client_msg_no = ? LIMIT 1") {
@@ -94,6 +95,10 @@ chan_t stored_history::first_with_hidden(chan_t first, chan_t last) {
 bool stored_history::has_expired(channel& in, message_seq seq) {
   message_overlay nodes{tables_, cut_.rep};
   return or_absent(expired_seqs{nodes, in.row}.contains(seq));
+}
+
+bool stored_history::has_streams(chan_t chan_no) {
+  return number_from(any_stream_.bind(chan_key(cut_.rep, chan_no))) != 0;
 }
 
 bool stored_history::has_streams(chan_t chan_no,

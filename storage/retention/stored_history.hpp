@@ -67,6 +67,7 @@ public:
   /// Says no if the channel has changed since it was read.
   bool has_expired(channel& in, message_seq seq);
 
+  bool has_streams(chan_t chan_no);
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
 
   /// Returns block `no` of the log; empty if it is lost.
@@ -101,6 +102,7 @@ private:
   statement policies_;
   statement reported_;
   statement hidden_;
+  statement any_stream_;
   statement streams_;
   cut_row cut_;
   result<void> outcome_;
