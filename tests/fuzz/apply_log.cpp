@@ -36,7 +36,8 @@ void check_messages(storage::memory_tables& state) {
     require(found && *found != nullptr);
     auto& channel = **found;
     require(state.places(no).size() == channel.head.last_seq);
-    for (message_seq seq = 1; seq <= channel.head.last_seq; ++seq) {
+    for (auto seq = channel.row.removed_to + message_seq{1};
+         seq <= channel.head.last_seq; ++seq) {
       auto at = state.locate(channel, seq);
       require(static_cast<bool>(at));
       auto rec = state.record_at(*at);
