@@ -73,7 +73,7 @@ deb: ## a Debian package, in build/package
 deb-test: ## installs, upgrades and removes it in a clean root, runs its unit
 	@scripts/deb-test.sh
 
-year: ## docs/operations.md, command by command, from the last release on
+year: ## docs/operate/operations.md, command by command, from the last release on
 	@scripts/year.sh
 
 format: ## clang-format over all sources

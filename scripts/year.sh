@@ -1,5 +1,5 @@
 #!/bin/bash
-# An operator's year: follows docs/operations.md in a clean Debian root with a
+# An operator's year: follows docs/operate/operations.md in a clean Debian root with a
 # systemd of its own, from the last release to this version. As root; needs the
 # network for the root, which then runs without.
 # usage: scripts/year.sh

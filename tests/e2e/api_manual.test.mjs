@@ -43,7 +43,7 @@ function holds(found, shown, where) {
 test('the manual has a true example of each call', async (t) => {
   await login(t, 'ben');
   const seen = new Set();
-  for (const [, method, path, example = '', shown] of read('../../docs/http-api.md')
+  for (const [, method, path, example = '', shown] of read('../../docs/reference/http-api.md')
     .matchAll(/^\| `(GET|POST) (\S+)` \|.*?\| (?:`(.*)`)? \| `(.*)` \|$/gm)) {
     seen.add(path);
     if (method === 'POST')

@@ -20,7 +20,7 @@ const tls = { key: readFileSync(keyFile), cert: readFileSync(certFile) };
 const trust = `--webhook.ca-file=${certFile}`;
 after(() => rmSync(folder, { recursive: true }));
 
-const manual = readFileSync(new URL('../../docs/webhooks.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../docs/back-end/webhooks.md', import.meta.url), 'utf8');
 const { isSigned } = await import(
   `data:text/javascript;base64,${btoa(/```js\n([^]*?)```/.exec(manual)[1])}`);
 

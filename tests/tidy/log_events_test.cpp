@@ -7,7 +7,8 @@
 #include <string>
 #include <vector>
 
-// An operator finds every line of the log in docs/log-events.md, and no other.
+// An operator finds every line of the log in docs/reference/log-events.md, and
+// no other.
 
 namespace jindou::tidy {
 namespace {
@@ -72,14 +73,15 @@ event_set events_of_the_code() {
 }
 
 TEST(log_events_test, lists_every_event_of_the_code_with_its_level) {
-  auto listed = listed_events(text_of("docs/log-events.md"));
+  auto listed = listed_events(text_of("docs/reference/log-events.md"));
   for (auto& x : events_of_the_code())
-    EXPECT_TRUE(listed.contains(x)) << "docs/log-events.md lacks " << x;
+    EXPECT_TRUE(listed.contains(x))
+      << "docs/reference/log-events.md lacks " << x;
 }
 
 TEST(log_events_test, lists_no_event_that_the_code_lacks) {
   auto logged = events_of_the_code();
-  for (auto& x : listed_events(text_of("docs/log-events.md")))
+  for (auto& x : listed_events(text_of("docs/reference/log-events.md")))
     EXPECT_TRUE(logged.contains(x)) << "nobody logs " << x;
 }
 

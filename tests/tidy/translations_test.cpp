@@ -22,7 +22,8 @@ std::vector<std::string> commands_in(std::string_view page) {
 }
 
 TEST(translations_test, chinese_pages_have_the_commands_of_the_english_ones) {
-  for (std::string page : {"README", "docs/moving-from-wukongim-v2"}) {
+  for (std::string page :
+       {"README", "docs/get-started/moving-from-wukongim-v2"}) {
     auto original = commands_in(text_of(page + ".md"));
     EXPECT_FALSE(original.empty()) << page;
     EXPECT_EQ(commands_in(text_of(page + ".zh.md")), original) << page;

@@ -13,7 +13,7 @@ export const until = (what, probe) => eventually(async () =>
 
 /** The indented blocks of the manual that nobody has followed yet. */
 export const unfollowed = new Set(
-  readFileSync(new URL('../../docs/operations.md', import.meta.url), 'utf8')
+  readFileSync(new URL('../../docs/operate/operations.md', import.meta.url), 'utf8')
     .match(/(?<=\n\n)( {4}.*\n)+/g).map((x) => x.replace(/^ {4}/gm, '')));
 const blocks = [...unfollowed];
 

@@ -1,5 +1,5 @@
 // What happens to a node in a year (scripts/year.sh). `follow` does what
-// docs/operations.md says; `run` is fate, or a look at what came of it.
+// docs/operate/operations.md says; `run` is fate, or a look at what came of it.
 import assert from 'node:assert/strict';
 import { readdirSync, renameSync } from 'node:fs';
 
@@ -38,7 +38,7 @@ async function upgrade() {
   await restart();
   await run(`curl -fsS 127.0.0.1:5001/demo/ | grep -F app.js
     zgrep -F 'SS [backup]' /usr/share/man/man5/jindou.conf.5.gz
-    ls /usr/share/doc/jindou/{docs/operations.md,examples/cluster-1.conf}`);
+    ls /usr/share/doc/jindou/{docs/operate/operations.md,examples/cluster-1.conf}`);
 }
 
 async function renewACertificate() {
