@@ -18,6 +18,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(toolchain) # flags, ccache, sanitizers, allocator
 include(rooms)
+include(embed)
 
 find_package(CAF 0.17.6 EXACT REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
@@ -46,6 +47,8 @@ jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json
                            prometheus-cpp::core)
+jindou_embed(jindou_actors actors/http/api/openapi.json HEADER actors/http/api/openapi.hpp
+             FUNCTION jindou::actors::http::openapi_text)
 jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors

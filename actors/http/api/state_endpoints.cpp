@@ -1,5 +1,6 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/metrics_page.hpp"
+#include "actors/http/api/openapi.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
@@ -80,10 +81,7 @@ http_answer route_batch(const http_call& call) {
 }
 
 http_answer openapi(const http_call&) {
-  constexpr std::string_view description{
-#include "actors/http/api/openapi.json.inc"
-  };
-  return {200, std::string{description}};
+  return {200, std::string{openapi_text()}};
 }
 
 } // namespace
