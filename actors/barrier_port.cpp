@@ -1,6 +1,6 @@
 #include "actors/barrier_port.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/cluster.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -3,8 +3,8 @@
 #include "actors/resident.hpp"
 #include "actors/salted_hash.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/delivery.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/pools/delivery.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,7 +1,7 @@
 #include "actors/handler_chain.hpp"
 
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 namespace jindou::actors {
 

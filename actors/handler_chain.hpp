@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/errc.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "actors/named_tokens.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <openssl/sha.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/command_parts.hpp"
-#include "messages/standing.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <map>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "actors/proposals.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 namespace jindou::actors {
 

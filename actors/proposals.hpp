@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/command_parts.hpp"
-#include "messages/raft_host.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <cstdint>
 #include <functional>

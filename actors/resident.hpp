@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/lease.hpp"
+#include "messages/pools/lease.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/error.hpp>

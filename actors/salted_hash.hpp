@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <cstddef>
 #include <cstdint>

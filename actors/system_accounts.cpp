@@ -1,6 +1,6 @@
 #include "actors/system_accounts.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <mutex>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/steady_ms.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <cstdint>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/raft_host.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <caf/execution_unit.hpp>
 #include <caf/mailbox_element.hpp>

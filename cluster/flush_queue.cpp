@@ -1,6 +1,6 @@
 #include "cluster/flush_queue.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "cluster/host_options.hpp"
-#include "messages/command.hpp"
-#include "messages/id_generator.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/id_generator.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -4,10 +4,10 @@
 #include "cluster/member/member.hpp"
 #include "cluster/replica_set.hpp"
 #include "cluster/snapshot.hpp"
-#include "messages/assert.hpp"
-#include "messages/log_time.hpp"
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/log_time.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,11 +3,11 @@
 #include "cluster/host_options.hpp"
 #include "cluster/host_output.hpp"
 #include "cluster/raft/core.hpp"
-#include "messages/id_generator.hpp"
-#include "messages/peer.hpp"
-#include "messages/raft_host.hpp"
-#include "messages/raft_snapshot.hpp"
-#include "messages/store.hpp"
+#include "messages/basics/id_generator.hpp"
+#include "messages/log/store.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/raft/raft_host.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <cstddef>
 #include <cstdint>

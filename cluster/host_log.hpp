@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host_output.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
 #include <string>

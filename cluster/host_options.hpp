@@ -2,10 +2,10 @@
 
 #include "cluster/flush_queue.hpp"
 #include "cluster/raft/config.hpp"
-#include "messages/duplicate_window.hpp"
 #include "messages/limits.hpp"
-#include "messages/standing.hpp"
-#include "messages/store.hpp"
+#include "messages/log/duplicate_window.hpp"
+#include "messages/log/store.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "cluster/raft/output.hpp"
-#include "messages/peer.hpp"
-#include "messages/raft_host.hpp"
-#include "messages/store.hpp"
+#include "messages/log/store.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <cstddef>
 #include <cstdint>

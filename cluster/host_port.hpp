@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/peer.hpp"
-#include "messages/raft_snapshot.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,9 +1,9 @@
 #include "cluster/hosted_replica.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/command.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <utility>

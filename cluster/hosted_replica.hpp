@@ -3,8 +3,8 @@
 #include "cluster/host_options.hpp"
 #include "cluster/host_output.hpp"
 #include "cluster/raft/core.hpp"
-#include "messages/id_generator.hpp"
-#include "messages/raft_host.hpp"
+#include "messages/basics/id_generator.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,8 +1,8 @@
 #include "cluster/raft_host.hpp"
 
 #include "cluster/log.hpp"
-#include "messages/assert.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/send.hpp>
 

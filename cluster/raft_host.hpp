@@ -5,7 +5,7 @@
 #include "cluster/host_log.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/actors.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

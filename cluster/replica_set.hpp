@@ -4,7 +4,7 @@
 #include "cluster/host_options.hpp"
 #include "cluster/host_output.hpp"
 #include "cluster/hosted_replica.hpp"
-#include "messages/id_generator.hpp"
+#include "messages/basics/id_generator.hpp"
 
 #include <cstddef>
 #include <cstdint>

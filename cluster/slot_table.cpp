@@ -1,6 +1,6 @@
 #include "cluster/slot_table.hpp"
 
-#include "messages/little_endian.hpp"
+#include "messages/basics/little_endian.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/cluster.hpp"
-#include "messages/command.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
-#include "messages/result.hpp"
+#include "messages/log/command.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <array>
 #include <cstdint>

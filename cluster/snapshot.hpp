@@ -2,7 +2,7 @@
 
 #include "cluster/member/roster.hpp"
 #include "cluster/replica_set.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 namespace jindou::cluster {
 

@@ -47,7 +47,7 @@ function(jindou_program name folder)
   endif()
 endfunction()
 
-# A room again, for tests only: with JINDOU_MUTANTS (messages/mutant.hpp). Its
+# A room again, for tests only: with JINDOU_MUTANTS (messages/basics/mutant.hpp). Its
 # objects come before the libraries, so that nothing of the room is taken there.
 function(jindou_mutant_room name)
   jindou_sources_of(${name})

@@ -1,6 +1,6 @@
 #include "configs/log_format.hpp"
 
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <spdlog/common.h>
 #include <spdlog/details/log_msg.h>

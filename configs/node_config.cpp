@@ -1,6 +1,6 @@
 #include "configs/node_config.hpp"
 
-#include "messages/errc_caf.hpp"
+#include "messages/basics/errc_caf.hpp"
 
 #include <algorithm>
 #include <unistd.h>

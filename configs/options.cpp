@@ -2,8 +2,8 @@
 
 #include "configs/address.hpp"
 #include "configs/time_of_day.hpp"
-#include "messages/peer_address.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "configs/config_error.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 #include "messages/options.hpp"
 
 #include <array>

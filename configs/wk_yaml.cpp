@@ -4,7 +4,7 @@
 #include "configs/scalar.hpp"
 #include "configs/value.hpp"
 #include "configs/wk_settings.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,16 +4,16 @@
 // shared blocks, replies or handles of this process are local and travel as
 // shared pointers; between nodes only frames of bytes travel.
 
-#include "messages/channel.hpp"
-#include "messages/errc_caf.hpp"
-#include "messages/history.hpp"
-#include "messages/push.hpp"
-#include "messages/raft_host.hpp"
-#include "messages/reply.hpp"
-#include "messages/store.hpp"
-#include "messages/type_ids.hpp"
-#include "messages/user.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/errc_caf.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/basics/type_ids.hpp"
+#include "messages/log/store.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/history.hpp"
+#include "messages/pools/push.hpp"
+#include "messages/pools/user.hpp"
+#include "messages/pools/views.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/atom.hpp>
@@ -107,7 +107,7 @@ struct fetch_unopened {
 };
 using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
 
-struct look_up; // messages/look_up.hpp
+struct look_up; // messages/log/look_up.hpp
 using look_up_ptr = std::shared_ptr<look_up>;
 struct log_page_request;
 using log_page_request_ptr = std::shared_ptr<log_page_request>;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/membership.hpp"
+#include "messages/raft/membership.hpp"
 #include "storage/schema.hpp"
 
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/store.hpp"
+#include "messages/log/store.hpp"
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/raft_host.hpp"
+#include "messages/raft/raft_host.hpp"
 #include "storage/entry_places.hpp"
 
 namespace jindou::storage {

@@ -1,7 +1,7 @@
 #include "storage/schema.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/command.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/log/command.hpp"
 #include "storage/columns.hpp"
 #include "storage/state/rows.hpp"
 

@@ -1,6 +1,6 @@
 #include "storage/sqlite.hpp"
 
-#include "messages/hex.hpp"
+#include "messages/basics/hex.hpp"
 
 #include <sqlite3.h>
 

@@ -1,8 +1,8 @@
 #include "storage/work.hpp"
 
-#include "messages/little_endian.hpp"
-#include "messages/membership.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/raft/membership.hpp"
 
 namespace jindou::storage {
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
-#include "messages/log_time.hpp"
-#include "messages/raft.hpp"
-#include "messages/result.hpp"
-#include "messages/store.hpp"
+#include "messages/log/log_time.hpp"
+#include "messages/log/store.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <array>
 #include <chrono>

@@ -4,8 +4,8 @@
 #include "actors/channel/unopened.hpp"
 #include "actors/inspection/hold.hpp"
 #include "actors/log.hpp"
-#include "messages/command.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
 
 #include <caf/send.hpp>
 

@@ -4,8 +4,8 @@
 #include "actors/channel/channel.hpp"
 #include "actors/channel/permission.hpp"
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "actors/channel/channel_directory.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <utility>
 

@@ -2,11 +2,11 @@
 
 #include "actors/channel/event_push.hpp"
 #include "actors/channel/push_items.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/command.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
-#include "messages/sent_id.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/sent_id.hpp"
 
 #include <algorithm>
 #include <utility>

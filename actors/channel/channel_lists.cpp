@@ -1,8 +1,8 @@
 #include "actors/channel/channel_lists.hpp"
 
 #include "actors/channel/permission.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/command.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/command.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -2,8 +2,8 @@
 
 #include "actors/channel/listener_set.hpp"
 #include "actors/channel/subscriber_set.hpp"
-#include "messages/channel.hpp"
-#include "messages/views.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/views.hpp"
 
 #include <cstdint>
 #include <memory>

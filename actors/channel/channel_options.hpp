@@ -7,11 +7,11 @@
 #include "actors/rate_limit.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/actors.hpp"
-#include "messages/cluster.hpp"
-#include "messages/id_generator.hpp"
+#include "messages/basics/id_generator.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,7 +1,7 @@
 #include "actors/channel/conversation_opener.hpp"
 
-#include "messages/channel_id.hpp"
-#include "messages/command.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/command.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,8 +2,8 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/channel/push_items.hpp"
-#include "messages/command.hpp"
-#include "messages/sent_id.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/sent_id.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>

@@ -2,10 +2,10 @@
 
 #include "actors/handler_chain.hpp"
 #include "actors/timed_event.hpp"
-#include "messages/channel.hpp"
-#include "messages/command_parts.hpp"
-#include "messages/push.hpp"
-#include "messages/raft_host.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/push.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <cstdint>
 #include <memory>

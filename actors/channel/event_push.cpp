@@ -1,6 +1,6 @@
 #include "actors/channel/event_push.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "messages/wire/json_text.hpp"
 
 namespace jindou::actors {

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/command_parts.hpp"
-#include "messages/push.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/pools/push.hpp"
 
 #include <memory>
 

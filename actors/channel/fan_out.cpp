@@ -1,8 +1,8 @@
 #include "actors/channel/fan_out.hpp"
 
 #include "actors/session/session_table.hpp"
-#include "messages/counter.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 
 #include "actors/channel/channel_lists.hpp"
 #include "actors/channel/channel_options.hpp"
-#include "messages/push.hpp"
+#include "messages/pools/push.hpp"
 
 #include <atomic>
 #include <cstdint>

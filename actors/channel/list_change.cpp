@@ -1,8 +1,8 @@
 #include "actors/channel/list_change.hpp"
 
 #include "actors/channel/list_effects.hpp"
-#include "messages/command.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "actors/by_group.hpp"
 #include "actors/proposals.hpp"
-#include "messages/channel.hpp"
+#include "messages/pools/channel.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -2,8 +2,8 @@
 
 #include "actors/by_group.hpp"
 #include "actors/proposals.hpp"
-#include "messages/command_parts.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/log/command_parts.hpp"
 
 #include <span>
 #include <vector>

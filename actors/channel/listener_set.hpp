@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/channel/subscriber_set.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <cstddef>
 #include <functional>

@@ -1,7 +1,7 @@
 #include "actors/channel/news_router.hpp"
 
-#include "messages/channel_id.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/session/session_table.hpp"
-#include "messages/applied_listener.hpp"
+#include "messages/log/applied_listener.hpp"
 
 #include <functional>
 #include <memory>

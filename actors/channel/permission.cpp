@@ -1,6 +1,6 @@
 #include "actors/channel/permission.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 namespace jindou::actors::permission {
 

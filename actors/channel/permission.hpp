@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/errc.hpp"
-#include "messages/ids.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/pools/views.hpp"
 
 #include <cstdint>
 #include <string>

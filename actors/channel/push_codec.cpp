@@ -1,8 +1,8 @@
 #include "actors/channel/push_codec.hpp"
 
 #include "actors/channel/push_items.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
-#include "messages/little_endian.hpp"
 
 #include <utility>
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/channel.hpp"
-#include "messages/push.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/push.hpp"
 
 #include <span>
 #include <string>

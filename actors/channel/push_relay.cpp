@@ -2,9 +2,9 @@
 
 #include "actors/channel/channel_lists.hpp"
 #include "actors/channel/push_codec.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/channel.hpp"
-#include "messages/metrics.hpp"
-#include "messages/peer.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/pools/channel.hpp"
 
 #include <atomic>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "actors/channel/subscriber_set.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 

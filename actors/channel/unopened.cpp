@@ -1,6 +1,6 @@
 #include "actors/channel/unopened.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <caf/send.hpp>
 

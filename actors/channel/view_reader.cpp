@@ -1,8 +1,8 @@
 #include "actors/channel/view_reader.hpp"
 
 #include "actors/steady_ms.hpp"
-#include "messages/hash.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/handler_chain.hpp"
-#include "messages/cluster.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <cstdint>
 #include <map>

@@ -4,7 +4,7 @@
 #include "actors/net/proxy_header.hpp"
 #include "actors/net/websocket_handshake.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <string>

@@ -3,7 +3,7 @@
 #include "actors/gateway/client_input.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/net/byte_stream.hpp"
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <chrono>
 #include <cstddef>

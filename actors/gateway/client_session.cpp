@@ -2,7 +2,7 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,13 +2,13 @@
 
 #include "actors/inspection/traces.hpp"
 #include "actors/session/light_senders.hpp"
-#include "messages/errc.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/result.hpp"
-#include "messages/user.hpp"
+#include "messages/pools/user.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/errc.hpp"
-#include "messages/user.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/pools/user.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstddef>

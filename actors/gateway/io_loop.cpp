@@ -3,7 +3,7 @@
 #include "actors/gateway/client_session.hpp"
 #include "actors/log.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/post.hpp>
 

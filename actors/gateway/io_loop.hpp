@@ -7,7 +7,7 @@
 #include "actors/net/address_list.hpp"
 #include "actors/net/tls_context.hpp"
 #include "actors/session/recv_memory.hpp"
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>

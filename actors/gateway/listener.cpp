@@ -1,7 +1,7 @@
 #include "actors/gateway/listener.hpp"
 
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/post.hpp>
 

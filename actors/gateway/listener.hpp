@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/gateway/io_loop.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -2,7 +2,7 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <algorithm>

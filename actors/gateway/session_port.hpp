@@ -5,7 +5,7 @@
 #include "actors/gateway/send_window.hpp"
 #include "actors/session/outbox.hpp"
 #include "actors/session/unacked.hpp"
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <atomic>
 #include <chrono>

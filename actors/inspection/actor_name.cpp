@@ -1,6 +1,6 @@
 #include "actors/inspection/actor_name.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <charconv>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
 
 #include <string>
 #include <string_view>

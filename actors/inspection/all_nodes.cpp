@@ -4,7 +4,7 @@
 #include "actors/inspection/envelope.hpp"
 #include "actors/inspection/merged_table.hpp"
 #include "actors/inspection/shell_relay.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <algorithm>
 #include <array>

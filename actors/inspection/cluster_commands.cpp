@@ -1,7 +1,7 @@
 #include "actors/inspection/cluster_commands.hpp"
 
 #include "actors/inspection/cluster_figures.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <algorithm>
 #include <initializer_list>

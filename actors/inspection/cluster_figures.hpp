@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/raft_snapshot.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "actors/inspection/envelope.hpp"
 #include "actors/inspection/shell_command.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/reply.hpp"
 
 #include <chrono>
 #include <optional>

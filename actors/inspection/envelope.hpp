@@ -2,7 +2,7 @@
 
 #include "actors/inspection/request.hpp"
 #include "actors/inspection/table.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <cstdint>
 #include <string>

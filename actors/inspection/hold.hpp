@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/steady_ms.hpp"
-#include "messages/lease.hpp"
+#include "messages/pools/lease.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -3,8 +3,8 @@
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/hold.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -5,9 +5,9 @@
 #include "actors/inspection/slow.hpp"
 #include "actors/inspection/table.hpp"
 #include "actors/inspection/why.hpp"
-#include "messages/history.hpp"
-#include "messages/reply.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/pools/history.hpp"
+#include "messages/pools/views.hpp"
 
 #include <atomic>
 #include <functional>

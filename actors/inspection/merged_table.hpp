@@ -2,7 +2,7 @@
 
 #include "actors/inspection/request.hpp"
 #include "actors/inspection/table.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <vector>
 

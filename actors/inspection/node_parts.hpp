@@ -7,11 +7,11 @@
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"
-#include "messages/cluster.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/peer_status.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/peers/peer_status.hpp"
+#include "messages/raft/cluster.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <chrono>
 #include <cstdint>

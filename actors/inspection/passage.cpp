@@ -1,6 +1,6 @@
 #include "actors/inspection/passage.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/inspection/traces.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <array>
 #include <cstddef>

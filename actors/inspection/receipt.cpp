@@ -1,6 +1,6 @@
 #include "actors/inspection/receipt.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 

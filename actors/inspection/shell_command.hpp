@@ -2,7 +2,7 @@
 
 #include "actors/inspection/request.hpp"
 #include "actors/inspection/table.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/reply.hpp"
 
 #include <functional>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/inspection/dispatcher.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <cstdint>
 #include <memory>

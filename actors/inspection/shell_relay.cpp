@@ -1,7 +1,7 @@
 #include "actors/inspection/shell_relay.hpp"
 
 #include "actors/inspection/envelope.hpp"
-#include "messages/little_endian.hpp"
+#include "messages/basics/little_endian.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/peer.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/peers/peer.hpp"
 
 #include <cstdint>
 #include <functional>

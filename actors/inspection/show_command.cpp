@@ -5,7 +5,7 @@
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/pool_commands.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 #include "actors/inspection/tap.hpp"
 
 #include "actors/inspection/passage.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "actors/inspection/traces.hpp"
 
 #include "actors/steady_ms.hpp"
-#include "messages/command.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/log/command.hpp"
 
 #include <algorithm>
 #include <cstring>

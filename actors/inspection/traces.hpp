@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/inspection/trace_memory.hpp"
-#include "messages/channel.hpp"
-#include "messages/push.hpp"
-#include "messages/user.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/push.hpp"
+#include "messages/pools/user.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/counter.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <array>
 #include <cstdint>

@@ -3,7 +3,7 @@
 #include "actors/inspection/alert_rules.hpp"
 #include "actors/inspection/trend.hpp"
 #include "actors/inspection/webhook_state.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <atomic>
 #include <cstdint>

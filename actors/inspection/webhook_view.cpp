@@ -1,7 +1,7 @@
 #include "actors/inspection/webhook_view.hpp"
 
 #include "actors/inspection/node_parts.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/net/tls_stream.hpp"
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <cstddef>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/net/tls_context.hpp"
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <openssl/ssl.h>
 

@@ -3,8 +3,8 @@
 #include "actors/log.hpp"
 #include "actors/presence/kick_rules.hpp"
 #include "actors/session/session_table.hpp"
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <optional>
 #include <utility>

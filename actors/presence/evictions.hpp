@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/command.hpp"
-#include "messages/metrics.hpp"
-#include "messages/standing.hpp"
+#include "messages/log/command.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <array>
 #include <atomic>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/reply.hpp"
+#include "messages/basics/reply.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <chrono>

@@ -1,7 +1,7 @@
 #include "actors/presence/presence_service.hpp"
 
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <utility>
 #include <vector>

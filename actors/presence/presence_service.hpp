@@ -3,9 +3,9 @@
 #include "actors/presence/online_users.hpp"
 #include "actors/presence/presence_state.hpp"
 #include "actors/session/light_senders.hpp"
-#include "messages/metrics.hpp"
-#include "messages/peer.hpp"
-#include "messages/session.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/pools/session.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "actors/presence/presence_state.hpp"
 
 #include "actors/presence/kick_rules.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "actors/presence/presence_update.hpp"
 
+#include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
-#include "messages/little_endian.hpp"
 
 #include <algorithm>
 #include <chrono>

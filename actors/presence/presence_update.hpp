@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/presence/online_users.hpp"
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <cstddef>
 #include <cstdint>

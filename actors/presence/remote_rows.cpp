@@ -1,6 +1,6 @@
 #include "actors/presence/remote_rows.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <iterator>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/push.hpp"
+#include "messages/pools/push.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,8 +1,8 @@
 #include "actors/push/pusher.hpp"
 
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,7 @@
 #include "actors/resident.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/actors.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,7 +1,7 @@
 #include "actors/push/pusher_pool.hpp"
 
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/actor_pool.hpp>
 #include <caf/send.hpp>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/push.hpp"
-#include "messages/session.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/pools/push.hpp"
+#include "messages/pools/session.hpp"
 #include "messages/wire/crypto.hpp"
 #include "messages/wire/frame.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/errc.hpp"
-#include "messages/session.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/pools/session.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/jsonrpc.hpp"
 #include "messages/wire/reason.hpp"

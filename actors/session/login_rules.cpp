@@ -1,7 +1,7 @@
 #include "actors/session/login_rules.hpp"
 
-#include "messages/channel_id.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
 
 #include <string_view>

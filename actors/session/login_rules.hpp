@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/errc.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/limits.hpp"
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/session.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/pools/session.hpp"
 
 #include <cstdint>
 #include <string_view>

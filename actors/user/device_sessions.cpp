@@ -3,7 +3,7 @@
 #include "actors/presence/kick_rules.hpp"
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user_options.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 namespace jindou::actors {
 

@@ -2,7 +2,7 @@
 
 #include "actors/waiting_line.hpp"
 #include "messages/limits.hpp"
-#include "messages/user.hpp"
+#include "messages/pools/user.hpp"
 
 #include <cstdint>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
 #include "actors/user/device_policy.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 namespace jindou::actors {
 

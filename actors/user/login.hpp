@@ -2,8 +2,8 @@
 
 #include "actors/handler_chain.hpp"
 #include "actors/user/user_options.hpp"
-#include "messages/user.hpp"
-#include "messages/views.hpp"
+#include "messages/pools/user.hpp"
+#include "messages/pools/views.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/command.hpp"
 #include "messages/limits.hpp"
-#include "messages/session.hpp"
+#include "messages/log/command.hpp"
+#include "messages/pools/session.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/channel.hpp"
+#include "messages/pools/channel.hpp"
 
 #include <cstddef>
 #include <vector>

@@ -8,10 +8,10 @@
 #include "actors/steady_ms.hpp"
 #include "actors/user/read_marks.hpp"
 #include "actors/user/user_slots.hpp"
-#include "messages/command.hpp"
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/send.hpp>
 

@@ -5,9 +5,9 @@
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_slots.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 

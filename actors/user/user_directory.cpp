@@ -1,6 +1,6 @@
 #include "actors/user/user_directory.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <utility>
 

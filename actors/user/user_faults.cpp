@@ -2,7 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/user/user.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <caf/send.hpp>

@@ -8,11 +8,11 @@
 #include "actors/timed_event.hpp"
 #include "actors/user/veto.hpp"
 #include "messages/actors.hpp"
-#include "messages/cluster.hpp"
-#include "messages/id_generator.hpp"
+#include "messages/basics/id_generator.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <cstdint>
 #include <functional>

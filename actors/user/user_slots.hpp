@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/cluster.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <cstdint>
 #include <string_view>

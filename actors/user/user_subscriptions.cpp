@@ -2,9 +2,9 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/user/user.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/send.hpp>
 

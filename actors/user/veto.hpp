@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/channel.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/pools/channel.hpp"
 
 #include <functional>
 #include <string_view>

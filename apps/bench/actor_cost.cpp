@@ -5,8 +5,8 @@
 #include "apps/bench/allocations.hpp"
 #include "apps/bench/bare_node.hpp"
 #include "messages/actors.hpp"
-#include "messages/counter.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/send.hpp>

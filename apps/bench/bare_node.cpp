@@ -1,6 +1,6 @@
 #include "apps/bench/bare_node.hpp"
 
-#include "messages/type_ids.hpp"
+#include "messages/basics/type_ids.hpp"
 
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "configs/node_config.hpp"
-#include "messages/cluster.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <caf/actor_system.hpp>
 

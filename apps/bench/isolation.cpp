@@ -5,8 +5,8 @@
 #include "apps/bench/isolation_sessions.hpp"
 #include "apps/node/node.hpp"
 #include "configs/logging.hpp"
-#include "messages/cluster.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <array>
 #include <cstdio>

@@ -2,8 +2,8 @@
 
 #include "apps/bench/quiet_session.hpp"
 #include "apps/bench/shared_histogram.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/user.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/pools/user.hpp"
 
 #include <atomic>
 #include <cstdint>

@@ -7,9 +7,9 @@
 #include "apps/bench/pool_driver.hpp"
 #include "apps/bench/quiet_session.hpp"
 #include "apps/bench/shared_histogram.hpp"
-#include "messages/command.hpp"
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/log/command.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <atomic>

@@ -1,6 +1,6 @@
 #include "apps/bench/storage.hpp"
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "storage/log/log_store.hpp"
 
 #include <array>

@@ -6,7 +6,7 @@
 #include "apps/bench/pool_driver.hpp"
 #include "apps/bench/quiet_session.hpp"
 #include "apps/bench/shared_histogram.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <caf/send.hpp>

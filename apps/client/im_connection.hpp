@@ -1,8 +1,8 @@
 #pragma once
 
 #include "apps/client/stream.hpp"
-#include "messages/errc.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/reason.hpp"
 

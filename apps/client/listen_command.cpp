@@ -1,7 +1,7 @@
 #include "apps/client/commands.hpp"
 #include "apps/client/output.hpp"
 #include "apps/client/words.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -1,6 +1,6 @@
 #include "apps/client/output.hpp"
 
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <nlohmann/json.hpp>
 

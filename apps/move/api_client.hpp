@@ -2,7 +2,7 @@
 
 #include "apps/move/json_values.hpp"
 #include "apps/move/report.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <chrono>
 #include <memory>

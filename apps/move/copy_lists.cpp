@@ -1,5 +1,5 @@
 #include "apps/move/copy.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

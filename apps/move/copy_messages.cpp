@@ -1,7 +1,7 @@
 #include "apps/exit_code.hpp"
 #include "apps/move/copy.hpp"
 #include "apps/move/old_messages.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>

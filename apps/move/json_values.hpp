@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 

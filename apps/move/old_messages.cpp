@@ -1,6 +1,6 @@
 #include "apps/move/old_messages.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <nlohmann/json.hpp>

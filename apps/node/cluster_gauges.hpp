@@ -2,7 +2,7 @@
 
 #include "cluster/host_port.hpp"
 #include "cluster/link/hub_port.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <memory>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "apps/node/erasure_runner.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>

@@ -1,7 +1,7 @@
 #include "apps/node/export_printer.hpp"
 
-#include "messages/command_parts.hpp"
-#include "messages/record.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/log/record.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/plain_file.hpp"
 

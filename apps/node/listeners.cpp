@@ -4,7 +4,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/open_files.hpp"
 #include "apps/node/told_address.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>

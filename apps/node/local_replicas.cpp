@@ -12,7 +12,7 @@
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
 #include "configs/command_line.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader.hpp"

@@ -4,7 +4,7 @@
 #include "apps/node/store_fault.hpp"
 #include "configs/address.hpp"
 #include "configs/command_line.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/restore.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/presence/member_sessions.hpp"
-#include "messages/cluster.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <caf/actor.hpp>
 #include <caf/fwd.hpp>

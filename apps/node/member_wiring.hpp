@@ -3,7 +3,7 @@
 #include "cluster/link/hello.hpp"
 #include "cluster/link/hub_port.hpp"
 #include "cluster/raft_host.hpp"
-#include "messages/cluster.hpp"
+#include "messages/raft/cluster.hpp"
 #include "storage/work.hpp"
 
 #include <vector>

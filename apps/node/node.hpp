@@ -2,8 +2,8 @@
 
 #include "apps/node/start_error.hpp"
 #include "configs/options.hpp"
-#include "messages/result.hpp"
-#include "messages/user.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/pools/user.hpp"
 
 #include <memory>
 #include <string>

@@ -11,7 +11,7 @@
 #include "apps/node/member_presence.hpp"
 #include "apps/node/sweeper.hpp"
 #include "cluster/link/hub_port.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <cstdint>
 #include <functional>

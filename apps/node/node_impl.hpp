@@ -21,8 +21,8 @@
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
 #include "configs/version.hpp"
-#include "messages/hash.hpp"
-#include "messages/type_ids.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/basics/type_ids.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <spdlog/spdlog.h>

@@ -12,8 +12,8 @@
 #include "configs/command_line.hpp"
 #include "configs/log_format.hpp"
 #include "configs/logging.hpp"
-#include "messages/peer_address.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <spdlog/spdlog.h>
 

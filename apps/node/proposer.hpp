@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "messages/cluster.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <caf/actor_system.hpp>
 

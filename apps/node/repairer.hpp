@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "messages/metrics.hpp"
-#include "messages/peer.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/peers/peer.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <caf/actor.hpp>

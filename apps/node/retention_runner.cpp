@@ -4,7 +4,7 @@
 #include "apps/node/proposer.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start_deadline.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/retention/group_retention.hpp"
 
 #include <algorithm>

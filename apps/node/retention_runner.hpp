@@ -1,10 +1,10 @@
 #pragma once
 
 #include "cluster/host_port.hpp"
-#include "messages/cluster.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/raft/cluster.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 #include "storage/work.hpp"

@@ -1,6 +1,6 @@
 #include "apps/node/secret_file.hpp"
 
-#include "messages/hex.hpp"
+#include "messages/basics/hex.hpp"
 
 #include <openssl/rand.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/node/start_error.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 
 #include "apps/node/backup_plan.hpp"
 #include "apps/node/backup_runner.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "storage/copies/backup_series.hpp"
 #include "storage/store_size.hpp"

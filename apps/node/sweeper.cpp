@@ -1,7 +1,7 @@
 #include "apps/node/sweeper.hpp"
 
 #include "actors/inspection/queue_loads.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>

@@ -1,8 +1,8 @@
 #include "apps/node/token_wiring.hpp"
 
 #include "apps/node/start_deadline.hpp"
-#include "messages/command.hpp"
-#include "messages/look_up.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/look_up.hpp"
 
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/shell/view.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <chrono>
 #include <optional>

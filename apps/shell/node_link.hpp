@@ -2,7 +2,7 @@
 
 #include "actors/inspection/envelope.hpp"
 #include "apps/shell/address.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "apps/vectors/frame_fields.hpp"
 #include "apps/vectors/json_fields.hpp"
 #include "apps/vectors/vector_check.hpp"
-#include "messages/errc.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/codec.hpp"
 

@@ -1,8 +1,8 @@
 #include "apps/vectors/frame_fields.hpp"
 #include "apps/vectors/json_fields.hpp"
 #include "apps/vectors/vector_check.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/errc.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/jsonrpc.hpp"
 

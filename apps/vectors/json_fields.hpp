@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/hex.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/hex.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/peer.hpp"
+#include "messages/peers/peer.hpp"
 
 #include <array>
 #include <chrono>

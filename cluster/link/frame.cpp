@@ -1,7 +1,7 @@
 #include "cluster/link/frame.hpp"
 
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <array>

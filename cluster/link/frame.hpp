@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/link/bounds.hpp"
-#include "messages/bytes.hpp"
-#include "messages/peer.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/peers/peer.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,8 +1,8 @@
 #include "cluster/link/hello.hpp"
 
+#include "messages/basics/little_endian.hpp"
+#include "messages/basics/visible_text.hpp"
 #include "messages/limits.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/visible_text.hpp"
 
 #include <algorithm>
 

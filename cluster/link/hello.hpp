@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/ids.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -3,7 +3,7 @@
 #include "cluster/link/frame.hpp"
 #include "cluster/link/inbound.hpp"
 #include "cluster/link/outbound.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <algorithm>
 #include <optional>

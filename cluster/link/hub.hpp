@@ -2,8 +2,8 @@
 
 #include "cluster/link/bounds.hpp"
 #include "cluster/link/hello.hpp"
-#include "messages/peer.hpp"
-#include "messages/peer_status.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/peers/peer_status.hpp"
 
 #include <array>
 #include <cstdint>

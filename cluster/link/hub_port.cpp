@@ -1,6 +1,6 @@
 #include "cluster/link/hub_port.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 #include <iterator>

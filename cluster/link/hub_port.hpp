@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/peer.hpp"
-#include "messages/peer_status.hpp"
+#include "messages/peers/peer.hpp"
+#include "messages/peers/peer_status.hpp"
 
 #include <array>
 #include <functional>

@@ -2,7 +2,7 @@
 
 #include "cluster/link/bounds.hpp"
 #include "cluster/link/frame.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <functional>
 #include <memory>

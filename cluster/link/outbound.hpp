@@ -2,7 +2,7 @@
 
 #include "cluster/link/bounds.hpp"
 #include "cluster/link/frame.hpp"
-#include "messages/peer_status.hpp"
+#include "messages/peers/peer_status.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/raft.hpp"
-#include "messages/reply.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <cstdint>

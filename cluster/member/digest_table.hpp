@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host_options.hpp"
-#include "messages/raft.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <array>
 #include <cstddef>

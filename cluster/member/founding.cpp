@@ -1,6 +1,6 @@
 #include "cluster/member/founding.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 #include <vector>

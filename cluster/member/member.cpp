@@ -3,7 +3,7 @@
 #include "cluster/member/founding.hpp"
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/snapshot.hpp"
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/raft_peer.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <compare>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/member/peer_codec.hpp"
-#include "messages/peer.hpp"
+#include "messages/peers/peer.hpp"
 
 #include <array>
 #include <cstddef>

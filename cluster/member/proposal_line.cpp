@@ -1,7 +1,7 @@
 #include "cluster/member/proposal_line.hpp"
 
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/proposal_marks.hpp"
-#include "messages/raft_host.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/log/proposal_marks.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,10 +1,10 @@
 #include "cluster/member/proposal_router.hpp"
 
 #include "cluster/given_ids.hpp"
-#include "messages/command.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <memory>

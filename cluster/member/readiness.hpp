@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/member/trust.hpp"
-#include "messages/ids.hpp"
-#include "messages/raft.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "cluster/member/roster.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -5,8 +5,8 @@
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/peer_stream.hpp"
 #include "cluster/replica_set.hpp"
-#include "messages/mutant.hpp"
-#include "messages/raft_snapshot.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <cstddef>
 #include <cstdint>

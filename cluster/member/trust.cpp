@@ -1,6 +1,6 @@
 #include "cluster/member/trust.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/ids.hpp"
-#include "messages/raft.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <cstdint>

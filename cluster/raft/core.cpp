@@ -1,8 +1,8 @@
 #include "cluster/raft/core.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
 
 #include <utility>
 

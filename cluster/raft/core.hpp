@@ -6,8 +6,8 @@
 #include "cluster/raft/leader.hpp"
 #include "cluster/raft/output.hpp"
 #include "cluster/raft/replica.hpp"
-#include "messages/raft.hpp"
-#include "messages/raft_peer.hpp"
+#include "messages/raft/raft.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "cluster/raft/election.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 

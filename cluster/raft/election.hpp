@@ -2,7 +2,7 @@
 
 #include "cluster/raft/config.hpp"
 #include "cluster/raft/replica.hpp"
-#include "messages/raft_peer.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <cstdint>
 #include <tuple>

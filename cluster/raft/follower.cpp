@@ -1,8 +1,8 @@
 #include "cluster/raft/follower.hpp"
 
-#include "messages/membership.hpp"
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
+#include "messages/raft/membership.hpp"
 
 #include <algorithm>
 #include <utility>

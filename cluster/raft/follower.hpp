@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/raft/replica.hpp"
-#include "messages/raft_peer.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <tuple>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/raft.hpp"
-#include "messages/store.hpp"
+#include "messages/log/store.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <cstdint>

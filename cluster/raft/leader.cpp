@@ -1,9 +1,9 @@
 #include "cluster/raft/leader.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/membership.hpp"
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
+#include "messages/raft/membership.hpp"
 
 #include <algorithm>
 #include <cstddef>

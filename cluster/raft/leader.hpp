@@ -2,8 +2,8 @@
 
 #include "cluster/raft/progress.hpp"
 #include "cluster/raft/replica.hpp"
-#include "messages/bytes.hpp"
-#include "messages/raft_peer.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/raft.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/raft.hpp"
-#include "messages/raft_peer.hpp"
-#include "messages/store.hpp"
+#include "messages/log/store.hpp"
+#include "messages/raft/raft.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <cstddef>
 #include <cstdint>

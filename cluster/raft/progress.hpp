@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/raft/config.hpp"
-#include "messages/raft.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstddef>
 #include <tuple>

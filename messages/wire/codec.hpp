@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/errc.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstddef>

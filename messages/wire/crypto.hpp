@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <array>

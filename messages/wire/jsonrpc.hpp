@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/errc.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
-#include "messages/result.hpp"
 #include "messages/wire/codec.hpp"
 #include "messages/wire/frame.hpp"
 

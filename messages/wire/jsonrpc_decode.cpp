@@ -1,4 +1,4 @@
-#include "messages/hex.hpp"
+#include "messages/basics/hex.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/jsonrpc.hpp"
 #include "messages/wire/jsonrpc_fields.hpp"

@@ -1,6 +1,6 @@
 #include "storage/copies/copy_identity.hpp"
 
-#include "messages/command_parts.hpp"
+#include "messages/log/command_parts.hpp"
 #include "storage/columns.hpp"
 #include "storage/start/first_rows.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/history.hpp"
+#include "messages/pools/history.hpp"
 
 #include <optional>
 #include <span>

@@ -1,8 +1,8 @@
 #include "storage/log/log_store.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
-#include "messages/mutant.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/checkpoint_plan.hpp"
 #include "storage/log/file_watch.hpp"

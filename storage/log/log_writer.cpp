@@ -1,7 +1,7 @@
 #include "storage/log/log_writer.hpp"
 
-#include "messages/counter.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/log.hpp"
 
 #include <caf/exit_reason.hpp>

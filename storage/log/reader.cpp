@@ -1,7 +1,7 @@
 #include "storage/log/reader.hpp"
 
-#include "messages/command_parts.hpp"
-#include "messages/raft_host.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/raft/raft_host.hpp"
 #include "storage/state/state.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "storage/log/reader_actor.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/assert.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/log.hpp"
 #include "storage/log/history_part.hpp"
 #include "storage/log/page_rows.hpp"

@@ -1,6 +1,6 @@
 #include "storage/log/row_writer.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 namespace jindou::storage {
 

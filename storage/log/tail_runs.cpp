@@ -1,6 +1,6 @@
 #include "storage/log/tail_runs.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 #include <algorithm>
 

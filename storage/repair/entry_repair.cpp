@@ -1,6 +1,6 @@
 #include "storage/repair/entry_repair.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/log.hpp"
 
 #include <algorithm>

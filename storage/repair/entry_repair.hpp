@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "storage/repair/covered_log.hpp"
 #include "storage/start/damage_list.hpp"
 

@@ -1,7 +1,7 @@
 #include "storage/repair/repair_record.hpp"
 
+#include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
-#include "messages/little_endian.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/peer.hpp"
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
+#include "messages/peers/peer.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "storage/retention/eraser.hpp"
 
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
 #include "storage/log.hpp"
 #include "storage/state/erasure_row.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/retention.hpp"
+#include "messages/log/retention.hpp"
 #include "storage/state/journal.hpp"
 #include "storage/state/state_tables.hpp"
 

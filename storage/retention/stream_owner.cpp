@@ -1,6 +1,6 @@
 #include "storage/retention/stream_owner.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "storage/start/tail_scan.hpp"
 
-#include "messages/little_endian.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/basics/mutant.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/block.hpp"
 #include "storage/state/state.hpp"

@@ -1,6 +1,6 @@
 #include "storage/start/tombstone_scan.hpp"
 
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/state/expired_seqs.hpp"

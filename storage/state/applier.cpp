@@ -1,6 +1,6 @@
 #include "storage/state/applier.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 #include "storage/log.hpp"
 
 #include <caf/exit_reason.hpp>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "messages/applied_listener.hpp"
-#include "messages/metrics.hpp"
+#include "messages/log/applied_listener.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/standing.hpp"
+#include "messages/raft/cache_validity.hpp"
 #include "storage/state/state_store.hpp"
 
 #include <array>

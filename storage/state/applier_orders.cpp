@@ -1,6 +1,6 @@
 #include "storage/state/applier_orders.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/state/apply.hpp"
 #include "storage/state/state_views.hpp"
 

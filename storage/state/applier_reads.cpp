@@ -1,7 +1,7 @@
 #include "storage/state/applier_reads.hpp"
 
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/read_entries.hpp"
 #include "storage/state/entry_lookup.hpp"
 #include "storage/state/log_paging.hpp"

@@ -1,10 +1,10 @@
 #include "storage/state/apply.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/hash.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/membership.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/raft/membership.hpp"
 #include "storage/state/applying.hpp"
 #include "storage/state/expired_seqs.hpp"
 

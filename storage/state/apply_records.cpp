@@ -1,5 +1,5 @@
-#include "messages/hash.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/basics/mutant.hpp"
 #include "storage/state/applying.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "storage/state/state.hpp"
 
 #include <vector>

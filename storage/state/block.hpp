@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/result.hpp"
-#include "messages/store.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/log/store.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "storage/state/channel_cache.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 namespace jindou::storage {
 

@@ -1,6 +1,6 @@
 #include "storage/state/channel_overlay.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 #include "storage/columns.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/duplicate_window.hpp"
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/log/duplicate_window.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "storage/state/erasure_row.hpp"
 
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/record.hpp"
 #include "storage/varint.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
 #include "storage/state/block.hpp"
 
 namespace jindou::storage {

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
-#include "messages/store.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/log/store.hpp"
 #include "storage/work.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "storage/state/journal_fold.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
 #include "storage/columns.hpp"
 
 #include <algorithm>

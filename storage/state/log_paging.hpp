@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/log_page.hpp"
+#include "messages/log/log_page.hpp"
 #include "storage/state/served_replicas.hpp"
 
 /// The applier's part of a `log_page_request`, before and behind the reader's.

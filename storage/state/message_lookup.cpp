@@ -1,6 +1,6 @@
 #include "storage/state/message_lookup.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "storage/state/apply_retention.hpp"
 #include "storage/state/expired_seqs.hpp"
 

@@ -1,7 +1,7 @@
 #include "storage/state/news_teller.hpp"
 
-#include "messages/command.hpp"
-#include "messages/record.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/applied_listener.hpp"
+#include "messages/log/applied_listener.hpp"
 #include "storage/state/order_progress.hpp"
 
 #include <atomic>

@@ -1,6 +1,6 @@
 #include "storage/state/order_progress.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <memory>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "storage/state/replica_store.hpp"
 
-#include "messages/assert.hpp"
-#include "messages/mutant.hpp"
+#include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
 #include "storage/columns.hpp"
 
 namespace jindou::storage {

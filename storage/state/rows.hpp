@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/command_parts.hpp"
-#include "messages/ids.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/pools/views.hpp"
 #include "storage/work.hpp"
 
 #include <array>

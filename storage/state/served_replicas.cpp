@@ -1,6 +1,6 @@
 #include "storage/state/served_replicas.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "storage/log.hpp"
 
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/command_parts.hpp"
-#include "messages/mutant.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/pools/views.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/state/head.hpp"
 #include "storage/state/rows.hpp"

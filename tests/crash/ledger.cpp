@@ -1,6 +1,6 @@
 #include "tests/crash/ledger.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,5 @@
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/record.hpp"
 #include "storage/state/block.hpp"
 #include "storage/state/expired_seqs.hpp"
 #include "storage/state/head.hpp"

@@ -8,8 +8,8 @@
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/stream_json.hpp"
 #include "actors/http/api/wanted_messages.hpp"
-#include "messages/command.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
 #include "tests/fuzz/target.hpp"
 
 // The body of every endpoint. What is taken becomes commands that the log can

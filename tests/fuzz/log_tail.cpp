@@ -1,4 +1,4 @@
-#include "messages/little_endian.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "storage/start/tail_scan.hpp"
 #include "tests/fuzz/log_records.hpp"
 

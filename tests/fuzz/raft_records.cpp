@@ -1,6 +1,6 @@
 #include "cluster/host.hpp"
 #include "cluster/member/peer_codec.hpp"
-#include "messages/membership.hpp"
+#include "messages/raft/membership.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/unit/cluster/host_world.hpp"
 

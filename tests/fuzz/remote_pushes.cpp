@@ -1,5 +1,5 @@
 #include "actors/channel/push_codec.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <algorithm>

@@ -40,11 +40,11 @@ list(APPEND decoders
 list(APPEND decoders
      actors/inspection/envelope.cpp cluster/link/basp/basp_reader.cpp
      cluster/link/frame.cpp cluster/link/hello.cpp cluster/link/hub.cpp
-     cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peer_address.cpp)
+     cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peers/peer_address.cpp)
 list(APPEND decoders
-     messages/channel_id.cpp messages/command.cpp messages/errc.cpp
-     messages/membership.cpp messages/options.cpp messages/visible_text.cpp
-     messages/record.cpp messages/wire/base64.cpp messages/wire/codec.cpp
+     messages/basics/channel_id.cpp messages/log/command.cpp messages/basics/errc.cpp
+     messages/raft/membership.cpp messages/options.cpp messages/basics/visible_text.cpp
+     messages/log/record.cpp messages/wire/base64.cpp messages/wire/codec.cpp
      messages/wire/crypto.cpp messages/wire/json_reader.cpp
      messages/wire/json_text.cpp
      messages/wire/jsonrpc_decode.cpp messages/wire/jsonrpc_encode.cpp
@@ -53,11 +53,11 @@ list(APPEND decoders
 list(APPEND decoders
      storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
      storage/state/apply_moved.cpp storage/state/apply_streams.cpp
-     storage/state/apply_retention.cpp storage/state/expired_seqs.cpp messages/retention.cpp
+     storage/state/apply_retention.cpp storage/state/expired_seqs.cpp messages/log/retention.cpp
      storage/state/erasure_row.cpp
      storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
-     messages/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
+     messages/log/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
@@ -67,7 +67,7 @@ file(GLOB host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/r
      "${PROJECT_SOURCE_DIR}/cluster/member/*.cpp")
 list(APPEND decoders
      ${host} cluster/flush_queue.cpp cluster/host.cpp cluster/hosted_replica.cpp
-     cluster/replica_set.cpp cluster/snapshot.cpp messages/standing.cpp)
+     cluster/replica_set.cpp cluster/snapshot.cpp messages/raft/cache_validity.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "messages/raft.hpp"
-#include "messages/raft_peer.hpp"
-#include "messages/record.hpp"
-#include "messages/store.hpp"
+#include "messages/log/record.hpp"
+#include "messages/log/store.hpp"
+#include "messages/raft/raft.hpp"
+#include "messages/raft/raft_peer.hpp"
 
 #include <cstdint>
 #include <tuple>

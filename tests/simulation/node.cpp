@@ -1,7 +1,7 @@
 #include "tests/simulation/node.hpp"
 
-#include "messages/mutant.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
 #include "tests/simulation/fingerprint.hpp"
 #include "tests/simulation/report.hpp"
 

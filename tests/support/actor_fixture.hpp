@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/errc_caf.hpp"
+#include "messages/basics/errc_caf.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

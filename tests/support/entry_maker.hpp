@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/command.hpp"
-#include "messages/record.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 #include <cstdlib>
 

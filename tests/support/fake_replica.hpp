@@ -1,11 +1,11 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/cluster.hpp"
-#include "messages/command.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
+#include "messages/raft/cluster.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/little_endian.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/record.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "tests/support/memory_tables.hpp"
 
-#include "messages/assert.hpp"
+#include "messages/basics/assert.hpp"
 
 namespace jindou::storage {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>

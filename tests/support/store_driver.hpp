@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/log_store.hpp"
 #include "tests/support/edit_options.hpp"

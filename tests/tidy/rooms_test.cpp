@@ -231,8 +231,8 @@ TEST(rooms_test, keeps_rooms_from_visiting_each_other) {
 TEST(rooms_test, finds_a_room_that_visits_another) {
   EXPECT_EQ(only_fault("actors/user/user.cpp", "#include \"storage/x.hpp\""),
             "actors/user/user.cpp:2: actors must not include storage");
-  EXPECT_EQ(only_fault("messages/user.hpp", "#include \"actors/x.hpp\""),
-            "messages/user.hpp:2: messages must not include actors");
+  EXPECT_EQ(only_fault("messages/pools/user.hpp", "#include \"actors/x.hpp\""),
+            "messages/pools/user.hpp:2: messages must not include actors");
   EXPECT_EQ(only_fault("storage/x.cpp", "#include \"apps/node/node.hpp\""),
             "storage/x.cpp:2: storage must not include apps");
   EXPECT_EQ(only_fault("actors/x.cpp", "#include \"tests/support/x.hpp\""),
@@ -248,7 +248,8 @@ TEST(rooms_test, lets_nobody_but_the_programs_include_the_gateway) {
 
 TEST(rooms_test, allows_what_the_table_allows) {
   EXPECT_EQ(only_fault("actors/x.cpp", "#include \"actors/resident.hpp\""), "");
-  EXPECT_EQ(only_fault("actors/x.cpp", "#include \"messages/ids.hpp\""), "");
+  EXPECT_EQ(only_fault("actors/x.cpp", "#include \"messages/basics/ids.hpp\""),
+            "");
   EXPECT_EQ(only_fault("apps/node/x.cpp", "#include \"storage/a.hpp\""), "");
   EXPECT_EQ(only_fault("apps/node/x.cpp", "#include <boost/asio.hpp>"), "");
 }

@@ -26,8 +26,10 @@ const std::vector<exception> exceptions{};
 
 /// Files with a function that may be longer; an unused one fails the test.
 const std::vector<exception> function_exceptions{
-  {"messages/errc.cpp", "one switch names all errors; -Wswitch completes it"},
-  {"messages/event.cpp", "one switch names all events; -Wswitch completes it"},
+  {"messages/basics/errc.cpp",
+   "one switch names all errors; -Wswitch completes it"},
+  {"messages/pools/event.cpp",
+   "one switch names all events; -Wswitch completes it"},
 };
 
 bool is_among(const std::vector<exception>& all, const std::string& path) {

@@ -146,9 +146,9 @@ const std::vector<exception> exceptions{
    "the main thread waits for queues to empty, with a deadline"},
   {"apps/node/local_replicas.cpp", "sleep_for",
    "the main thread waits for the groups to elect themselves"},
-  {"messages/lease.hpp", "std::mutex",
+  {"messages/pools/lease.hpp", "std::mutex",
    "who hands over a batch and who ends it keep one line, which shells read"},
-  {"messages/metrics.hpp", "std::mutex",
+  {"messages/metrics/metrics.hpp", "std::mutex",
    "registration of metrics at the start; counting takes no lock"},
 };
 

@@ -1,6 +1,6 @@
 #include "tests/whole_cluster/ledger.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 

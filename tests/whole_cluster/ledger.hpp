@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/whole_cluster/timeline.hpp"
 

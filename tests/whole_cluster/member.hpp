@@ -2,9 +2,9 @@
 
 #include "actors/presence/online_users.hpp"
 #include "cluster/link/hub.hpp"
-#include "messages/channel.hpp"
 #include "messages/options.hpp"
-#include "messages/user.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/user.hpp"
 #include "tests/whole_cluster/defect.hpp"
 #include "tests/whole_cluster/process.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/whole_cluster/timeline.hpp"
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <algorithm>
 #include <cstdio>

@@ -2,7 +2,7 @@
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 // Channels, their subscribers, their deny and allow lists.
 

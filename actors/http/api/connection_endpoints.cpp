@@ -5,7 +5,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/session/session_table.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <chrono>

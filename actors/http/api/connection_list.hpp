@@ -2,7 +2,7 @@
 
 #include "actors/http/api/json_body.hpp"
 #include "actors/presence/online_users.hpp"
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <cstdint>
 #include <string>

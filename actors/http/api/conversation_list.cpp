@@ -3,7 +3,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/message_json.hpp"
 #include "actors/http/api/requests.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 #include <algorithm>

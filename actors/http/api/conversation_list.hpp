@@ -2,9 +2,9 @@
 
 #include "actors/http/api/json_body.hpp"
 #include "actors/http/api/message_json.hpp"
-#include "messages/history.hpp"
-#include "messages/ids.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/pools/history.hpp"
+#include "messages/pools/views.hpp"
 
 #include <cstddef>
 #include <cstdint>

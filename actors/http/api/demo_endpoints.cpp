@@ -3,7 +3,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 #include <optional>

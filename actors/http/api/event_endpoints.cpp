@@ -5,8 +5,8 @@
 #include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/stream_calls.hpp"
 #include "actors/http/api/stream_json.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/id_generator.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/id_generator.hpp"
 
 #include <chrono>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <cstdint>
 #include <string>

@@ -2,9 +2,9 @@
 
 #include "actors/http/api/json_body.hpp"
 #include "actors/http/api/message_json.hpp"
-#include "messages/history.hpp"
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/pools/history.hpp"
 
 #include <cstdint>
 #include <optional>

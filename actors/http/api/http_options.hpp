@@ -4,9 +4,9 @@
 #include "actors/inspection/traces.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
-#include "messages/channel.hpp"
-#include "messages/session.hpp"
-#include "messages/user.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/session.hpp"
+#include "messages/pools/user.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -3,7 +3,7 @@
 #include "actors/http/api/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/stream_calls.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 #include <span>

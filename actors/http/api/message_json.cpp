@@ -1,7 +1,7 @@
 #include "actors/http/api/message_json.hpp"
 
 #include "actors/http/api/json_text.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 namespace jindou::actors::http {
 

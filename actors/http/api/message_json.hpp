@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json_text.hpp"
-#include "messages/ids.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/pools/views.hpp"
 
 #include <map>
 #include <string>

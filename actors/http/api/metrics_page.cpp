@@ -1,6 +1,6 @@
 #include "actors/http/api/metrics_page.hpp"
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>

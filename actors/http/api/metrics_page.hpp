@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <chrono>
 #include <optional>

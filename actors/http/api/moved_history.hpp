@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
-#include "messages/command.hpp"
-#include "messages/history.hpp"
+#include "messages/log/command.hpp"
+#include "messages/pools/history.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/conversation_list.hpp"
-#include "messages/views.hpp"
+#include "messages/pools/views.hpp"
 
 #include <cstddef>
 #include <vector>

@@ -4,12 +4,12 @@
 #include "actors/http/api/http_options.hpp"
 #include "actors/http/api/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
-#include "messages/channel.hpp"
-#include "messages/command.hpp"
-#include "messages/errc.hpp"
-#include "messages/history.hpp"
-#include "messages/user.hpp"
-#include "messages/views.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/log/command.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/history.hpp"
+#include "messages/pools/user.hpp"
+#include "messages/pools/views.hpp"
 
 #include <chrono>
 #include <span>

@@ -1,7 +1,7 @@
 #include "actors/http/api/outgoing.hpp"
 
-#include "messages/channel_id.hpp"
-#include "messages/hex.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hex.hpp"
 
 #include <openssl/rand.h>
 

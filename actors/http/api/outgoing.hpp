@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/requests.hpp"
-#include "messages/channel.hpp"
+#include "messages/pools/channel.hpp"
 
 #include <string>
 #include <vector>

@@ -1,9 +1,9 @@
 #include "actors/http/api/proposal_list.hpp"
 
-#include "messages/command.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
-#include "messages/record.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 
 namespace jindou::actors::http {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "messages/bytes.hpp"
-#include "messages/command_parts.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/log/command_parts.hpp"
 
 #include <cstdint>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "actors/http/api/request_fields.hpp"
 
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 namespace jindou::actors::http {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstdint>

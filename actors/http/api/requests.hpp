@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
-#include "messages/channel.hpp"
-#include "messages/command.hpp"
-#include "messages/ids.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/log/command.hpp"
+#include "messages/pools/channel.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstdint>

@@ -3,9 +3,9 @@
 #include "actors/http/api/requests.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/command.hpp"
-#include "messages/retention.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/retention.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

@@ -4,7 +4,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/sha.h>

@@ -2,7 +2,7 @@
 
 #include "actors/http/api/node_calls.hpp"
 #include "actors/http/api/proposal_list.hpp"
-#include "messages/look_up.hpp"
+#include "messages/log/look_up.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/event_requests.hpp"
-#include "messages/message_event.hpp"
+#include "messages/log/message_event.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/session.hpp"
+#include "messages/pools/session.hpp"
 
 #include <cstddef>
 #include <cstdint>

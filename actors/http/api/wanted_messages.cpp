@@ -3,7 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/requests.hpp"
 #include "actors/http/server/query.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 #include <numeric>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/api/json_body.hpp"
-#include "messages/history.hpp"
-#include "messages/look_up.hpp"
+#include "messages/log/look_up.hpp"
+#include "messages/pools/history.hpp"
 
 #include <optional>
 #include <string>

@@ -7,8 +7,8 @@
 #include "actors/net/parser_input.hpp"
 #include "actors/request_start.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>

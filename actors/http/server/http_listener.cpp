@@ -3,7 +3,7 @@
 #include "actors/http/server/http_connection.hpp"
 #include "actors/http/server/loop_gate.hpp"
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

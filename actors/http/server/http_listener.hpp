@@ -1,9 +1,9 @@
 #pragma once
 
+#include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/result.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -2,7 +2,7 @@
 
 #include "actors/http/webhooks/hook.hpp"
 #include "actors/http/webhooks/url.hpp"
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <deque>
 #include <list>

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/destinations.hpp"
 
 #include "actors/net/trimmed.hpp"
-#include "messages/hex.hpp"
+#include "messages/basics/hex.hpp"
 #include "messages/wire/base64.hpp"
 
 #include <openssl/evp.h>

@@ -3,8 +3,8 @@
 #include "actors/http/webhooks/event_loop.hpp"
 #include "actors/http/webhooks/hook.hpp"
 #include "actors/inspection/webhook_state.hpp"
-#include "messages/log_page.hpp"
-#include "messages/metrics.hpp"
+#include "messages/log/log_page.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 
 namespace jindou::actors::webhooks {

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/hook_health.hpp"
 
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <utility>
 

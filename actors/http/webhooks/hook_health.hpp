@@ -3,7 +3,7 @@
 #include "actors/http/webhooks/destinations.hpp"
 #include "actors/inspection/webhook_state.hpp"
 #include "actors/log_limit.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <map>
 #include <mutex>

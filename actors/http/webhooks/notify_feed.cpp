@@ -3,7 +3,7 @@
 #include "actors/http/api/json_text.hpp"
 #include "actors/http/api/message_json.hpp"
 #include "actors/log.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "actors/http/webhooks/offline_body.hpp"
 
 #include "actors/http/api/json_text.hpp"
-#include "messages/channel_id.hpp"
-#include "messages/little_endian.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/little_endian.hpp"
 
 #include <boost/beast/zlib/deflate_stream.hpp>
 

@@ -2,8 +2,8 @@
 
 #include "actors/http/api/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
-#include "messages/counter.hpp"
-#include "messages/sent_id.hpp"
+#include "messages/log/sent_id.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 

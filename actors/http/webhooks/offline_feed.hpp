@@ -2,7 +2,7 @@
 
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
-#include "messages/push.hpp"
+#include "messages/pools/push.hpp"
 
 #include <deque>
 #include <set>

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/receiver_lists.hpp"
 
 #include "actors/channel/permission.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <utility>
 

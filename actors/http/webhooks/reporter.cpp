@@ -4,7 +4,7 @@
 #include "actors/http/webhooks/notify_feed.hpp"
 #include "actors/http/webhooks/offline_feed.hpp"
 #include "actors/http/webhooks/status_feed.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <atomic>

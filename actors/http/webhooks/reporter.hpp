@@ -4,7 +4,7 @@
 #include "actors/http/webhooks/receiver_lists.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/system_accounts.hpp"
-#include "messages/push.hpp"
+#include "messages/pools/push.hpp"
 
 namespace jindou::actors::webhooks {
 

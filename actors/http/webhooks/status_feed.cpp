@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/status_feed.hpp"
 
 #include "actors/http/api/json_text.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

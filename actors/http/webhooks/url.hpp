@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
 
 #include <cstdint>
 #include <string>

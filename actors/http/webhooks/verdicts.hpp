@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/errc.hpp"
+#include "messages/basics/errc.hpp"
 
 #include <cstddef>
 #include <optional>

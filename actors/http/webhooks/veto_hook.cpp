@@ -6,7 +6,7 @@
 #include "actors/log.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "actors/http/webhooks/hook.hpp"
 #include "actors/user/veto.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 
 namespace jindou::actors::webhooks {

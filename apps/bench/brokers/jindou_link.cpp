@@ -1,7 +1,7 @@
 #include "apps/bench/brokers/links.hpp"
 #include "apps/client/im_connection.hpp"
 #include "apps/client/words.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 namespace jindou::bench {
 

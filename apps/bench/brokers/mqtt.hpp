@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "messages/peer_address.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <string>
 

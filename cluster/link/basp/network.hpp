@@ -2,8 +2,8 @@
 
 #include "cluster/link/hub.hpp"
 #include "cluster/link/hub_port.hpp"
-#include "messages/peer_address.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <openssl/types.h>
 

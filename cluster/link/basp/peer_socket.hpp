@@ -2,7 +2,7 @@
 
 #include "cluster/link/basp/basp_session.hpp"
 #include "cluster/link/basp/tls_session.hpp"
-#include "messages/ids.hpp"
+#include "messages/basics/ids.hpp"
 
 #include <cstddef>
 #include <optional>

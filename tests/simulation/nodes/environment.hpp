@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/raft_host.hpp"
+#include "messages/raft/raft_host.hpp"
 #include "tests/simulation/nodes/ledger.hpp"
 #include "tests/simulation/nodes/log_checker.hpp"
 #include "tests/simulation/nodes/network.hpp"

@@ -1,8 +1,8 @@
 #include "tests/simulation/nodes/ledger.hpp"
 
-#include "messages/command.hpp"
-#include "messages/hash.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>

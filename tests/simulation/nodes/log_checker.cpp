@@ -1,6 +1,6 @@
 #include "tests/simulation/nodes/log_checker.hpp"
 
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "tests/simulation/nodes/machine.hpp"
 
-#include "messages/mutant.hpp"
+#include "messages/basics/mutant.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host.hpp"
-#include "messages/standing.hpp"
+#include "messages/raft/cache_validity.hpp"
 #include "storage/state/order_progress.hpp"
 #include "tests/simulation/nodes/environment.hpp"
 #include "tests/simulation/nodes/node_store.hpp"

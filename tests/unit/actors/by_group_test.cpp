@@ -1,6 +1,6 @@
 #include "actors/by_group.hpp"
-#include "messages/command.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
 
 #include <gtest/gtest.h>
 

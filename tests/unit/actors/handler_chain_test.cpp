@@ -1,5 +1,5 @@
 #include "actors/handler_chain.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/caught_lines.hpp"
 
 #include <gtest/gtest.h>

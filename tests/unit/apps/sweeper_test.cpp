@@ -1,5 +1,5 @@
 #include "apps/node/sweeper.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 

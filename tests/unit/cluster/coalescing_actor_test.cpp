@@ -1,6 +1,6 @@
 #include "cluster/coalescing_actor.hpp"
 #include "messages/actors.hpp"
-#include "messages/type_ids.hpp"
+#include "messages/basics/type_ids.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

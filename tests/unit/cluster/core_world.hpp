@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/raft/core.hpp"
-#include "messages/raft.hpp"
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
+#include "messages/raft/raft.hpp"
 
 #include <cstdint>
 #include <string_view>

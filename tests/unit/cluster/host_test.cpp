@@ -1,7 +1,7 @@
 #include "cluster/host.hpp"
-#include "messages/little_endian.hpp"
-#include "messages/log_time.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/log_time.hpp"
+#include "messages/log/record.hpp"
 #include "tests/unit/cluster/host_world.hpp"
 
 #include <gtest/gtest.h>

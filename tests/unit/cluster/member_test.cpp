@@ -1,5 +1,5 @@
 #include "cluster/member/peer_codec.hpp"
-#include "messages/little_endian.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "tests/unit/cluster/member_world.hpp"
 
 #include <gtest/gtest.h>

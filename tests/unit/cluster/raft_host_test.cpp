@@ -1,6 +1,6 @@
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/unit/cluster/host_world.hpp"
 
 #include <caf/actor_system.hpp>

@@ -1,5 +1,5 @@
 #include "configs/command_line.hpp"
-#include "messages/peer_address.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <gtest/gtest.h>
 

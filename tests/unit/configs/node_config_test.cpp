@@ -1,5 +1,5 @@
 #include "configs/node_config.hpp"
-#include "messages/errc_caf.hpp"
+#include "messages/basics/errc_caf.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/settings.hpp>

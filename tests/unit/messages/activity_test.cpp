@@ -1,4 +1,4 @@
-#include "messages/activity.hpp"
+#include "messages/pools/activity.hpp"
 
 #include <gtest/gtest.h>
 

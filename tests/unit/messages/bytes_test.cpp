@@ -1,4 +1,4 @@
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <gtest/gtest.h>
 

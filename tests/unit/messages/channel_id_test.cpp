@@ -1,4 +1,4 @@
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>
 

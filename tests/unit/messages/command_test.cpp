@@ -1,6 +1,6 @@
-#include "messages/command.hpp"
-#include "messages/hex.hpp"
+#include "messages/basics/hex.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/command.hpp"
 #include "tests/support/former_record.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "messages/delivery.hpp"
+#include "messages/pools/delivery.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/durations.hpp"
+#include "messages/metrics/durations.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/errc.hpp"
+#include "messages/basics/errc.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <gtest/gtest.h>

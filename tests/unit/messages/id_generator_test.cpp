@@ -1,4 +1,4 @@
-#include "messages/id_generator.hpp"
+#include "messages/basics/id_generator.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/lease.hpp"
+#include "messages/pools/lease.hpp"
 
 #include <gtest/gtest.h>
 

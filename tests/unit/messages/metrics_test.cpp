@@ -1,5 +1,5 @@
-#include "messages/counter.hpp"
-#include "messages/metrics.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <gtest/gtest.h>
 

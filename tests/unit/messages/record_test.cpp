@@ -1,5 +1,5 @@
-#include "messages/hex.hpp"
-#include "messages/record.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/log/record.hpp"
 
 #include <gtest/gtest.h>
 

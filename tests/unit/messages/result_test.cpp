@@ -1,5 +1,5 @@
-#include "messages/reply.hpp"
-#include "messages/result.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/basics/result.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/visible_text.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"

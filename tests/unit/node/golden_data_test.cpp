@@ -1,5 +1,5 @@
 #include "cluster/slot_table.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/node/small_node.hpp"
 

@@ -4,7 +4,7 @@
 #include "actors/user/user_directory.hpp"
 #include "apps/node/local_replicas.hpp"
 #include "configs/node_config.hpp"
-#include "messages/type_ids.hpp"
+#include "messages/basics/type_ids.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/unit/node/whole_node.hpp"
 

@@ -2,8 +2,8 @@
 
 #include "cluster/raft_host.hpp"
 #include "messages/actors.hpp"
-#include "messages/command.hpp"
-#include "messages/history.hpp"
+#include "messages/log/command.hpp"
+#include "messages/pools/history.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/start/store_start.hpp"
 

@@ -1,5 +1,5 @@
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 

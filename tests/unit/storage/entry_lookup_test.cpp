@@ -1,4 +1,4 @@
-#include "messages/raft_host.hpp"
+#include "messages/raft/raft_host.hpp"
 #include "storage/log/reader.hpp"
 #include "storage/state/entry_lookup.hpp"
 #include "tests/unit/storage/member_store.hpp"

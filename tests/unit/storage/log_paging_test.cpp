@@ -1,4 +1,4 @@
-#include "messages/log_page.hpp"
+#include "messages/log/log_page.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 

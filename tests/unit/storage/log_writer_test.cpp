@@ -1,5 +1,5 @@
-#include "messages/counter.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/log/log_writer.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/edit_options.hpp"

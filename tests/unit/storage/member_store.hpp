@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/membership.hpp"
+#include "messages/raft/membership.hpp"
 #include "storage/state/apply.hpp"
 #include "storage/state/state_store.hpp"
 #include "tests/support/store_driver.hpp"

@@ -1,4 +1,4 @@
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/store_driver.hpp"

@@ -1,5 +1,5 @@
-#include "messages/hex.hpp"
-#include "messages/membership.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/raft/membership.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"

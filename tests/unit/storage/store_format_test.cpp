@@ -1,4 +1,4 @@
-#include "messages/record.hpp"
+#include "messages/log/record.hpp"
 #include "storage/state/block.hpp"
 #include "storage/state/dedupe_ring.hpp"
 #include "storage/state/erasure_row.hpp"

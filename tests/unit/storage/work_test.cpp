@@ -1,4 +1,4 @@
-#include "messages/membership.hpp"
+#include "messages/raft/membership.hpp"
 #include "storage/work.hpp"
 
 #include <gtest/gtest.h>

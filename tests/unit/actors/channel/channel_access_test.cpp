@@ -1,7 +1,7 @@
 // Doors that a channel keeps shut: the lists of a person hold whatever type a
 // message is sent with, and data channels can be closed.
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 

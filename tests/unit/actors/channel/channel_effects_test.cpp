@@ -1,6 +1,6 @@
 // Conversations that follow from changed lists are part of the change.
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include "actors/http/api/requests.hpp"
-#include "messages/counter.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <map>

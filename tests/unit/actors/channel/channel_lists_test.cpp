@@ -1,5 +1,5 @@
 #include "actors/channel/channel_lists.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // Who may send what where, who receives it and what is stored: the rules of
 // every type of channel, as sentences.
 
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/channel/listener_set.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/proposals.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "actors/channel/push_items.hpp"
 #include "actors/channel/push_relay.hpp"
-#include "messages/command.hpp"
-#include "messages/counter.hpp"
+#include "messages/log/command.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>
 

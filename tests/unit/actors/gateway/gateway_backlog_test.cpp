@@ -1,5 +1,5 @@
 #include "actors/session/recv_memory.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"

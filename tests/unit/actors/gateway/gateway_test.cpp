@@ -1,4 +1,4 @@
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/net/proxy_header.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"
 

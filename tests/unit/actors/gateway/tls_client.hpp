@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/bytes.hpp"
+#include "messages/basics/bytes.hpp"
 #include "messages/wire/frame.hpp"
 #include "tests/unit/actors/gateway/received_bytes.hpp"
 

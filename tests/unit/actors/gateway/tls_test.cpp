@@ -1,4 +1,4 @@
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/actors/gateway/gateway_fixture.hpp"

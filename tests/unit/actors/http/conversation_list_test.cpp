@@ -1,7 +1,7 @@
 // What a client is shown of its conversations by the rules of v2.
 
 #include "actors/http/api/conversation_list.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

@@ -1,5 +1,5 @@
-#include "messages/channel_id.hpp"
-#include "messages/counter.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/recording_session.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"

@@ -4,7 +4,7 @@
 #include "actors/session/session_table.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/actors.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 
 #include <gtest/gtest.h>
 

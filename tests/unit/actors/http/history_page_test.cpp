@@ -1,6 +1,6 @@
 #include "actors/http/api/history_page.hpp"
 #include "actors/http/api/message_json.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "actors/http/api/metrics_page.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 #include "actors/inspection/actor_name.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "actors/inspection/traces.hpp"
 #include "actors/steady_ms.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <memory>

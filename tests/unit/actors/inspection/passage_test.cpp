@@ -1,5 +1,5 @@
 #include "actors/inspection/passage.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "actors/inspection/watch.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>
 

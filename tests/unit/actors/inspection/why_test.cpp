@@ -1,5 +1,5 @@
 #include "actors/inspection/why.hpp"
-#include "messages/hash.hpp"
+#include "messages/basics/hash.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/actor_fixture.hpp"
 
 using namespace jindou;

@@ -1,7 +1,7 @@
 #include "actors/push/pusher.hpp"
 #include "actors/session/session_table.hpp"
-#include "messages/command.hpp"
-#include "messages/counter.hpp"
+#include "messages/log/command.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/recording_session.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/push/recv_writer.hpp"
-#include "messages/command.hpp"
+#include "messages/log/command.hpp"
 #include "tests/support/recording_session.hpp"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
-#include "messages/channel_id.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/wire/codec.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/fake_replica.hpp"

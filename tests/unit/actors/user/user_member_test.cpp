@@ -1,5 +1,5 @@
 #include "actors/presence/member_sessions.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 

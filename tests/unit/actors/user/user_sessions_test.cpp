@@ -1,6 +1,6 @@
 // Several sessions of one uid: who ends whom, and what is pushed again.
 
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 

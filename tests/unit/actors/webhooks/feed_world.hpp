@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/log_positions.hpp"
-#include "messages/counter.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 
 #include <gtest/gtest.h>

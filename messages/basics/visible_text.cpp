@@ -1,0 +1,81 @@
+#include "messages/basics/visible_text.hpp"
+
+#include "messages/wire/json_text.hpp"
+
+#include <array>
+#include <cstdio>
+
+namespace jindou {
+
+namespace {
+
+struct range {
+  unsigned first;
+  unsigned last;
+};
+
+/// What terminals obey, what ends a line, and what turns the order of letters.
+constexpr range unseen[]{
+  {0x00, 0x1f},     {0x7f, 0x9f},     {0x061c, 0x061c},
+  {0x200e, 0x200f}, {0x2028, 0x202e}, {0x2066, 0x2069},
+};
+
+/// Decodes a good character of at most three bytes; longer ones are all seen.
+unsigned code_of(std::string_view letter) {
+  auto bits = [&](std::size_t i, unsigned mask) {
+    return static_cast<unsigned char>(letter[i]) & mask;
+  };
+  if (letter.size() == 1)
+    return bits(0, 0x7f);
+  if (letter.size() == 2)
+    return bits(0, 0x1f) << 6 | bits(1, 0x3f);
+  return bits(0, 0x0f) << 12 | bits(1, 0x3f) << 6 | bits(2, 0x3f);
+}
+
+bool is_unseen(std::string_view letter) {
+  if (letter.size() > 3)
+    return false;
+  auto code = code_of(letter);
+  for (auto& x : unseen)
+    if (code >= x.first && code <= x.last)
+      return true;
+  return false;
+}
+
+std::string escape_of(std::string_view letter) {
+  if (letter == "\n")
+    return "\\n";
+  if (letter == "\r")
+    return "\\r";
+  if (letter == "\t")
+    return "\\t";
+  std::array<char, 16> out{};
+  std::snprintf(out.data(), out.size(), "\\u%04x", code_of(letter));
+  return out.data();
+}
+
+} // namespace
+
+void append_visible(std::string& out, std::string_view text, line_kind where) {
+  while (!text.empty()) {
+    auto size = wire::utf8_size(text);
+    auto letter = text.substr(0, size);
+    if (size == 0)
+      out += "\xef\xbf\xbd"; // U+FFFD
+    else if (is_unseen(letter))
+      out += escape_of(letter);
+    else if (where == line_kind::json && (letter == "\"" || letter == "\\"))
+      out.append("\\").append(letter);
+    else
+      out += letter;
+    text.remove_prefix(size == 0 ? 1 : size);
+  }
+}
+
+std::string visible(std::string_view text) {
+  std::string out;
+  append_visible(out, text);
+  return out;
+}
+
+} // namespace jindou

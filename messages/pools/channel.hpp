@@ -1,0 +1,182 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/log/command_parts.hpp"
+#include "messages/log/store.hpp"
+#include "messages/pools/delivery.hpp"
+#include "messages/pools/event.hpp"
+#include "messages/pools/history.hpp"
+#include "messages/pools/session.hpp"
+#include "messages/pools/views.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <variant>
+#include <vector>
+
+/// What a CHANNEL accepts: batches of submits, orders that change its record
+/// or lists, requests for its history, subscriptions of single sessions, and
+/// what others have written to it.
+namespace jindou {
+
+struct push_content;
+
+/// One message on its way into a channel, and what became of it. Texts are
+/// views into the blocks of its batch.
+struct submit_item {
+  wire::header_flags flags;
+  std::uint8_t setting = 0;
+  std::uint32_t client_seq = 0;
+  std::uint32_t expire = 0;
+  std::string_view client_msg_no;
+  std::string_view topic;
+  std::string_view stream_no;
+  /// Plain bytes, decrypted.
+  std::string_view payload;
+
+  // -- the answer
+  // --------------------------------------------------------------
+  errc verdict = errc::none;
+  /// Given even to refused messages.
+  jindou::message_id message_id = 0;
+  /// 0 for refused messages and for noPersist.
+  message_seq seq = 0;
+};
+
+/// Messages of one sender for one channel, in the order of the sender.
+struct submit_batch {
+  /// The stored id.
+  channel_key channel;
+  /// The id as the sender gave it; RECV shows this one.
+  std::string channel_id;
+  std::string from_uid;
+  /// Null when the messages came over HTTP.
+  session_ptr from;
+  /// Skips the permission of senders and the duplicate check (HTTP).
+  bool system_device = false;
+  /// `distribute`, or `store` for an append without fan-out.
+  event_type event = event_type::distribute;
+  /// Receivers instead of the subscribers, if not null.
+  std::shared_ptr<const std::vector<std::string>> receivers;
+  /// What the views point into.
+  shared_bytes frames;
+  shared_bytes plain;
+  std::vector<submit_item> items;
+  /// Part of the answer: `applied_batch::committed_us`.
+  std::int64_t committed_us = 0;
+};
+
+/// Commands that change the channel's record or lists, proposed in this order
+/// as one step. Answered with what apply said of each.
+struct channel_order {
+  channel_key channel;
+  /// One of channel_create ... subscriber_remove.
+  event_type event = event_type::channel_update;
+  command::sequence commands;
+  reply_ptr<std::vector<command::applied>> answer;
+};
+
+/// Asks for history (event Sync).
+struct history_request {
+  history_range range;
+  reply_ptr<history> answer;
+  /// What has been found already, when the rest of a page is asked for.
+  history so_far = {};
+};
+
+/// One session asks to get the messages of a channel, or to get them no longer
+/// (events Sub and Unsub). Ends with the session: its USER says so.
+struct subscription {
+  /// The stored id.
+  channel_key channel;
+  std::string uid;
+  connection_id session = 0;
+  /// False ends it.
+  bool wanted = true;
+
+  // -- the answer
+  // --------------------------------------------------------------
+  errc verdict = errc::none;
+  /// Says whether the channel pushes to this very session from now on.
+  bool kept = false;
+};
+
+/// Entries of one channel that the applier has carried out, in the order of the
+/// log. Those of a proposal of this very CHANNEL are left out if they stood
+/// together: its `applied_batch` comes in their place and says the same.
+struct channel_news {
+  channel_key channel;
+  /// Shape: one result for each entry.
+  std::vector<apply_item> entries;
+  std::vector<command::applied> results;
+  /// They change the record or the lists; else they are for receivers.
+  bool changes = false;
+  /// Somebody at this node may be a receiver, and it is no old news.
+  bool pushed = false;
+  /// The CHANNEL's own proposal that they are a part of, and the place of the
+  /// first in it. 0: somebody else's.
+  std::uint64_t request = 0;
+  std::size_t first = 0;
+  /// For a CHANNEL that lacks them: the lists at this point of the log, and the
+  /// version of their slot.
+  std::shared_ptr<const channel_view> lists;
+  std::uint64_t version = 0;
+  /// The applier waits while too many of these are about.
+  std::shared_ptr<const void> credit;
+};
+
+/// Messages that the log does not bring to their receivers at other nodes: they
+/// are not stored, or have receivers of their own.
+struct remote_push {
+  channel_key channel;
+  std::shared_ptr<push_content> content;
+  /// Instead of the subscribers, if not null.
+  std::shared_ptr<const std::vector<std::string>> receivers;
+  /// They were sent behind this message, and do not overtake it.
+  message_seq after = 0;
+};
+
+using channel_batch = std::variant<submit_batch, channel_order, history_request,
+                                   subscription, channel_news, remote_push>;
+
+/// Names the channel that is to work off `x`.
+inline const channel_key& channel_of(const channel_batch& x) {
+  if (auto* range = std::get_if<history_request>(&x))
+    return range->range.channel;
+  if (auto* submit = std::get_if<submit_batch>(&x))
+    return submit->channel;
+  if (auto* order = std::get_if<channel_order>(&x))
+    return order->channel;
+  if (auto* news = std::get_if<channel_news>(&x))
+    return news->channel;
+  if (auto* push = std::get_if<remote_push>(&x))
+    return push->channel;
+  return std::get<subscription>(x).channel;
+}
+
+/// Names what the shell shows of a batch that waits.
+inline event_type event_of(const channel_batch& x) {
+  if (auto* submit = std::get_if<submit_batch>(&x))
+    return submit->event;
+  if (auto* order = std::get_if<channel_order>(&x))
+    return order->event;
+  if (auto* what = std::get_if<subscription>(&x))
+    return what->wanted ? event_type::sub : event_type::unsub;
+  return std::holds_alternative<history_request>(x) ? event_type::sync
+                                                    : event_type::distribute;
+}
+
+using channel_delivery = delivery<channel_batch>;
+using channel_delivery_ptr = delivery_ptr<channel_batch>;
+
+/// Tells a USER what became of a subscription; the client knows already.
+struct subscribed {
+  subscription what;
+  /// The channel has said it; otherwise nobody has looked at it.
+  bool decided = false;
+};
+
+} // namespace jindou

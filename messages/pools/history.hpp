@@ -1,0 +1,60 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/pools/views.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace jindou {
+
+/// Asks for messages of one channel by range of seqs.
+/// Shape: at most `limits::history_rows_max` rows; expired ones do not count.
+struct history_range {
+  enum class order : std::uint8_t {
+    /// The newest `limit` of first...last.
+    newest,
+    /// The first `limit` of first...last.
+    oldest,
+  };
+  channel_key channel;
+  message_seq first = 1;
+  /// 0 = the last message there is.
+  message_seq last = 0;
+  std::uint32_t limit = 0;
+  history_range::order which = order::newest;
+  /// Whose last message is asked for, too, if it is above `own_above`; empty =
+  /// nobody's.
+  std::string own_of = {};
+  message_seq own_above = 0;
+  /// In place of damaged or expired messages older ones down to here are found,
+  /// too; 0: none below `first`.
+  message_seq spare_from = 0;
+};
+
+/// The first seq that can be part of the answer.
+inline message_seq oldest_of(const history_range& x) {
+  return x.spare_from == 0 ? x.first : x.spare_from;
+}
+
+/// The messages found, ascending by seq.
+struct history {
+  std::vector<stored_message> messages;
+  /// Last seq of the channel when the answer was made; 0 = never used.
+  message_seq last_seq = 0;
+  /// The last message that `own_of` sent to the channel, however long ago; 0 =
+  /// none above `own_above`.
+  message_seq own_seq = 0;
+  /// Seqs that were looked at and whose messages are damaged, ascending. The
+  /// page goes on behind them.
+  std::vector<message_seq> missing = {};
+  /// Retention has taken the messages up to here.
+  message_seq hidden_to = 0;
+  /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
+  /// up to the newest seq of the page. Only with `own_of`.
+  message_seq expired_unread = 0;
+};
+
+} // namespace jindou

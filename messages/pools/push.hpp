@@ -1,0 +1,71 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "messages/pools/delivery.hpp"
+#include "messages/pools/event.hpp"
+#include "messages/pools/session.hpp"
+#include "messages/pools/views.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+/// What a PUSHER accepts.
+namespace jindou {
+
+/// One message to be pushed. Texts are views into `stored.record`.
+struct push_item {
+  stored_message stored;
+  /// The connection that sent it gets no RECV. 0 = none.
+  connection_id origin = 0;
+  /// Not in the record: it is passed on but not stored.
+  std::string stream_no = {};
+  /// Null unless it is a stored command.
+  read_mark_ptr mark = {};
+};
+
+/// The fields of an EVENT.
+struct pushed_event {
+  std::string id;
+  std::string type;
+  std::int64_t timestamp = 0;
+  std::string json;
+};
+
+/// Messages of one channel in their order, shared by all parts of a fan-out.
+struct push_content {
+  /// The stored id.
+  channel_key channel;
+  /// The id as the sender gave it.
+  std::string channel_id;
+  std::vector<push_item> items;
+  /// Sent at another node, which counts who is off line.
+  bool foreign = false;
+  /// In place of `items`, if not null.
+  std::shared_ptr<const pushed_event> event = {};
+};
+
+/// Messages for one part of the receivers (events PushOnline, PushBatch and
+/// PushOffline).
+struct push_batch {
+  std::shared_ptr<const push_content> content;
+  std::shared_ptr<const std::vector<std::string>> receivers;
+  /// Only these connections of the receivers, if not null.
+  /// Shape: sorted.
+  std::shared_ptr<const std::vector<connection_id>> only;
+  /// Everything of one lane stays in order: hash(channel) + part.
+  std::uint64_t lane = 0;
+};
+
+/// Names what the shell shows of a part that waits. Messages of a chat of two
+/// are pushed on their own.
+inline event_type event_of(const push_batch& x) {
+  return x.receivers && x.receivers->size() > 2 ? event_type::push_batch
+                                                : event_type::push_online;
+}
+
+using push_delivery = delivery<push_batch>;
+using push_delivery_ptr = delivery_ptr<push_batch>;
+
+} // namespace jindou

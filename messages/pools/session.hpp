@@ -1,0 +1,174 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/errc.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/wire/crypto.hpp"
+#include "messages/wire/frame.hpp"
+#include "messages/wire/reason.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou {
+
+class session;
+using session_ptr = std::shared_ptr<session>;
+
+/// Who is at the other end of a connection. Made by the user actor when it
+/// accepts a CONNECT; immutable from then on.
+struct session_identity {
+  std::string uid;
+  std::string device_id;
+  std::uint8_t device_flag = 0;
+  device_level level = device_level::slave;
+  /// Negotiated protocol version.
+  std::uint8_t version = 0;
+  /// Frames are JSON-RPC texts.
+  bool json_rpc = false;
+  /// Payloads are encrypted with `keys`.
+  bool encrypted = false;
+  wire::session_keys keys;
+};
+
+/// What a connection needs to know to put a frame on its wire.
+struct session_transport {
+  /// Every frame travels as one WebSocket message.
+  bool websocket = false;
+  std::string remote_address;
+};
+
+/// One io thread of the gateway.
+class io_port {
+public:
+  virtual ~io_port() = default;
+
+  /// Flushes the outboxes of `dirty` soon, each by one gather write. Called
+  /// once per batch, not per session. Any thread.
+  virtual void wake(std::vector<session_ptr> dirty) = 0;
+};
+
+/// What a RECVACK of a command says beside that it came: the receiver has read
+/// the channel up to there.
+struct read_mark {
+  /// The stored id.
+  channel_key channel;
+  message_seq seq = 0;
+};
+using read_mark_ptr = std::shared_ptr<const read_mark>;
+
+/// A RECV that its receiver has not acknowledged yet.
+struct unacked_recv {
+  message_id id = 0;
+  shared_bytes frame;
+  std::int64_t pushed_at_ms = 0;
+  /// Of the block that `frame` keeps.
+  std::uint32_t block_bytes = 0;
+  std::uint16_t attempts = 0;
+  /// Null unless it is a stored command.
+  read_mark_ptr mark = nullptr;
+};
+
+/// What waits for a connection, or it waits for.
+struct session_load {
+  /// Bytes that are not on the wire yet.
+  std::size_t outbox_bytes = 0;
+  /// RECVs that the client has not acknowledged.
+  std::size_t unacked = 0;
+  /// SENDs and SUBs without an answer.
+  std::size_t unanswered = 0;
+  /// Seconds since it was accepted, and since it was last heard.
+  std::uint32_t age_s = 0;
+  std::uint32_t idle_s = 0;
+};
+
+/// Port of one client connection: an object of its io thread, no actor. All
+/// functions may be called from any thread.
+class session {
+public:
+  enum class pushed {
+    queued, ///< the io thread knows already
+    wake,   ///< first bytes of a burst: tell `io().wake`
+    full,   ///< passed a bound: who reads too slowly is closed
+    closed, ///< the connection is gone
+  };
+
+  virtual ~session() = default;
+
+  virtual connection_id id() const = 0;
+  virtual const session_transport& transport() const = 0;
+  virtual io_port& io() = 0;
+
+  /// Returns the identity, or null before `establish`.
+  virtual std::shared_ptr<const session_identity> identity() const = 0;
+
+  /// Accepts the login. What is pushed from now on waits for `welcome`.
+  virtual void establish(session_identity who) = 0;
+
+  /// Puts `connack` on the wire as the first thing and lets pushes follow; from
+  /// now on frames are read. Comes behind `establish`, when the session can be
+  /// found by those who push: a client that has its CONNACK misses nothing.
+  virtual void welcome(shared_bytes connack) = 0;
+
+  /// Refuses the login: writes `connack` if there is one, then closes. `why` is
+  /// for the log.
+  virtual void refuse(errc why, shared_bytes connack) = 0;
+
+  /// Has the log say that SENDs of this client were refused. For what no honest
+  /// client sends; it is written with the answer.
+  virtual void complain(errc /*why*/) {
+    // nop
+  }
+
+  /// Appends whole encoded frames (with their WebSocket heads, if any).
+  virtual pushed append(shared_bytes frames) = 0;
+
+  /// Says that `n` SENDs and SUBs of this session have been answered, which may
+  /// resume reading.
+  virtual void answered(std::size_t n) = 0;
+
+  /// Takes the id that a JSON-RPC client gave to a request, as JSON: to the
+  /// SEND or SUB with this number, or for 0 to the oldest CONNECT or PING.
+  /// Empty: there is none.
+  virtual std::string take_request(std::uint32_t /*number*/) {
+    return {};
+  }
+
+  /// Sends DISCONNECT (unless `why` is `reason::unknown`), serves on for
+  /// `linger`, then closes. Once more it only brings the end forward.
+  virtual void close(wire::reason why, std::string_view text,
+                     std::chrono::milliseconds linger)
+    = 0;
+
+  /// Remembers a pushed RECV until `acknowledge`; beyond a number and a weight
+  /// the oldest is forgotten, which the client reads from the history then.
+  virtual void remember(unacked_recv x) = 0;
+
+  /// Forgets a RECV and returns it; nothing if it was not remembered.
+  virtual std::optional<unacked_recv> acknowledge(message_id id) = 0;
+
+  /// Takes the RECVs pushed at or before `before_ms` for another push, counts
+  /// the attempt and drops those that have had `attempts_max` of them. What is
+  /// more than `limits::resend_bytes_max` stays due.
+  virtual std::vector<unacked_recv>
+  take_due(std::int64_t before_ms, std::int64_t now_ms, unsigned attempts_max)
+    = 0;
+
+  virtual session_load load() const {
+    return {};
+  }
+
+  /// Appends and wakes: for single frames.
+  pushed send(shared_bytes frames, const session_ptr& self) {
+    auto res = append(std::move(frames));
+    if (res == pushed::wake)
+      io().wake({self});
+    return res;
+  }
+};
+
+} // namespace jindou

@@ -1,0 +1,93 @@
+#pragma once
+
+#include "messages/basics/hash.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/limits.hpp"
+#include "messages/log/command_parts.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// What actors read of the applied state, as immutable values.
+namespace jindou {
+
+/// A user as CONNECT and SEND need it: the record of the channel (uid, person)
+/// and, if a flag was asked for, the device record.
+struct user_view {
+  bool exists = false;
+  /// `command::channel_flags` of the channel (uid, person).
+  std::uint32_t channel_flags = 0;
+  struct device {
+    device_level level = device_level::slave;
+    std::string token;
+  };
+  std::optional<device> asked_device;
+  /// Of all devices, if they were asked for; emptied ones count as none.
+  std::vector<std::string> tokens;
+};
+
+/// A channel as its actor needs it.
+/// Shape: lists sorted, without duplicates.
+struct channel_view {
+  std::uint32_t flags = 0;
+  std::uint32_t chan_no = 0;
+  message_seq last_seq = 0;
+  std::vector<std::string> subscribers;
+  std::vector<std::string> denied;
+  std::vector<std::string> allowed;
+};
+
+/// What a user has of one channel: how far it has read.
+struct conversation_view {
+  /// The stored id.
+  channel_key channel;
+  message_seq read_to = 0;
+  message_seq deleted_at = 0;
+  std::uint64_t updated = 0; // milliseconds since 1970
+};
+
+/// Where a channel ends. All zero: it has no message, or cannot be read.
+struct channel_end {
+  message_seq last_seq = 0;
+  /// Place of the newest message among those of all channels of this node: the
+  /// greater, the newer.
+  std::uint64_t last_at = 0;
+  /// Says the same on every node, and of moved messages; 0: it is damaged.
+  message_id last_id = 0;
+  /// So many at the end have expired.
+  message_seq expired = 0;
+
+  /// Returns the seq of the newest message that has not.
+  message_seq newest() const {
+    return last_seq - expired;
+  }
+};
+
+/// Somebody on a list of a channel.
+struct list_member {
+  std::string uid;
+  std::uint64_t since = 0; // milliseconds of log time
+
+  friend bool operator==(const list_member&, const list_member&) = default;
+};
+
+/// What the lists of the channel (`owner`, person) say of one sender.
+struct person_view {
+  bool denied = false;
+  bool allowed = false;
+  /// Whether anybody stands on the allow list.
+  bool allows_some = false;
+};
+
+/// One stored message; views point into `record`.
+struct stored_message {
+  shared_bytes record;
+  command::append_message body;
+  message_seq seq = 0;
+  std::uint64_t time = 0; // milliseconds since 1970
+};
+
+} // namespace jindou
