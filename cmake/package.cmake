@@ -19,7 +19,7 @@ install(
         endforeach()")
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
 install(SCRIPT cmake/install.cmake)
-install(DIRECTORY apps/node/demo DESTINATION share/jindou)
+install(DIRECTORY apps/demo DESTINATION share/jindou)
 install(FILES configs/node.conf configs/alerts.rules.yml configs/grafana.json
         DESTINATION share/doc/jindou)
 install(FILES configs/single.conf configs/cluster-1.conf configs/cluster-2.conf

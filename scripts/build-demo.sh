@@ -6,4 +6,4 @@ cd "$(dirname "$0")/.."
 
 to=${1:-build/share/jindou/demo}
 mkdir -p "$to"
-cp apps/node/demo/* "$to/"
+cp apps/demo/* "$to/"

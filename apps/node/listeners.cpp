@@ -2,8 +2,8 @@
 
 #include "actors/http/api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/open_files.hpp"
-#include "apps/node/told_address.hpp"
+#include "apps/node/start/open_files.hpp"
+#include "apps/node/start/told_address.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/store_health.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/node/backup_runner.hpp"
-#include "apps/node/start_error.hpp"
+#include "apps/node/backup/backup_runner.hpp"
+#include "apps/node/start/start_error.hpp"
 #include "cluster/host_port.hpp"
 #include "cluster/link/hello.hpp"
 #include "cluster/link/hub_port.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/start_error.hpp"
+#include "apps/node/start/start_error.hpp"
 #include "configs/options.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/pools/user.hpp"

@@ -1,6 +1,6 @@
 #include "apps/node/sudden_end.hpp"
 
-#include "apps/node/store_fault.hpp"
+#include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
 
 #include <spdlog/spdlog.h>

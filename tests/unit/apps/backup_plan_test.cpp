@@ -1,4 +1,4 @@
-#include "apps/node/backup_plan.hpp"
+#include "apps/node/backup/backup_plan.hpp"
 
 #include <gtest/gtest.h>
 

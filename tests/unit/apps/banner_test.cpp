@@ -1,4 +1,4 @@
-#include "apps/node/banner.hpp"
+#include "apps/node/start/banner.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "apps/node/scheduler_probe.hpp"
-#include "apps/node/service_notice.hpp"
+#include "apps/node/monitoring/scheduler_probe.hpp"
+#include "apps/node/start/service_notice.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/notify_socket.hpp"
 

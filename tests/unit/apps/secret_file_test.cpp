@@ -1,4 +1,4 @@
-#include "apps/node/secret_file.hpp"
+#include "apps/node/start/secret_file.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

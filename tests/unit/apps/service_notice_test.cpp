@@ -1,4 +1,4 @@
-#include "apps/node/service_notice.hpp"
+#include "apps/node/start/service_notice.hpp"
 #include "tests/support/notify_socket.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "apps/node/start_deadline.hpp"
+#include "apps/node/start/start_deadline.hpp"
 
 #include <gtest/gtest.h>
 

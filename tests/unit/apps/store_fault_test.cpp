@@ -1,4 +1,4 @@
-#include "apps/node/store_fault.hpp"
+#include "apps/node/start/store_fault.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "apps/node/open_files.hpp"
-#include "apps/node/told_address.hpp"
+#include "apps/node/start/open_files.hpp"
+#include "apps/node/start/told_address.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "apps/node/backup_runner.hpp"
+#include "apps/node/backup/backup_runner.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,0 +1,40 @@
+#include "apps/node/back_end/token_wiring.hpp"
+
+#include "apps/node/start/start_deadline.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/look_up.hpp"
+
+#include <caf/send.hpp>
+#include <spdlog/spdlog.h>
+
+namespace jindou::app {
+
+std::shared_ptr<actors::named_tokens>
+follow_named_tokens(actors::news_router& news, const local_replicas& replicas) {
+  auto tokens
+    = std::make_shared<actors::named_tokens>(replicas.slots()->standing);
+  news.watch([tokens](const command::any& x, bool) {
+    if (const auto* put = std::get_if<command::control_put>(&x))
+      tokens->follow(put->name, put->value);
+  });
+  auto read = await_reply<void>([&](const reply_ptr<void>& done) {
+    // In the thread of the applier, so that no change comes between.
+    auto take = [tokens, done](const result<control_values>& all) {
+      if (!all)
+        return done->answer(all.error());
+      for (const auto& [name, value] : *all)
+        tokens->follow(name, value);
+      done->answer({});
+    };
+    fetch_control question{make_reply<control_values>(take)};
+    caf::anon_send(replicas.applier(),
+                   std::make_shared<look_up>(look_up{question}));
+  });
+  if (!read)
+    spdlog::warn("[no-named-tokens] only the manager token of the file counts: "
+                 "{}",
+                 to_string(read.error()));
+  return tokens;
+}
+
+} // namespace jindou::app

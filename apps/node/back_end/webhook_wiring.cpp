@@ -1,0 +1,191 @@
+#include "apps/node/back_end/webhook_wiring.hpp"
+
+#include "actors/http/webhooks/http_client.hpp"
+#include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/reporter.hpp"
+#include "actors/http/webhooks/veto_hook.hpp"
+#include "actors/steady_ms.hpp"
+#include "apps/node/start/secret_file.hpp"
+#include "apps/node/start/start_deadline.hpp"
+#include "configs/command_line.hpp"
+
+#include <caf/send.hpp>
+
+#include <algorithm>
+
+namespace jindou::app {
+
+namespace {
+
+namespace webhooks = actors::webhooks;
+using webhooks::hook;
+
+/// A back end that hangs keeps no node from starting or stopping.
+constexpr std::chrono::seconds back_end_wait{2};
+
+webhooks::feed_services feed_services_of(const back_end::parts& of) {
+  webhooks::feed_services x;
+  x.config = of.config;
+  x.stats = of.stats;
+  x.node = static_cast<node_id>(of.config->node.id);
+  x.now_ms = of.now_ms;
+  x.steady_ms = actors::steady_ms;
+  // A leader that is cut off would take everybody elsewhere for off line.
+  x.leads = [known = of.slots->standing](group_id group) {
+    return known->leads(group) && known->trusted(group);
+  };
+  x.read_log = [to = of.applier](log_page_request_ptr what) {
+    caf::anon_send(to, std::move(what));
+  };
+  x.put_value = [by = of.proposer](group_id group, std::string name,
+                                   std::string value, reply_ptr<void> done) {
+    auto heard = [to = std::move(done)](const auto& got) {
+      to->answer(got ? result<void>{} : result<void>{got.error()});
+    };
+    by->propose_to(group,
+                   {command::control_put{std::move(name), std::move(value)}},
+                   make_reply<std::vector<command::applied>>(std::move(heard)));
+  };
+  x.read_subscribers = [to = of.applier](channel_key key, std::string after,
+                                         std::size_t limit, auto answer) {
+    caf::anon_send(to, std::make_shared<fetch_members>(fetch_members{
+                         std::move(key), command::list::subscriber,
+                         std::move(after), limit, std::move(answer)}));
+  };
+  x.version_of = [known = of.slots->standing](const channel_key& key) {
+    return known->version_of(slot_of(hash_of_channel(key.type, key.id)));
+  };
+  x.has_master = [all = of.online](auto uid) { return all.has_master(uid); };
+  return x;
+}
+
+/// Of the hooks that are on, and of those that have left a position behind.
+result<webhooks::start_positions>
+hook_positions_of(const back_end::parts& of,
+                  const webhooks::destinations& all) {
+  webhooks::start_positions res;
+  for (auto which : {hook::notify, hook::agent, hook::offline}) {
+    auto page = await_reply<log_page>([&](auto answer) {
+      auto x = std::make_shared<log_page_request>();
+      for (group_id g = 1; g < of.slots->groups.size(); ++g)
+        x->page.cursors.push_back({.group = g, .wanted = false});
+      x->value_name = webhooks::position_name(which);
+      x->answer = std::move(answer);
+      caf::anon_send(of.applier, std::move(x));
+    });
+    if (!page)
+      return page.error();
+    auto kept = [](const log_cursor& x) { return !x.value.empty(); };
+    if (all.has(which) || std::ranges::any_of(page->cursors, kept))
+      res[which] = std::move(page->cursors);
+  }
+  return res;
+}
+
+/// `of` holds the metrics.
+void add_webhook_gauges(metrics& to,
+                        const std::weak_ptr<webhooks::hook_health>& of) {
+  using backlog = actors::inspection::webhook_backlog;
+  auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
+    for (auto which :
+         {hook::notify, hook::agent, hook::offline, hook::online_status})
+      to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
+        auto x = of.lock();
+        return x ? read(x->backlog_of(which)) : 0;
+      });
+  };
+  add("jindou_webhook_waiting", "Log entries and reports not told yet.",
+      [](backlog x) { return static_cast<double>(x.waiting); });
+  add("jindou_webhook_lag_seconds", "Age of the oldest report not told yet.",
+      [](backlog x) { return static_cast<double>(x.lag_ms) / 1e3; });
+}
+
+} // namespace
+
+back_end::back_end() = default;
+back_end::~back_end() = default;
+
+result<void, start_error> back_end::open(const parts& of) {
+  auto all = webhooks::destinations::of(*of.config);
+  if (!all)
+    return start_error{configs::exit_config, all.error()};
+  auto positions = hook_positions_of(of, *all);
+  if (!positions)
+    return start_error{.text = "the store does not answer in time"};
+  health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
+  add_webhook_gauges(*of.stats, health_);
+  if (all->empty() && positions->empty())
+    return {};
+  auto services = feed_services_of(of);
+  if (!all->empty()) {
+    if (auto ok = open_client(of, *all); !ok)
+      return ok;
+    services.post = client_->poster();
+  }
+  if (all->has(hook::veto))
+    veto_ = webhooks::make_veto(of.config, of.stats, services.post);
+  reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
+                                                   *positions, health_);
+  auto started = await_reply<void>(
+    [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
+  if (started && all->empty()) // it had only positions to remove
+    close();
+  return {};
+}
+
+result<void, start_error> back_end::open_client(const parts& of,
+                                                webhooks::destinations all) {
+  if (auto& path = of.config->webhook.secret_file; !path.empty()) {
+    auto secret = secret_of({"secret of webhooks", path});
+    if (!secret)
+      return secret.error();
+    all.secret = *std::move(secret);
+  }
+  actors::tls_context_ptr trust;
+  if (std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; })) {
+    auto loaded = actors::load_trust(of.config->webhook.ca_file);
+    if (!loaded)
+      return start_error{configs::exit_config, "webhook: " + loaded.error()};
+    trust = *std::move(loaded);
+  }
+  client_ = std::make_unique<webhooks::http_client>(of.config, std::move(all),
+                                                    std::move(trust), health_);
+  return {};
+}
+
+void back_end::attach(actors::user_services& to) const {
+  to.veto = veto_;
+  if (reporter_)
+    to.on_online = reporter_->online_listener();
+}
+
+void back_end::attach(actors::channel_services& to) const {
+  if (!reporter_)
+    return;
+  to.report_unlogged = reporter_->unlogged_listener();
+  if (auto more = reporter_->accounts())
+    to.is_system = [stored = to.is_system, more](std::string_view uid) {
+      return stored(uid) || more->contains(uid);
+    };
+}
+
+void back_end::attach(actors::inspection::watch& to) const {
+  to.look_at([of = health_] { return of->states(); });
+}
+
+void back_end::drain(std::chrono::steady_clock::time_point deadline) const {
+  if (!reporter_)
+    return;
+  auto left = std::chrono::floor<std::chrono::seconds>(
+    deadline - std::chrono::steady_clock::now());
+  static_cast<void>(
+    await_reply<void>([this](auto done) { reporter_->drain(std::move(done)); },
+                      std::min(left, back_end_wait)));
+}
+
+void back_end::close() {
+  reporter_ = nullptr;
+  client_ = nullptr;
+}
+
+} // namespace jindou::app

@@ -1,0 +1,50 @@
+#include "apps/node/backup/backup_plan.hpp"
+
+#include <cstdlib>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+constexpr std::int64_t backup_retry_s = 3'600;
+
+/// The longest day, and hours for a large copy.
+constexpr std::int64_t backup_late_hours = 30;
+
+} // namespace
+
+backup_plan::backup_plan(configs::time_of_day at, std::int64_t whole,
+                         std::int64_t good, std::int64_t now)
+    : at_(at),
+      whole_(whole),
+      good_(good != 0 ? good : now),
+      fault_(whole > good ? "the last one is doubtful" : "") {
+  // nop
+}
+
+bool backup_plan::due(std::int64_t now) const {
+  // Unequal, not later: a clock that was years ahead must not end backups.
+  return at_.last_before(now) != at_.last_before(whole_)
+         && std::abs(now - failed_) >= backup_retry_s;
+}
+
+void backup_plan::made(std::int64_t begun, std::string doubt) {
+  whole_ = begun;
+  good_ = doubt.empty() ? begun : good_;
+  fault_ = std::move(doubt);
+}
+
+void backup_plan::failed(std::int64_t now, std::string why) {
+  failed_ = now;
+  fault_ = std::move(why);
+}
+
+std::string backup_plan::fault(std::int64_t now) const {
+  auto hours = (now - good_) / 3'600;
+  if (fault_.empty() && hours >= backup_late_hours)
+    return "no good one for " + std::to_string(hours) + " hours";
+  return fault_;
+}
+
+} // namespace jindou::app

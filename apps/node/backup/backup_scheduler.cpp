@@ -1,0 +1,130 @@
+#include "apps/node/backup/backup_scheduler.hpp"
+
+#include "apps/node/start/store_fault.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+#include <ctime>
+#include <utility>
+
+namespace jindou::app {
+
+store_upkeep::store_upkeep(shared_options config, storage::store_lineage store,
+                           backup_runner& backups, std::function<bool()> serves)
+    : config_(std::move(config)),
+      backups_(backups),
+      serves_(std::move(serves)),
+      series_(config_->backup.dir, config_->node.id, std::move(store)) {
+  thread_ = std::thread{[this, stopped = stop_.get_future()] {
+    for (std::chrono::milliseconds pause{0};
+         stopped.wait_for(pause) != std::future_status::ready;) {
+      look();
+      auto busy = plan_ && plan_->due(std::time(nullptr));
+      pause = std::chrono::milliseconds{busy ? 250 : 10'000};
+    }
+  }};
+}
+
+store_upkeep::~store_upkeep() {
+  stop();
+}
+
+void store_upkeep::stop() {
+  if (!thread_.joinable())
+    return;
+  stop_.set_value();
+  thread_.join();
+}
+
+void store_upkeep::look() {
+  std::int64_t now = std::time(nullptr);
+  if (!plan_ && !config_->backup.dir.empty()) {
+    auto newest = series_.look(now);
+    good_before_start_ = newest.good;
+    plan_.emplace(*configs::time_of_day::parse(config_->backup.time),
+                  newest.whole, newest.good, now);
+  }
+  if (under_way_.valid()) {
+    if (under_way_.wait_for(std::chrono::seconds{0})
+        == std::future_status::ready)
+      end_backup(under_way_.get(), now);
+  } else if (plan_ && plan_->due(now) && serves_()) {
+    begin_backup(now);
+  }
+  auto next = last();
+  if (auto size = storage::size_of_store(config_->node.data_dir))
+    next.size = *size;
+  auto good = std::max(good_before_start_,
+                       static_cast<std::int64_t>(backups_.last_good() / 1'000));
+  next.backup_age_s = good == 0 ? -1 : std::max<std::int64_t>(now - good, 0);
+  next.backup_fault = plan_ ? plan_->fault(now) : "";
+  last_ = std::make_shared<const report>(std::move(next));
+}
+
+void store_upkeep::begin_backup(std::int64_t now) {
+  prune(now); // what a crash has left may take the room
+  auto ended = std::make_shared<std::promise<backup_state>>();
+  auto outcome = ended->get_future();
+  // Marked by the runner, which ends after this thread.
+  auto then = [ended](const backup_state& x) {
+    if (x.at == backup_state::step::done && !x.good())
+      if (auto done = storage::backup_series::doubt(x.dir); !done)
+        spdlog::error("[backup-not-marked] backup is doubtful and its name "
+                      "does not say so: {}",
+                      words_of(done.error()));
+    ended->set_value(x);
+  };
+  begun_ = now;
+  // Who restores the newest good one must not get a store that began empty.
+  foreign_ = series_.look(now).foreign;
+  auto path = series_.path_at(now, !foreign_.empty());
+  // Refused while one runs that was asked for: it is due again at the next
+  // look.
+  if (backups_.start(path, config_->backup.free_bytes_min, then).empty())
+    under_way_ = std::move(outcome);
+}
+
+void store_upkeep::end_backup(const backup_state& x, std::int64_t now) {
+  if (!foreign_.empty())
+    spdlog::error(
+      "[backup-foreign] {} is of another store, so backups of this "
+      "one are doubtful: restore it, or move the backups of that store away",
+      foreign_);
+  if (x.at == backup_state::step::failed)
+    plan_->failed(now, "the last one failed: " + x.why);
+  else if (!foreign_.empty())
+    plan_->made(begun_, foreign_ + " is of another store");
+  else if (!x.damage.empty())
+    plan_->made(begun_, "the last one has the damage of the store");
+  else
+    plan_->made(begun_, x.behind ? "the last one may lack messages" : "");
+  prune(now);
+}
+
+void store_upkeep::prune(std::int64_t now) const {
+  if (auto done = series_.prune(config_->backup.keep, now); !done)
+    spdlog::warn("[backup-not-removed] an old backup stays: {}",
+                 words_of(done.error()));
+}
+
+void store_upkeep::add_gauges(metrics& to) const {
+  using storage::store_size;
+  for (auto kind : {std::pair{"used", &store_size::used},
+                    {"reusable", &store_size::reusable},
+                    {"wal", &store_size::wal},
+                    {"reserve", &store_size::reserve}})
+    to.gauge("jindou_store_bytes", "What the store takes of its disk.",
+             "kind=\"" + std::string{kind.first} + '"', [this, kind] {
+               return static_cast<double>(last().size.*kind.second);
+             });
+  to.gauge("jindou_backup_age_seconds",
+           "Age of the last good backup; -1: none is known.", "",
+           [this] { return static_cast<double>(last().backup_age_s); });
+  to.gauge("jindou_backup_missing",
+           "1: the last daily backup failed, is doubtful or overdue.", "",
+           [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
+}
+
+} // namespace jindou::app

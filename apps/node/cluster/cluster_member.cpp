@@ -1,0 +1,151 @@
+#include "apps/node/cluster/cluster_member.hpp"
+
+#include "apps/node/cluster/member_wiring.hpp"
+#include "apps/node/cluster/peer_tls.hpp"
+#include "apps/node/start/start_deadline.hpp"
+#include "apps/node/sudden_end.hpp"
+#include "configs/address.hpp"
+#include "configs/command_line.hpp"
+#include "storage/start/damage_list.hpp"
+#include "storage/start/first_rows.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <random>
+#include <thread>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+peer::address peer_listener(const option_values& x,
+                            const std::vector<peer::address>& all) {
+  if (auto given = configs::parse_address(x.cluster.listen_addr))
+    return {x.node.id, given->ip, given->port};
+  return *std::ranges::find(all, x.node.id, &peer::address::node);
+}
+
+void end_rolled_back(const std::string& why) {
+  spdlog::critical("[founder-rolled-back] node ends, since the other members "
+                   "go on without it: {}",
+                   why);
+  end_at_once(configs::exit_config);
+}
+
+bool votes_alone(const raft_snapshot::group& x) {
+  return x.members.size() == 1;
+}
+
+} // namespace
+
+cluster_member::cluster_member(shared_options config,
+                               const local_replicas& replicas,
+                               std::shared_ptr<cluster::link::hub_port> peers)
+    : config_(std::move(config)),
+      replicas_(replicas),
+      peers_(std::move(peers)),
+      self_(replicas.first_hello()) {
+  self_.process = std::random_device{}();
+}
+
+result<void, start_error> cluster_member::open() {
+  if (auto ok = read_certificates(); !ok)
+    return ok;
+  cluster::link::network_options x;
+  x.members = *peer::parse_members(config_->cluster.members); // checked
+  x.listener = peer_listener(*config_, x.members);
+  x.port = peers_;
+  x.greeting = [this](node_id to) { return greeting(to); };
+  x.met = [this](const cluster::link::hello& other) { met(other); };
+  x.tls = [this] { return tls_.load(); };
+  x.rolled_back = end_rolled_back;
+  x.fatal = host_failed;
+  auto opened = cluster::link::network::open(std::move(x));
+  if (!opened)
+    return start_error{.text = "port for members: " + opened.error()
+                               + "; is node.id right? cluster.listen-addr may "
+                                 "name another address than cluster.members"};
+  network_ = *std::move(opened);
+  wait_for_witness();
+  return {};
+}
+
+/// A founder cannot tell its directory from a copy of before the founding, and
+/// would acknowledge messages alone. Members that live dial once a second.
+void cluster_member::wait_for_witness() const {
+  if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
+    return;
+  auto until = std::chrono::steady_clock::now() + 1'500ms;
+  while (
+    std::chrono::steady_clock::now() < until
+    && std::ranges::none_of(peers_->status().links, &peer::link_status::up))
+    std::this_thread::sleep_for(10ms);
+}
+
+result<void, start_error> cluster_member::read_certificates() {
+  auto tls = load_peer_tls(*config_);
+  if (!tls)
+    return start_error{.text = tls.error().text};
+  if (auto doubt = doubt_of_certificate(tls->get()); !doubt.empty())
+    spdlog::warn("[certificate-doubtful] {}", doubt);
+  tls_ = *tls;
+  return {};
+}
+
+cluster::link::hello cluster_member::greeting(node_id to) const {
+  auto x = up_to_date(self_, *replicas_.host()->snapshot(), to);
+  x.hands_out_copies
+    = x.hands_out_copies || replicas_.damaged_messages()->size() != 0;
+  return x;
+}
+
+/// A guest notes its founder, in front of the first entry from there. The
+/// founder notes itself when a majority has accepted it.
+void cluster_member::met(const cluster::link::hello& other) {
+  if (!self_.founder_uuid.empty())
+    return;
+  greeted_by_.insert(other.node);
+  auto founder = other.members.front();
+  if (founder == other.node)
+    self_.founder_uuid = other.data_uuid;
+  else if (founder == other.to
+           && greeted_by_.size() >= other.members.size() / 2)
+    self_.founder_uuid = self_.data_uuid;
+  else
+    return;
+  keep_note(writer_, storage::founder_row(self_.founder_uuid));
+}
+
+std::string cluster_member::with_reasons(std::string text) const {
+  for (auto& x : peers_->status().links)
+    if (!x.up)
+      text += fmt::format("{}no link to node {}: {}", text.empty() ? "" : "; ",
+                          x.node, x.why);
+  return text;
+}
+
+void cluster_member::hand_over() const {
+  if (!network_
+      || std::ranges::all_of(replicas_.host()->snapshot()->groups, votes_alone))
+    return;
+  auto done = await_reply<void>(
+    [this](auto answer) { replicas_.host()->hand_over(std::move(answer)); },
+    std::chrono::duration_cast<std::chrono::milliseconds>(
+      config_->node.shutdown_time / 4));
+  if (done)
+    spdlog::info("[leads-handed-over] node leads no group any more");
+  else
+    spdlog::warn("[leads-kept] node finds no member to take over its groups");
+}
+
+void cluster_member::close() {
+  if (network_)
+    network_->close();
+  writer_ = nullptr;
+}
+
+} // namespace jindou::app

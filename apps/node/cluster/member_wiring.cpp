@@ -1,0 +1,83 @@
+#include "apps/node/cluster/member_wiring.hpp"
+
+#include "storage/cut_work.hpp"
+#include "storage/start/first_rows.hpp"
+
+#include <caf/send.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app {
+
+using cluster::link::hello;
+
+namespace {
+
+/// Says whether a store was made to found a cluster, and has met no majority
+/// yet. One that was made for a node alone has no offset in its replica ids.
+bool is_unwitnessed(const storage::start_report& found) {
+  auto offset = storage::replica_offset_of(found.data_uuid);
+  return found.founder_uuid.empty() && found.restored_at == 0
+         && std::ranges::all_of(found.replicas, [offset](const auto& x) {
+              return x.healthy() && x.members().all.size() == 1
+                     && x.row.replica_id > offset
+                     && x.cut.apply_schema == storage::state_by_log;
+            });
+}
+
+} // namespace
+
+void join_cluster(cluster::raft_host_options& host, slot_map& slots,
+                  cluster::link::hub_port& peers,
+                  const storage::start_report& found,
+                  std::vector<node_id> members) {
+  host.cluster.self = found.node_id;
+  host.cluster.boot = found.boot_id;
+  host.cluster.members = std::move(members);
+  host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
+  host.cluster.standing = slots.standing;
+  host.cluster.needs_witnesses = is_unwitnessed(found);
+  host.send = peers.sender();
+  host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {
+    auto work = std::make_shared<storage::cut_work>();
+    work->what = storage::state_change::kind::aside;
+    work->group = group;
+    work->from = appliers[group];
+    caf::anon_send(to, cut_work_ptr{std::move(work)});
+  };
+  auto port = host.port;
+  peers.subscribe(peer::service::raft,
+                  {[port](const peer::link_state& x) { port->link(x); },
+                   [port](peer::parcel x) { port->receive(std::move(x)); }});
+  slots.barrier = [port](barrier_ptr x) { port->await(std::move(x)); };
+  slots.standing->serve(false);
+}
+
+hello hello_of(const storage::start_report& found) {
+  hello res;
+  res.cluster_id = found.cluster_id;
+  res.data_uuid = found.data_uuid;
+  res.founder_uuid = found.founder_uuid;
+  res.boot = found.boot_id;
+  res.groups.resize(found.replicas.size());
+  for (auto& x : found.replicas) {
+    // Of one that is set aside nobody knows how far its log goes.
+    if (x.row.group < res.groups.size())
+      res.groups[x.row.group]
+        = {.replica = x.row.replica_id, .last = UINT64_MAX};
+    if (x.healthy() && x.cut.apply_schema == storage::state_by_copy)
+      res.hands_out_copies = true;
+  }
+  return res;
+}
+
+void keep_note(const caf::actor_addr& writer, storage::row_put row) {
+  auto work = std::make_shared<storage::cut_work>();
+  work->what = storage::state_change::kind::note;
+  work->puts.push_back(std::move(row));
+  caf::anon_send(caf::actor_cast<log_writer_actor>(writer),
+                 cut_work_ptr{std::move(work)});
+}
+
+} // namespace jindou::app

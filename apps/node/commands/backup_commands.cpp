@@ -1,0 +1,295 @@
+#include "apps/node/commands/backup_commands.hpp"
+
+#include "apps/node/start/secret_file.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "configs/address.hpp"
+#include "configs/command_line.hpp"
+#include "messages/peers/peer_address.hpp"
+#include "messages/wire/json_reader.hpp"
+#include "messages/wire/json_text.hpp"
+#include "storage/copies/restore.hpp"
+#include "storage/copies/shrink.hpp"
+
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+
+#include <charconv>
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+#include <map>
+#include <thread>
+#include <unistd.h>
+
+namespace jindou::app {
+
+namespace {
+
+using namespace std::chrono_literals;
+namespace beast_http = boost::beast::http;
+
+constexpr auto answer_time_max = 10s;
+constexpr std::streamsize answer_bytes_max = 1 << 20;
+
+int complain(const std::string& text) {
+  std::fprintf(stderr, "jindou-node: %s\n", text.c_str());
+  return configs::exit_failed;
+}
+
+/// Shows progress on a terminal. Elsewhere nobody watches, and cron mails it.
+class progress_line {
+public:
+  void show(const char* what, std::uint64_t done, std::uint64_t total) {
+    auto percent = total == 0 ? 0 : done * 100 / total;
+    if (!terminal_ || (what == last_what_ && percent == last_))
+      return;
+    last_what_ = what;
+    last_ = percent;
+    std::fprintf(stderr, "\r%s %llu of %llu MiB (%llu %%)   ", what,
+                 static_cast<unsigned long long>(done >> 20),
+                 static_cast<unsigned long long>(total >> 20),
+                 static_cast<unsigned long long>(percent));
+  }
+
+  void end() const {
+    if (terminal_)
+      std::fputs("\n", stderr);
+  }
+
+private:
+  bool terminal_ = isatty(STDERR_FILENO) == 1;
+  std::string last_what_;
+  std::uint64_t last_ = 0;
+};
+
+/// Why a backup cannot be made, in words.
+struct refusal {
+  std::string text;
+};
+
+result<std::string, refusal> token_of(const configs::options& chosen) {
+  if (!chosen.http.manager_token_on)
+    return std::string{};
+  auto path = chosen.http.manager_token_file.empty()
+                ? chosen.node.data_dir + "/manager.token"
+                : chosen.http.manager_token_file;
+  auto token = read_secret({"manager token", path});
+  if (!token)
+    return refusal{token.error().text
+                   + "; give the configuration of the running node with "
+                     "--config-file or --http.manager-token-file, as a user "
+                     "who may read that file"};
+  return *token;
+}
+
+/// The texts and numbers of a JSON object. What other programs say may be of
+/// any type: such members are as good as missing.
+class flat_object : wire::json_listener {
+public:
+  /// False: `json` is no object.
+  bool read(std::string_view json) {
+    auto value = wire::read_json(json, *this);
+    return value.is == wire::json_extent::verdict::good
+           && json[value.at - 1] == '}';
+  }
+
+  std::string text_of(const char* key,
+                      const std::string& otherwise = {}) const {
+    auto i = texts_.find(key);
+    return i == texts_.end() ? otherwise : i->second;
+  }
+
+  std::uint64_t number_of(const char* key) const {
+    std::uint64_t res = 0;
+    if (auto i = numbers_.find(key); i != numbers_.end())
+      std::from_chars(i->second.data(), i->second.data() + i->second.size(),
+                      res);
+    return res;
+  }
+
+private:
+  using members = std::map<std::string, std::string>;
+
+  bool keep(members& to, std::string_view x) const {
+    if (depth_ == 1)
+      to[name_] = x;
+    return true;
+  }
+
+  // clang-format off
+  bool null() override { return true; }
+  bool truth(bool) override { return true; }
+  bool number(std::string_view x) override { return keep(numbers_, x); }
+  bool text(std::string_view x) override { return keep(texts_, x); }
+  bool name(std::string_view x) override { name_ = x; return true; }
+  bool begin_object() override { ++depth_; return true; }
+  bool begin_array() override { ++depth_; return true; }
+  bool end() override { --depth_; return true; }
+  // clang-format on
+
+  members texts_;
+  members numbers_;
+  std::string name_;
+  int depth_ = 0;
+};
+
+using http_answer = beast_http::response<beast_http::string_body>;
+
+/// Sends a request that asks for the end of the connection, and reads up to it.
+result<http_answer, refusal> round_trip(const std::string& address,
+                                        const std::string& request) {
+  namespace ip = boost::asio::ip;
+  auto to = configs::parse_address(address); // checked by configs
+  boost::system::error_code wrong;
+  ip::tcp::iostream socket;
+  socket.expires_after(answer_time_max);
+  socket.connect(ip::tcp::endpoint{ip::make_address(to->ip, wrong), to->port});
+  if (!socket)
+    return refusal{"no node answers at " + address + ": "
+                   + socket.error().message()};
+  if (!(socket << request << std::flush))
+    return refusal{"the node at " + address + " hung up"};
+  std::string bytes(answer_bytes_max, '\0');
+  bytes.resize(static_cast<std::size_t>(
+    socket.read(bytes.data(), answer_bytes_max).gcount()));
+  beast_http::response_parser<beast_http::string_body> parser;
+  parser.eager(true);
+  parser.put(boost::asio::const_buffer{bytes.data(), bytes.size()}, wrong);
+  if (!parser.is_header_done())
+    return refusal{"what answers at " + address + " is no node"};
+  return parser.release();
+}
+
+/// One request to the running node.
+result<flat_object, refusal> ask(const configs::options& chosen,
+                                 const std::string& token,
+                                 const std::string& method_path,
+                                 const std::string& body) {
+  auto& address = chosen.monitor.addr;
+  auto got
+    = round_trip(address, method_path + " HTTP/1.1\r\nHost: " + address
+                            + "\r\nConnection: close\r\ntoken: " + token
+                            + "\r\nContent-Length: "
+                            + std::to_string(body.size()) + "\r\n\r\n" + body);
+  if (!got)
+    return got.error();
+  auto status = got->result_int();
+  if (status == 401)
+    return refusal{"the node does not accept this manager token"};
+  if (status == 404)
+    return refusal{"what answers at " + address
+                   + " cannot make backups; is it an older node?"};
+  flat_object said;
+  if (!said.read(got->body()))
+    return refusal{"the node answered " + std::to_string(status)};
+  if (status != 200)
+    return refusal{said.text_of("msg", std::to_string(status))};
+  return said;
+}
+
+/// Of one that is done; returns the exit code.
+int report_backup(const std::string& dir, std::uint64_t total,
+                  const flat_object& state) {
+  std::error_code unseen;
+  if (!std::filesystem::exists(dir, unseen) && !unseen)
+    std::fprintf(stderr,
+                 "jindou-node: %s is where the node sees it, not here: a "
+                 "service or container has a /tmp and more of its own\n",
+                 dir.c_str());
+  std::printf("backup of %llu bytes in %s\n",
+              static_cast<unsigned long long>(total), dir.c_str());
+  auto behind = state.text_of("behind");
+  if (!behind.empty())
+    complain(behind);
+  auto damage = state.text_of("damage");
+  if (damage.empty())
+    return behind.empty() ? configs::exit_ok : configs::exit_damaged;
+  complain("the store that was copied is damaged, keep older backups: "
+           + damage);
+  return configs::exit_damaged;
+}
+
+/// Waits for the end of a backup.
+int follow(const configs::options& chosen, const std::string& token,
+           const std::string& dir) {
+  progress_line line;
+  for (;;) {
+    std::this_thread::sleep_for(100ms);
+    auto state = ask(chosen, token, "GET /backup", {});
+    if (!state)
+      return complain(state.error().text);
+    auto at = state->text_of("state");
+    auto total = state->number_of("total_bytes");
+    auto done = state->number_of("done_bytes");
+    if (state->text_of("dir") != dir || at == "none")
+      return complain("the node has begun something else");
+    if (at == "failed") {
+      line.end();
+      return complain(state->text_of("reason", "the backup failed"));
+    }
+    line.show(at == "copying" ? "copies" : "checks", done, total);
+    if (at != "done")
+      continue;
+    line.end();
+    return report_backup(dir, total, *state);
+  }
+}
+
+} // namespace
+
+int backup_to(const configs::options& chosen) {
+  std::error_code code;
+  auto dir = std::filesystem::absolute(chosen.maintenance.backup_to, code)
+               .lexically_normal()
+               .string();
+  if (code)
+    return complain(chosen.maintenance.backup_to + ": " + code.message());
+  auto body = "{\"dir\":" + wire::json_string(dir) + "}";
+  if (flat_object echo; !echo.read(body) || echo.text_of("dir") != dir)
+    return complain(dir + " is not UTF-8, so no node can be told of it");
+  auto token = token_of(chosen);
+  if (!token)
+    return complain(token.error().text);
+  auto begun = ask(chosen, *token, "POST /backup", body);
+  if (!begun)
+    return complain(begun.error().text);
+  return follow(chosen, *token, dir);
+}
+
+int restore_from(const configs::options& chosen) {
+  progress_line line;
+  auto& dir = chosen.node.data_dir;
+  auto show = [&](std::uint64_t x, std::uint64_t all) {
+    line.show("copies", x, all);
+    return true;
+  };
+  storage::restore_target to{chosen.node.id, chosen.cluster.id,
+                             peer::member_ids(chosen.cluster.members),
+                             chosen.maintenance.alone};
+  auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
+  line.end();
+  if (!done) {
+    complain(words_of(done.error()));
+    return store_fault(dir, done.error()).code;
+  }
+  std::printf("restored %llu bytes into %s as %s\n",
+              static_cast<unsigned long long>(done->bytes), dir.c_str(),
+              done->data_uuid.c_str());
+  return configs::exit_ok;
+}
+
+int shrink_store(const configs::options& chosen) {
+  auto done = storage::shrink(chosen.node.data_dir);
+  if (!done) {
+    auto why = store_fault(chosen.node.data_dir, done.error());
+    complain(why.text);
+    return why.code;
+  }
+  std::printf("store shrunk from %llu to %llu bytes\n",
+              static_cast<unsigned long long>(done->before),
+              static_cast<unsigned long long>(done->after));
+  return configs::exit_ok;
+}
+
+} // namespace jindou::app

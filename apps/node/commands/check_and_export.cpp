@@ -1,0 +1,149 @@
+#include "apps/node/commands/check_and_export.hpp"
+
+#include "apps/node/commands/export_printer.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "configs/command_line.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "storage/copies/copy_manifest.hpp"
+#include "storage/offline/page_check.hpp"
+#include "storage/offline/store_check.hpp"
+#include "storage/offline/store_export.hpp"
+#include "storage/plain_file.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <future>
+#include <optional>
+#include <string>
+#include <unistd.h>
+
+namespace jindou::app {
+
+namespace {
+
+/// Prints and counts damage.
+struct damage_lines {
+  void operator()(const std::string& what) {
+    ++count;
+    std::fprintf(to, "damaged: %s\n", visible(what).c_str());
+  }
+
+  int exit_code() const {
+    return count == 0 ? configs::exit_ok : configs::exit_damaged;
+  }
+
+  std::FILE* to = nullptr;
+  std::uint64_t count = 0;
+};
+
+int give_up(const std::string& dir, const storage::error& why) {
+  std::fprintf(stderr, "jindou-node: %s\n",
+               visible(dir + ": " + words_of(why)).c_str());
+  return store_fault(dir, why).code;
+}
+
+/// A directory in which no node has run is taken for one.
+bool is_backup(const std::string& dir) {
+  std::error_code code;
+  auto has
+    = [&](const char* x) { return std::filesystem::exists(dir + x, code); };
+  return has("/backup.txt")
+         || (has("/store.db") && !has("/LOCK") && !has("/store.db-wal")
+             && !has("/store.made"));
+}
+
+void tell_checksum(const storage::result<storage::copy_manifest>& x,
+                   damage_lines& damage) {
+  if (!x)
+    return damage(x.error().context);
+  std::printf("backup of %s: the checksum is right\n",
+              storage::date_of(*x).c_str());
+}
+
+/// Brings a file into the kernel's cache, as much as half of the memory holds.
+/// SQLite checks single pages from the end backwards, at a fraction of what a
+/// disk gives to long reads. Errors are left to it.
+void read_ahead(storage::plain_file& file) {
+  auto left
+    = std::int64_t{::sysconf(_SC_PHYS_PAGES)} / 2 * ::sysconf(_SC_PAGESIZE);
+  for (byte_vector chunk(256 << 10); left > 0; left -= std::ssize(chunk))
+    if (auto n = file.read(chunk); !n || *n == 0)
+      return;
+}
+
+void print_census(const storage::start_report& found,
+                  const storage::store_census& census,
+                  const storage::page_census& pages,
+                  const damage_lines& damage) {
+  auto text
+    = fmt::format("node {} of cluster {}, store format {}\n", found.node_id,
+                  visible(found.cluster_id), census.format);
+  for (const auto& [name, bytes] : pages.tables)
+    text += fmt::format("{:>12} KiB {}\n", bytes >> 10, visible(name));
+  text += fmt::format("{} messages in {} channels, damaged: {}\n",
+                      census.messages, census.channels,
+                      damage.count == 0 ? "nothing"
+                                        : std::to_string(damage.count));
+  std::fputs(text.c_str(), stdout);
+}
+
+/// The two uids of a person channel may be given in either order.
+channel_key as_stored(channel_key x) {
+  auto ends = split_channel_id(x.id);
+  if (x.type == channel_type::person && ends && !is_command_channel(x.id))
+    x.id = person_channel_id(ends->first, ends->second);
+  return x;
+}
+
+} // namespace
+
+int check_store(const configs::options& chosen) {
+  const auto& dir = chosen.maintenance.check_store;
+  damage_lines damage{stdout};
+  // Outlives the connections, whose locks its end would drop.
+  auto file = storage::plain_file::open(storage::copy_store_path(dir),
+                                        storage::plain_file::mode::read);
+  auto store
+    = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
+  // Not earlier: the single pages of opening would wait behind long reads.
+  std::optional<storage::result<storage::copy_manifest>> sum;
+  auto checking = std::async([&] {
+    if (is_backup(dir))
+      sum = storage::verify_copy(dir); // which reads ahead, too
+    else if (file && store)
+      read_ahead(*file);
+    return storage::check_pages(dir);
+  });
+  auto census = store ? storage::check_store(**store) : store.error();
+  auto pages = checking.get();
+  if (sum)
+    tell_checksum(*sum, damage);
+  if (!census || !pages)
+    return give_up(dir, census ? pages.error() : census.error());
+  for (const auto& what : pages->damage)
+    damage("pages: " + what);
+  print_census((*store)->report(), *census, *pages, damage);
+  return damage.exit_code();
+}
+
+int export_store(const configs::options& chosen) {
+  const auto& dir = chosen.maintenance.export_from;
+  const auto& only = chosen.maintenance.channel;
+  damage_lines damage{stderr};
+  auto store
+    = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
+  if (!store)
+    return give_up(dir, store.error());
+  export_printer out;
+  auto print = [&out](const auto& x) { return out.print(x); };
+  auto done = only.id.empty() ? export_all(**store, print)
+                              : export_channel(**store, as_stored(only), print);
+  if (done)
+    done = out.finish();
+  return done ? damage.exit_code() : give_up(dir, done.error());
+}
+
+} // namespace jindou::app

@@ -1,0 +1,91 @@
+#include "apps/node/commands/export_printer.hpp"
+
+#include "messages/log/command_parts.hpp"
+#include "messages/log/record.hpp"
+#include "messages/wire/json_text.hpp"
+#include "storage/plain_file.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <functional>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// Some milliseconds of work, beside which a new thread costs little.
+constexpr std::size_t export_batch_bytes = 4 << 20;
+constexpr std::size_t export_write_bytes = 256 << 10;
+
+void append_line(byte_vector& to, const storage::exported_message& x) {
+  namespace flags = command::append_flags;
+  auto body = *command::decode_append(x.record);
+  fmt::format_int id{body.message_id};
+  wire::json_writer out{to};
+  out.text("channel_id", x.channel_id);
+  out.number("channel_type", body.channel_type);
+  out.number("message_seq", x.seq);
+  out.text("message_idstr", {id.data(), id.size()});
+  out.text("client_msg_no", body.client_msg_no);
+  out.text("from_uid", body.from_uid);
+  out.number("timestamp", record::peek(x.record).time / 1'000);
+  out.number("setting", body.setting);
+  out.number("red_dot", (body.flags & flags::red_dot) != 0 ? 1 : 0);
+  out.number("sync_once", (body.flags & flags::sync_once) != 0 ? 1 : 0);
+  out.number("expire", body.expire);
+  if (!body.topic.empty())
+    out.text("topic", body.topic);
+  out.base64("payload", body.payload);
+  out.close();
+  to.push_back(std::byte{'\n'});
+}
+
+} // namespace
+
+storage::result<void>
+export_printer::print(const storage::exported_message& x) {
+  auto& bytes = filling_.bytes;
+  for (auto part : {as_bytes(x.channel_id), x.record})
+    bytes.insert(bytes.end(), part.begin(), part.end());
+  filling_.items.push_back({x.seq, x.channel_id.size(), x.record.size()});
+  return bytes.size() < export_batch_bytes ? storage::result<void>{}
+                                           : hand_over();
+}
+
+storage::result<void> export_printer::finish() {
+  auto done = hand_over();
+  return done ? printed_.get() : done;
+}
+
+storage::result<void> export_printer::hand_over() {
+  if (printed_.valid())
+    if (auto done = printed_.get(); !done)
+      return done;
+  std::swap(filling_, printing_);
+  filling_.items.clear();
+  filling_.bytes.clear();
+  printed_ = std::async(write, std::cref(printing_));
+  return {};
+}
+
+storage::result<void> export_printer::write(const batch& all) {
+  byte_vector lines;
+  byte_span rest{all.bytes};
+  for (const auto& x : all.items) {
+    append_line(lines, {as_text(rest.first(x.id_bytes)), x.seq,
+                        rest.subspan(x.id_bytes, x.record_bytes)});
+    rest = rest.subspan(x.id_bytes + x.record_bytes);
+    if (lines.size() < export_write_bytes && !rest.empty())
+      continue;
+    if (std::fwrite(lines.data(), lines.size(), 1, stdout) != 1
+        || std::fflush(stdout) != 0)
+      return storage::system_error(errno, "write the export");
+    lines.clear();
+  }
+  return {};
+}
+
+} // namespace jindou::app

@@ -1,0 +1,75 @@
+#include "apps/node/pools/channel_links.hpp"
+
+#include "actors/channel/push_relay.hpp"
+#include "apps/node/start/start_deadline.hpp"
+
+#include <caf/send.hpp>
+#include <spdlog/spdlog.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::app {
+
+namespace {
+
+/// Answers with the last uid of the page; empty: there are no more. They are
+/// added in the thread of the applier, so that no change comes between.
+void add_page_of_accounts(const std::shared_ptr<actors::system_accounts>& to,
+                          const slot_map& slots, const std::string& after,
+                          const reply_ptr<std::string>& done) {
+  auto add = [to, done](const result<std::vector<list_member>>& page) {
+    if (!page)
+      return done->answer(page.error());
+    std::vector<std::string> uids;
+    uids.reserve(page->size());
+    for (auto& x : *page)
+      uids.push_back(x.uid);
+    to->add(uids);
+    done->answer(uids.empty() ? std::string{} : uids.back());
+  };
+  auto key = actors::system_accounts::kept_in();
+  caf::anon_send(slots.ports_of_hash(hash_of_channel(key.type, key.id)).applier,
+                 std::make_shared<fetch_members>(
+                   fetch_members{key, command::list::allow, after,
+                                 limits::uids_per_command_max,
+                                 make_reply<std::vector<list_member>>(add)}));
+}
+
+} // namespace
+
+std::function<void(const remote_push&)>
+link_pushes(cluster::link::hub_port& peers,
+            const std::shared_ptr<actors::news_router>& news,
+            const actors::online_users& online, metrics_ptr stats) {
+  auto relay = std::make_shared<actors::push_relay>(actors::push_relay_options{
+    peers.sender(),
+    [online](std::string_view uid) { return online.other_nodes(uid); },
+    [news](const channel_delivery_ptr& x) { news->on_push(x); },
+    std::move(stats)});
+  peers.subscribe(peer::service::push,
+                  {[relay](const peer::link_state& x) { relay->on_link(x); },
+                   [relay](const peer::parcel& x) { relay->on_parcel(x); }});
+  return [relay](const remote_push& x) { relay->send(x); };
+}
+
+result<void, start_error>
+follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
+                       actors::news_router& news, const slot_map& slots) {
+  news.watch([accounts](const command::any& x, bool) { accounts->follow(x); });
+  result<std::string> last = std::string{};
+  do {
+    last = await_reply<std::string>([&](const auto& done) {
+      add_page_of_accounts(accounts, slots, *last, done);
+    });
+  } while (last && !last->empty());
+  if (!last && last.error() == errc::unknown)
+    return start_error{.text = "the store does not answer in time"};
+  if (!last)
+    spdlog::warn("[no-system-accounts] nobody but ____system is one: {}",
+                 to_string(last.error()));
+  return {};
+}
+
+} // namespace jindou::app

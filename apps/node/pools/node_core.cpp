@@ -1,0 +1,116 @@
+#include "apps/node/pools/node_core.hpp"
+
+#include "actors/steady_ms.hpp"
+#include "apps/node/pools/channel_links.hpp"
+#include "apps/node/spawn_detached.hpp"
+
+#include <chrono>
+#include <numeric>
+#include <utility>
+#include <vector>
+
+namespace jindou::app {
+
+std::int64_t wall_clock_ms() {
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+}
+
+actors::channel_services node_core::channel_services_of() {
+  actors::channel_services x;
+  x.config = config_;
+  x.slots = replicas_->slots();
+  x.stats = stats_;
+  x.ids = ids_;
+  x.now_ms = wall_clock_ms;
+  x.steady_ms = actors::steady_ms;
+  x.traces = traces_;
+  x.is_system
+    = [of = accounts_](std::string_view uid) { return of->contains(uid); };
+  x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
+  x.sessions = sessions_;
+  if (peers_)
+    x.relay = link_pushes(*peers_, news_, online_, stats_);
+  x.forget = [this](std::string_view key, const lease* who) {
+    channels_->forget(key, who);
+  };
+  x.quarantine = replicas_->quarantine();
+  complete(x);
+  x.build_chains();
+  return x;
+}
+
+actors::user_services node_core::user_services_of() {
+  actors::user_services x;
+  x.config = config_;
+  x.slots = replicas_->slots();
+  x.stats = stats_;
+  x.ids = ids_;
+  x.sessions = sessions_;
+  x.online = online_;
+  x.member = presence_ ? presence_->parts() : nullptr;
+  x.now_ms = wall_clock_ms;
+  x.steady_ms = actors::steady_ms;
+  x.node = replicas_->node();
+  x.manager_token = token_;
+  x.traces = traces_;
+  x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
+  x.forget = [this](std::string_view uid, const lease* who) {
+    users_->forget(uid, who);
+  };
+  x.quarantine = replicas_->quarantine();
+  complete(x);
+  x.build_chains();
+  return x;
+}
+
+void node_core::share_presence(caf::actor_system& system) {
+  presence_ = std::make_unique<member_presence>(
+    system, *replicas_->slots(),
+    actors::presence_options{sessions_, peers_->sender(), stats_, wall_clock_ms,
+                             actors::steady_ms, senders_});
+  peers_->subscribe(peer::service::presence, presence_->receiver());
+  news_->watch(presence_->watcher());
+  online_ = actors::online_users{sessions_, presence_->parts()->presence};
+}
+
+void node_core::build_pools(caf::actor_system& system) {
+  ids_ = replicas_->ids();
+  actors::pusher_options push{sessions_, stats_, actors::steady_ms,
+                              replicas_->quarantine(), traces_};
+  pushers_ = std::make_shared<actors::pusher_pool>(
+    system, config_->pusher.workers, config_->pusher.queue_max, push);
+  channel_services_
+    = std::make_shared<actors::channel_services>(channel_services_of());
+  channels_
+    = actors::make_channel_directory(system, config_->channel.queue_max, stats_,
+                                     [this] { return channel_services_; });
+  news_->open(channels_, sessions_, replicas_->slots());
+  user_services_ = std::make_shared<actors::user_services>(user_services_of());
+  users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
+                                       [this] { return user_services_; });
+  sweeper_ = spawn_detached(
+    system, sweeper,
+    sweeper_options{users_, channels_, pushers_, config_, stats_, watch_});
+}
+
+void node_core::deliver(const user_delivery_ptr& d) {
+  users_->deliver(d->content.uid, d);
+}
+
+void node_core::deliver(const channel_delivery_ptr& d) {
+  channels_->deliver(actors::directory_key(channel_of(d->content)), d);
+}
+
+std::function<void(bool, reply_ptr<void>)>
+barrier_on(const slot_map& slots, group_id first, std::size_t end) {
+  if (!slots.barrier)
+    return {};
+  std::vector<group_id> all(end - first);
+  std::iota(all.begin(), all.end(), first);
+  return [ask = slots.barrier, all](bool in_force, reply_ptr<void> answer) {
+    ask(std::make_shared<barrier>(barrier{all, in_force, std::move(answer)}));
+  };
+}
+
+} // namespace jindou::app

@@ -1,0 +1,68 @@
+#include "apps/node/retention/erasure_runner.hpp"
+
+#include "messages/metrics/counter.hpp"
+
+#include <caf/actor_cast.hpp>
+#include <caf/send.hpp>
+
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// Four pages add some 0.2 ms to the flush that SENDs share.
+constexpr std::size_t erasure_step_bytes = 32 << 10;
+
+/// What one row of `retention.rate` may rewrite.
+constexpr std::size_t erasure_bytes_per_row = 512;
+
+} // namespace
+
+erasure_runner::erasure_runner(storage::connection& db,
+                               const retention_options& options,
+                               clock::duration pause)
+    : options_(options), eraser_(db, options.damage.get()), pause_(pause) {
+  // nop
+}
+
+erasure_runner::clock::time_point erasure_runner::turn() {
+  if (auto now = clock::now(); now >= due_)
+    due_ = now + (writing_.expired() ? step() : std::chrono::milliseconds{1});
+  return due_;
+}
+
+/// Returns how long to wait.
+erasure_runner::clock::duration erasure_runner::step() {
+  if (begun_.count() == 0) {
+    begun_ = std::chrono::system_clock::now().time_since_epoch();
+    cuts_wait_ = options_.health->lacks.load() != nullptr;
+    eraser_.begin();
+  } else if (!eraser_.busy()) {
+    // What was applied just before the sweep may have missed its cut.
+    auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
+    if (!cuts_wait_)
+      options_.health->erased_to_ms = whole_ms(to);
+    return pause_;
+  }
+  auto next = eraser_.step(erasure_step_bytes);
+  if (!next) {
+    if (!passes(next.error().what))
+      options_.fatal(next.error());
+    begun_ = {};
+    return pause_;
+  }
+  if (!next->change.drops.empty()) {
+    auto work = std::make_shared<storage::cut_work>();
+    static_cast<storage::state_change&>(*work) = std::move(next->change);
+    writing_ = work;
+    caf::anon_send(caf::actor_cast<log_writer_actor>(options_.writer),
+                   cut_work_ptr{std::move(work)});
+  }
+  options_.counters->add(counter::rows_erased, next->rows);
+  return std::chrono::microseconds{next->bytes * 1'000'000
+                                   / erasure_bytes_per_row
+                                   / options_.config->retention.rate};
+}
+
+} // namespace jindou::app

@@ -1,0 +1,171 @@
+#include "apps/node/retention/retention_runner.hpp"
+
+#include "apps/node/back_end/proposer.hpp"
+#include "apps/node/retention/erasure_runner.hpp"
+#include "apps/node/spawn_detached.hpp"
+#include "apps/node/start/start_deadline.hpp"
+#include "messages/metrics/counter.hpp"
+#include "storage/retention/group_retention.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <optional>
+#include <stop_token>
+#include <utility>
+#include <vector>
+
+namespace jindou::app {
+
+namespace {
+
+/// Between two looks for purged and expired messages, at most.
+constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
+
+class retention_runner {
+public:
+  retention_runner(caf::actor_system& system, storage::connection db,
+                   retention_options options)
+      : options_(std::move(options)),
+        store_(std::move(db)),
+        proposer_(system, options_.slots) {
+    groups_.reserve(options_.slots->groups.size());
+    for (group_id id = 1; id < options_.slots->groups.size(); ++id)
+      groups_.push_back({id, storage::group_retention{id}});
+  }
+
+  void run(const std::stop_token& stop) {
+    std::promise<void> stopped;
+    std::stop_callback wake{stop, [&stopped] { stopped.set_value(); }};
+    auto end = stopped.get_future();
+    erasure_runner erasure{store_.db(), options_, look_interval()};
+    for (auto due = turn(); end.wait_until(std::min(due, erasure.turn()))
+                            == std::future_status::timeout;)
+      if (clock::now() >= due)
+        due = turn();
+  }
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  struct group {
+    group_id id = 0;
+    storage::group_retention work;
+    std::optional<clock::time_point> walked = {};
+  };
+
+  clock::duration look_interval() const {
+    return std::min(options_.config->retention.interval, retention_look_max);
+  }
+
+  /// Returns when the next one is due.
+  clock::time_point turn() {
+    auto now = clock::now();
+    const auto& chosen = options_.config->retention;
+    if (now >= next_look_) {
+      next_look_ = now + look_interval();
+      look(now);
+    }
+    for (std::size_t n = 0; n < groups_.size(); ++n) {
+      auto& x = groups_[next_group_++ % groups_.size()];
+      if (x.work.busy() && options_.slots->standing->leads(x.id))
+        return now
+               + std::chrono::microseconds{step(x) * 1'000'000 / chosen.rate};
+    }
+    return next_look_;
+  }
+
+  void look(clock::time_point now) {
+    std::size_t held = 0;
+    for (auto& x : groups_) {
+      if (!options_.slots->standing->leads(x.id))
+        continue;
+      auto due
+        = !x.walked || now >= *x.walked + options_.config->retention.interval;
+      x.walked = due ? now : x.walked;
+      if (auto done = x.work.look(store_, terms_of(x.id), due); !done)
+        failed(x, done.error());
+      held += x.work.held() ? 1U : 0U;
+    }
+    options_.health->retention_held = held;
+  }
+
+  /// Returns the work in rows.
+  std::size_t step(group& x) {
+    auto next = x.work.step(store_, terms_of(x.id));
+    if (!next)
+      failed(x, next.error());
+    else if (!next->commands.empty() && !carry_out(x.id, next->commands))
+      x.work.failed();
+    return next ? next->work() : removed_rows_max;
+  }
+
+  bool carry_out(group_id in, const std::vector<command::any>& all) const {
+    auto done = await_reply<std::vector<command::applied>>(
+      [&](auto answer) { proposer_.propose_to(in, all, std::move(answer)); },
+      std::chrono::ceil<std::chrono::seconds>(limits::request_deadline));
+    if (!done)
+      return false;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if ((*done)[i].error != errc::none)
+        return false;
+      if (command::op_of(all[i]) != command::op::messages_hide)
+        options_.counters->add(counter::messages_removed, (*done)[i].changed);
+    }
+    return true;
+  }
+
+  void failed(group& x, const storage::error& why) const {
+    x.work.failed();
+    if (!passes(why.what))
+      options_.fatal(why);
+  }
+
+  storage::retention_terms terms_of(group_id id) const {
+    const auto& chosen = options_.config->retention;
+    auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
+    return {static_cast<std::uint64_t>(now),
+            options_.cluster ? held_by_all(*options_.cluster->snapshot(), id)
+                             : storage::index_max,
+            policy_of(*options_.config), chosen.expire_on};
+  }
+
+  retention_options options_;
+  storage::stored_history store_;
+  http_proposer proposer_;
+  std::vector<group> groups_;
+  std::size_t next_group_ = 0;
+  /// Not while the groups start.
+  clock::time_point next_look_ = clock::now() + look_interval();
+};
+
+} // namespace
+
+raft::log_index held_by_all(const raft_snapshot& cluster, group_id group) {
+  auto x = std::ranges::find(cluster.groups, group, &raft_snapshot::group::id);
+  if (x == cluster.groups.end() || x->members.size() < 2
+      || !cluster.missing.empty())
+    return 0;
+  auto res = x->applied;
+  for (const auto& other : x->peers)
+    res = std::min({res, other.match, other.applied});
+  return res;
+}
+
+storage::result<std::jthread> start_retention(caf::actor_system& system,
+                                              retention_options options) {
+  if (!allows_threads(system))
+    return std::jthread{};
+  auto db = storage::connection::open(
+    {.path = options.config->node.data_dir + "/store.db",
+     .read_only = true,
+     .cache_kib = 2'048});
+  if (!db)
+    return db.error();
+  auto runner = std::make_unique<retention_runner>(system, *std::move(db),
+                                                   std::move(options));
+  return std::jthread{
+    [x = std::move(runner)](const std::stop_token& stop) { x->run(stop); }};
+}
+
+} // namespace jindou::app

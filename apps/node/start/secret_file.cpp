@@ -1,0 +1,95 @@
+#include "apps/node/start/secret_file.hpp"
+
+#include "messages/basics/hex.hpp"
+
+#include <openssl/rand.h>
+
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <fcntl.h>
+#include <fstream>
+#include <sys/stat.h>
+#include <system_error>
+#include <unistd.h>
+
+namespace jindou::app {
+
+namespace {
+
+constexpr std::size_t secret_bytes_max = 1'024;
+
+std::string about(const secret_file& x, const std::string& why) {
+  return x.name + " " + x.path + ": " + why;
+}
+
+/// What the system says of its last call.
+start_error system_fault(const secret_file& x) {
+  return {1, about(x, std::generic_category().message(errno))};
+}
+
+start_error content_fault(const secret_file& x, const std::string& why) {
+  return {78, about(x, why)};
+}
+
+/// Returns nothing if there is no randomness to be had.
+std::string random_secret() {
+  std::array<unsigned char, 24> raw{};
+  if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
+    return {};
+  return hex_of(std::as_bytes(std::span{raw}));
+}
+
+/// Writes a whole file or none.
+bool write_file(const std::string& path, const std::string& text) {
+  auto fd = open(path.c_str(), O_CREAT | O_TRUNC | O_WRONLY | O_CLOEXEC, 0600);
+  if (fd < 0)
+    return false;
+  auto whole
+    = write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size())
+      && fsync(fd) == 0;
+  auto why = errno;
+  close(fd);
+  errno = why;
+  return whole;
+}
+
+} // namespace
+
+result<std::string, start_error> read_secret(const secret_file& x) {
+  errno = 0;
+  std::ifstream in{x.path};
+  if (!in)
+    return system_fault(x);
+  std::string secret;
+  std::getline(in, secret);
+  while (!secret.empty() && secret.back() <= ' ')
+    secret.pop_back();
+  if (secret.empty())
+    return content_fault(x, "empty; remove it, the next start makes one");
+  if (secret.size() > secret_bytes_max)
+    return content_fault(x, "too long");
+  return secret;
+}
+
+result<std::string, start_error> secret_of(const secret_file& x) {
+  struct stat info {};
+  if (stat(x.path.c_str(), &info) == 0)
+    return (info.st_mode & 077) == 0
+             ? read_secret(x)
+             : content_fault(x, "readable by others; run chmod 600 on it");
+  auto secret = random_secret();
+  if (secret.empty())
+    return start_error{1, about(x, "there is no randomness")};
+  // A power cut leaves the whole file or none: under its name it is complete.
+  auto draft = x.path + ".new";
+  auto made = write_file(draft, secret + "\n")
+              && rename(draft.c_str(), x.path.c_str()) == 0;
+  if (made)
+    return secret;
+  auto fault = system_fault(x);
+  unlink(draft.c_str());
+  return fault;
+}
+
+} // namespace jindou::app

@@ -1,0 +1,83 @@
+#include "apps/node/start/start_advice.hpp"
+
+#include "configs/address.hpp"
+
+#include <boost/asio/ip/address.hpp>
+
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+std::string errno_words(int error) {
+  return std::generic_category().message(error);
+}
+
+/// The option whose listener could not be opened.
+std::string listener_in(const std::string& why, const configs::options& x) {
+  for (auto [key, address] : configs::addresses_to_listen_at(x))
+    if (!address.empty()
+        && why.starts_with("cannot listen on " + std::string{address}))
+      return std::string{key};
+  return {};
+}
+
+std::string cure_of_listener(const std::string& why) {
+  if (why.ends_with(errno_words(EADDRINUSE)))
+    return "another program, or another node, has this port (`ss -ltnp` names "
+           "it); stop it or choose another port";
+  if (why.ends_with(errno_words(EADDRNOTAVAIL)))
+    return "no network interface of this machine has this address";
+  if (why.ends_with(errno_words(EACCES)))
+    return "only root may take ports below 1024; choose a higher one";
+  return "choose another address";
+}
+
+constexpr auto readable = "it must be a file that the user who runs the node "
+                          "can read";
+
+/// Key and cure of a reason.
+std::pair<std::string, std::string> advice_for(const std::string& why,
+                                               const configs::options& x) {
+  if (auto key = listener_in(why, x); !key.empty())
+    return {std::move(key), cure_of_listener(why)};
+  if (why.starts_with("certificate file"))
+    return {"gateway.tls-cert-file", readable};
+  if (why.starts_with("key "))
+    return {"gateway.tls-key-file", readable};
+  if (why.starts_with("manager token"))
+    return {"http.manager-token-file",
+            why.ends_with(errno_words(EACCES)) ? readable : ""};
+  return {};
+}
+
+bool reaches_others(const std::string& address) {
+  boost::system::error_code wrong;
+  auto parsed = configs::parse_address(address);
+  auto ip = boost::asio::ip::make_address(parsed ? parsed->ip : "", wrong);
+  return !wrong && !ip.is_loopback();
+}
+
+} // namespace
+
+configs::config_error explained(const std::string& why,
+                                const configs::options& x) {
+  auto [key, cure] = advice_for(why, x);
+  auto text
+    = (key.empty() ? "" : key + ": ") + why + (cure.empty() ? "" : "; " + cure);
+  return {.key = std::move(key), .text = std::move(text)};
+}
+
+std::vector<std::string> doubts(const configs::options& x) {
+  std::vector<std::string> out;
+  if (!x.http.manager_token_on && reaches_others(x.http.addr))
+    out.push_back("http.manager-token-on is off and http.addr is " + x.http.addr
+                  + ": whoever reaches this address may read and send in the "
+                    "name of everybody");
+  return out;
+}
+
+} // namespace jindou::app
