@@ -2,8 +2,8 @@
 
 #include "actors/channel/list_effects.hpp"
 #include "actors/channel/unopened.hpp"
-#include "actors/inspection/hold.hpp"
 #include "actors/log.hpp"
+#include "actors/recording/hold.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/command.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/traces.hpp"
+#include "actors/recording/traces.hpp"
 #include "actors/session/light_senders.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"

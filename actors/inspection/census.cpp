@@ -2,7 +2,7 @@
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/first_few.hpp"
-#include "actors/inspection/hold.hpp"
+#include "actors/recording/hold.hpp"
 #include "actors/steady_ms.hpp"
 
 #include <algorithm>

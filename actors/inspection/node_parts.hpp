@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/channel/channel_directory.hpp"
-#include "actors/inspection/traces.hpp"
-#include "actors/inspection/watch.hpp"
+#include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/recording/traces.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t words_max = 64;
 
 /// What every command takes.
-constexpr std::array<option, 2> shared_options{{
+constexpr std::array<option, 2> general_options{{
   {"limit", option::type::number, 1, rows_max, "Rows at most"},
   {"sort", option::type::text, 1, 40, "Column to sort by"},
 }};
@@ -80,7 +80,7 @@ const option* find(std::span<const option> all, std::string_view name) {
 /// Puts an option into the request. Returns what is wrong, or an empty text.
 std::string take(const std::string& name, const std::string& text,
                  std::span<const option> known, request& to) {
-  auto* found = find(shared_options, name);
+  auto* found = find(general_options, name);
   if (found == nullptr)
     found = find(known, name);
   if (found == nullptr)

@@ -1,12 +1,12 @@
 #include "actors/inspection/shell_command.hpp"
 
-#include "actors/inspection/cluster_commands.hpp"
-#include "actors/inspection/hold_commands.hpp"
-#include "actors/inspection/live_names.hpp"
-#include "actors/inspection/node_commands.hpp"
-#include "actors/inspection/pool_commands.hpp"
-#include "actors/inspection/trace_commands.hpp"
-#include "actors/inspection/webhook_view.hpp"
+#include "actors/inspection/alerts/webhook_view.hpp"
+#include "actors/inspection/commands/cluster_commands.hpp"
+#include "actors/inspection/commands/hold_commands.hpp"
+#include "actors/inspection/commands/live_names.hpp"
+#include "actors/inspection/commands/node_commands.hpp"
+#include "actors/inspection/commands/pool_commands.hpp"
+#include "actors/inspection/commands/trace_commands.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/inspection/traces.hpp"
 #include "actors/push/presence.hpp"
 #include "actors/push/recv_writer.hpp"
+#include "actors/recording/traces.hpp"
 #include "actors/resident.hpp"
 #include "actors/timed_event.hpp"
 #include "messages/actors.hpp"

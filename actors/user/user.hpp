@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/hold.hpp"
+#include "actors/recording/hold.hpp"
 #include "actors/resident.hpp"
 #include "actors/user/device_sessions.hpp"
 #include "actors/user/event_queue.hpp"

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/handler_chain.hpp"
-#include "actors/inspection/traces.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
+#include "actors/recording/traces.hpp"
 #include "actors/timed_event.hpp"
 #include "actors/user/veto.hpp"
 #include "messages/actors.hpp"

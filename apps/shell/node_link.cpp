@@ -1,7 +1,7 @@
 #include "apps/shell/node_link.hpp"
 
-#include "actors/inspection/inspector.hpp"
-#include "actors/inspection/shell_port.hpp"
+#include "actors/inspection/port/inspector.hpp"
+#include "actors/inspection/port/shell_port.hpp"
 #include "apps/exit_code.hpp"
 #include "apps/shell/first_look.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/envelope.hpp"
+#include "actors/inspection/port/envelope.hpp"
 #include "apps/shell/address.hpp"
 #include "messages/basics/result.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/envelope.hpp"
+#include "actors/inspection/port/envelope.hpp"
 #include "tests/fuzz/target.hpp"
 
 // The table that another member answers a shell with: every row has a cell for

@@ -38,7 +38,7 @@ list(APPEND decoders
      configs/scalar.cpp configs/strict_load.cpp configs/value.cpp
      configs/wk_settings.cpp configs/wk_yaml.cpp)
 list(APPEND decoders
-     actors/inspection/envelope.cpp cluster/link/basp/basp_reader.cpp
+     actors/inspection/port/envelope.cpp cluster/link/basp/basp_reader.cpp
      cluster/link/frame.cpp cluster/link/hello.cpp cluster/link/hub.cpp
      cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peers/peer_address.cpp)
 list(APPEND decoders

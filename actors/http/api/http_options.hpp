@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/http/server/http_listener.hpp"
-#include "actors/inspection/traces.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
+#include "actors/recording/traces.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/pools/user.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/http/webhooks/event_loop.hpp"
 #include "actors/http/webhooks/hook.hpp"
-#include "actors/inspection/webhook_state.hpp"
+#include "actors/recording/webhook_state.hpp"
 #include "messages/log/log_page.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"

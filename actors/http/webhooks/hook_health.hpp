@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/http/webhooks/destinations.hpp"
-#include "actors/inspection/webhook_state.hpp"
 #include "actors/log_limit.hpp"
+#include "actors/recording/webhook_state.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <map>

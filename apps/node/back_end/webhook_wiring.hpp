@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/channel/channel_options.hpp"
-#include "actors/inspection/watch.hpp"
+#include "actors/inspection/alerts/watch.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/user/user_options.hpp"
 #include "apps/node/back_end/proposer.hpp"

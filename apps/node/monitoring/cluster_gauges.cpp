@@ -1,6 +1,6 @@
 #include "apps/node/monitoring/cluster_gauges.hpp"
 
-#include "actors/inspection/cluster_figures.hpp"
+#include "actors/inspection/alerts/cluster_figures.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

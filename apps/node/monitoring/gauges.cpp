@@ -1,6 +1,6 @@
 // What a node shows Prometheus beside its counters.
 
-#include "actors/inspection/queue_loads.hpp"
+#include "actors/inspection/alerts/queue_loads.hpp"
 #include "actors/session/recv_memory.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/monitoring/cluster_gauges.hpp"

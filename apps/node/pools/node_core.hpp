@@ -2,7 +2,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/channel/news_router.hpp"
-#include "actors/inspection/watch.hpp"
+#include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/system_accounts.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/channel/channel_directory.hpp"
-#include "actors/inspection/watch.hpp"
+#include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/options.hpp"

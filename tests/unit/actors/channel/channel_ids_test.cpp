@@ -1,4 +1,4 @@
-#include "actors/inspection/passage.hpp"
+#include "actors/inspection/trace_queries/message_trace.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <gtest/gtest.h>

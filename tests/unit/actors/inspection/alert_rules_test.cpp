@@ -1,5 +1,5 @@
-#include "actors/inspection/alert_rules.hpp"
-#include "actors/inspection/webhook_view.hpp"
+#include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/webhook_view.hpp"
 
 #include <gtest/gtest.h>
 

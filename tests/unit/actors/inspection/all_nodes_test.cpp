@@ -1,7 +1,7 @@
-#include "actors/inspection/cluster_figures.hpp"
-#include "actors/inspection/envelope.hpp"
-#include "actors/inspection/merged_table.hpp"
-#include "actors/inspection/shell_relay.hpp"
+#include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/port/envelope.hpp"
+#include "actors/inspection/port/merged_table.hpp"
+#include "actors/inspection/port/shell_relay.hpp"
 
 #include <gtest/gtest.h>
 

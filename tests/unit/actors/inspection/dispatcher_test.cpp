@@ -1,5 +1,5 @@
-#include "actors/inspection/dispatcher.hpp"
 #include "actors/inspection/node_parts.hpp"
+#include "actors/inspection/port/dispatcher.hpp"
 
 #include <gtest/gtest.h>
 

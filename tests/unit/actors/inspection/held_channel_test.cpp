@@ -1,4 +1,4 @@
-#include "actors/inspection/hold.hpp"
+#include "actors/recording/hold.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 namespace jindou::test {

@@ -1,4 +1,4 @@
-#include "actors/inspection/hold.hpp"
+#include "actors/recording/hold.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 

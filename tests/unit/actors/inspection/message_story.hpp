@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/inspection/traces.hpp"
+#include "actors/recording/traces.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/log/command.hpp"
 #include "tests/support/recording_session.hpp"

@@ -1,4 +1,4 @@
-#include "actors/inspection/passage.hpp"
+#include "actors/inspection/trace_queries/message_trace.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 

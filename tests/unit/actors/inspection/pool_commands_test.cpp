@@ -1,4 +1,4 @@
-#include "actors/inspection/pool_commands.hpp"
+#include "actors/inspection/commands/pool_commands.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 

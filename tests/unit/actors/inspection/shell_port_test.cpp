@@ -1,7 +1,7 @@
-#include "actors/inspection/bounded_middleman.hpp"
-#include "actors/inspection/inspector.hpp"
 #include "actors/inspection/node_parts.hpp"
-#include "actors/inspection/shell_port.hpp"
+#include "actors/inspection/port/bounded_middleman.hpp"
+#include "actors/inspection/port/inspector.hpp"
+#include "actors/inspection/port/shell_port.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

@@ -1,4 +1,4 @@
-#include "actors/inspection/slow.hpp"
+#include "actors/inspection/trace_queries/slow.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/trace_memory.hpp"
+#include "actors/recording/trace_memory.hpp"
 
 #include <gtest/gtest.h>
 

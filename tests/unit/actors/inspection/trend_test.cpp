@@ -1,4 +1,4 @@
-#include "actors/inspection/trend.hpp"
+#include "actors/inspection/alerts/trend.hpp"
 
 #include <gtest/gtest.h>
 

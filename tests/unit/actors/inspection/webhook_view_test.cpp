@@ -1,4 +1,4 @@
-#include "actors/inspection/watch.hpp"
+#include "actors/inspection/alerts/watch.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/inspection/why.hpp"
+#include "actors/inspection/trace_queries/why.hpp"
 #include "messages/basics/hash.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 

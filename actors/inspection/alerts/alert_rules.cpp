@@ -1,0 +1,152 @@
+#include "actors/inspection/alerts/alert_rules.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// A slow event or a fault in a quiet minute is none of the node's state: those
+/// rules must be broken for longer than what they look at.
+constexpr std::int64_t patience_ms = 60'000;
+
+std::int64_t patience_of(const alert& x) {
+  return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
+             || x.rule == "JindouMessagesDamaged"
+             || x.rule == "JindouBackupMissing"
+             || x.rule == "JindouReplicasDiffer"
+             || x.rule.starts_with("JindouWebhook")
+           ? 0
+           : patience_ms;
+}
+
+std::string event_name(event_type x) {
+  return fmt::format("{} {}", to_string(pool_of(x)), to_string(x));
+}
+
+void find_slow(std::vector<alert>& to, const tally& minute) {
+  for (auto& x : minute.events)
+    if (auto p99 = x.quantile(0.99); p99 > 0.1)
+      to.push_back(
+        {"JindouEventsSlow", event_name(x.event),
+         fmt::format("P99 is {:.0f} ms, more than 100 ms", p99 * 1e3)});
+}
+
+void find_faults(std::vector<alert>& to, const tally& minute) {
+  for (auto& x : minute.handlers)
+    if (x.errors * 100 > x.events)
+      to.push_back({"JindouHandlerErrors",
+                    event_name(x.event) + ' ' + x.handler,
+                    fmt::format("{:.1f} % of its events fail, more than 1 %",
+                                100.0 * static_cast<double>(x.errors)
+                                  / static_cast<double>(x.events))});
+}
+
+void find_queues(std::vector<alert>& to, const tally& minute,
+                 const pool_loads& loads) {
+  for (std::size_t i = 0; i < every_pool.size(); ++i) {
+    auto& load = loads[i];
+    std::string what{to_string(every_pool[i])};
+    if (auto n = minute.of(full_queue_of(every_pool[i])); n > 10)
+      to.push_back(
+        {"JindouQueueFull", what,
+         fmt::format("{} batches met a full queue in a minute, more than 10",
+                     n)});
+    if (load.longest * 10 > load.limit * 8)
+      to.push_back({"JindouQueueFilling", what,
+                    fmt::format("a queue has {} of {} places taken, more than "
+                                "80 %",
+                                load.longest, load.limit)});
+  }
+}
+
+} // namespace
+
+std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
+                                const std::array<double, 3>& usual_rates,
+                                const lost_messages& lost) {
+  std::vector<alert> res;
+  if (lost.count > 0)
+    res.push_back({"JindouMessagesDamaged", "store",
+                   fmt::format("damaged messages: {}, the first is {}",
+                               lost.count, lost.first)});
+  if (!lost.backup_fault.empty())
+    res.push_back({"JindouBackupMissing", "backup", lost.backup_fault});
+  if (lost.held_groups > 0)
+    res.push_back(
+      {"JindouRetentionHeld", "store",
+       fmt::format("removal waits for a member or a webhook in {} groups",
+                   lost.held_groups)});
+  find_slow(res, minute);
+  find_queues(res, minute, loads);
+  find_faults(res, minute);
+  for (std::size_t i = 0; i < every_pool.size(); ++i) {
+    auto rate = minute.per_second(minute.of(every_pool[i]).events);
+    if (usual_rates[i] > 10 && rate < usual_rates[i] / 2)
+      res.push_back(
+        {"JindouRateDropped", std::string{to_string(every_pool[i])},
+         fmt::format("{:.0f} events/s, less than half of the {:.0f} before",
+                     rate, usual_rates[i])});
+  }
+  return res;
+}
+
+std::vector<alert> broken_rules(const cluster_figures& x) {
+  std::vector<alert> res;
+  if (!x.missing.empty())
+    res.push_back({"JindouMemberMissing", "cluster", x.missing});
+  if (x.leaderless > 0)
+    res.push_back({"JindouGroupsLeaderless", "cluster",
+                   fmt::format("groups without a leader: {}", x.leaderless)});
+  if (x.own.unapplied > 100'000)
+    res.push_back({"JindouNodeLagging", "cluster",
+                   fmt::format("{} entries are not applied, more than 100000",
+                               x.own.unapplied)});
+  if (x.total.digests_differing > 0)
+    res.push_back({"JindouReplicasDiffer", "cluster",
+                   "replicas have come to other states; the log names them"});
+  if (x.clock_ahead)
+    res.push_back({"JindouClockAhead", "cluster",
+                   "the clock is more than an hour ahead of the others"});
+  return res;
+}
+
+alert_book::changes alert_book::note(std::vector<alert> broken,
+                                     std::int64_t now_ms) {
+  changes res;
+  std::vector<entry> now;
+  for (auto& x : broken) {
+    auto same = [&x](auto& e) {
+      return e.what.rule == x.rule && e.what.what == x.what;
+    };
+    auto known = std::find_if(all_.begin(), all_.end(), same);
+    x.since_ms = known == all_.end() ? now_ms : known->what.since_ms;
+    auto was = known != all_.end() && known->active;
+    auto is = was || now_ms - x.since_ms >= patience_of(x);
+    if (is && !was)
+      res.begun.push_back(x);
+    if (known != all_.end())
+      all_.erase(known);
+    now.push_back({std::move(x), is});
+  }
+  for (auto& x : all_)
+    if (x.active)
+      res.ended.push_back(std::move(x.what));
+  all_ = std::move(now);
+  return res;
+}
+
+std::vector<alert> alert_book::active() const {
+  std::vector<alert> res;
+  for (auto& x : all_)
+    if (x.active)
+      res.push_back(x.what);
+  std::stable_sort(res.begin(), res.end(),
+                   [](auto& l, auto& r) { return l.since_ms < r.since_ms; });
+  return res;
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,46 @@
+#include "actors/inspection/alerts/cluster_figures.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+void add_lag(node_lag& to, group_id group, raft::log_index commit,
+             const raft_snapshot::peer& x) {
+  auto unapplied = commit - std::min(commit, x.applied);
+  to.unwritten += commit - std::min(commit, std::max(x.match, x.applied));
+  to.unapplied += unapplied;
+  to.age_ms = std::max(to.age_ms, x.age_ms);
+  if (unapplied > to.worst) {
+    to.worst = unapplied;
+    to.worst_group = group;
+  }
+}
+
+} // namespace
+
+cluster_figures figures_of(const raft_snapshot& x) {
+  cluster_figures res;
+  res.total = x.total;
+  res.clock_ahead = x.clock_ahead;
+  res.missing = x.missing;
+  for (auto& group : x.groups) {
+    if (group.role == "aside")
+      continue;
+    res.led += group.role == "leader" ? 1U : 0U;
+    res.leaderless += group.leader == 0 ? 1U : 0U;
+    res.untrusted += group.trusted ? 0U : 1U;
+    res.waiting += group.waiting;
+    // Who catches up knows no commit beyond the end of its own log.
+    auto commit = group.commit;
+    for (auto& other : group.peers)
+      commit = std::max(commit, other.applied);
+    add_lag(res.own, group.id, commit, {0, group.last, group.applied});
+    for (auto& other : group.peers)
+      add_lag(res.peers[other.node], group.id, commit, other);
+  }
+  return res;
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "actors/channel/channel_directory.hpp"
+#include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/push/pusher_pool.hpp"
+#include "actors/user/user_directory.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+/// Looks at the queues of a directory, once at each actor.
+template <class Directory>
+pool_load load_of(const Directory& from) {
+  pool_load res;
+  res.limit = from.queue_max();
+  from.look([&res](auto&, const lease& x) {
+    auto depth = x.depth();
+    ++res.actors;
+    res.queue += depth;
+    res.longest = std::max(res.longest, depth);
+    res.peak = std::max(res.peak, x.most());
+  });
+  return res;
+}
+
+inline pool_loads loads_of(const user_directory& users,
+                           const channel_directory& channels,
+                           const pusher_pool& pushers) {
+  return {load_of(users), load_of(channels), load_of(pushers)};
+}
+
+} // namespace jindou::actors::inspection

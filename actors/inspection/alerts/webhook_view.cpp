@@ -1,0 +1,70 @@
+#include "actors/inspection/alerts/webhook_view.hpp"
+
+#include "actors/inspection/node_parts.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+constexpr std::int64_t webhook_lag_ms_max = 60'000;
+
+constexpr std::pair<const char*, counter> webhook_losses[]
+  = {{"notify_dropped", counter::webhook_notify_dropped},
+     {"offline_dropped", counter::webhook_offline_dropped},
+     {"status_dropped", counter::webhook_status_dropped},
+     {"sends_unjudged", counter::sends_unjudged}};
+
+table webhook_table(const std::vector<webhook_state>& hooks,
+                    const metrics& stats) {
+  if (hooks.empty())
+    return ended(outcome::ok, "No webhook is on; see [webhook] in node.conf.");
+  table res;
+  for (auto [name, which] : webhook_losses)
+    res.facts.push_back(
+      {name, std::to_string(stats.value(which)), kind::number});
+  res.columns = {{"event"},
+                 {"receiver"},
+                 {"waiting", kind::number},
+                 {"lag", kind::duration},
+                 {"requests", kind::number},
+                 {"failed", kind::number},
+                 {"last_failure"}};
+  res.rows.reserve(hooks.size());
+  for (auto& x : hooks)
+    res.rows.push_back(
+      {std::string{x.name}, x.origin, std::to_string(x.backlog.waiting),
+       digits(std::chrono::milliseconds{x.backlog.lag_ms}),
+       std::to_string(x.requests), std::to_string(x.failed), x.last_failure});
+  return res;
+}
+
+} // namespace
+
+void find_webhook_faults(std::vector<alert>& to, const tally& minute,
+                         const std::vector<webhook_state>& hooks) {
+  for (auto& x : hooks)
+    if (x.backlog.lag_ms > webhook_lag_ms_max)
+      to.push_back({"JindouWebhookLagging", std::string{x.name},
+                    fmt::format("{} is {} s behind, more than 60 s", x.origin,
+                                x.backlog.lag_ms / 1'000)});
+  for (auto [name, which] : webhook_losses)
+    if (auto n = minute.of(which); n > 0)
+      to.push_back({"JindouWebhookLosing", name,
+                    fmt::format("the back end missed {} in a minute", n)});
+}
+
+void add_webhooks_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "webhooks";
+  x.sentence = "How far the back end is behind, and why";
+  x.example = "webhooks";
+  x.run = [of](const request&, const reply_ptr<table>& answer) {
+    answer->answer(webhook_table(of.watching->webhooks(), *of.stats));
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

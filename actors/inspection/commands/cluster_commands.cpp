@@ -1,0 +1,214 @@
+#include "actors/inspection/commands/cluster_commands.hpp"
+
+#include "actors/inspection/alerts/cluster_figures.hpp"
+#include "messages/peers/peer_address.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <numeric>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+void add_columns(table& to, kind is, std::initializer_list<const char*> names) {
+  to.columns.reserve(to.columns.size() + names.size());
+  for (auto* name : names)
+    to.columns.push_back({name, is});
+}
+
+/// To the last row.
+void add_cells(table& to, std::initializer_list<std::uint64_t> numbers) {
+  for (auto x : numbers)
+    to.rows.back().push_back(std::to_string(x));
+}
+
+std::string age_cell(std::int64_t ms) {
+  return ms < 0 ? "" : digits(std::chrono::milliseconds{ms});
+}
+
+std::string leader_cell(const raft_snapshot::group& x) {
+  return x.leader == 0 ? "" : std::to_string(x.leader);
+}
+
+const raft_snapshot::group* group_named(const raft_snapshot& in,
+                                        const std::string& name) {
+  auto at = std::ranges::find(in.groups, name,
+                              [](auto& x) { return std::to_string(x.id); });
+  return at == in.groups.end() ? nullptr : &*at;
+}
+
+table no_such_group() {
+  return ended(outcome::usage, "there is no such group; `raft` lists them");
+}
+
+table nodes_table(const node_parts& of, const request&) {
+  std::string address;
+  if (auto all = peer::parse_members(of.config->cluster.members))
+    for (auto& x : *all)
+      if (x.node == of.node)
+        address = to_string(x);
+  auto why = of.not_ready();
+  auto sums = figures_of(*of.raft());
+  table res;
+  res.columns = {{"node", kind::number},
+                 {"address"},
+                 {"version"},
+                 {"uptime", kind::duration}};
+  add_columns(res, kind::number, {"leads", "sessions", "alerts"});
+  res.columns.push_back({"state"});
+  res.rows.push_back({std::to_string(of.node), address, of.version,
+                      digits(std::chrono::steady_clock::now() - of.started)});
+  add_cells(res, {sums.led, of.sessions->session_count(),
+                  of.watching->last()->alerts.size()});
+  res.rows.back().push_back(why.empty() ? "ready" : "not ready: " + why);
+  return res;
+}
+
+table links_table(const node_parts& of, const request&) {
+  auto sum = [](auto& x) {
+    return std::accumulate(x.begin(), x.end(), std::uint64_t{0});
+  };
+  table res;
+  add_columns(res, kind::number, {"peer", "made"});
+  add_columns(
+    res, kind::bytes,
+    {"sent", "received", "append", "request", "bulk", "queued", "held"});
+  res.columns.push_back({"state"});
+  for (auto& x : of.links().links) {
+    res.rows.emplace_back();
+    add_cells(res, {x.node, x.links, x.bytes_out, x.bytes_in, x.credit[1],
+                    x.credit[2], x.credit[3], sum(x.queued), sum(x.held)});
+    auto* state = x.stalled ? "stalled" : "up";
+    res.rows.back().push_back(x.up ? state : "down: " + x.why);
+  }
+  res.notes = {res.rows.empty()
+                 ? "this node is alone"
+                 : "Append, request and bulk are credit; queued waits for it; "
+                   "held has come and is not worked off."};
+  return res;
+}
+
+table group_table(const raft_snapshot::group& x, node_id self) {
+  table res;
+  res.facts = {{"group", std::to_string(x.id), kind::number},
+               {"term", std::to_string(x.term), kind::number},
+               {"leader", leader_cell(x), kind::number},
+               {"commit", std::to_string(x.commit), kind::number}};
+  res.columns = {{"node", kind::number}, {"role"}, {"heard", kind::duration}};
+  add_columns(res, kind::number, {"match", "applied"});
+  auto all = x.peers;
+  all.push_back({self, x.last, x.applied});
+  std::ranges::sort(all, {}, &raft_snapshot::peer::node);
+  for (auto& one : all) {
+    auto votes = std::ranges::count(x.members, one.node, &raft::member::node);
+    std::string role = votes != 0 ? "follower" : "guest";
+    if (one.node == self || one.node == x.leader)
+      role = one.node == self ? x.role : "leader";
+    res.rows.push_back({std::to_string(one.node), role, age_cell(one.age_ms)});
+    add_cells(res, {one.match, one.applied});
+  }
+  return res;
+}
+
+table raft_table(const node_parts& of, const request& asked) {
+  auto all = of.raft();
+  if (!asked.arguments.empty()) {
+    auto* one = group_named(*all, asked.arguments[0]);
+    return one != nullptr ? group_table(*one, of.node) : no_such_group();
+  }
+  table res;
+  res.columns = {{"group", kind::number}, {"role"}, {"trusted"}};
+  add_columns(
+    res, kind::number,
+    {"leader", "term", "voters", "last", "commit", "applied", "waiting"});
+  for (auto& x : all->groups) {
+    res.rows.push_back({std::to_string(x.id), std::string{x.role},
+                        x.trusted ? "yes" : "no", leader_cell(x)});
+    add_cells(
+      res, {x.term, x.members.size(), x.last, x.commit, x.applied, x.waiting});
+  }
+  return res;
+}
+
+table lag_table(const node_parts& of, const request&) {
+  auto sums = figures_of(*of.raft());
+  sums.peers[of.node] = sums.own;
+  table res;
+  add_columns(res, kind::number,
+              {"node", "unwritten", "unapplied", "worst", "group"});
+  res.columns.push_back({"heard", kind::duration});
+  for (auto& [node, x] : sums.peers) {
+    auto& row = res.rows.emplace_back();
+    add_cells(res, {node, x.unwritten, x.unapplied, x.worst});
+    row.push_back(x.worst == 0 ? "" : std::to_string(x.worst_group));
+    row.push_back(age_cell(x.age_ms));
+  }
+  res.notes = {"Committed entries of all groups, as this node has last heard; "
+               "worst are those of one group."};
+  return res;
+}
+
+void transfer_lead(const node_parts& of, const request& asked,
+                   const reply_ptr<table>& answer) {
+  auto all = of.raft();
+  auto* group = group_named(*all, asked.arguments[0]);
+  if (group == nullptr)
+    return answer->answer(no_such_group());
+  auto to = std::ranges::find(group->members, asked.arguments[1],
+                              [](auto& x) { return std::to_string(x.node); });
+  if (to == group->members.end())
+    return answer->answer(
+      ended(outcome::usage, "that node is no voter of this group"));
+  auto name = "node " + asked.arguments[1];
+  auto lead = " the lead of group " + asked.arguments[0];
+  auto done = [=](const result<void>& x) {
+    answer->answer(x ? ended(outcome::ok, name + " has" + lead)
+                     : ended(outcome::failed,
+                             name + " has not taken" + lead + "; see `lag`"));
+  };
+  if (group->members.size() == 1)
+    return done({});
+  auto links = of.links().links;
+  if (std::ranges::any_of(links,
+                          [&](auto& x) { return x.node == to->node && !x.up; }))
+    return answer->answer(ended(outcome::failed, name + " is not linked"));
+  of.transfer(group->id, to->node, make_reply<void>(done));
+}
+
+} // namespace
+
+void add_cluster_commands(registry& to, const node_parts& of) {
+  shell_command x;
+  x.limit = rows_max;
+  auto add = [&](std::string_view name, std::string_view sentence,
+                 table (*make)(const node_parts&, const request&)) {
+    x.name = x.example = name;
+    x.sentence = sentence;
+    x.run = [of, make](const request& asked, const reply_ptr<table>& answer) {
+      answer->answer(make(of, asked));
+    };
+    to.add(x);
+  };
+  add("nodes", "The members of the cluster, and how each is", nodes_table);
+  add("links", "Traffic and credit between nodes, or why they have no link",
+      links_table);
+  add("lag", "How far each node is behind", lag_table);
+  x.usage = "[GROUP]";
+  x.arguments_max = 1;
+  add("raft", "Leader, term and log of each group, or the replicas of one",
+      raft_table);
+  x.name = "transfer";
+  x.needs = role::operate;
+  x.usage = "GROUP NODE";
+  x.sentence = "Has another node lead a group";
+  x.example = "transfer 7 1";
+  x.arguments_min = x.arguments_max = 2;
+  x.run = [of](const request& asked, const reply_ptr<table>& answer) {
+    transfer_lead(of, asked, answer);
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

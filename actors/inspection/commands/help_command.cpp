@@ -1,0 +1,71 @@
+#include "actors/inspection/commands/node_commands.hpp"
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+std::vector<std::string> row_of(const shell_command& x) {
+  std::string line{x.name};
+  if (!x.usage.empty())
+    line += " " + std::string{x.usage};
+  return {std::move(line), std::string{x.sentence}, std::string{x.example}};
+}
+
+table about_all(const std::vector<shell_command>& all) {
+  table res;
+  res.columns = {{"command"}, {"does"}, {"example"}};
+  for (auto& x : all)
+    res.rows.push_back(row_of(x));
+  res.notes.emplace_back("`help COMMAND` says more; --limit ROWS and --sort "
+                         "COLUMN go with every list");
+  return res;
+}
+
+table about(const shell_command& x) {
+  table res;
+  auto row = row_of(x);
+  res.facts = {{"usage", row[0]}, {"does", row[1]}, {"example", row[2]}};
+  if (x.needs == role::operate)
+    res.facts.push_back({"needs", "the secret to operate"});
+  else if (!x.order.empty())
+    res.facts.push_back(
+      {"needs", "the secret to operate for `" + std::string{x.order} + "`"});
+  res.columns = {{"option"}, {"does"}};
+  for (auto& o : x.options)
+    res.rows.push_back({"--" + std::string{o.name}, std::string{o.sentence}});
+  return res;
+}
+
+} // namespace
+
+void add_help_command(registry& to) {
+  shell_command x;
+  x.name = "help";
+  x.usage = "[COMMAND]";
+  x.sentence = "What can be asked";
+  x.example = "help log";
+  x.arguments_max = 1;
+  x.limit = rows_max;
+  auto all = to.all();
+  all.push_back(x);
+  x.run = [all](const request& r, const reply_ptr<table>& answer) {
+    if (r.arguments.empty())
+      return answer->answer(about_all(all));
+    for (auto& c : all)
+      if (c.name == r.arguments[0])
+        return answer->answer(about(c));
+    answer->answer(ended(outcome::usage, "there is no command '"
+                                           + r.arguments[0].substr(0, 40)
+                                           + "'; `help` names them all"));
+  };
+  x.complete = [all](std::string_view begin, std::size_t) {
+    std::vector<std::string> res;
+    for (auto& c : all)
+      if (c.name.starts_with(begin))
+        res.emplace_back(c.name);
+    return res;
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,113 @@
+#include "actors/inspection/commands/hold_commands.hpp"
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/recording/hold.hpp"
+
+#include <caf/send.hpp>
+#include <spdlog/fmt/fmt.h>
+
+#include <chrono>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Does something to the lease of one living actor, and wakes it.
+template <class F>
+void on_actor(const node_parts& of, const request& x,
+              const reply_ptr<table>& answer, F change) {
+  auto name = read_actor_name(x.arguments[0]);
+  if (!name)
+    return answer->answer(ended(outcome::usage, name.error()));
+  auto act = [&](auto&& ref) {
+    if (!ref.lease)
+      return answer->answer(
+        ended(outcome::failed, spell(*name)
+                                 + " is not in memory: nobody "
+                                   "has sent it anything of late"));
+    auto res = change(*ref.lease);
+    caf::anon_send(ref.handle, atom::tick::value);
+    answer->answer(std::move(res));
+  };
+  if (auto* user = std::get_if<user_name>(&*name))
+    act(of.users->find(user->uid));
+  else
+    act(of.channels->find(directory_key(std::get<channel_key>(*name))));
+}
+
+table queue_of(const lease& x, std::string note) {
+  table res;
+  res.facts = {{"held", is_held(x) ? "yes" : "no"},
+               {"queue", std::to_string(x.depth()), kind::number}};
+  res.notes.push_back(std::move(note));
+  return res;
+}
+
+void answer_hold(const node_parts& of, const request& x,
+                 const reply_ptr<table>& answer) {
+  auto time = x.time("for", 60s);
+  on_actor(of, x, answer, [&](lease& lease) {
+    hold(lease, time);
+    return queue_of(lease,
+                    fmt::format("held for {} s; what waits longer than {} s is "
+                                "answered",
+                                time / 1s, limits::request_deadline / 1s));
+  });
+}
+
+void answer_step(const node_parts& of, const request& x,
+                 const reply_ptr<table>& answer) {
+  on_actor(of, x, answer, [&](lease& lease) {
+    if (!is_held(lease))
+      return ended(outcome::failed, "it is not held");
+    lease.steps += 1;
+    return queue_of(lease, "one event may pass");
+  });
+}
+
+void answer_release(const node_parts& of, const request& x,
+                    const reply_ptr<table>& answer) {
+  on_actor(of, x, answer, [](lease& lease) {
+    auto held = is_held(lease);
+    release(lease);
+    return queue_of(lease, held ? "goes on" : "was not held");
+  });
+}
+
+/// What the three have in common.
+template <class F>
+shell_command order(const node_parts& of, std::string_view name,
+                    std::string_view sentence, std::string_view example, F f) {
+  shell_command x;
+  x.name = name;
+  x.needs = role::operate;
+  x.usage = "user:ID|channel:ID/TYPE";
+  x.sentence = sentence;
+  x.example = example;
+  x.arguments_min = x.arguments_max = 1;
+  x.run = [of, f](const request& asked, const reply_ptr<table>& answer) {
+    f(of, asked, answer);
+  };
+  return x;
+}
+
+} // namespace
+
+void add_hold_commands(registry& to, const node_parts& of) {
+  auto hold = order(of, "hold", "Stops one actor in front of its next event",
+                    "hold channel:g1/2 --for 60s", answer_hold);
+  hold.options
+    = {{"for", option::type::time, std::chrono::nanoseconds{1s}.count(),
+        std::chrono::nanoseconds{hold_time_max}.count(),
+        "Goes on by itself then"}};
+  to.add(std::move(hold));
+  to.add(order(of, "step", "Lets a held actor handle one event",
+               "step channel:g1/2", answer_step));
+  to.add(order(of, "release", "Lets a held actor go on", "release channel:g1/2",
+               answer_release));
+}
+
+} // namespace jindou::actors::inspection

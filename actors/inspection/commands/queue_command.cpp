@@ -1,0 +1,90 @@
+// `queue`: what waits for one actor, without asking it.
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/census.hpp"
+#include "actors/inspection/commands/pool_commands.hpp"
+#include "actors/steady_ms.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using lease_ptr = std::shared_ptr<lease>;
+
+constexpr std::string_view pusher_word = "pusher:";
+
+/// Errors: what is wrong with the name, for people. Null: it does not live.
+result<lease_ptr, std::string> lease_of(const node_parts& of,
+                                        std::string_view name) {
+  if (name.starts_with(pusher_word)) {
+    name.remove_prefix(pusher_word.size());
+    std::size_t number = 0;
+    auto end = name.data() + name.size();
+    if (name.empty() || std::from_chars(name.data(), end, number).ptr != end)
+      return std::string{"a pusher is written pusher:NUMBER"};
+    return of.pushers->find(number).lease;
+  }
+  auto which = read_actor_name(name);
+  if (!which)
+    return which.error();
+  if (auto* user = std::get_if<user_name>(&*which))
+    return of.users->find(user->uid).lease;
+  return of.channels->find(directory_key(std::get<channel_key>(*which))).lease;
+}
+
+table queue_of(const lease& lease, std::size_t head) {
+  auto now = steady_ns();
+  table res;
+  res.facts = {{"events", std::to_string(lease.depth()), kind::number}};
+  if (auto oldest = lease.oldest_ns(); oldest != 0)
+    res.facts.push_back(
+      {"oldest", std::to_string(now - oldest), kind::duration});
+  if (auto since = lease.running_since_ns.load(); since != 0)
+    res.facts.push_back({"turn", std::to_string(now - since), kind::duration});
+  res.columns = {{"place", kind::number},
+                 {"event"},
+                 {"events", kind::number},
+                 {"age", kind::duration}};
+  std::int64_t before = 0;
+  for (auto& x : lease.head(head)) {
+    res.rows.push_back(
+      {std::to_string(before + 1), std::string{to_string(x.kind)},
+       std::to_string(x.places), std::to_string(now - x.arrived_ns)});
+    before += x.places;
+  }
+  if (auto all = lease.depth(); res.rows.size() == head && before < all)
+    res.notes.push_back("showing " + std::to_string(before) + " of "
+                        + std::to_string(all) + " events");
+  return res;
+}
+
+} // namespace
+
+void add_queue_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "queue";
+  x.usage = "user:ID|channel:ID/TYPE|pusher:NUMBER";
+  x.sentence = "Kinds and ages of the events without an answer, the oldest "
+               "first";
+  x.example = "queue channel:g1/2 --head 5";
+  x.arguments_min = x.arguments_max = 1;
+  x.limit = rows_max; // `--head` says how many
+  x.options = {{"head", option::type::number, 1, rows_max, "Batches at most"}};
+  x.run = [of](const request& r, const reply_ptr<table>& answer) {
+    auto lease = lease_of(of, r.arguments[0]);
+    if (!lease)
+      return answer->answer(ended(outcome::usage, lease.error()));
+    if (!*lease)
+      return answer->answer(ended(outcome::ok, r.arguments[0]
+                                                 + " is not in memory: nothing "
+                                                   "waits for it"));
+    auto head = r.number("head", 20);
+    answer->answer(queue_of(**lease, static_cast<std::size_t>(head)));
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

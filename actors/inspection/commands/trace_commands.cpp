@@ -1,0 +1,162 @@
+#include "actors/inspection/commands/trace_commands.hpp"
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/trace_queries/inquiry.hpp"
+#include "actors/inspection/trace_queries/slow.hpp"
+#include "actors/inspection/trace_queries/tap.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::int64_t second_ns = 1'000'000'000;
+
+/// `slow` looks back so far.
+constexpr std::int64_t slow_us = 600'000'000;
+
+/// A record may come into the traces a little after its time.
+constexpr std::int64_t settled_us = 50'000;
+
+std::string since_in_words(const trace_memory::view& x, const clock_pair& now,
+                           std::int64_t wanted_us) {
+  auto since = std::max(x.exact_since_us, wanted_us);
+  return fmt::format("exact for the last {} s",
+                     (now.steady_us - since) / 1'000'000);
+}
+
+// -- slow ---------------------------------------------------------------------
+
+/// `slow 50` is `slow --limit 50`.
+std::optional<std::size_t> rows_wanted(const request& x) {
+  if (x.arguments.empty())
+    return x.options.contains("limit") ? x.limit : 20;
+  auto& text = x.arguments.front();
+  std::size_t n = 0;
+  auto end = text.data() + text.size();
+  auto [stop, fault] = std::from_chars(text.data(), end, n);
+  if (fault != std::errc{} || stop != end || n == 0 || n > rows_max)
+    return std::nullopt;
+  return n;
+}
+
+void answer_slow(const node_parts& of, const request& x,
+                 const reply_ptr<table>& answer) {
+  auto rows = rows_wanted(x);
+  if (!rows)
+    return answer->answer(
+      ended(outcome::usage, "slow takes a number of rows, up to 1000"));
+  auto now = clock_pair::read();
+  auto seen = of.traces->look();
+  auto since = std::max(seen.exact_since_us, now.steady_us - slow_us);
+  passages all{seen, since, [](auto&) { return true; }};
+  auto res = slowest(all.all(), *rows, now);
+  res.notes.push_back(since_in_words(seen, now, since));
+  answer->answer(std::move(res));
+}
+
+// -- why ----------------------------------------------------------------------
+
+void answer_why(const node_parts& of, const request& x,
+                const reply_ptr<table>& answer) {
+  auto channel = read_channel_name(x.arguments[0]);
+  if (!channel)
+    return answer->answer(ended(outcome::usage, channel.error()));
+  std::make_shared<inquiry>(of, *std::move(channel), x, answer)->begin();
+}
+
+// -- tap ----------------------------------------------------------------------
+
+void show_tapped(const node_parts& of, const request& x, actor_name name,
+                 const reply_ptr<table>& answer) {
+  auto now = clock_pair::read();
+  auto time = x.time("for", 60s);
+  auto left = static_cast<std::size_t>(x.number("max", 500));
+  tap_question what{std::move(name), {}, 0, now.steady_us - settled_us};
+  auto after = x.number("after", 0);
+  what.after_us = after == 0 ? what.until_us : after;
+  if (auto* user = std::get_if<user_name>(&what.of)) {
+    std::vector<session_ptr> sessions;
+    of.sessions->append_sessions(user->uid, sessions);
+    for (auto& one : sessions)
+      what.open.push_back(one->id());
+  }
+  tapped found{of.traces->look(), what};
+  auto res = rows_of(found.all(), std::min(left, rows_max), now);
+  left -= res.rows.size();
+  auto passed = std::chrono::microseconds{what.until_us - what.after_us};
+  auto rest
+    = std::chrono::duration_cast<std::chrono::milliseconds>(time - passed);
+  if (left > 0 && rest > 0ms)
+    res.next = fmt::format("tap \"{}\" --for {}ms --max {} --after {}",
+                           x.arguments[0], rest.count(), left, what.until_us);
+  answer->answer(std::move(res));
+}
+
+/// Waits a little, so that what is followed live comes in no endless stream of
+/// questions.
+void answer_tap(const node_parts& of, const request& x,
+                const reply_ptr<table>& answer) {
+  auto name = read_actor_name(x.arguments[0]);
+  if (!name)
+    return answer->answer(ended(outcome::usage, name.error()));
+  auto show
+    = [=, name = *std::move(name)] { show_tapped(of, x, name, answer); };
+  x.later ? x.later(250ms, show) : show();
+}
+
+using answer_fun
+  = void (*)(const node_parts&, const request&, const reply_ptr<table>&);
+
+constexpr std::string_view any_actor = "user:ID|channel:ID/TYPE";
+
+shell_command make(const node_parts& of, std::string_view name,
+                   std::string_view sentence, std::string_view example,
+                   answer_fun f) {
+  shell_command x;
+  x.name = name;
+  x.sentence = sentence;
+  x.example = example;
+  x.run = [of, f](const request& asked, const reply_ptr<table>& answer) {
+    f(of, asked, answer);
+  };
+  return x;
+}
+
+} // namespace
+
+void add_trace_commands(registry& to, const node_parts& of) {
+  auto slow
+    = make(of, "slow", "The slowest messages of the last ten minutes, by stage",
+           "slow 20", answer_slow);
+  slow.usage = "[ROWS]";
+  slow.arguments_max = 1;
+  slow.limit = rows_max;
+  to.add(std::move(slow));
+  auto why = make(of, "why", "Why a user has or has not got a message",
+                  "why g1/2 120 u9", answer_why);
+  why.usage = "CHANNEL SEQ|MESSAGE_ID|CLIENT_MSG_NO UID";
+  why.arguments_min = why.arguments_max = 3;
+  to.add(std::move(why));
+  auto tap = make(of, "tap", "What happens to one actor, live",
+                  "tap user:u1 --for 60s", answer_tap);
+  tap.usage = any_actor;
+  tap.arguments_min = tap.arguments_max = 1;
+  tap.limit = rows_max;
+  tap.options
+    = {{"for", option::type::time, second_ns / 1'000, 600 * second_ns,
+        "Ends after"},
+       {"max", option::type::number, 1, 100'000, "Ends after so many events"},
+       {"after", option::type::number, 0, INT64_MAX, "Goes on from there"}};
+  to.add(std::move(tap));
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,201 @@
+#include "actors/inspection/port/dispatcher.hpp"
+
+#include "actors/log.hpp"
+
+#include <openssl/crypto.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// Takes as long for a wrong secret as for the right one.
+bool same(const std::string& x, const std::string& y) {
+  return !x.empty() && x.size() == y.size()
+         && CRYPTO_memcmp(x.data(), y.data(), x.size()) == 0;
+}
+
+/// The name of a command that differs little from what was typed.
+std::string unknown(const std::string& name) {
+  return "there is no command '" + name.substr(0, 40)
+         + "'; `help` names them all";
+}
+
+std::string usage_of(const shell_command& x) {
+  std::string res = "usage: " + std::string{x.name};
+  if (!x.usage.empty())
+    res += " " + std::string{x.usage};
+  return res + "; for example: " + std::string{x.example};
+}
+
+/// Cuts what a command brought to what was asked for.
+reply_ptr<table> arranged(request by, reply_ptr<table> answer) {
+  return make_reply<table>(
+    [by = std::move(by), answer = std::move(answer)](result<table> x) {
+      if (!x || x->arranged)
+        return answer->answer(std::move(x));
+      if (auto good = arrange(*x, by); !good)
+        return answer->answer(ended(outcome::usage, good.error()));
+      answer->answer(std::move(x));
+    });
+}
+
+std::vector<std::string> names_that_begin(const registry& all,
+                                          std::string_view begin) {
+  std::vector<std::string> res;
+  for (auto& x : all.all())
+    if (x.name.starts_with(begin))
+      res.emplace_back(x.name);
+  return res;
+}
+
+/// Options behind `--`, else what the command knows.
+std::vector<std::string> arguments_that_begin(const shell_command* of,
+                                              std::string_view begin) {
+  constexpr std::size_t most = 100;
+  std::vector<std::string> res;
+  if (of != nullptr && !begin.starts_with("--") && of->complete)
+    return of->complete(begin, most);
+  if (of == nullptr || !begin.starts_with("--"))
+    return res;
+  for (auto& x : of->options)
+    res.push_back("--" + std::string{x.name});
+  res.insert(res.end(), {"--limit", "--sort", "--watch", "--json"});
+  std::erase_if(res, [&](auto& name) { return !name.starts_with(begin); });
+  return res;
+}
+
+double number_of(const std::string& text) {
+  return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
+}
+
+/// By a logger of its own, whose level nobody can turn down.
+void audit(const request& x) {
+  auto to = log().clone(log().name());
+  to->set_level(spdlog::level::info);
+  to->info("[shell-operates] {} gives the order: {}", x.who,
+           x.line.substr(0, 500));
+}
+
+} // namespace
+
+dispatcher::dispatcher(registry commands, secrets keys)
+    : commands_(std::move(commands)), keys_(std::move(keys)) {
+  // nop
+}
+
+std::optional<role> dispatcher::role_of(const std::string& secret) const {
+  if (same(secret, keys_.operate))
+    return role::operate;
+  if (same(secret, keys_.look))
+    return role::look;
+  return std::nullopt;
+}
+
+void dispatcher::ask(std::string_view text, const turn& now,
+                     const reply_ptr<std::string>& answer) const {
+  auto back = make_reply<table>([answer](result<table> x) {
+    answer->answer(encode(
+      x ? *x
+        : ended(outcome::failed, "the node gave no answer: "
+                                   + std::string{to_string(x.error())})));
+  });
+  auto x = decode_question(text);
+  if (!x)
+    return back->answer(ended(outcome::usage, x.error()));
+  auto as = role_of(x->secret);
+  if (!as) {
+    log().warn("[shell-refused] shell of {} brought a wrong secret",
+               x->who.substr(0, 100));
+    return back->answer(ended(outcome::refused, "the secret is wrong"));
+  }
+  if (x->complete)
+    return back->answer(complete(*x));
+  run(*x, *as, now, back);
+}
+
+void dispatcher::run(const question& x, role as, const turn& now,
+                     const reply_ptr<table>& answer) const {
+  auto refuse = [&](outcome how, std::string why) {
+    answer->answer(ended(how, std::move(why)));
+  };
+  auto words = words_of(x.line);
+  if (!words)
+    return refuse(outcome::usage, words.error());
+  if (words->empty())
+    return refuse(outcome::usage, "no command; `help` names them all");
+  auto* found = commands_.find(words->front());
+  if (found == nullptr)
+    return refuse(outcome::usage, unknown(words->front()));
+  auto asked = read_request(std::span{*words}.subspan(1), found->options);
+  if (!asked)
+    return refuse(outcome::usage, asked.error() + "; " + usage_of(*found));
+  auto count = asked->arguments.size();
+  if (count < found->arguments_min || count > found->arguments_max)
+    return refuse(outcome::usage, usage_of(*found));
+  auto operates = found->needs == role::operate
+                  || (!found->order.empty() && count > 0
+                      && asked->arguments.front() == found->order);
+  if (operates && as != role::operate)
+    return refuse(outcome::refused, "this secret may look, not operate");
+  asked->line = x.line;
+  asked->command = found->name;
+  if (!asked->options.contains("limit"))
+    asked->limit = found->limit;
+  asked->as = as;
+  asked->who = x.who.substr(0, 100);
+  asked->deadline = now.deadline;
+  asked->later = now.later;
+  if (operates)
+    audit(*asked);
+  auto back = arranged(*asked, answer);
+  try {
+    found->run(*asked, back);
+  } catch (const std::exception& e) {
+    back->answer(ended(outcome::failed, e.what()));
+  }
+}
+
+table dispatcher::complete(const question& x) const {
+  table res;
+  res.columns = {{"word"}};
+  auto words = words_of(x.line);
+  if (!words)
+    return res;
+  if (words->empty() || x.line.back() == ' ')
+    words->emplace_back();
+  auto found
+    = words->size() == 1
+        ? names_that_begin(commands_, words->back())
+        : arguments_that_begin(commands_.find(words->front()), words->back());
+  for (auto& word : found)
+    res.rows.push_back({std::move(word)});
+  return res;
+}
+
+result<void, std::string> arrange(table& x, const request& by) {
+  x.total = std::max<std::uint64_t>(x.total, x.rows.size());
+  if (!by.sort.empty()) {
+    auto i = std::find_if(x.columns.begin(), x.columns.end(),
+                          [&](auto& c) { return c.name == by.sort; });
+    if (i == x.columns.end()) {
+      std::string names;
+      for (auto& c : x.columns)
+        names += (names.empty() ? "" : ", ") + c.name;
+      return "there is no column '" + by.sort + "' but " + names;
+    }
+    auto at = static_cast<std::size_t>(i - x.columns.begin());
+    auto text = i->is == kind::text;
+    std::stable_sort(x.rows.begin(), x.rows.end(), [=](auto& l, auto& r) {
+      return text ? l[at] < r[at] : number_of(l[at]) > number_of(r[at]);
+    });
+  }
+  if (x.rows.size() > by.limit)
+    x.rows.resize(by.limit);
+  return {};
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,92 @@
+#include "actors/inspection/port/inspector.hpp"
+
+#include <caf/send.hpp>
+
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+task_ptr task(std::function<void()> what) {
+  return std::make_shared<const std::function<void()>>(std::move(what));
+}
+
+turn turn_of(const inner_inspector_actor& x) {
+  return {std::chrono::steady_clock::now() + inspector_state::answer_time,
+          [x](std::chrono::nanoseconds pause, std::function<void()> what) {
+            caf::delayed_anon_send(x, pause, task(std::move(what)));
+          }};
+}
+
+} // namespace
+
+inspector_state::promise inspector_state::on_question(const dispatcher& of,
+                                                      const std::string& text) {
+  auto res = self_->make_response_promise<std::string>();
+  if (open_.size() >= questions_max) {
+    res.deliver(encode_failure("the node answers "
+                               + std::to_string(questions_max)
+                               + " questions already; ask again"));
+    return res;
+  }
+  auto number = ++last_;
+  open_.emplace(number, res);
+  auto now = turn_of(inner_inspector_actor{self_});
+  now.later(answer_time, [this, number] {
+    answer(number,
+           encode_failure("the node did not answer within "
+                          + std::to_string(answer_time.count()) + " s"));
+  });
+  // Comes from any thread, and perhaps when this actor is gone.
+  auto back = make_reply<std::string>(
+    [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
+      auto said
+        = x ? std::move(*x) : encode_failure("the node lost the question");
+      caf::anon_send(me, task([this, number, said = std::move(said)] {
+                       answer(number, said);
+                     }));
+    });
+  of.ask(text, now, back);
+  return res;
+}
+
+void inspector_state::answer(std::uint64_t number, std::string text) {
+  auto i = open_.find(number);
+  if (i == open_.end())
+    return; // too late, or answered long before its deadline
+  auto to = std::move(i->second);
+  open_.erase(i);
+  to.deliver(std::move(text));
+}
+
+inner_inspector_actor::behavior_type
+inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
+  self->set_default_handler(caf::drop); // strangers fill no log
+  return {
+    [self, of](const std::string& text) {
+      return self->state.on_question(*of, text);
+    },
+    [self](const task_ptr& x) {
+      if (*x)
+        (*x)();
+      else
+        self->quit();
+    },
+  };
+}
+
+void ask(const inner_inspector_actor& x,
+         const std::shared_ptr<const dispatcher>& of, std::string text,
+         reply_ptr<std::string> answer) {
+  caf::anon_send(
+    x, task([x, of, text = std::move(text), answer = std::move(answer)] {
+      of->ask(text, turn_of(x), answer);
+    }));
+}
+
+void end(const inner_inspector_actor& x) {
+  caf::anon_send(x, task(nullptr));
+}
+
+} // namespace jindou::actors::inspection

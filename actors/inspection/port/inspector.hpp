@@ -1,0 +1,95 @@
+#pragma once
+
+#include "actors/inspection/port/dispatcher.hpp"
+
+#include <caf/allowed_unsafe_message_type.hpp>
+#include <caf/replies_to.hpp>
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+#include <caf/typed_response_promise.hpp>
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+namespace jindou::actors::inspection {
+
+/// What a node shows to a shell. Both texts are defined in envelope.hpp.
+using inspector_actor = caf::typed_actor<
+  // Answers a `question` with a `table`.
+  caf::replies_to<std::string>::with<std::string>>;
+
+/// Something that the inspector does on its own thread. Never from outside: it
+/// cannot be written to a wire.
+using task_ptr = std::shared_ptr<const std::function<void()>>;
+
+/// The same actor as its own process knows it.
+using inner_inspector_actor = inspector_actor::extend<
+  // INTERNAL: answers, deadlines, timers of commands, its end.
+  caf::reacts_to<task_ptr>>;
+
+/// Lets nobody end the actor by a message, as any peer could: it ends by a
+/// task.
+template <class Base>
+class exit_guard : public Base {
+public:
+  using Base::Base;
+
+  void enqueue(caf::mailbox_element_ptr x, caf::execution_unit* unit) override {
+    if (!x->content().template match_elements<caf::exit_msg>()
+        && !x->content().template match_elements<caf::error>())
+      Base::enqueue(std::move(x), unit);
+  }
+};
+
+class inspector_state;
+using inspector_pointer
+  = caf::stateful_actor<inspector_state,
+                        exit_guard<inner_inspector_actor::base>>*;
+
+/// Memory of the INSPECTOR: the questions that are being answered.
+class inspector_state {
+public:
+  static constexpr const char* name = "jindou.inspector";
+
+  /// A command that has not answered by then has failed.
+  static constexpr std::chrono::seconds answer_time{5};
+
+  /// Beyond so many at once a question is refused.
+  static constexpr std::size_t questions_max = 256;
+
+  explicit inspector_state(inner_inspector_actor::pointer self) : self_(self) {
+    // nop
+  }
+
+  using promise = caf::typed_response_promise<std::string>;
+
+  promise on_question(const dispatcher& of, const std::string& text);
+
+private:
+  void answer(std::uint64_t number, std::string text);
+
+  inner_inspector_actor::pointer self_;
+  std::map<std::uint64_t, promise> open_;
+  std::uint64_t last_ = 0;
+};
+
+/// Creates the behavior of the INSPECTOR.
+inner_inspector_actor::behavior_type
+inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
+
+/// Has it answer a question from within this process, without a deadline.
+void ask(const inner_inspector_actor& x,
+         const std::shared_ptr<const dispatcher>& of, std::string text,
+         reply_ptr<std::string> answer);
+
+/// Ends it.
+void end(const inner_inspector_actor& x);
+
+} // namespace jindou::actors::inspection
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::actors::inspection::task_ptr)

@@ -1,0 +1,101 @@
+#include "actors/inspection/port/merged_table.hpp"
+
+#include "actors/inspection/port/dispatcher.hpp"
+#include "actors/inspection/trace_queries/why.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <iterator>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// The node that knows most stands first: where the user was connected, then
+/// where the message was sent.
+constexpr std::array causes_by_knowledge{
+  cause::acknowledged,     cause::written,          cause::connection_lost,
+  cause::tries_used_up,    cause::not_acknowledged, cause::slow_reader,
+  cause::set_aside,        cause::push_queue_full,  cause::in_push_queue,
+  cause::sent_by_itself,   cause::removed_since,    cause::not_a_member_then,
+  cause::not_remembered,   cause::not_kept,         cause::command,
+  cause::off_line,         cause::refused,          cause::in_log,
+  cause::in_channel_queue, cause::in_user_queue};
+
+/// The least gives facts and notes.
+std::pair<bool, std::ptrdiff_t> ignorance_of(const node_answer& x) {
+  auto at = std::ranges::find_if(causes_by_knowledge, [&x](cause why) {
+    return !x.said.facts.empty() && x.said.facts[0].text == to_string(why);
+  });
+  return {x.said.end != outcome::ok, at - causes_by_knowledge.begin()};
+}
+
+/// Spells out what each node does unasked.
+void choose_order(request& x, const table& of) {
+  if (x.command == "slow" && !x.arguments.empty())
+    x.limit = std::min<std::size_t>(
+      x.limit, std::strtoul(x.arguments[0].c_str(), nullptr, 10));
+  else if (x.command == "slow" && !x.options.contains("limit"))
+    x.limit = request{}.limit;
+  if (!x.sort.empty())
+    return;
+  if (x.command == "slow")
+    x.sort = "total";
+  else if (x.command == "top")
+    x.sort = "queue";
+  else if (x.command == "ps" && of.columns.size() > 1)
+    x.sort = of.columns[1].name;
+}
+
+std::string reason_in(const table& x) {
+  return x.notes.empty() ? "no answer" : x.notes.front();
+}
+
+void name_silent(table& to, const node_answer& x) {
+  if (to.columns.size() < 2) {
+    to.rows.clear();
+    to.columns = {{"node", kind::number}, {"answer"}};
+  }
+  auto at = std::ranges::find_if(to.columns, [](auto& c) {
+    return c.name == "state" || c.name == "answer";
+  });
+  auto& row = to.rows.emplace_back(to.columns.size());
+  row[0] = std::to_string(x.node);
+  auto place = at == to.columns.end() ? 1 : at - to.columns.begin();
+  row[static_cast<std::size_t>(place)] = "silent: " + reason_in(x.said);
+  ++to.total;
+}
+
+} // namespace
+
+table merged(std::vector<node_answer> all, request asked) {
+  for (auto& x : all)
+    if (x.said.end == outcome::usage)
+      return std::move(x.said);
+  auto& best = *std::ranges::min_element(all, {}, ignorance_of);
+  if (best.said.end != outcome::ok)
+    return ended(outcome::failed, "node " + std::to_string(best.node) + ": "
+                                    + reason_in(best.said));
+  table res;
+  res.facts = best.said.facts;
+  res.columns = best.said.columns;
+  res.notes = best.said.notes;
+  for (auto& [node, x] : all) {
+    if (!x.rows.empty() && x.columns.size() != res.columns.size())
+      x = ended(outcome::failed, "answers with other columns");
+    res.total += x.total;
+    std::ranges::move(x.rows, std::back_inserter(res.rows));
+  }
+  choose_order(asked, res);
+  if (auto good = arrange(res, asked); !good)
+    return ended(outcome::usage, good.error());
+  for (auto& x : all)
+    if (x.said.end != outcome::ok)
+      name_silent(res, x);
+  res.arranged = true;
+  return res;
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,106 @@
+#include "actors/inspection/port/shell_relay.hpp"
+
+#include "actors/inspection/port/envelope.hpp"
+#include "messages/basics/little_endian.hpp"
+
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+shell_relay::shell_relay(node_id self, peer::sender send)
+    : self_(self), send_(std::move(send)) {
+  // nop
+}
+
+void shell_relay::answer_by(answerer f) {
+  std::lock_guard guard{mutex_};
+  answerer_.swap(f);
+}
+
+std::uint64_t shell_relay::ask(node_id node, const std::string& line) {
+  std::lock_guard guard{mutex_};
+  auto& x = open_[++last_] = {node};
+  if (node == self_)
+    serve({node, 0, last_}, line);
+  else if (links_.contains(node))
+    send({node, links_[node].epoch, last_}, line_kind, line);
+  else
+    x.answer = encode_failure("not linked");
+  return last_;
+}
+
+bool shell_relay::is_answered(std::uint64_t question) const {
+  std::lock_guard guard{mutex_};
+  return open_.at(question).answer.has_value();
+}
+
+std::optional<std::string> shell_relay::take(std::uint64_t question) {
+  std::lock_guard guard{mutex_};
+  return std::move(open_.extract(question).mapped().answer);
+}
+
+void shell_relay::on_link(const peer::link_state& x) {
+  std::lock_guard guard{mutex_};
+  auto open = x.open[static_cast<std::size_t>(peer::lane::bulk)];
+  if (x.up)
+    links_[x.node] = {x.epoch, open, open ? 0 : links_[x.node].queued};
+  else
+    links_.erase(x.node);
+}
+
+/// Keeps no credit: a slow command must not close a lane.
+void shell_relay::on_parcel(const peer::parcel& x) {
+  std::lock_guard guard{mutex_};
+  for (auto& one : x.records) {
+    le_reader in{one.body.span()};
+    asker from{x.node, x.epoch, in.number<std::uint64_t>()};
+    auto text = in.text(in.left());
+    if (one.kind == table_kind)
+      note(from, std::string{text});
+    else if (one.kind == line_kind && text.size() <= question_bytes_max)
+      serve(from, std::string{text});
+  }
+}
+
+void shell_relay::serve(const asker& from, std::string line) {
+  if (!answerer_ || answering_ >= answering_max)
+    return give(from, encode_failure("takes no questions now"));
+  ++answering_;
+  auto back = [self = shared_from_this(), from](result<std::string> x) {
+    std::lock_guard guard{self->mutex_};
+    --self->answering_;
+    self->give(from, x ? *std::move(x) : encode_failure("lost the question"));
+  };
+  answerer_(std::move(line), make_reply<std::string>(std::move(back)));
+}
+
+void shell_relay::give(const asker& to, std::string text) {
+  if (to.node == self_)
+    return note(to, std::move(text));
+  auto at = links_.find(to.node);
+  if (at == links_.end() || at->second.queued > answer_bytes_max)
+    return; // who has asked will say that this node is silent
+  if (text.size() > answer_bytes_max)
+    text = encode_failure("has too much to say; lower --limit");
+  at->second.queued += at->second.open ? 0 : text.size();
+  send(to, table_kind, text);
+}
+
+void shell_relay::note(const asker& from, std::string text) {
+  auto at = open_.find(from.number);
+  if (at != open_.end() && at->second.node == from.node)
+    at->second.answer = std::move(text);
+}
+
+void shell_relay::send(const asker& to, record_kind kind,
+                       const std::string& text) const {
+  byte_vector body;
+  append_le(body, to.number);
+  append_text(body, text);
+  // Questions matter most when the other lanes are stuck.
+  auto lane = kind == line_kind ? peer::lane::control : peer::lane::bulk;
+  peer::record one{kind, lane, shared_bytes{std::move(body)}};
+  send_({{to.node, to.epoch, peer::service::shell, {std::move(one)}}});
+}
+
+} // namespace jindou::actors::inspection

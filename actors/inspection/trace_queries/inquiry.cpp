@@ -1,0 +1,346 @@
+#include "actors/inspection/trace_queries/inquiry.hpp"
+
+#include "actors/channel/channel_options.hpp"
+#include "actors/inspection/actor_name.hpp"
+#include "actors/recording/hold.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// Newest messages among which a client message number is looked for.
+constexpr std::uint32_t newest_max = 200;
+
+/// Digits alone may be a seq or a message id; 0: neither.
+std::uint64_t number_in(std::string_view text) {
+  std::uint64_t x = 0;
+  auto end = text.data() + text.size();
+  auto [stop, fault] = std::from_chars(text.data(), end, x);
+  return fault == std::errc{} && stop == end ? x : 0;
+}
+
+std::string uid_in(std::string_view text) {
+  constexpr std::string_view word = "user:";
+  return std::string{text.substr(text.starts_with(word) ? word.size() : 0)};
+}
+
+double seconds(std::int64_t ns) {
+  return static_cast<double>(ns) * 1e-9;
+}
+
+/// Why an actor does not get on, or how much it has to do.
+std::string condition_of(const std::string& name, const lease* x) {
+  if (x == nullptr)
+    return name + " is not in memory";
+  auto now = steady_ns();
+  if (is_held(*x))
+    return fmt::format("{} is held by an operator for {:.0f} s more", name,
+                       seconds(x->held_until_ns - now));
+  auto since = x->running_since_ns.load();
+  if (since != 0 && now - since > 100'000'000)
+    return fmt::format("{} is stuck: its handler runs for {:.1f} s", name,
+                       seconds(now - since));
+  return fmt::format("{} has {} events in its queue", name, x->depth());
+}
+
+} // namespace
+
+inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
+                 reply_ptr<table> answer)
+    : later_(asked.later),
+      of_(std::move(of)),
+      channel_(std::move(channel)),
+      message_(asked.arguments.at(1)),
+      uid_(uid_in(asked.arguments.at(2))),
+      answer_(std::move(answer)),
+      traces_(of_.traces->look()),
+      number_(number_in(message_)) {
+  facts_.now_us = now_.steady_us;
+  facts_.retry_interval
+    = std::chrono::milliseconds{whole_ms(of_.config->message_retry.interval)};
+  facts_.retry_max = of_.config->message_retry.max_count;
+}
+
+// -- the way back from the store ----------------------------------------------
+
+/// Any thread, once for each question.
+void inquiry::go_on_with(std::function<void()> next) {
+  if (!later_)
+    return next();
+  next_ = std::move(next);
+  ready_.store(true, std::memory_order_release);
+}
+
+void inquiry::wait() {
+  if (ready_.exchange(false, std::memory_order_acquire))
+    return std::exchange(next_, nullptr)();
+  if (later_)
+    later_(std::chrono::milliseconds{1},
+           [self = shared_from_this()] { self->wait(); });
+}
+
+// -- the message --------------------------------------------------------------
+
+void inquiry::begin() {
+  if (number_ != 0)
+    return read_store({channel_, number_, number_, 1}, &inquiry::on_seq);
+  if (find_way())
+    return ask_who_receives();
+  read_store({channel_, 1, 0, newest_max}, &inquiry::on_newest);
+}
+
+void inquiry::read_store(history_range range, next_step then) {
+  auto question = std::make_shared<history_request>();
+  question->range = std::move(range);
+  question->answer
+    = make_reply<history>([self = shared_from_this(), then](result<history> x) {
+        self->go_on_with(
+          [self = self.get(), then, x = std::move(x)] { (self->*then)(x); });
+      });
+  of_.fetch_history(std::move(question));
+  wait();
+}
+
+void inquiry::on_seq(const result<history>& x) {
+  if (x && !x->messages.empty()) {
+    take(x->messages.front());
+    find_way();
+    return ask_who_receives();
+  }
+  if (find_way())
+    return ask_who_receives();
+  to_ = x ? x->last_seq + 1 : from_;
+  look_for_id();
+}
+
+/// Message ids rise with the seq, so halves are enough. In place of a damaged
+/// message the next one is looked at.
+void inquiry::look_for_id() {
+  if (from_ >= to_)
+    return finish();
+  using order = history_range::order;
+  read_store({channel_, half(), to_ - 1, 1, order::oldest}, &inquiry::on_half);
+}
+
+void inquiry::on_half(const result<history>& x) {
+  if (!x)
+    return finish();
+  if (x->messages.empty()) {
+    to_ = half();
+    return look_for_id();
+  }
+  auto& found = x->messages.front();
+  if (found.body.message_id == number_) {
+    take(found);
+    return ask_who_receives();
+  }
+  if (found.body.message_id < number_)
+    from_ = found.seq + 1;
+  else
+    to_ = half();
+  look_for_id();
+}
+
+void inquiry::on_newest(const result<history>& x) {
+  if (x)
+    for (auto& one : x->messages)
+      if (one.body.client_msg_no == message_)
+        take(one);
+  facts_.kept ? ask_who_receives() : finish();
+}
+
+void inquiry::take(const stored_message& x) {
+  auto& body = x.body;
+  facts_.kept = {body.message_id,
+                 x.seq,
+                 std::string{body.from_uid},
+                 std::string{body.client_msg_no},
+                 x.time,
+                 (body.flags & command::append_flags::sync_once) != 0};
+}
+
+/// Looks for it in the traces; the last one counts.
+bool inquiry::find_way() {
+  passages all{traces_, 0, [this](const read_trace& x) {
+                 return x.channel_type == channel_.type
+                        && channel_of(x) == channel_;
+               }};
+  auto number = std::string_view{message_}.substr(0, traced_name_bytes);
+  for (auto& x : all.all()) {
+    auto same
+      = facts_.kept
+          ? x.id == facts_.kept->id
+          : x.client_msg_no == number
+              || (number_ != 0 && (x.id == number_ || x.told_id == number_));
+    if (same && (!facts_.way || x.began_us > facts_.way->began_us))
+      facts_.way = x;
+  }
+  return facts_.way.has_value();
+}
+
+// -- its receivers ------------------------------------------------------------
+
+void inquiry::ask_who_receives() {
+  auto& way = facts_.way;
+  if (!facts_.kept && way
+      && (!way->is_answered() || way->verdict != errc::none))
+    return finish(); // it never came out
+  auto question = std::make_shared<fetch_channel>();
+  question->channel
+    = {channel_.type, std::string{without_command_suffix(channel_.id)}};
+  question->answer = make_reply<channel_view>(
+    [self = shared_from_this()](result<channel_view> x) {
+      self->go_on_with(
+        [self = self.get(), x = std::move(x)] { self->on_lists(x); });
+    });
+  of_.fetch_channel(std::move(question));
+  wait();
+}
+
+void inquiry::on_lists(const result<channel_view>& x) {
+  auto base = without_command_suffix(channel_.id);
+  if (x)
+    facts_.member = is_receiver(*x);
+  receipt_question what;
+  what.uid = uid_;
+  what.channel_hash = hash_of_channel(channel_.type, base);
+  what.open = open_connections();
+  if (facts_.way) {
+    what.id = facts_.way->id;
+    what.sent_us = facts_.way->began_us;
+  } else {
+    what.id = facts_.kept->id;
+    auto age_ms
+      = now_.wall_ms - static_cast<std::int64_t>(facts_.kept->sent_ms);
+    what.sent_us = now_.steady_us - age_ms * 1'000;
+  }
+  facts_.remembered = what.sent_us >= traces_.exact_since_us;
+  facts_.at.emplace(traces_, what);
+  if (of_.relay)
+    facts_.push_expected
+      = std::ranges::any_of(facts_.at->links, [&](auto& link) {
+          return link.opened_us <= what.sent_us && link.closed_us == 0;
+        });
+  finish();
+}
+
+std::optional<bool> inquiry::is_receiver(const channel_view& x) const {
+  auto base = without_command_suffix(channel_.id);
+  if (channel_.type == channel_type::temp)
+    return std::nullopt; // its receivers came with the message
+  if (auto ends = split_channel_id(base);
+      ends
+      && (channel_.type == channel_type::person
+          || channel_.type == channel_type::agent))
+    return ends->first == uid_ || ends->second == uid_;
+  auto guest = channel_.type == channel_type::customer_service
+                 ? visitor_of(base)
+               : channel_.type == channel_type::visitors ? base
+                                                         : std::string_view{};
+  return uid_ == guest
+         || std::binary_search(x.subscribers.begin(), x.subscribers.end(),
+                               uid_);
+}
+
+std::vector<connection_id> inquiry::open_connections() const {
+  std::vector<session_ptr> sessions;
+  of_.sessions->append_sessions(uid_, sessions);
+  std::vector<connection_id> res;
+  res.reserve(sessions.size());
+  for (auto& x : sessions)
+    res.push_back(x->id());
+  return res;
+}
+
+// -- the answer ---------------------------------------------------------------
+
+void inquiry::finish() {
+  auto why = cause_of(facts_);
+  table res;
+  res.facts = {{"answer", std::string{to_string(why)}},
+               {"user", uid_},
+               {"channel", spell(channel_)}};
+  explain(res, why);
+  if (facts_.at)
+    add_links(res);
+  answer_->answer(std::move(res));
+}
+
+void inquiry::explain(table& to, cause why) const {
+  auto fact = [&](const char* name, std::string text, kind is = kind::text) {
+    if (!text.empty() && text != "0")
+      to.facts.push_back({name, std::move(text), is});
+  };
+  auto& kept = facts_.kept;
+  auto& way = facts_.way;
+  auto name = [&](const auto& message) {
+    fact("from", message.from_uid);
+    fact("seq", std::to_string(message.seq));
+    fact("message_id", std::to_string(message.id));
+    fact("number", message.client_msg_no);
+  };
+  if (kept)
+    name(*kept);
+  else if (way)
+    name(*way);
+  if (way)
+    fact("sent", std::to_string(now_.wall_ms_of(way->began_us)), kind::time);
+  else if (kept)
+    fact("sent", std::to_string(kept->sent_ms), kind::time);
+  if (why == cause::refused)
+    to.notes.push_back(reason_of(*way, of_.store().full));
+  if (why == cause::not_kept && of_.relay)
+    to.notes.emplace_back("that is of the node where it was sent; what is in "
+                          "no log is not followed to the others");
+  if (auto place = where_it_waits(why); !place.empty())
+    to.notes.push_back(std::move(place));
+  to.notes.push_back(
+    fmt::format("what became of messages is remembered for the last {:.0f} s",
+                seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
+}
+
+std::string inquiry::where_it_waits(cause why) const {
+  auto lease_of = [](auto&& ref) { return ref.lease.get(); };
+  if (why == cause::in_user_queue) {
+    auto& uid = facts_.way->from_uid;
+    return condition_of("user:" + uid, lease_of(of_.users->find(uid)));
+  }
+  if (why == cause::in_channel_queue)
+    return condition_of("channel:" + spell(channel_),
+                        lease_of(of_.channels->find(directory_key(channel_))));
+  if (why == cause::in_log)
+    return of_.store().full ? "the disk of the store is full"
+                            : "the log has not confirmed it yet";
+  return {};
+}
+
+void inquiry::add_links(table& to) const {
+  to.columns = {{"connection"},
+                {"answer"},
+                {"at", kind::time},
+                {"tries", kind::number},
+                {"open"}};
+  for (auto& x : facts_.at->links) {
+    auto why = cause_at(x, facts_);
+    if (!why)
+      continue;
+    auto at_us = std::max({x.pushed_us, x.written_us, x.resent_us});
+    if (x.acked_us != 0 || x.closed_us != 0)
+      at_us = x.acked_us != 0 ? x.acked_us : x.closed_us;
+    to.rows.push_back(
+      {std::to_string(x.to), std::string{to_string(*why)},
+       at_us == 0 ? std::string{} : std::to_string(now_.wall_ms_of(at_us)),
+       x.pushed ? std::to_string(1 + x.resent) : std::string{},
+       x.closed_us == 0 ? "yes" : "no"});
+  }
+}
+
+} // namespace jindou::actors::inspection

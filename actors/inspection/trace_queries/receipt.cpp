@@ -1,0 +1,124 @@
+#include "actors/inspection/trace_queries/receipt.hpp"
+
+#include "messages/basics/hash.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+bool holds(std::span<const std::uint64_t> all, std::uint64_t x) {
+  return std::find(all.begin(), all.end(), x) != all.end();
+}
+
+/// Sets a time that counts the first time it happens.
+void first(std::int64_t& what, std::int64_t at_us) {
+  if (what == 0 || at_us < what)
+    what = at_us;
+}
+
+} // namespace
+
+receipt::receipt(const trace_memory::view& from, const receipt_question& what) {
+  find_links(from, what);
+  auto user = hash_of_user(what.uid);
+  from.for_each([&](const trace& x) { read(x, what, user); });
+  // Of a connection that wrote anything since: what came before is written.
+  from.for_each([&](const trace& x) {
+    auto* link = x.what == happening::written ? find(x.words[0]) : nullptr;
+    if (link && link->pushed && x.at_us >= link->pushed_us)
+      first(link->written_us, x.at_us);
+  });
+}
+
+void receipt::find_links(const trace_memory::view& from,
+                         const receipt_question& what) {
+  for (auto who : what.open) {
+    links.emplace_back();
+    links.back().to = who;
+  }
+  auto uid = what.uid.substr(0, traced_name_bytes);
+  from.for_each([&](const trace& x) {
+    if (x.what != happening::opened && x.what != happening::closed)
+      return;
+    session_trace in{x};
+    if (in.uid != uid)
+      return;
+    auto* link = find(in.who);
+    if (link == nullptr) {
+      link = &links.emplace_back();
+      link->to = in.who;
+    }
+    (x.what == happening::opened ? link->opened_us : link->closed_us) = x.at_us;
+  });
+}
+
+handover* receipt::find(connection_id who) {
+  auto i = std::find_if(links.begin(), links.end(),
+                        [who](auto& x) { return x.to == who; });
+  return i == links.end() ? nullptr : &*i;
+}
+
+void receipt::read(const trace& x, const receipt_question& what,
+                   std::uint64_t user) {
+  switch (x.what) {
+  case happening::pushed:
+    return read_push(x, what.id);
+  case happening::push_full:
+    push_full = push_full || holds(x.words, what.id);
+    return;
+  case happening::acked:
+  case happening::resent:
+  case happening::too_slow:
+    return read_link(x, what.id);
+  case happening::joined:
+  case happening::left:
+  case happening::left_all:
+    return read_list(x, what, user);
+  default:
+    return;
+  }
+}
+
+void receipt::read_push(const trace& x, message_id id) {
+  if (!holds(x.words.subspan(1, x.words[0] & 0xffff), id))
+    return;
+  push_trace in{x};
+  pushed = true;
+  first(pushed_us, in.since_us);
+  for (auto& one : in.to)
+    if (auto* link = find(one.to)) {
+      link->pushed = true;
+      link->how = one.how;
+      link->pushed_us = in.since_us;
+    }
+}
+
+void receipt::read_link(const trace& x, message_id id) {
+  auto* link = find(x.words[0]);
+  if (link == nullptr)
+    return;
+  if (x.what == happening::too_slow) {
+    link->too_slow = true;
+  } else if (x.what == happening::acked) {
+    if (holds(x.words.subspan(1), id))
+      first(link->acked_us, x.at_us);
+  } else if (x.words[1] == id) {
+    link->resent = std::max(link->resent, static_cast<unsigned>(x.words[2]));
+    link->resent_us = std::max(link->resent_us, x.at_us);
+  }
+}
+
+void receipt::read_list(const trace& x, const receipt_question& what,
+                        std::uint64_t user) {
+  if (x.words[0] != what.channel_hash || x.at_us < what.sent_us
+      || (changed_us != 0 && changed_us <= x.at_us))
+    return;
+  if (x.what != happening::left_all && !holds(x.words.subspan(1), user))
+    return;
+  first_change = x.what == happening::joined ? change::joined : change::left;
+  changed_us = x.at_us;
+}
+
+} // namespace jindou::actors::inspection

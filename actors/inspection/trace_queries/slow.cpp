@@ -1,0 +1,78 @@
+#include "actors/inspection/trace_queries/slow.hpp"
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/steady_ms.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+clock_pair clock_pair::read() {
+  using namespace std::chrono;
+  auto wall = system_clock::now().time_since_epoch();
+  return {actors::steady_us(), duration_cast<milliseconds>(wall).count()};
+}
+
+std::string state_of(const passage& x) {
+  if (!x.is_answered())
+    return "in " + std::string{to_string(x.reached())};
+  if (x.verdict != errc::none)
+    return std::string{to_string(x.verdict)};
+  return "done";
+}
+
+namespace {
+
+std::string digits_of_us(std::int64_t us) {
+  return digits(std::chrono::microseconds{us});
+}
+
+/// Of those without an answer the stage in which they are goes on.
+passage as_of_now(passage x, std::int64_t now_us) {
+  if (!x.is_answered())
+    x.end_of(x.reached()) = now_us;
+  return x;
+}
+
+std::vector<std::string> row_of(const passage& x, const clock_pair& now) {
+  auto until_now = as_of_now(x, now.steady_us);
+  std::vector<std::string> row{std::to_string(now.wall_ms_of(x.began_us)),
+                               digits_of_us(until_now.total_us())};
+  for (std::size_t i = 0; i < stages; ++i)
+    row.push_back(digits_of_us(until_now.took_us(static_cast<stage>(i))));
+  row.push_back(spell(x.channel));
+  row.push_back(x.from_uid);
+  row.push_back(x.id == 0 ? std::string{} : std::to_string(x.id));
+  row.push_back(state_of(x));
+  return row;
+}
+
+} // namespace
+
+table slowest(const std::vector<passage>& of, std::size_t limit,
+              const clock_pair& now) {
+  table res;
+  res.columns = {{"at", kind::time}, {"total", kind::duration}};
+  for (std::size_t i = 0; i < stages; ++i)
+    res.columns.push_back(
+      {std::string{to_string(static_cast<stage>(i))}, kind::duration});
+  res.columns.insert(res.columns.end(),
+                     {{"channel"}, {"from"}, {"message_id"}, {"state"}});
+  std::vector<std::pair<std::int64_t, const passage*>> order;
+  order.reserve(of.size());
+  for (auto& x : of)
+    order.emplace_back(
+      x.is_answered() ? x.total_us() : now.steady_us - x.began_us, &x);
+  auto end = order.begin()
+             + static_cast<std::ptrdiff_t>(std::min(limit, order.size()));
+  std::partial_sort(order.begin(), end, order.end(),
+                    [](auto& a, auto& b) { return a.first > b.first; });
+  for (auto i = order.begin(); i != end; ++i)
+    res.rows.push_back(row_of(*i->second, now));
+  res.total = of.size();
+  return res;
+}
+
+} // namespace jindou::actors::inspection

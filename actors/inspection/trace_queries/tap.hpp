@@ -1,0 +1,68 @@
+#pragma once
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/table.hpp"
+#include "actors/inspection/trace_queries/slow.hpp"
+#include "actors/recording/traces.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace jindou::actors::inspection {
+
+/// A stretch of time of one actor.
+struct tap_question {
+  actor_name of;
+  /// Connections that the user has now; none for a channel.
+  std::vector<connection_id> open;
+  /// Behind the first, up to the second.
+  std::int64_t after_us = 0;
+  std::int64_t until_us = 0;
+};
+
+/// What happened to the messages of one user or channel, in order. Pure.
+class tapped {
+public:
+  struct event {
+    std::int64_t at_us = 0;
+    std::string what;
+    std::string channel;
+    message_id id = 0;
+    std::string about;
+  };
+
+  tapped(const trace_memory::view& from, const tap_question& what);
+
+  const std::vector<event>& all() const {
+    return all_;
+  }
+
+private:
+  void know(const trace& x);
+  void know_ids(const trace& x);
+  void read(const trace& x);
+  void read_arrival(const trace& x);
+  void read_trips(const trace& x, std::size_t first, const char* what);
+  void read_full_push(const trace& x);
+  void read_answers(const trace& x);
+  void read_push(const trace& x);
+  void read_link(const trace& x);
+  void note(const trace& x, std::string what, message_id id = 0,
+            std::string about = {});
+  bool is_mine(const read_trace& x) const;
+
+  const tap_question& what_;
+  std::set<trip_id> trips_;
+  std::set<message_id> ids_;
+  std::set<connection_id> links_;
+  std::vector<event> all_;
+};
+
+/// The first `limit` of them as rows.
+table rows_of(const std::vector<tapped::event>& all, std::size_t limit,
+              const clock_pair& now);
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,54 @@
+#include "actors/recording/trace_memory.hpp"
+
+#include "actors/steady_ms.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+std::uint64_t next_number() {
+  static std::atomic<std::uint64_t> last{0};
+  return ++last;
+}
+
+} // namespace
+
+trace_memory::trace_memory(std::size_t bytes_max)
+    : chunks_max_(bytes_max / sizeof(chunk)),
+      number_(next_number()),
+      exact_since_us_(steady_us()) {
+  // nop
+}
+
+/// Takes a fresh chunk. At the bound the oldest full one goes; whoever looks at
+/// it keeps it, so nothing is written over.
+void trace_memory::turn_over(cursor& x) {
+  auto fresh = std::make_shared_for_overwrite<chunk>();
+  chunk_ptr gone; // dies behind the lock
+  std::lock_guard guard{mx_};
+  if (x.owner == number_) {
+    std::erase(open_, x.to);
+    full_.push_back(std::move(x.to));
+  }
+  if (open_.size() + full_.size() >= chunks_max_ && !full_.empty()) {
+    gone = std::move(full_.front());
+    full_.pop_front();
+    exact_since_us_ = std::max(exact_since_us_, gone->last_us);
+  }
+  open_.push_back(fresh);
+  x = {number_, std::move(fresh)};
+}
+
+trace_memory::view trace_memory::look() const {
+  std::lock_guard guard{mx_};
+  view res;
+  res.chunks.assign(full_.begin(), full_.end());
+  res.open = full_.size();
+  res.chunks.insert(res.chunks.end(), open_.begin(), open_.end());
+  res.exact_since_us = exact_since_us_;
+  return res;
+}
+
+} // namespace jindou::actors::inspection
