@@ -19,19 +19,19 @@ set(decoders
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
-    actors/http/api/conversation_list.cpp actors/http/api/history_page.cpp
-    actors/http/api/json_body.cpp
-    actors/http/api/message_json.cpp actors/http/api/newest_conversations.cpp
-    actors/http/api/json_text.cpp
-    actors/http/api/connection_list.cpp
-    actors/http/api/event_requests.cpp
-    actors/http/api/json_member.cpp
-    actors/http/api/moved_history.cpp
+    actors/http/api/conversations/conversation_list.cpp actors/http/api/messages/history_page.cpp
+    actors/http/api/json/json_body.cpp
+    actors/http/api/json/message_json.cpp actors/http/api/conversations/newest_conversations.cpp
+    actors/http/api/json/json_text.cpp
+    actors/http/api/node/connection_list.cpp
+    actors/http/api/streams/event_requests.cpp
+    actors/http/api/json/json_member.cpp
+    actors/http/api/import/import_requests.cpp
     actors/http/api/request_fields.cpp
-    actors/http/api/stream_json.cpp
-    actors/http/api/wanted_messages.cpp
-    actors/http/api/outgoing.cpp actors/http/server/query.cpp
-    actors/http/server/request_head.cpp actors/http/api/requests.cpp)
+    actors/http/api/streams/stream_json.cpp
+    actors/http/api/messages/wanted_messages.cpp
+    actors/http/api/messages/outgoing.cpp actors/http/server/query.cpp
+    actors/http/server/request_head.cpp actors/http/api/channels/channel_requests.cpp)
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/api/demo_files.hpp"
+#include "actors/http/api/demo/demo_files.hpp"
 #include "actors/http/api/http_options.hpp"
-#include "actors/http/api/synced_commands.hpp"
+#include "actors/http/api/messages/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/log/command.hpp"

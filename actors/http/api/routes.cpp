@@ -1,7 +1,7 @@
 #include "actors/http/api/routes.hpp"
 
 #include "actors/http/api/absent_routes.hpp"
-#include "actors/http/api/json_text.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 #include "messages/basics/visible_text.hpp"

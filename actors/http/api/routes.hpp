@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/json_body.hpp"
+#include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/node_calls.hpp"
 
 #include <span>

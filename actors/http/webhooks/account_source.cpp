@@ -1,6 +1,6 @@
 #include "actors/http/webhooks/account_source.hpp"
 
-#include "actors/http/api/json_body.hpp"
+#include "actors/http/api/json/json_body.hpp"
 #include "actors/log.hpp"
 
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/notify_feed.hpp"
 
-#include "actors/http/api/json_text.hpp"
-#include "actors/http/api/message_json.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/http/webhooks/offline_body.hpp"
 
-#include "actors/http/api/json_text.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/little_endian.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
-#include "actors/http/api/message_json.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"

@@ -1,6 +1,6 @@
 #include "actors/http/webhooks/status_feed.hpp"
 
-#include "actors/http/api/json_text.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>

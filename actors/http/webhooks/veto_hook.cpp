@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/veto_hook.hpp"
 
-#include "actors/http/api/json_text.hpp"
-#include "actors/http/api/message_json.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/verdicts.hpp"
 #include "actors/log.hpp"
 #include "actors/log_limit.hpp"

@@ -1,4 +1,4 @@
-#include "actors/http/api/requests.hpp"
+#include "actors/http/api/channels/channel_requests.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"

@@ -1,5 +1,5 @@
 
-#include "actors/http/api/json_text.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/api/json_body.hpp"
+#include "actors/http/api/json/json_body.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/api/json_member.hpp"
+#include "actors/http/api/json/json_member.hpp"
 
 #include <gtest/gtest.h>
 

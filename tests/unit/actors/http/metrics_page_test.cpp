@@ -1,4 +1,4 @@
-#include "actors/http/api/metrics_page.hpp"
+#include "actors/http/api/node/metrics_page.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <gtest/gtest.h>

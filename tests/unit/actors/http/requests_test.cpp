@@ -1,4 +1,4 @@
-#include "actors/http/api/requests.hpp"
+#include "actors/http/api/channels/channel_requests.hpp"
 #include "messages/limits.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/http/api/wanted_messages.hpp"
+#include "actors/http/api/messages/wanted_messages.hpp"
 
 #include <gtest/gtest.h>
 

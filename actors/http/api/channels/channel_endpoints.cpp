@@ -1,0 +1,111 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/server/query.hpp"
+#include "messages/basics/hash.hpp"
+
+// Channels, their subscribers, their deny and allow lists.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Who is banned by the flags of the record is thrown out before the answer.
+waiting<result<void>> put_channel(http_call& call, channel_order order) {
+  if (order.channel.id.empty())
+    co_return errc::invalid_argument; // as apply would, without an entry
+  auto put = std::get<command::channel_put>(order.commands.front());
+  auto done = co_await carry_out(call, std::move(order));
+  if (!done || put.channel.type != channel_type::person
+      || (put.flags & command::channel_flags::ban) == 0)
+    co_return done;
+  end_sessions event;
+  event.why = wire::reason::ban;
+  co_return co_await end_sessions_of(call, put.channel.id, std::move(event));
+}
+
+/// For where v2 answers 200 of a channel that is not there.
+waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
+  auto done = co_await carry_out(call, std::move(order));
+  if (!done && done.error() == errc::not_found)
+    co_return result<void>{};
+  co_return done;
+}
+
+auto read_allow_list(http_call& call, channel_key channel) {
+  return read_members(call, std::move(channel), command::list::allow);
+}
+
+waiting<result<std::vector<list_member>, bad_request>>
+read_list_in_path(http_call& call, std::monostate) {
+  auto path = call.request.path;
+  auto key = parse_channel_query("channel_id=" + path_value(path, 2)
+                                 + "&channel_type=" + path_value(path, 3));
+  if (!key)
+    co_return key.error();
+  auto name = path_value(path, 4);
+  auto list = name == "denylist" ? command::list::deny : command::list::allow;
+  auto found = co_await read_members(
+    call, *key, name == "subscribers" ? command::list::subscriber : list);
+  if (!found)
+    co_return refusal_of(found.error(), call.options.node);
+  co_return *std::move(found);
+}
+
+std::string members_json(const std::vector<list_member>& members) {
+  return json_array(members, [](const list_member& x) {
+    auto since = time_text(x.since);
+    return json_object{}
+      .number("id", hash_of_user(x.uid)) // rows have no number of their own
+      .text("uid", x.uid)
+      .text("created_at", since)
+      .text("updated_at", since)
+      .end();
+  });
+}
+
+} // namespace
+
+std::span<const route> channel_routes() {
+  static constexpr route rows[]{
+    {"POST", "/channel", steps<parse_channel, put_channel, ok_json>},
+    {"POST", "/channel/info", steps<parse_channel_flags, put_channel, ok_json>},
+    {"POST", "/channel/delete",
+     steps<parse_channel_delete, carry_out_if_found, ok_json>},
+    {"POST", "/channel/subscriber_add",
+     steps<parse_subscriber_add, carry_out, ok_json>},
+    {"POST", "/channel/subscriber_remove",
+     steps<parse_subscriber_remove, carry_out, ok_json>},
+    {"POST", "/channel/subscriber_remove_all",
+     steps<parse_subscriber_remove_all, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_add",
+     steps<deny_list<parse_list_add>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_set",
+     steps<deny_list<parse_list_set>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_remove",
+     steps<deny_list<parse_list_remove>, carry_out, ok_json>},
+    {"POST", "/channel/blacklist_remove_all",
+     steps<deny_list<parse_list_clear>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_add",
+     steps<allow_list<parse_list_add>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_set",
+     steps<allow_list<parse_list_set>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_remove",
+     steps<allow_list<parse_list_remove>, carry_out, ok_json>},
+    {"POST", "/channel/whitelist_remove_all",
+     steps<allow_list<parse_list_clear>, carry_out, ok_json>},
+    {"GET", "/channel/whitelist",
+     steps<parse_channel_query, read_allow_list, members_json>},
+    {"POST", "/tmpchannel/subscriber_set",
+     steps<parse_temp_subscribers, carry_out, ok_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/subscribers",
+     steps<parse_nothing, read_list_in_path, uids_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/denylist",
+     steps<parse_nothing, read_list_in_path, uids_json>},
+    {"GET", "/cluster/channels/{channel_id}/{channel_type}/allowlist",
+     steps<parse_nothing, read_list_in_path, uids_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,132 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/retention.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <optional>
+#include <string>
+#include <utility>
+
+// How long channels keep their messages, and the end of all in one.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// A channel, or without an id all of a type, and its policy from now on.
+struct policy_request {
+  channel_key of;
+  std::optional<retention_policy> policy = {};
+};
+
+/// An id that nothing is stored under would purge or exempt nothing, with a
+/// 200: so two uids count in either order.
+channel_key parse_retained_channel(json_fields& x) {
+  auto named = read_stored_channel(x);
+  auto uid = x.name("login_uid");
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  if (named.type != channel_type::person && named.type != channel_type::agent)
+    return named;
+  auto plain = without_command_suffix(named.id);
+  auto ends = split_channel_id(plain);
+  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
+  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
+                 : stored_channel_id(uid, plain, named.type);
+  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
+                                                   : std::move(id)};
+}
+
+/// A whole type is never meant by a missing id: that mistake would cost too
+/// much.
+policy_request parse_policy_scope(json_fields& x) {
+  if (!x.flag("all_channels"))
+    return {parse_retained_channel(x)};
+  auto type = read_channel(x);
+  x.refuse_if(type.type == 0, "channel_type must not be 0");
+  x.refuse_if(!type.id.empty(), "all_channels goes without channel_id");
+  return {std::move(type)};
+}
+
+policy_request parse_policy(json_fields& x) {
+  auto res = parse_policy_scope(x);
+  res.policy
+    = {static_cast<std::uint32_t>(x.number("max_age", 0, UINT32_MAX)),
+       static_cast<std::uint32_t>(x.number("max_count", 0, UINT32_MAX))};
+  // Else a misspelt name would lift all bounds.
+  constexpr std::size_t digits_max = 20;
+  x.refuse_if(x.json("max_age", digits_max).empty()
+                && x.json("max_count", digits_max).empty(),
+              "max_age or max_count must be given; 0 means no bound");
+  return res;
+}
+
+std::string scope_in_words(const channel_key& x) {
+  auto type = std::to_string(x.type);
+  return x.id.empty() ? "type " + type : "channel " + type + '/' + x.id;
+}
+
+auto put_policy(http_call& call, const policy_request& x) {
+  call.order = x.policy ? fmt::format("set max_age {} and max_count {} for ",
+                                      x.policy->age_s_max, x.policy->count_max)
+                        : "clear the policy of ";
+  call.order += scope_in_words(x.of);
+  const command::any put{
+    command::control_put{policy_name(x.of), policy_value(x.policy)}};
+  proposal_list all;
+  if (x.of.id.empty())
+    for (auto key_hash : call.options.group_keys)
+      all.add_by_hash(key_hash, put);
+  else
+    all.add(x.of, put);
+  return propose_all(call, std::move(all));
+}
+
+waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
+  fetch_retention question{std::move(x.of), {}};
+  auto found = co_await ask_store(call, std::move(question));
+  if (!found)
+    co_return found.error();
+  auto policy = found->policy().value_or(policy_of(*call.options.config));
+  const auto* inherited = found->of_type ? "type" : "options";
+  co_return json_object{}
+    .number("max_age", policy.age_s_max)
+    .number("max_count", policy.count_max)
+    .text("source", found->own ? "channel" : inherited)
+    .number("hidden_to_seq", found->hidden_to)
+    .number("removed_to_seq", found->removed_to)
+    .end();
+}
+
+auto purge_channel(http_call& call, const channel_key& x) {
+  call.order = "purge " + scope_in_words(x);
+  proposal_list all;
+  all.add(x, command::messages_hide{x, 0, {}});
+  if (!is_command_channel(x.id)) {
+    channel_key commands{x.type, command_channel_id(x.id)};
+    all.add(commands, command::messages_hide{commands, 0, {}});
+  }
+  return propose_all(call, std::move(all));
+}
+
+} // namespace
+
+std::span<const route> retention_routes() {
+  static constexpr route rows[]{
+    {"POST", "/retention/set", steps<parse_policy, put_policy, ok_json>},
+    {"POST", "/retention/clear",
+     steps<parse_policy_scope, put_policy, ok_json>},
+    {"POST", "/retention/get",
+     steps<parse_policy_scope, show_policy, as_written>},
+    {"POST", "/channel/purge",
+     steps<parse_retained_channel, purge_channel, ok_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,340 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "actors/http/api/streams/stream_calls.hpp"
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <utility>
+
+// What users see of their channels: lists with the newest messages, and how far
+// they have read.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Conversations of one look into the store: all that is to be applied waits
+/// for it, some 2 ms.
+constexpr std::size_t conversations_at_once = 500;
+
+/// Text of one answer: beyond it conversations show no messages.
+constexpr std::size_t messages_bytes_max = 64 << 20;
+
+/// Histories that are read at once: of messages to be shown, and of single
+/// ones.
+constexpr std::size_t histories_at_once = 16;
+constexpr std::size_t last_words_max = 256;
+
+/// The conversations of a user, page by page.
+class conversation_pages {
+public:
+  conversation_pages(http_call& call, std::string uid)
+      : call_(call), uid_(std::move(uid)) {
+    // nop
+  }
+
+  /// Reads the next page; behind the last one it is empty.
+  waiting<result<std::vector<conversation_view>>> next() {
+    if (!std::exchange(more_, false))
+      co_return std::vector<conversation_view>{};
+    call_.renew_deadline();
+    auto page = co_await read_conversations(call_, uid_,
+                                            command::conversation_kind::chat,
+                                            after_, conversations_at_once);
+    if (page && page->size() == conversations_at_once) {
+      more_ = true;
+      after_ = page->back().channel;
+    }
+    co_return page;
+  }
+
+private:
+  http_call& call_;
+  std::string uid_;
+  channel_key after_;
+  bool more_ = true;
+};
+
+/// Asks for the newest message, and for an answer to it that has expired.
+history_range last_word_range(const std::string& uid,
+                              const listed_conversation& x) {
+  history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
+  if (x.end.expired != 0) {
+    out.own_of = uid;
+    out.own_above = x.end.newest();
+  }
+  return out;
+}
+
+/// Drops conversations in which the user had the last word, until as many as
+/// are needed are left.
+waiting<errc> drop_answered(http_call& call, const std::string& uid,
+                            std::size_t needed,
+                            std::vector<listed_conversation>& all) {
+  std::vector<listed_conversation> open;
+  std::span<listed_conversation> left{all};
+  while (!left.empty() && open.size() < needed) {
+    auto wave = left.first(std::min(last_words_max, left.size()));
+    left = left.subspan(wave.size());
+    std::vector<history_range> ranges;
+    for (const auto& x : wave)
+      ranges.push_back(last_word_range(uid, x));
+    auto found = co_await read_applied_all(call, ranges);
+    for (std::size_t i = 0; i < wave.size(); ++i) {
+      if (!found[i] && !is_down(found[i].error()))
+        co_return found[i].error();
+      // Whose word a damaged one was, nobody knows.
+      if (found[i] && found[i]->own_seq <= wave[i].end.newest()
+          && (found[i]->messages.empty()
+              || found[i]->messages.back().body.from_uid != uid))
+        open.push_back(std::move(wave[i]));
+    }
+  }
+  all = std::move(open);
+  co_return errc::none;
+}
+
+/// Finds the conversations that are asked for, the newest first.
+waiting<result<std::vector<listed_conversation>>>
+find_conversations(http_call& call, const conversation_sync_request& by) {
+  auto most = call.options.config->conversation.user_max_count;
+  auto needed = conversations_needed(by, most);
+  newest_conversations all{by, by.only_unread ? 0 : needed};
+  for (conversation_pages pages{call, by.uid};;) {
+    auto page = co_await pages.next();
+    if (!page)
+      co_return page.error();
+    if (page->empty())
+      break;
+    auto ends = co_await read_ends(call, *page);
+    if (!ends)
+      co_return ends.error();
+    for (std::size_t i = 0; i < page->size(); ++i)
+      all.add(std::move((*page)[i]), (*ends)[i]);
+  }
+  auto found = all.take();
+  if (by.only_unread)
+    if (auto e = co_await drop_answered(call, by.uid, needed, found);
+        e != errc::none)
+      co_return e;
+  keep_page(found, by, most);
+  co_return found;
+}
+
+/// One conversation of an answer, and what is shown of it.
+struct element {
+  conversation_view of;
+  message_seq last = 0;
+  recent_messages show;
+};
+
+/// Reads what decides on each of them.
+waiting<result<std::vector<history>>> read_wave(http_call& call,
+                                                std::string_view uid,
+                                                std::span<const element> wave) {
+  std::vector<history_range> ranges;
+  for (const auto& x : wave)
+    ranges.push_back(deciding_range(uid, x.of, x.last, x.show.count));
+  auto found = co_await read_applied_all(call, ranges);
+  std::vector<history> out;
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    if (!found[i] && found[i].error() == errc::too_large)
+      found[i] = co_await read_what_fits(call, ranges[i], read_applied);
+    if (!found[i] && !is_down(found[i].error()))
+      co_return found[i].error();
+    out.push_back(found[i] ? *std::move(found[i]) : history{});
+  }
+  co_return out;
+}
+
+waiting<errc> add_element(http_call& call, std::string_view uid,
+                          const element& x, const history& found,
+                          std::string& out) {
+  auto show = x.show;
+  if (out.size() > messages_bytes_max)
+    show.count = 0;
+  auto shown = std::span{found.messages}.last(
+    std::min<std::size_t>(show.count, found.messages.size()));
+  auto streams = co_await read_streams(call, x.of.channel, shown);
+  if (!streams)
+    co_return streams.error();
+  out += out.size() > 1 ? "," : "";
+  out += conversation_json(uid, x.of, found, show, *streams);
+  co_return errc::none;
+}
+
+/// Answers with the texts of all; `also_empty`: even of channels without a
+/// message.
+waiting<result<std::string>> answer_list(http_call& call, std::string uid,
+                                         std::vector<element> all,
+                                         bool also_empty) {
+  std::string out = "[";
+  std::span<const element> left{all};
+  while (!left.empty()) {
+    auto wave = left.first(std::min(histories_at_once, left.size()));
+    left = left.subspan(wave.size());
+    call.renew_deadline();
+    auto found = co_await read_wave(call, uid, wave);
+    if (!found)
+      co_return found.error();
+    for (std::size_t i = 0; i < wave.size(); ++i) {
+      const auto& one = (*found)[i];
+      if (one.messages.empty() && one.missing.empty() && !also_empty)
+        continue; // of a group that is down
+      auto e = co_await add_element(call, uid, wave[i], one, out);
+      if (e != errc::none)
+        co_return e;
+    }
+  }
+  out += ']';
+  co_return out;
+}
+
+/// Fills in what the user has of these channels.
+waiting<errc> fill_in(http_call& call, std::string uid,
+                      std::vector<conversation_view>& asked) {
+  std::multimap<channel_key, conversation_view*> by_channel;
+  for (auto& x : asked)
+    by_channel.emplace(x.channel, &x);
+  for (conversation_pages pages{call, std::move(uid)};;) {
+    auto page = co_await pages.next();
+    if (!page)
+      co_return page.error();
+    if (page->empty())
+      co_return errc::none;
+    for (const auto& x : *page) {
+      auto [first, last] = by_channel.equal_range(x.channel);
+      for (auto i = first; i != last; ++i)
+        *i->second = x;
+    }
+  }
+}
+
+/// Carries out `what` of one conversation; of a channel without messages there
+/// is nothing to read or to delete.
+waiting<result<void>>
+change_one(http_call& call, const conversation_request& request,
+           void (*what)(const conversation_request&, message_seq last,
+                        command::conversation_put& to)) {
+  auto view = co_await fetch_view(call, request.channel);
+  if (!view)
+    co_return view.error();
+  if (view->last_seq == 0)
+    co_return result<void>{};
+  command::conversation_put put;
+  put.uid = request.uid;
+  put.channel = request.channel;
+  put.how = command::conversation_put::mode::raise;
+  what(request, view->last_seq, put);
+  if (put.read_to != 0 && put.read_to < view->last_seq) {
+    // Some are to stay unread, which expired ones cannot.
+    fetch_read_to question{
+      request.channel, view->last_seq, view->last_seq - put.read_to, {}};
+    auto read_to = co_await ask_store(call, std::move(question));
+    if (!read_to)
+      co_return read_to.error();
+    put.read_to = *read_to;
+  }
+  std::vector<command::any> commands;
+  commands.emplace_back(std::move(put));
+  co_return co_await propose_for(call, request.uid, std::move(commands));
+}
+
+waiting<result<std::string>> sync_by_channels(http_call& call,
+                                              conversations_asked request) {
+  std::vector<conversation_view> asked;
+  asked.reserve(request.channels.size());
+  for (auto& channel : request.channels)
+    asked.push_back({std::move(channel), 0, 0, 0});
+  if (auto e = co_await fill_in(call, request.uid, asked); e != errc::none)
+    co_return e;
+  auto ends = co_await read_ends(call, asked);
+  if (!ends)
+    co_return ends.error();
+  std::vector<element> shown;
+  for (std::size_t i = 0; i < asked.size(); ++i) {
+    recent_messages show{asked[i].deleted_at, request.msg_count};
+    shown.push_back({std::move(asked[i]), (*ends)[i].last_seq, show});
+  }
+  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
+                                 true);
+}
+
+waiting<result<std::vector<conversation_view>>>
+all_conversations(http_call& call, std::string uid) {
+  std::vector<conversation_view> all;
+  for (conversation_pages pages{call, std::move(uid)};;) {
+    auto page = co_await pages.next();
+    if (!page)
+      co_return page.error();
+    if (page->empty())
+      break;
+    std::ranges::move(*page, std::back_inserter(all));
+  }
+  co_return all;
+}
+
+auto clear_unread(http_call& call, const conversation_request& x) {
+  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
+    to.read_to = last;
+  });
+}
+
+auto leave_unread(http_call& call, const conversation_request& x) {
+  return change_one(call, x,
+                    [](const auto& request, message_seq last, auto& to) {
+                      to.read_to = read_to_leave(request.unread, last);
+                    });
+}
+
+auto delete_conversation(http_call& call, const conversation_request& x) {
+  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
+    to.deleted_at = last;
+    to.how = command::conversation_put::mode::raise_existing;
+  });
+}
+
+} // namespace
+
+waiting<result<std::string>>
+sync_conversations(http_call& call, conversation_sync_request request) {
+  if (request.msg_count == 0)
+    co_return std::string{"[]"};
+  request.outdated
+    = request.version > 0 && request.version < call.options.restored_at_ns;
+  auto found = co_await find_conversations(call, request);
+  if (!found)
+    co_return found.error();
+  std::vector<element> shown;
+  for (auto& x : *found) {
+    recent_messages show{shown_after(request, x.of, x.end.last_seq),
+                         request.msg_count};
+    shown.push_back({std::move(x.of), x.end.last_seq, show});
+  }
+  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
+                                 false);
+}
+
+std::span<const route> conversation_routes() {
+  static constexpr route rows[]{
+    {"POST", "/conversation/sync",
+     steps<parse_conversation_sync, sync_conversations, as_written>},
+    {"POST", "/conversation/syncByChannels",
+     steps<parse_conversations_asked, sync_by_channels, as_written>},
+    {"POST", "/conversation/channels",
+     steps<parse_uid, all_conversations, channels_json>},
+    {"POST", "/conversations/clearUnread",
+     steps<parse_conversation_request, clear_unread, ok_json>},
+    {"POST", "/conversations/setUnread",
+     steps<parse_conversation_request, leave_unread, ok_json>},
+    {"POST", "/conversations/delete",
+     steps<parse_conversation_request, delete_conversation, ok_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,96 @@
+#include "actors/http/api/import/import_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "actors/http/api/streams/event_requests.hpp"
+
+#include <algorithm>
+
+// What another server has kept, as far as no other call can set it. Nobody is
+// told of it, and each call may be repeated.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using import_outcome = std::vector<command::applied>;
+
+constexpr std::size_t overlaps_at_once = 16;
+
+waiting<result<void, bad_request>>
+drop_all_stored(http_call& call, std::span<moved_history> wave) {
+  std::vector<history_range> ranges;
+  ranges.reserve(wave.size());
+  for (const auto& x : wave)
+    ranges.push_back(x.overlap());
+  call.renew_deadline();
+  auto stored = co_await read_applied_all(call, ranges);
+  result<void, bad_request> fits;
+  for (std::size_t i = 0; fits && i < wave.size(); ++i) {
+    if (!stored[i])
+      co_return refusal_of(stored[i].error(), call.options.node);
+    fits = wave[i].drop_stored(*stored[i]);
+  }
+  co_return fits;
+}
+
+/// Looks at all channels first: a refused call changes nothing, and a repeated
+/// one does not lengthen the log.
+waiting<result<import_outcome, bad_request>>
+import_messages(http_call& call, std::vector<moved_history> all) {
+  for (std::span left{all}; !left.empty();) {
+    auto wave = left.first(std::min(overlaps_at_once, left.size()));
+    left = left.subspan(wave.size());
+    auto fits = co_await drop_all_stored(call, wave);
+    if (!fits)
+      co_return fits.error();
+  }
+  proposal_list fresh;
+  for (const auto& one : all)
+    for (const auto& x : one.messages)
+      fresh.add(one.channel, x.command_for(one.channel), x.time);
+  auto done = co_await propose_all(call, std::move(fresh));
+  if (done)
+    co_return *std::move(done);
+  if (done.error() == errc::not_allowed)
+    co_return bad_request{"a channel was written to during this call"};
+  co_return refusal_of(done.error(), call.options.node);
+}
+
+auto import_conversations(http_call& call,
+                          const std::vector<command::conversation_put>& all) {
+  proposal_list rows;
+  for (const auto& x : all)
+    rows.add(x.uid, x);
+  return propose_all(call, std::move(rows));
+}
+
+auto import_streams(http_call& call,
+                    const std::vector<command::event_put>& all) {
+  proposal_list rows;
+  for (const auto& x : all)
+    rows.add(x.channel, x);
+  return propose_all(call, std::move(rows));
+}
+
+std::string imported_json(const import_outcome& all) {
+  auto n = std::ranges::count(all, false, &command::applied::duplicate);
+  return ok_with(
+    json_object{}.number("imported", static_cast<std::uint64_t>(n)).end());
+}
+
+} // namespace
+
+std::span<const route> import_routes() {
+  static constexpr route rows[]{
+    {"POST", "/import/messages",
+     steps<parse_moved_histories, import_messages, imported_json>},
+    {"POST", "/import/conversations",
+     steps<parse_moved_conversations, import_conversations, imported_json>},
+    {"POST", "/import/events",
+     steps<parse_moved_streams, import_streams, imported_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,155 @@
+#include "actors/http/api/import/import_requests.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+#include "messages/limits.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace jindou::actors::http {
+
+namespace {
+
+std::uint32_t read_u32(json_fields& x, std::string_view name) {
+  return static_cast<std::uint32_t>(x.number(name, 0, UINT32_MAX));
+}
+
+/// The text wins: a number may have been through a double.
+message_id read_moved_id(json_fields& x) {
+  auto digits = x.name("message_idstr");
+  auto id = digits.empty() ? x.number("message_id", 0, INT64_MAX) : 0;
+  auto end = digits.data() + digits.size();
+  auto whole = std::from_chars(digits.data(), end, id).ptr == end;
+  x.refuse_if(!whole || id <= 0, "message_id must be a number above 0");
+  return static_cast<message_id>(id);
+}
+
+moved_message read_moved_message(json_fields& x) {
+  namespace bits = command::append_flags;
+  moved_message out;
+  auto& to = out.numbers;
+  to.message_id = read_moved_id(x);
+  to.moved_seq = read_u32(x, "message_seq");
+  to.expire = read_u32(x, "expire");
+  to.setting = static_cast<std::uint8_t>(x.number("setting", 0, UINT8_MAX));
+  auto header = read_header(x);
+  header.no_persist = false;
+  to.flags = wire::to_bits(header);
+  to.flags |= bits::moved | bits::no_duplicate_check;
+  out.time = std::uint64_t{1'000} * read_u32(x, "timestamp");
+  out.from_uid = x.name("from_uid");
+  if (out.from_uid.empty())
+    out.from_uid = well_known::system_uid;
+  // As long as v2 takes them: no message can be moved behind a refused one.
+  out.client_msg_no = x.text("client_msg_no", limits::wire_string_bytes_max);
+  out.topic = x.text("topic", limits::wire_string_bytes_max);
+  out.payload = x.bytes("payload", limits::payload_bytes_max);
+  x.refuse_if(to.moved_seq == 0, "message_seq must not be 0");
+  x.refuse_if(out.time == 0, "timestamp must not be 0");
+  return out;
+}
+
+bad_request fault_in(const channel_key& channel, std::string_view what) {
+  return {fmt::format("channel {}/{}: {}", channel.type,
+                      channel.id.substr(0, 200), what)};
+}
+
+bad_request gap_in(const channel_key& channel, message_seq before,
+                   message_seq seq) {
+  return fault_in(channel,
+                  fmt::format("message {} does not follow {}", seq, before));
+}
+
+moved_history read_moved_history(json_fields& x) {
+  moved_history out{read_stored_channel(x), {}};
+  message_seq before = 0;
+  for (auto& one : import_rows(x, "messages")) {
+    auto seq
+      = out.messages.emplace_back(read_moved_message(one)).numbers.moved_seq;
+    if (before != 0 && seq != before + 1)
+      x.refuse_if(true, gap_in(out.channel, before, seq).text);
+    before = seq;
+  }
+  return out;
+}
+
+} // namespace
+
+command::append_message
+moved_message::command_for(const channel_key& channel) const {
+  auto out = numbers;
+  out.channel_type = channel.type;
+  out.channel_id = channel.id;
+  out.from_uid = from_uid;
+  out.client_msg_no = client_msg_no;
+  out.topic = topic;
+  out.payload = payload;
+  return out;
+}
+
+history_range moved_history::overlap() const {
+  return {channel, messages.front().numbers.moved_seq - 1U,
+          messages.back().numbers.moved_seq, limits::history_rows_max};
+}
+
+result<void, bad_request> moved_history::drop_stored(const history& stored) {
+  message_seq first = messages.front().numbers.moved_seq;
+  if (first > stored.last_seq + 1)
+    return gap_in(channel, stored.last_seq, first);
+  for (const auto& x : stored.messages) {
+    if ((x.body.flags & command::append_flags::moved) == 0)
+      return fault_in(channel, fmt::format("message {} was sent to this server;"
+                                           " history must come before all such",
+                                           x.seq));
+    if (x.seq < first)
+      continue;
+    const auto& given = messages[x.seq - first];
+    if (x.body.message_id != given.numbers.message_id
+        || x.body.payload != given.payload)
+      return fault_in(channel,
+                      fmt::format("message {} is another one here, with id {}",
+                                  x.seq, x.body.message_id));
+  }
+  std::erase_if(messages, [&](const moved_message& x) {
+    return x.numbers.moved_seq <= stored.last_seq;
+  });
+  return {};
+}
+
+std::vector<moved_history> parse_moved_histories(json_fields& x) {
+  std::vector<moved_history> out;
+  std::set<channel_key> seen;
+  std::size_t messages = 0;
+  for (auto& row : import_rows(x, "channels")) {
+    auto one = read_moved_history(row);
+    if (!seen.insert(one.channel).second)
+      x.refuse_if(true, fault_in(one.channel, "is named twice").text);
+    messages += one.messages.size();
+    x.refuse_if(messages > import_rows_max,
+                "one call takes at most 10000 messages");
+    if (!one.messages.empty())
+      out.push_back(std::move(one));
+  }
+  return out;
+}
+
+std::vector<command::conversation_put>
+parse_moved_conversations(json_fields& x) {
+  std::vector<command::conversation_put> out;
+  for (auto& row : import_rows(x, "conversations")) {
+    auto& to = out.emplace_back();
+    to.uid = needed_name(row, "uid");
+    to.channel = read_stored_channel(row);
+    to.kind = static_cast<std::uint8_t>(
+      row.number("type", 0, command::conversation_kind::command));
+    to.read_to = read_u32(row, "readed_to_msg_seq");
+    to.deleted_at = read_u32(row, "deleted_at_msg_seq");
+    to.how = command::conversation_put::mode::overwrite;
+  }
+  return out;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,275 @@
+#include "actors/http/api/json/json_body.hpp"
+
+#include "actors/http/api/json/json_member.hpp"
+#include "messages/limits.hpp"
+#include "messages/wire/base64.hpp"
+#include "messages/wire/json_reader.hpp"
+
+#include <charconv>
+
+namespace jindou::actors::http {
+
+/// A value of a body.
+struct json_value {
+  enum class kind : std::uint8_t { null, truth, number, text, array, object };
+
+  /// Null reads as the zero of every kind.
+  bool fits(kind wanted) const {
+    return is == wanted || is == kind::null;
+  }
+
+  kind is = kind::null;
+  /// Of a field, in lower case.
+  std::string name;
+  /// Of a number, its digits.
+  std::string text;
+  std::vector<json_value> items;
+};
+
+struct json_fields::document {
+  std::string_view text;
+  json_value root;
+  json_value absent;
+  std::string fault;
+};
+
+namespace {
+
+using json_kind = json_value::kind;
+
+/// No field that is read lies deeper; what does is passed over.
+constexpr std::size_t depth_max = 16;
+constexpr std::size_t values_max = 250'000;
+
+/// Builds the value of a body.
+class builder final : public wire::json_listener {
+public:
+  explicit builder(json_value& root) : root_(root) {
+    // nop
+  }
+
+  bool null() override {
+    return add(json_kind::null);
+  }
+
+  bool truth(bool) override {
+    return add(json_kind::truth);
+  }
+
+  bool number(std::string_view digits) override {
+    return add(json_kind::number, digits);
+  }
+
+  bool text(std::string_view x) override {
+    return add(json_kind::text, x);
+  }
+
+  bool begin_object() override {
+    return add(json_kind::object);
+  }
+
+  bool name(std::string_view x) override {
+    name_ = lower_case(x);
+    return true;
+  }
+
+  bool begin_array() override {
+    return add(json_kind::array);
+  }
+
+  bool end() override {
+    if (--depth_ < depth_max)
+      open_.pop_back();
+    return true;
+  }
+
+private:
+  bool add(json_kind is, std::string_view content = {}) {
+    auto opens = is == json_kind::array || is == json_kind::object;
+    if (depth_ < depth_max) {
+      auto& x = open_.empty() ? root_ : open_.back()->items.emplace_back();
+      x.is = is;
+      x.name.swap(name_);
+      x.text = content;
+      if (opens)
+        open_.push_back(&x);
+    }
+    if (opens)
+      ++depth_;
+    return ++values_ <= values_max;
+  }
+
+  json_value& root_;
+  std::vector<json_value*> open_;
+  std::size_t depth_ = 0;
+  std::string name_;
+  std::size_t values_ = 0;
+};
+
+} // namespace
+
+json_fields::json_fields(std::string_view body)
+    : body_(std::make_shared<document>()), object_(&body_->root) {
+  using verdict = wire::json_extent::verdict;
+  body_->text = body;
+  builder to{body_->root};
+  auto read = wire::read_json(body, to);
+  if (read.is == verdict::stopped)
+    body_->fault
+      = "the body has more than " + std::to_string(values_max) + " values";
+  else if (read.is == verdict::too_deep)
+    body_->fault = "the body is nested too deeply";
+  else if (read.is != verdict::good)
+    body_->fault = "the body is not JSON: see byte " + std::to_string(read.at);
+}
+
+std::string json_fields::text(std::string_view name, std::size_t bytes_max) {
+  const auto& x = find(name);
+  expect(x.fits(json_kind::text), name, "must be a string");
+  return expect(x.text.size() <= bytes_max, name, "is too long") ? x.text : "";
+}
+
+std::string json_fields::name(std::string_view name) {
+  auto found = text(name, limits::name_bytes_max);
+  if (!expect(is_storable(found), name, "must not contain a NUL"))
+    found.clear();
+  return found;
+}
+
+std::int64_t json_fields::number(std::string_view name, std::int64_t min,
+                                 std::int64_t max) {
+  return number_of(find(name), name, min, max);
+}
+
+bool json_fields::flag(std::string_view name) {
+  return number(name, INT64_MIN, INT64_MAX) == 1;
+}
+
+std::vector<std::string> json_fields::names(std::string_view name) {
+  return names_of(find(name), name);
+}
+
+std::vector<std::string> json_fields::as_names() {
+  return names_of(*object_, "body");
+}
+
+std::vector<std::int64_t> json_fields::numbers(std::string_view name,
+                                               std::int64_t min,
+                                               std::int64_t max) {
+  std::vector<std::int64_t> out;
+  for (const auto& x : array_of(find(name), name))
+    out.push_back(number_of(x, name, min, max));
+  return out;
+}
+
+std::vector<json_fields> json_fields::objects(std::string_view name) {
+  std::vector<json_fields> out;
+  for (const auto& x : array_of(find(name), name))
+    out.push_back(at(x));
+  return out;
+}
+
+std::string json_fields::bytes(std::string_view name, std::size_t bytes_max) {
+  auto coded = text(name, limits::http_body_bytes_max);
+  std::string out(wire::base64_bytes_max(coded.size()), '\0');
+  auto size
+    = wire::base64_decode(coded, reinterpret_cast<std::byte*>(out.data()));
+  expect(size.has_value(), name, "is not base64");
+  out.resize(size.value_or(0));
+  if (!expect(out.size() <= bytes_max, name, "is too long"))
+    out.clear();
+  return out;
+}
+
+std::string json_fields::json(std::string_view name, std::size_t bytes_max) {
+  auto out = good() ? json_member(body_->text, name) : "";
+  if (!expect(out.size() <= bytes_max, name, "is too long"))
+    out.clear();
+  return out;
+}
+
+json_fields json_fields::object(std::string_view name) {
+  const auto& x = find(name);
+  expect(x.fits(json_kind::object), name, "must be an object");
+  return at(x);
+}
+
+void json_fields::refuse_if(bool wrong, std::string_view why) {
+  if (wrong && good())
+    body_->fault = why;
+}
+
+bool json_fields::good() const {
+  return body_->fault.empty();
+}
+
+bad_request json_fields::error() const {
+  return {body_->fault};
+}
+
+json_fields json_fields::at(const json_value& x) const {
+  auto inner = *this;
+  inner.object_ = &x;
+  return inner;
+}
+
+/// In Go null leaves a field as it is.
+const json_value& json_fields::find(std::string_view name) {
+  refuse_if(!object_->fits(json_kind::object), "an object is expected");
+  const auto& all = object_->items;
+  for (auto i = all.rbegin(); good() && i != all.rend(); ++i)
+    if (i->name == name && i->is != json_kind::null)
+      return *i;
+  return body_->absent;
+}
+
+/// Says whether the body is still good.
+bool json_fields::expect(bool right, std::string_view name,
+                         std::string_view otherwise) {
+  if (!right && good())
+    body_->fault.append("field ").append(name).append(" ").append(otherwise);
+  return good();
+}
+
+const std::vector<json_value>& json_fields::array_of(const json_value& x,
+                                                     std::string_view name) {
+  expect(x.fits(json_kind::array), name, "must be an array");
+  return good() ? x.items : body_->absent.items;
+}
+
+std::vector<std::string> json_fields::names_of(const json_value& x,
+                                               std::string_view name) {
+  std::vector<std::string> out;
+  out.reserve(x.items.size());
+  for (const auto& one : array_of(x, name)) {
+    if (!expect(one.fits(json_kind::text) && is_storable(one.text), name,
+                "must hold strings that can be stored"))
+      return {};
+    if (!is_blank(one.text))
+      out.push_back(one.text);
+  }
+  return out;
+}
+
+std::int64_t json_fields::number_of(const json_value& x, std::string_view name,
+                                    std::int64_t min, std::int64_t max) {
+  if (x.is == json_kind::null)
+    return 0;
+  std::int64_t n = 0;
+  auto end = x.text.data() + x.text.size();
+  auto read = std::from_chars(x.text.data(), end, n);
+  expect(x.is == json_kind::number && read.ec == std::errc{} && read.ptr == end,
+         name, "must be a whole number");
+  return expect(n >= min && n <= max, name, "is out of range") ? n : 0;
+}
+
+bool is_storable(std::string_view name) {
+  return name.size() <= limits::name_bytes_max
+         && name.find('\0') == std::string_view::npos;
+}
+
+bool is_blank(std::string_view text) {
+  return text.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos;
+}
+
+} // namespace jindou::actors::http

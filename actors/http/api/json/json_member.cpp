@@ -1,0 +1,106 @@
+#include "actors/http/api/json/json_member.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "messages/wire/json_reader.hpp"
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Writes what it hears of one member, or without a name of everything.
+class json_copier final : public wire::json_listener {
+public:
+  explicit json_copier(std::string_view member)
+      : member_(member), copies_(member.empty()) {
+    // nop
+  }
+
+  std::string copy_of(std::string_view json) {
+    auto read = wire::read_json(json, *this);
+    if (read.is != wire::json_extent::verdict::good || out_ == "null")
+      return {};
+    return std::move(out_);
+  }
+
+  bool null() override {
+    return add("null");
+  }
+
+  bool truth(bool x) override {
+    return add(x ? "true" : "false");
+  }
+
+  bool number(std::string_view digits) override {
+    return add(digits);
+  }
+
+  bool text(std::string_view x) override {
+    return !copies_ || add(json_text(x));
+  }
+
+  bool begin_object() override {
+    ends_ += '}';
+    return add("{");
+  }
+
+  bool name(std::string_view x) override {
+    if (!is_outside())
+      return !copies_ || add(json_text(x) + ':');
+    copies_ = lower_case(x) == member_;
+    if (copies_)
+      out_.clear();
+    return true;
+  }
+
+  bool begin_array() override {
+    ends_ += ']';
+    return add("[");
+  }
+
+  bool end() override {
+    if (copies_ && !is_outside())
+      out_ += ends_.back();
+    ends_.pop_back();
+    return true;
+  }
+
+private:
+  bool is_outside() const {
+    return !member_.empty() && ends_.size() == 1;
+  }
+
+  bool add(std::string_view token) {
+    if (!copies_)
+      return true;
+    auto last = out_.empty() ? ':' : out_.back();
+    if (last != ':' && last != '[' && last != '{')
+      out_ += ',';
+    out_ += token;
+    return true;
+  }
+
+  std::string_view member_;
+  bool copies_;
+  std::string ends_; // of all that is open
+  std::string out_;
+};
+
+} // namespace
+
+std::string compact_json(std::string_view json) {
+  return json_member(json, {});
+}
+
+std::string json_member(std::string_view object, std::string_view name) {
+  return json_copier{name}.copy_of(object);
+}
+
+std::string lower_case(std::string_view text) {
+  std::string out{text};
+  for (auto& c : out)
+    if (c >= 'A' && c <= 'Z')
+      c = static_cast<char>(c - 'A' + 'a');
+  return out;
+}
+
+} // namespace jindou::actors::http

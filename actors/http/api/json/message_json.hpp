@@ -1,0 +1,34 @@
+#pragma once
+
+#include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/pools/views.hpp"
+
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace jindou::actors::http {
+
+/// By seq, what `streams_json` says of the messages that have streams.
+using shown_streams = std::map<message_seq, std::string>;
+
+/// Begins an object with `channel_id` and `channel_type`.
+json_object channel_json(const channel_key& x);
+
+/// Writes a stored message as v2 shows it; the channel is named as its sender
+/// named it, with the exceptions of v2.
+std::string message_json(const channel_key& channel, const stored_message& x,
+                         const shown_streams& streams = {});
+
+/// The channel_id of that text. For a person channel the other end than
+/// `from_uid`; of a command message the second part, its suffix included.
+std::string_view shown_channel_id(const channel_key& channel,
+                                  std::string_view from_uid);
+
+/// Writes a message without those exceptions: sender and channel as they were
+/// given.
+std::string sent_message_json(const channel_key& as_sent,
+                              const stored_message& x);
+
+} // namespace jindou::actors::http

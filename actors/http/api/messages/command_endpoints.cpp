@@ -1,0 +1,130 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/messages/synced_marks.hpp"
+#include "actors/http/api/routes.hpp"
+
+#include <algorithm>
+#include <map>
+
+// Commands that a user has missed, and how far it has read them.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Conversations that are looked at together.
+constexpr std::size_t command_page_max = 256;
+
+/// Records of one answer.
+constexpr std::size_t command_bytes_max = 16 << 20;
+
+/// Messages of command channels on their way into one answer.
+struct missed_commands {
+  struct one {
+    channel_key channel;
+    stored_message message;
+  };
+
+  std::vector<one> found;
+  std::size_t bytes = 0;
+
+  /// What is beyond the bound is told next time.
+  void add(const channel_key& channel, history&& from) {
+    for (auto& x : from.messages) {
+      if (bytes >= command_bytes_max)
+        return;
+      bytes += x.record.size();
+      found.push_back({channel, std::move(x)});
+    }
+  }
+
+  bool full(std::size_t limit) const {
+    return found.size() >= limit || bytes >= command_bytes_max;
+  }
+
+  /// Ids rise with time, and within a channel with the seq, but for a few
+  /// that another server has made.
+  void sort_by_age() {
+    std::ranges::sort(found, {},
+                      [](const one& x) { return x.message.body.message_id; });
+  }
+
+  /// The last message of each channel.
+  std::vector<read_mark> marks() const {
+    std::map<channel_key, message_seq> last;
+    for (const auto& x : found)
+      last[x.channel] = std::max(last[x.channel], x.message.seq);
+    std::vector<read_mark> out;
+    for (auto& [channel, seq] : last)
+      out.push_back({channel, seq});
+    return out;
+  }
+};
+
+/// Adds what the user has not read of the channels of one page.
+waiting<errc> add_unread(http_call& call,
+                         const std::vector<conversation_view>& page,
+                         std::size_t limit, missed_commands& to) {
+  auto ends = co_await read_ends(call, page);
+  if (!ends)
+    co_return ends.error();
+  for (std::size_t i = 0; i < page.size() && !to.full(limit); ++i) {
+    if ((*ends)[i].newest() <= page[i].read_to)
+      continue;
+    history_range range;
+    range.channel = page[i].channel;
+    range.first = page[i].read_to + 1;
+    range.limit = static_cast<std::uint32_t>(limit - to.found.size());
+    range.which = history_range::order::oldest;
+    auto messages = co_await read_what_fits(call, range, read_applied);
+    if (messages)
+      to.add(page[i].channel, *std::move(messages));
+    else if (!is_down(messages.error()))
+      co_return messages.error();
+  }
+  co_return errc::none;
+}
+
+waiting<result<missed_commands>>
+read_missed(http_call& call, const command_sync_request& request) {
+  missed_commands missed;
+  channel_key after;
+  for (auto more = true; more && !missed.full(request.limit);) {
+    auto page = co_await read_conversations(call, request.uid,
+                                            command::conversation_kind::command,
+                                            after, command_page_max);
+    if (!page)
+      co_return page.error();
+    more = page->size() == command_page_max;
+    if (more)
+      after = page->back().channel;
+    auto e = co_await add_unread(call, *page, request.limit, missed);
+    if (e != errc::none)
+      co_return e;
+  }
+  missed.sort_by_age();
+  auto kept = co_await keep_synced(call, request.uid, missed.marks());
+  if (!kept)
+    co_return kept.error();
+  co_return missed;
+}
+
+std::string missed_json(const missed_commands& missed) {
+  return json_array(missed.found,
+                    [](auto& x) { return message_json(x.channel, x.message); });
+}
+
+} // namespace
+
+std::span<const route> command_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/sync",
+     steps<parse_command_sync, read_missed, missed_json>},
+    {"POST", "/message/syncack",
+     steps<parse_command_ack, acknowledge_synced, ok_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,162 @@
+#include "actors/http/api/messages/history_page.hpp"
+
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "actors/http/server/query.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/limits.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace jindou::actors::http {
+
+namespace {
+
+using message_span = std::span<const stored_message>;
+
+std::size_t size_of(const command::append_message& x) {
+  return x.payload.size() + x.topic.size() + x.client_msg_no.size()
+         + x.from_uid.size();
+}
+
+/// Leaves out what goes beyond `bytes_max`, from the end that the reader
+/// would ask for next.
+message_span within(message_span all, bool up, std::size_t bytes_max) {
+  std::size_t n = 0;
+  for (std::size_t bytes = 0; n < all.size(); ++n) {
+    auto i = up ? n : all.size() - 1 - n;
+    bytes += size_of(all[i].body);
+    if (n > 0 && bytes > bytes_max)
+      break;
+  }
+  return up ? all.first(n) : all.last(n);
+}
+
+/// What was looked at and is shown: without what was cut off.
+struct shown_page {
+  message_span messages;
+  std::vector<message_seq> missing;
+  bool cut = false;
+};
+
+shown_page page_of(const sync_request& request, const history& found,
+                   std::size_t bytes_max) {
+  shown_page res{within(found.messages, request.up, bytes_max), found.missing};
+  res.cut = res.messages.size() < found.messages.size();
+  if (res.cut)
+    std::erase_if(res.missing, [&](message_seq x) {
+      return request.up ? x > res.messages.back().seq
+                        : x < res.messages.front().seq;
+    });
+  return res;
+}
+
+/// Says whether seqs that were asked for lie beyond those of the page.
+bool seqs_left(const sync_request& request, const shown_page& page,
+               message_seq last_seq) {
+  auto range = range_of(request);
+  if (!range)
+    return false;
+  std::vector<message_seq> edges{page.missing.front(), page.missing.back()};
+  if (!page.messages.empty())
+    edges.insert(edges.end(),
+                 {page.messages.front().seq, page.messages.back().seq});
+  auto [first, last] = std::ranges::minmax(edges);
+  if (range->which == history_range::order::newest)
+    return first > std::max<message_seq>(oldest_of(*range), 1);
+  return last < (range->last == 0 ? last_seq : std::min(range->last, last_seq));
+}
+
+/// As in v2 a full page has more behind it, unless it ends where it was to. One
+/// with gaps goes by the seqs.
+bool has_more(const sync_request& request, const shown_page& page,
+              message_seq last_seq) {
+  if (page.cut || !page.missing.empty())
+    return page.cut || seqs_left(request, page, last_seq);
+  auto limit = request.limit > 0 ? request.limit : limits::history_rows_max;
+  if (page.messages.empty() || page.messages.size() < limit)
+    return false;
+  auto edge = request.up ? page.messages.back().seq : page.messages.front().seq;
+  return request.end == 0 || edge != request.end;
+}
+
+} // namespace
+
+sync_request parse_sync(json_fields& x) {
+  sync_request out;
+  out.login_uid = x.name("login_uid");
+  auto named = read_channel(x);
+  out.start
+    = static_cast<message_seq>(x.number("start_message_seq", 0, INT64_MAX));
+  out.end = static_cast<message_seq>(x.number("end_message_seq", 0, INT64_MAX));
+  auto limit = x.number("limit", INT64_MIN, INT64_MAX);
+  out.limit = static_cast<std::uint32_t>(
+    std::clamp<std::int64_t>(limit, 0, std::int64_t{limits::history_rows_max}));
+  out.up = x.flag("pull_mode");
+  out.snapshots = x.name("event_summary_mode") != "basic";
+  x.refuse_if(is_blank(out.login_uid), "login_uid must not be empty");
+  x.refuse_if(is_blank(named.id), "channel_id must not be empty");
+  out.channel
+    = stored_channel(std::move(named), out.login_uid, channel_use::read);
+  return out;
+}
+
+result<channel_key, bad_request> parse_max_seq(std::string_view query) {
+  auto key = parse_channel_query(query);
+  if (!key || key->type != channel_type::person)
+    return key;
+  auto login_uid = query_value(query, "login_uid").value_or("");
+  if (login_uid.empty() && !split_channel_id(key->id))
+    return bad_request{"login_uid must not be empty"};
+  if (!is_storable(login_uid))
+    return bad_request{"login_uid must be a name that can be stored"};
+  return stored_channel(*std::move(key), login_uid, channel_use::read);
+}
+
+std::optional<history_range> range_of(const sync_request& request) {
+  using order = history_range::order;
+  constexpr auto all = limits::history_rows_max;
+  history_range out;
+  out.channel = request.channel;
+  out.limit = request.limit;
+  if (request.limit == 0 && !request.up)
+    return std::nullopt;
+  out.limit = request.limit == 0 ? all : request.limit;
+  if (request.start == 0 && request.end == 0)
+    return out; // the newest
+  if (request.up) {
+    out.first = std::max<message_seq>(request.start, 1);
+    out.last = request.end == 0 ? 0 : request.end - 1;
+    out.which = order::oldest;
+    if (request.end != 0 && out.last < out.first)
+      return std::nullopt;
+    return out;
+  }
+  if (request.end >= request.start)
+    return std::nullopt;
+  auto floor = request.start - std::min<message_seq>(out.limit, request.start);
+  out.first = 1 + (request.end == 0 ? floor : request.end);
+  out.last = request.start;
+  out.spare_from = request.end == 0 ? 1 : 0;
+  return out;
+}
+
+std::string history_json(const sync_request& request, const history& found,
+                         std::size_t bytes_max, const shown_streams& streams) {
+  auto page = page_of(request, found, bytes_max);
+  auto used = found.last_seq > 0;
+  json_object out;
+  out.number("start_message_seq", used ? request.start : 0)
+    .number("end_message_seq", used ? request.end : 0)
+    .number("more", has_more(request, page, found.last_seq) ? 1 : 0);
+  if (!page.missing.empty())
+    out.array("missing_seqs", page.missing,
+              [](message_seq x) { return std::to_string(x); });
+  auto json_of
+    = [&](auto& x) { return message_json(request.channel, x, streams); };
+  return out.array("messages", page.messages, json_of).end();
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "messages/basics/ids.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/pools/history.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// POST /channel/messagesync and GET /channel/max_message_seq. Pure.
+namespace jindou::actors::http {
+
+/// What a reader of history asks for.
+struct sync_request {
+  /// The stored channel.
+  channel_key channel;
+  std::string login_uid;
+  message_seq start = 0;
+  message_seq end = 0;
+  /// 0: nothing when pulling down, everything when pulling up.
+  std::uint32_t limit = 0;
+  bool up = false;
+  /// Whether streams are shown with them.
+  bool snapshots = true;
+};
+
+/// Shape: a limit beyond `limits::history_rows_max` becomes that.
+sync_request parse_sync(json_fields& x);
+
+/// Query of GET /channel/max_message_seq: the stored channel.
+result<channel_key, bad_request> parse_max_seq(std::string_view query);
+
+/// The range to be read; nothing if the answer is empty whatever is stored.
+std::optional<history_range> range_of(const sync_request& request);
+
+/// The answer of /channel/messagesync. `missing_seqs` names the messages in its
+/// range that are damaged; without any it is not there.
+/// Shape: at most `bytes_max` of payloads and names together, but one message
+///        at least; what is left out is announced by `more`.
+std::string history_json(const sync_request& request, const history& found,
+                         std::size_t bytes_max,
+                         const shown_streams& streams = {});
+
+} // namespace jindou::actors::http

@@ -1,0 +1,178 @@
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/history_page.hpp"
+#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/streams/stream_calls.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Messages of one wave of /message/sendbatch.
+constexpr std::size_t submit_wave_max = 256;
+
+/// Payload bytes of one answer of /channel/messagesync.
+constexpr std::size_t history_bytes_max = 16 << 20;
+
+/// Someone whom /message/sendbatch could not serve.
+struct failed_receiver {
+  std::string uid;
+  std::string reason;
+};
+
+/// What v2 does not report: it has answered before it asks who may write.
+bool is_refusal(errc e) {
+  return e >= errc::banned && e <= errc::not_subscribed;
+}
+
+std::vector<submit_batch> wave_of(const send_request& request,
+                                  std::span<const std::string> uids) {
+  std::vector<submit_batch> out;
+  for (const auto& uid : uids)
+    out.push_back(submit_to(request, uid, random_number_text()));
+  return out;
+}
+
+/// Says whether somebody did not answer in time.
+bool add_failures(std::vector<failed_receiver>& to,
+                  std::span<const std::string> wave,
+                  const std::vector<submit_outcome>& outcomes) {
+  auto late = false;
+  for (std::size_t i = 0; i < wave.size(); ++i) {
+    auto e = outcomes[i].verdict;
+    late = late || e == errc::unknown;
+    if (e != errc::none && !is_refusal(e))
+      to.push_back({wave[i], std::string{to_string(e)}});
+  }
+  return late;
+}
+
+/// What a sender is told; of a message to a list, nothing.
+struct accepted_message {
+  message_id id = 0;
+  std::string client_msg_no;
+  bool to_list = false;
+};
+
+waiting<result<accepted_message>> send_message(http_call& call,
+                                               send_request request) {
+  auto to_list = !request.subscribers.empty();
+  if (request.client_msg_no.empty() || to_list)
+    request.client_msg_no = random_number_text();
+  std::vector<submit_batch> one;
+  one.push_back(submit_of(request));
+  auto channel = request.stream ? one.front().channel : channel_key{};
+  auto outcomes = co_await submit_all(call, std::move(one));
+  const auto& got = outcomes.front();
+  if (got.verdict != errc::none && !is_refusal(got.verdict))
+    co_return got.verdict;
+  if (request.stream && !to_list) {
+    stream_origin origin{std::move(channel), request.from_uid, got.message_id};
+    call.renew_deadline();
+    auto kept = co_await keep_origin(call, request.client_msg_no, origin);
+    if (!kept)
+      co_return errc::unknown; // no refusal: the message stands
+  }
+  co_return accepted_message{got.message_id, std::move(request.client_msg_no),
+                             to_list};
+}
+
+std::string accepted_json(const accepted_message& x) {
+  if (x.to_list)
+    return ok_json();
+  json_object sent;
+  sent.number("message_id", x.id).text("client_msg_no", x.client_msg_no);
+  return ok_with(sent.end());
+}
+
+waiting<result<std::vector<failed_receiver>>>
+send_to_each(http_call& call, send_request request) {
+  std::vector<failed_receiver> failed;
+  std::vector<std::string> uids;
+  for (auto& uid : request.subscribers) {
+    if (has_special_characters(uid))
+      failed.push_back({uid, "the uid must not contain @, # or &"});
+    else
+      uids.push_back(std::move(uid));
+  }
+  std::span<const std::string> left{uids};
+  auto stuck = false;
+  while (!left.empty() && !stuck) {
+    auto wave = left.first(std::min(submit_wave_max, left.size()));
+    left = left.subspan(wave.size());
+    auto batches = wave_of(request, wave);
+    call.renew_deadline();
+    auto outcomes = co_await submit_all(call, std::move(batches));
+    stuck = add_failures(failed, wave, outcomes);
+  }
+  for (const auto& uid : left)
+    failed.push_back({uid, "not tried"});
+  co_return failed;
+}
+
+std::string failed_json(const std::vector<failed_receiver>& failed) {
+  return json_object{}
+    .array("fail_uids", failed, [](auto& x) { return json_text(x.uid); })
+    .array("reason", failed, [](auto& x) { return json_text(x.reason); })
+    .end();
+}
+
+/// What was found, and the request as far as it was served.
+struct page_read {
+  sync_request request;
+  history found;
+  shown_streams streams = {};
+};
+
+waiting<result<page_read>> read_page(http_call& call, sync_request request) {
+  auto range = range_of(request);
+  if (!range) { // empty, but of a channel that was used it echoes the range
+    auto view = co_await fetch_view(call, request.channel);
+    if (!view)
+      co_return view.error();
+    history none;
+    none.last_seq = view->last_seq;
+    co_return page_read{std::move(request), std::move(none)};
+  }
+  auto wanted = range->limit;
+  auto found = co_await read_what_fits(call, *range, read_history);
+  if (range->limit < wanted)
+    request.limit = range->limit; // the answer says that there are more
+  if (!found)
+    co_return found.error();
+  auto streams = co_await read_streams(call, request.channel, found->messages,
+                                       request.snapshots);
+  if (!streams)
+    co_return streams.error();
+  co_return page_read{std::move(request), *std::move(found),
+                      *std::move(streams)};
+}
+
+std::string page_json(const page_read& x) {
+  return history_json(x.request, x.found, history_bytes_max, x.streams);
+}
+
+std::string max_seq_json(const channel_view& x) {
+  return json_object{}.number("message_seq", x.last_seq).end();
+}
+
+} // namespace
+
+std::span<const route> message_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/send",
+     steps<parse_send, send_message, accepted_json, reads::nothing>},
+    {"POST", "/message/sendbatch",
+     steps<parse_send_batch, send_to_each, failed_json, reads::nothing>},
+    {"POST", "/channel/messagesync", steps<parse_sync, read_page, page_json>},
+    {"GET", "/channel/max_message_seq",
+     steps<parse_max_seq, fetch_view, max_seq_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

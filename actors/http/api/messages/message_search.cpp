@@ -1,0 +1,137 @@
+#include "actors/http/api/messages/message_search.hpp"
+
+#include "actors/http/api/store_calls.hpp"
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Each holds a record, of 1 MiB at most.
+constexpr std::size_t searches_at_once = 32;
+
+/// The messages of one answer.
+struct found_messages {
+  std::vector<stored_message> all;
+  std::size_t bytes = 0;
+
+  void add(const stored_message& x) {
+    bytes += x.record.size();
+    all.push_back(x);
+  }
+
+  errc verdict() const {
+    return bytes > limits::history_bytes_max ? errc::too_large : errc::none;
+  }
+};
+
+/// Takes the steps of all searches side by side.
+waiting<errc> bisect_all(http_call& call, const channel_key& channel,
+                         std::vector<bisection> all, found_messages& to) {
+  call.renew_deadline();
+  while (!std::ranges::all_of(all, &bisection::done)) {
+    std::vector<bisection*> open;
+    std::vector<history_range> ranges;
+    for (auto& x : all)
+      if (!x.done()) {
+        open.push_back(&x);
+        ranges.push_back(x.next(channel));
+      }
+    auto read = co_await read_applied_all(call, ranges);
+    for (std::size_t i = 0; i < read.size(); ++i) {
+      if (!read[i])
+        co_return read[i].error();
+      open[i]->take(*read[i]);
+    }
+  }
+  for (const auto& x : all)
+    if (x.found)
+      to.add(*x.found);
+  co_return to.verdict();
+}
+
+waiting<errc> add_by_seq(http_call& call, const channel_key& channel,
+                         std::span<const message_seq> seqs,
+                         found_messages& to) {
+  std::vector<bisection> all;
+  all.reserve(seqs.size());
+  for (auto seq : seqs)
+    all.push_back({{seq, seq}});
+  return bisect_all(call, channel, std::move(all), to);
+}
+
+waiting<errc> add_by_id(http_call& call, const channel_key& channel,
+                        std::span<const message_id> ids, found_messages& to) {
+  fetch_id_spans question{channel, {ids.begin(), ids.end()}, {}};
+  auto spans = co_await ask_store(call, std::move(question));
+  if (!spans)
+    co_return spans.error();
+  std::vector<bisection> all;
+  all.reserve(ids.size());
+  for (std::size_t i = 0; i < ids.size(); ++i)
+    all.push_back({(*spans)[i], ids[i]});
+  co_return co_await bisect_all(call, channel, std::move(all), to);
+}
+
+/// Shape: each number once, the newest first.
+waiting<errc> add_by_number(http_call& call, const wanted_messages& wanted,
+                            found_messages& to) {
+  fetch_candidates open;
+  open.channel = wanted.channel;
+  open.client_msg_nos = wanted.client_msg_nos;
+  while (open.up_to > 0 && !open.client_msg_nos.empty()
+         && to.verdict() == errc::none) {
+    auto some = co_await ask_store(call, open);
+    if (!some)
+      co_return some.error();
+    open.up_to = some->rest;
+    found_messages read;
+    auto e = co_await add_by_seq(call, open.channel, some->seqs, read);
+    if (e != errc::none)
+      co_return e;
+    for (const auto& x : read.all)
+      if (std::erase(open.client_msg_nos, x.body.client_msg_no) > 0)
+        to.add(x);
+  }
+  co_return to.verdict();
+}
+
+void add_as_asked(const wanted_messages& wanted, const found_messages& numbered,
+                  found_messages& to) {
+  std::map<std::string_view, const stored_message*> by_number;
+  for (const auto& x : numbered.all)
+    by_number[x.body.client_msg_no] = &x;
+  for (const auto& number : wanted.client_msg_nos)
+    if (const auto* x = by_number[number])
+      to.add(*x);
+}
+
+std::span<const std::uint64_t> take_wave(std::span<const std::uint64_t>& left) {
+  auto wave = left.first(std::min(searches_at_once, left.size()));
+  left = left.subspan(wave.size());
+  return wave;
+}
+
+} // namespace
+
+waiting<result<std::vector<stored_message>>>
+find_messages(http_call& call, const wanted_messages& wanted) {
+  found_messages found;
+  found_messages numbered;
+  auto e = co_await add_by_number(call, wanted, numbered);
+  for (std::span left{wanted.seqs}; e == errc::none && !left.empty();)
+    e = co_await add_by_seq(call, wanted.channel, take_wave(left), found);
+  for (std::span left{wanted.ids}; e == errc::none && !left.empty();)
+    e = co_await add_by_id(call, wanted.channel, take_wave(left), found);
+  if (e != errc::none)
+    co_return e;
+  add_as_asked(wanted, numbered, found);
+  if (found.verdict() != errc::none)
+    co_return found.verdict();
+  co_return std::move(found.all);
+}
+
+} // namespace jindou::actors::http

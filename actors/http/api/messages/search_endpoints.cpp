@@ -1,0 +1,77 @@
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/history_page.hpp"
+#include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/streams/stream_calls.hpp"
+
+#include <functional>
+
+// Single messages.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using message_texts = std::vector<std::string>;
+
+waiting<result<message_texts>>
+show_messages(http_call& call, const channel_key& channel,
+              const std::vector<stored_message>& all) {
+  auto streams = co_await read_streams(call, channel, all);
+  if (!streams)
+    co_return streams.error();
+  message_texts out;
+  out.reserve(all.size());
+  for (const auto& x : all)
+    out.push_back(message_json(channel, x, *streams));
+  co_return out;
+}
+
+waiting<result<message_texts>> show_wanted(http_call& call,
+                                           const wanted_messages& wanted) {
+  auto found = co_await find_messages(call, wanted);
+  if (!found)
+    co_return found.error();
+  co_return co_await show_messages(call, wanted.channel, *found);
+}
+
+waiting<result<message_texts>> show_last(http_call& call,
+                                         const channel_key& channel) {
+  history_range newest{.channel = channel, .limit = 1};
+  auto found = co_await read_applied(call, std::move(newest));
+  if (!found)
+    co_return found.error();
+  co_return co_await show_messages(call, channel, found->messages);
+}
+
+std::string all_found_json(const message_texts& all) {
+  return json_object{}
+    .number("start_message_seq", 0)
+    .number("end_message_seq", 0)
+    .number("more", 0)
+    .array("messages", all, std::identity{})
+    .end();
+}
+
+/// As in v2 a missing one is no error of HTTP.
+std::string one_found_json(const message_texts& all) {
+  return all.empty() ? R"({"status":404})" : all.front();
+}
+
+} // namespace
+
+std::span<const route> search_routes() {
+  static constexpr route rows[]{
+    {"POST", "/messages",
+     steps<parse_wanted_messages, show_wanted, all_found_json>},
+    {"POST", "/message",
+     steps<parse_wanted_message, show_wanted, one_found_json>},
+    {"GET", "/message/byclientmsgno",
+     steps<parse_wanted_number, show_wanted, one_found_json>},
+    {"GET", "/channel/last_message",
+     steps<parse_max_seq, show_last, one_found_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,73 @@
+#include "actors/http/api/messages/synced_marks.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/store_calls.hpp"
+
+#include <functional>
+
+namespace jindou::actors::http {
+
+namespace {
+
+std::string synced_note(const std::string& uid) {
+  return "synced/" + uid;
+}
+
+/// As many as a command holds.
+std::string marks_json(const std::vector<read_mark>& marks) {
+  std::vector<std::string> kept;
+  std::size_t bytes = 0;
+  for (const auto& x : marks) {
+    if (bytes > limits::command_bytes_max / 2)
+      break;
+    kept.push_back(channel_json(x.channel).number("seq", x.seq).end());
+    bytes += kept.back().size();
+  }
+  if (kept.empty())
+    return {};
+  return json_object{}.array("marks", kept, std::identity{}).end();
+}
+
+std::vector<read_mark> marks_in(std::string_view json) {
+  std::vector<read_mark> out;
+  for (auto& x : json_fields{json}.objects("marks")) {
+    auto seq = static_cast<message_seq>(x.number("seq", 0, INT64_MAX));
+    out.push_back({read_stored_channel(x), seq});
+  }
+  return out;
+}
+
+} // namespace
+
+waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
+                                  std::vector<read_mark> marks) {
+  if (call.options.members.empty()) {
+    call.synced.remember(uid, std::move(marks));
+    co_return result<void>{};
+  }
+  auto json = marks_json(marks);
+  auto before = co_await read_note(call, synced_note(uid));
+  if (before && *before == json) // most who ask have missed nothing
+    co_return result<void>{};
+  co_return co_await keep_note(call, synced_note(uid), std::move(json));
+}
+
+waiting<result<void>> acknowledge_synced(http_call& call,
+                                         const std::string& uid) {
+  auto marks = call.synced.take(uid);
+  auto alone = call.options.members.empty();
+  if (!alone) {
+    auto note = co_await read_note(call, synced_note(uid));
+    if (!note)
+      co_return note.error();
+    marks = marks_in(*note);
+  }
+  auto done = co_await note_read(call, uid, marks);
+  if (!done && alone)
+    call.synced.remember(uid, std::move(marks)); // to be acknowledged again
+  co_return done;
+}
+
+} // namespace jindou::actors::http

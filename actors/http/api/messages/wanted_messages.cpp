@@ -1,0 +1,91 @@
+#include "actors/http/api/messages/wanted_messages.hpp"
+
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/server/query.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/limits.hpp"
+
+#include <numeric>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Each has one message in 65,536 read in vain.
+constexpr std::size_t wanted_numbers_max = 1'000;
+
+/// Others name no message.
+std::vector<std::uint64_t> positive_numbers(json_fields& x,
+                                            std::string_view name) {
+  std::vector<std::uint64_t> out;
+  for (auto n : x.numbers(name, INT64_MIN, INT64_MAX))
+    if (n > 0)
+      out.push_back(static_cast<std::uint64_t>(n));
+  return out;
+}
+
+} // namespace
+
+wanted_messages parse_wanted_messages(json_fields& x) {
+  wanted_messages out;
+  auto uid = x.name("login_uid");
+  out.channel = stored_channel(read_stored_channel(x), uid, channel_use::read);
+  out.seqs = positive_numbers(x, "message_seqs");
+  out.ids = positive_numbers(x, "message_ids");
+  out.client_msg_nos = x.names("client_msg_nos");
+  x.refuse_if(out.seqs.size() + out.ids.size() > limits::history_rows_max,
+              "one call takes at most 10000 message_seqs and message_ids");
+  x.refuse_if(out.client_msg_nos.size() > wanted_numbers_max,
+              "one call takes at most 1000 client_msg_nos");
+  return out;
+}
+
+wanted_messages parse_wanted_message(json_fields& x) {
+  wanted_messages out;
+  auto named = read_stored_channel(x);
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  auto of_peer
+    = named.type == channel_type::person && !split_channel_id(named.id);
+  auto uid = of_peer ? needed_name(x, "login_uid") : x.name("login_uid");
+  out.channel = stored_channel(std::move(named), uid, channel_use::read);
+  auto id = x.number("message_id", 0, INT64_MAX);
+  auto number = x.name("client_msg_no");
+  x.refuse_if(id == 0 && is_blank(number),
+              "message_id or client_msg_no must be given");
+  if (id != 0)
+    out.ids.push_back(static_cast<message_id>(id));
+  else
+    out.client_msg_nos.push_back(std::move(number));
+  return out;
+}
+
+result<wanted_messages, bad_request>
+parse_wanted_number(std::string_view query) {
+  auto key = parse_channel_query(query);
+  if (!key)
+    return key.error();
+  if (key->type == 0)
+    return bad_request{"channel_type must not be 0"};
+  auto number = query_value(query, "client_msg_no").value_or("");
+  if (is_blank(number))
+    return bad_request{"client_msg_no must not be empty"};
+  return wanted_messages{*std::move(key), {}, {}, {std::move(number)}};
+}
+
+history_range bisection::next(const channel_key& channel) const {
+  return {channel, std::midpoint(left.first, left.last), left.last, 1,
+          history_range::order::oldest};
+}
+
+void bisection::take(const history& read) {
+  const auto* x = read.messages.empty() ? nullptr : &read.messages.front();
+  if (x != nullptr && (id == 0 || x->body.message_id == id))
+    found = *x;
+  else if (x != nullptr && x->body.message_id < id)
+    left.first = x->seq + 1;
+  else
+    left.last = std::midpoint(left.first, left.last) - 1;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,164 @@
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/node/metrics_page.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/server/query.hpp"
+#include "actors/session/session_table.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+// Who is connected, and the figures of the node as the tools of v2 read them.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Log-ins at other nodes wait while a page is copied.
+constexpr std::size_t remote_page_max = 1'024;
+
+std::uint64_t unix_ms() {
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  return static_cast<std::uint64_t>(now / std::chrono::milliseconds{1});
+}
+
+bool is_known_node(const http_options& of, std::uint64_t id) {
+  return id == 0 || id == of.own_id || std::ranges::count(of.members, id) > 0;
+}
+
+connection_list list_connections(const node_functions& node,
+                                 const connections_request& by) {
+  connection_list out{by};
+  node.sessions->for_each([&out](const session_ptr& x) {
+    auto who = x->identity();
+    out.add({who->uid, {x->id(), who->device_flag, who->level}}, x);
+  });
+  for (auto page = node.online.page_of_others({}, remote_page_max);
+       !page.empty();
+       page = node.online.page_of_others(page.back(), remote_page_max))
+    for (const auto& x : page)
+      out.add(x, nullptr);
+  return out;
+}
+
+http_answer connz(const http_call& call) {
+  auto request = parse_connections(call.request.query, "limit");
+  if (!is_known_node(call.options, request.node))
+    return failure("node_id names no node");
+  auto all = list_connections(call.options.node, request);
+  auto now = unix_ms();
+  return {200, json_object{}
+                 .json("connections", all.page_json(now))
+                 .text("now", time_text(now))
+                 .number("total", all.total())
+                 .number("offset", request.offset)
+                 .number("limit", request.limit)
+                 .end()};
+}
+
+void add_figures(const http_options& of, json_object& to) {
+  auto process = read_process().value_or(process_figures{});
+  auto age = std::max(
+    static_cast<double>(unix_ms()) / 1'000 - process.start_seconds, 1.0);
+  auto whole = [](double x) { return static_cast<std::uint64_t>(x); };
+  auto sessions = of.node.sessions->session_count();
+  to.number("connections", sessions)
+    .number("user_handler_count", of.node.sessions->user_count())
+    .number("user_handler_conn_count", sessions)
+    .text("uptime", duration_text(whole(age)))
+    .number("goroutine", 0)
+    .number("mem", whole(process.resident_bytes))
+    .number("cpu", whole(100 * process.cpu_seconds / age))
+    .number("in_msgs", of.counters->value(counter::sends))
+    .number("out_msgs", of.counters->value(counter::recvs))
+    .number("in_bytes", of.counters->value(counter::bytes_in))
+    .number("out_bytes", of.counters->value(counter::bytes_out))
+    .number("slow_clients", of.counters->value(counter::slow_readers_closed))
+    .number("retry_queue", 0);
+}
+
+http_answer varz(const http_call& call) {
+  const auto& of = call.options;
+  auto request = parse_connections(call.request.query, "conn_limit");
+  if (request.node != 0 && request.node != of.own_id)
+    return failure("node_id names another node: ask that one");
+  request.node = of.own_id;
+  json_object out;
+  out.text("server_id", std::to_string(of.own_id))
+    .text("server_name", "jindou")
+    .text("version", of.version);
+  add_figures(of, out);
+  out.text("tcp_addr", of.addresses.tcp)
+    .text("ws_addr", of.addresses.ws)
+    .text("wss_addr", of.addresses.wss)
+    .text("manager_addr", of.config->monitor.addr)
+    .number("manager_on", 0)
+    .text("commit", "")
+    .text("commit_date", "")
+    .text("tree_state", "")
+    .text("api_url", "http://" + of.config->http.addr)
+    .text("manager_uid", of.config->http.manager_uid)
+    .number("manager_token_on", of.manager_token.empty() ? 0 : 1);
+  if (query_value(call.request.query, "show") == "conn")
+    out.json("conns", list_connections(of.node, request).page_json(unix_ms()));
+  return {200, out.number("conversation_cache_count", 0).end()};
+}
+
+/// What the console of v2 asks before it offers these.
+http_answer varz_setting(const http_call&) {
+  return {200, R"({"logger":{"trace_on":0,"loki_on":0},)"
+               R"("prometheus_on":0,"stress_on":0})"};
+}
+
+/// Without a node the id is looked for here first, then on the others.
+waiting<result<void, bad_request>>
+end_connection(http_call& call, const connection_request& x, kick_order how) {
+  if (!is_known_node(call.options, x.by_node))
+    co_return bad_request{"op_node_id names no node"};
+  const auto& node = call.options.node;
+  auto devices = node.online.devices(x.uid);
+  auto named = std::ranges::find_if(devices, [&x](const online_device& one) {
+    return shown_connection_id(one.connection) == x.shown_id
+           && (x.node == 0 || x.node == one.node());
+  });
+  if (named != devices.end()) {
+    how.uid = x.uid;
+    how.connection = named->connection;
+    reply_ptr<void> answer;
+    auto slots = expect_answer(call, answer);
+    node.online.kick(std::move(how), std::move(answer));
+    auto done = co_await only_answer(std::move(slots));
+    if (!done)
+      co_return refusal_of(done.error(), node);
+  }
+  co_return result<void, bad_request>{};
+}
+
+auto kick_connection(http_call& call, const connection_request& x) {
+  return end_connection(
+    call, x,
+    {.uid = {}, .text = "server kick", .linger = std::chrono::seconds{2}});
+}
+
+auto remove_connection(http_call& call, const connection_request& x) {
+  return end_connection(call, x, {.uid = {}, .why = wire::reason::unknown});
+}
+
+} // namespace
+
+std::span<const route> connection_routes() {
+  static constexpr route rows[]{
+    {"GET", "/varz", at_once<varz>},
+    {"GET", "/varz/setting", at_once<varz_setting>},
+    {"GET", "/connz", at_once<connz>},
+    {"POST", "/conn/kick",
+     steps<parse_connection, kick_connection, ok_json, reads::nothing>},
+    {"POST", "/conn/remove",
+     steps<parse_connection, remove_connection, ok_json, reads::nothing>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,118 @@
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/named_tokens.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// Manager tokens with names.
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::size_t named_tokens_max = 100;
+
+std::string parse_token_name(json_fields& x) {
+  constexpr auto letters = "abcdefghijklmnopqrstuvwxyz"
+                           "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+  auto name = x.text("name", 64);
+  x.refuse_if(name.empty()
+                || name.find_first_not_of(letters) != std::string::npos,
+              "name must consist of letters, digits, '.', '_' and '-'");
+  x.refuse_if(name == named_tokens::of_file,
+              "the token called file is changed by replacing its file");
+  return name;
+}
+
+/// Else who has stolen one would outlast its removal with one of his own.
+waiting<result<std::vector<std::string>, bad_request>>
+token_names(http_call& call, std::monostate) {
+  if (call.caller != named_tokens::of_file)
+    co_return bad_request{"tokens are managed with that of "
+                          "http.manager-token-file only"};
+  auto here = co_await pass_control_barrier(call, false);
+  if (!here)
+    co_return refusal_of(here.error(), call.options.node);
+  co_return call.options.tokens->names();
+}
+
+waiting<result<void>> put_token(http_call& call, const std::string& name,
+                                const std::string& token) {
+  reply_ptr<std::vector<command::applied>> answer;
+  auto slots = expect_answer(call, answer);
+  call.options.node.propose_control(named_tokens::change(name, token),
+                                    std::move(answer));
+  co_await slots->wait();
+  if (auto done = first_error(slots->take(0)); !done)
+    co_return done;
+  co_return co_await pass_control_barrier(call, true);
+}
+
+/// Sessions do not know their tokens, so all of the manager log in anew.
+void end_manager_sessions(const http_options& of) {
+  of.node.online.kick(
+    {.uid = of.config->http.manager_uid, .why = wire::reason::unknown},
+    make_reply<void>([](result<void>) {}));
+}
+
+waiting<result<void, bad_request>>
+change_token(http_call& call, const std::string& name, std::string token) {
+  call.order = (token.empty() ? "remove the token " : "set the token ") + name;
+  auto names = co_await token_names(call, {});
+  if (!names)
+    co_return names.error();
+  auto known = std::ranges::binary_search(*names, name);
+  auto adds = !token.empty() && !known;
+  if (adds && names->size() >= named_tokens_max)
+    co_return bad_request{"there are 100 tokens already"};
+  // A typo, or the repeat of a removal that may not be in force yet.
+  auto absent = token.empty() && !known;
+  auto work
+    = absent ? pass_control_barrier(call, true) : put_token(call, name, token);
+  auto done = co_await std::move(work);
+  if (!done)
+    co_return refusal_of(done.error(), call.options.node);
+  if (!adds)
+    end_manager_sessions(call.options);
+  if (absent)
+    co_return bad_request{"no token has that name; GET /tokens lists them"};
+  co_return result<void, bad_request>{};
+}
+
+waiting<result<std::string, bad_request>> make_token(http_call& call,
+                                                     const std::string& name) {
+  auto token = random_number_text(); // 128 bits
+  if (token.empty())
+    co_return bad_request{"there is no randomness"};
+  auto done = co_await change_token(call, name, token);
+  if (!done)
+    co_return done.error();
+  co_return json_object{}.text("name", name).text("token", token).end();
+}
+
+auto remove_token(http_call& call, const std::string& name) {
+  return change_token(call, name, {});
+}
+
+std::string token_names_json(const std::vector<std::string>& all) {
+  return json_array(all, json_text);
+}
+
+} // namespace
+
+std::span<const route> token_routes() {
+  static constexpr route rows[]{
+    {"POST", "/tokens/set",
+     steps<parse_token_name, make_token, ok_with, reads::nothing>},
+    {"POST", "/tokens/remove",
+     steps<parse_token_name, remove_token, ok_json, reads::nothing>},
+    {"GET", "/tokens",
+     steps<parse_nothing, token_names, token_names_json, reads::nothing>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

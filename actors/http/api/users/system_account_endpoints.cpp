@@ -1,0 +1,57 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/system_accounts.hpp"
+
+// The accounts of the back end. Each node follows their list as it applies it.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using account_uids = std::vector<std::string>;
+
+constexpr auto kept_as = command::list::allow;
+
+/// `{"uids":[...]}`; none change nothing.
+account_uids parse_accounts(json_fields& x) {
+  return x.names("uids");
+}
+
+std::string accounts_in_words(const account_uids& uids) {
+  if (uids.empty())
+    return "no system account";
+  auto first = "the system account " + uids.front();
+  return uids.size() == 1
+           ? first
+           : first + " and " + std::to_string(uids.size() - 1) + " more";
+}
+
+auto add_accounts(http_call& call, const account_uids& uids) {
+  call.order = "add " + accounts_in_words(uids);
+  return carry_out(call, add_order(system_accounts::kept_in(), kept_as, uids));
+}
+
+auto remove_accounts(http_call& call, const account_uids& uids) {
+  call.order = "remove " + accounts_in_words(uids);
+  return carry_out(call,
+                   remove_order(system_accounts::kept_in(), kept_as, uids));
+}
+
+auto read_accounts(http_call& call, std::monostate) {
+  return read_members(call, system_accounts::kept_in(), kept_as);
+}
+
+} // namespace
+
+std::span<const route> system_account_routes() {
+  static constexpr route rows[]{
+    {"POST", "/user/systemuids_add",
+     steps<parse_accounts, add_accounts, ok_json>},
+    {"POST", "/user/systemuids_remove",
+     steps<parse_accounts, remove_accounts, ok_json>},
+    {"GET", "/user/systemuids", steps<parse_nothing, read_accounts, uids_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,100 @@
+#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/presence/kick_rules.hpp"
+#include "messages/wire/reason.hpp"
+
+#include <functional>
+#include <unordered_set>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the status that the answer names: 200, or why the user gets no
+/// token.
+waiting<result<unsigned>> store_token(http_call& call,
+                                      user_token_request request) {
+  channel_key record{channel_type::person, request.uid};
+  auto view = co_await fetch_view(call, std::move(record));
+  if (!view)
+    co_return view.error();
+  if ((view->flags & command::channel_flags::ban) != 0)
+    co_return static_cast<unsigned>(wire::reason::ban);
+  if ((view->flags & command::channel_flags::disband) != 0)
+    co_return static_cast<unsigned>(wire::reason::disband);
+  set_token event;
+  event.device_flag = request.device_flag;
+  event.level = request.level;
+  event.token = std::move(request.token);
+  auto done = co_await write_token(call, request.uid, std::move(event));
+  if (!done)
+    co_return done.error();
+  co_return 200U;
+}
+
+std::string status_json(unsigned status) {
+  return json_object{}.number("status", status).end();
+}
+
+waiting<result<void>> quit_devices(http_call& call,
+                                   const device_quit_request& request) {
+  for (auto flag : request.device_flags) {
+    auto view = co_await read_user(call, request.uid, flag);
+    if (!view)
+      co_return view.error();
+    result<void> done;
+    if (view->asked_device) { // else a record would be made for it
+      set_token event;
+      event.device_flag = flag;
+      event.level = device_level::master;
+      done = co_await write_token(call, request.uid, std::move(event));
+    }
+    if (done) {
+      end_sessions event;
+      event.device_flag = flag;
+      event.linger = kick_linger;
+      done = co_await end_sessions_of(call, request.uid, std::move(event));
+    }
+    if (!done)
+      co_return done;
+  }
+  co_return result<void>{};
+}
+
+/// One element per connection.
+http_answer online_status(const http_call& call) {
+  auto uids = parse_body(parse_names, call.request.body);
+  if (!uids)
+    return failure(uids.error().text);
+  if (uids->empty())
+    return {200, ok_json()};
+  // Each uid once, so that the answer has at most the sessions there are.
+  std::unordered_set<std::string_view> seen;
+  std::vector<std::string> devices;
+  for (const auto& uid : *uids) {
+    if (!seen.insert(uid).second)
+      continue;
+    for (auto x : call.options.node.online.devices(uid))
+      devices.push_back(json_object{}
+                          .text("uid", uid)
+                          .number("device_flag", x.flag)
+                          .number("online", 1)
+                          .end());
+  }
+  return {200, json_array(devices, std::identity{})};
+}
+
+} // namespace
+
+std::span<const route> user_routes() {
+  static constexpr route rows[]{
+    {"POST", "/user/token", steps<parse_user_token, store_token, status_json>},
+    {"POST", "/user/device_quit",
+     steps<parse_device_quit, quit_devices, ok_json>},
+    {"POST", "/user/onlinestatus", at_once<online_status>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
