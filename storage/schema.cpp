@@ -3,7 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/log/command.hpp"
 #include "storage/columns.hpp"
-#include "storage/state/rows.hpp"
+#include "storage/state/formats/rows.hpp"
 
 #include <array>
 

@@ -18,7 +18,7 @@
 #include "storage/log/reader.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "storage/start/damage_list.hpp"
-#include "storage/state/applier.hpp"
+#include "storage/state/applier/applier.hpp"
 #include "storage/store_health.hpp"
 
 #include <caf/scoped_actor.hpp>

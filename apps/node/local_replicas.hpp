@@ -13,7 +13,7 @@
 #include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
 #include "storage/copies/copy_identity.hpp"
-#include "storage/state/applier.hpp"
+#include "storage/state/applier/applier.hpp"
 
 #include <caf/actor_system.hpp>
 

@@ -3,7 +3,7 @@
 #include "storage/schema.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 
 #include <filesystem>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "storage/offline/store_check.hpp"
 
 #include "storage/start/damage_list.hpp"
-#include "storage/state/expired_seqs.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
 
 #include <array>
 #include <bitset>

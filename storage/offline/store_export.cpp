@@ -2,7 +2,7 @@
 
 #include "messages/log/command_parts.hpp"
 #include "storage/start/damage_list.hpp"
-#include "storage/state/expired_seqs.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
 
 #include <optional>
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "messages/log/record.hpp"
 #include "storage/log.hpp"
-#include "storage/state/erasure_row.hpp"
+#include "storage/state/formats/erasure_row.hpp"
 
 #include <algorithm>
 #include <utility>

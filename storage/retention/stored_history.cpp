@@ -2,8 +2,8 @@
 
 #include "messages/wire/frame.hpp"
 #include "storage/columns.hpp"
-#include "storage/state/expired_seqs.hpp"
-#include "storage/state/message_overlay.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/overlays/message_overlay.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/retention.hpp"
-#include "storage/state/journal.hpp"
+#include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <cstdint>

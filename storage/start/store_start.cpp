@@ -16,7 +16,7 @@
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
 #include "storage/start/tombstone_scan.hpp"
-#include "storage/state/block.hpp"
+#include "storage/state/formats/block.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -3,7 +3,7 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/basics/mutant.hpp"
 #include "storage/start/damage_list.hpp"
-#include "storage/state/block.hpp"
+#include "storage/state/formats/block.hpp"
 #include "storage/state/state.hpp"
 
 #include <algorithm>

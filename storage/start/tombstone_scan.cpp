@@ -3,9 +3,9 @@
 #include "messages/log/record.hpp"
 #include "storage/columns.hpp"
 #include "storage/log/row_writer.hpp"
-#include "storage/state/expired_seqs.hpp"
-#include "storage/state/journal.hpp"
-#include "storage/state/message_overlay.hpp"
+#include "storage/state/checkpoints/journal.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/overlays/message_overlay.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "storage/state/channel_overlay.hpp"
-#include "storage/state/dedupe_rows.hpp"
-#include "storage/state/member_overlay.hpp"
-#include "storage/state/message_overlay.hpp"
-#include "storage/state/removal_overlay.hpp"
-#include "storage/state/user_overlay.hpp"
+#include "storage/state/overlays/channel_overlay.hpp"
+#include "storage/state/overlays/dedupe_rows.hpp"
+#include "storage/state/overlays/member_overlay.hpp"
+#include "storage/state/overlays/message_overlay.hpp"
+#include "storage/state/overlays/removal_overlay.hpp"
+#include "storage/state/overlays/user_overlay.hpp"
 
 #include <deque>
 #include <map>

@@ -3,9 +3,9 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/pools/views.hpp"
-#include "storage/state/dedupe_ring.hpp"
-#include "storage/state/head.hpp"
-#include "storage/state/rows.hpp"
+#include "storage/state/formats/dedupe_ring.hpp"
+#include "storage/state/formats/head.hpp"
+#include "storage/state/formats/rows.hpp"
 #include "storage/work.hpp"
 
 #include <cstdint>

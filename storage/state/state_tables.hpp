@@ -1,8 +1,8 @@
 #pragma once
 
 #include "storage/sqlite.hpp"
-#include "storage/state/head.hpp"
-#include "storage/state/rows.hpp"
+#include "storage/state/formats/head.hpp"
+#include "storage/state/formats/rows.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 #include "tests/fuzz/log_records.hpp"
 #include "tests/support/memory_tables.hpp"
 

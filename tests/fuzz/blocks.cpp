@@ -1,8 +1,8 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/record.hpp"
-#include "storage/state/block.hpp"
-#include "storage/state/expired_seqs.hpp"
-#include "storage/state/head.hpp"
+#include "storage/state/formats/block.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/head.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/support/memory_tables.hpp"
 

@@ -1,4 +1,4 @@
-#include "storage/state/journal.hpp"
+#include "storage/state/checkpoints/journal.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/record.hpp"

@@ -51,11 +51,11 @@ list(APPEND decoders
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
      messages/wire/jsonrpc_scanner.cpp)
 list(APPEND decoders
-     storage/state/apply.cpp storage/state/apply_records.cpp storage/state/block.cpp
-     storage/state/apply_moved.cpp storage/state/apply_streams.cpp
-     storage/state/apply_retention.cpp storage/state/expired_seqs.cpp messages/log/retention.cpp
-     storage/state/erasure_row.cpp
-     storage/state/dedupe_ring.cpp storage/state/head.cpp storage/state/journal.cpp
+     storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp storage/state/formats/block.cpp
+     storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
+     storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp messages/log/retention.cpp
+     storage/state/formats/erasure_row.cpp
+     storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/log/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
 list(APPEND decoders

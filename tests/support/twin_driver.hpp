@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/log/log_store.hpp"
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 #include "storage/state/state_store.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"

@@ -1,5 +1,5 @@
 #include "storage/start/first_rows.hpp"
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
 #include "tests/simulation/report.hpp"
 #include "tests/support/memory_tables.hpp"

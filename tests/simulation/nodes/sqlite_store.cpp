@@ -1,7 +1,7 @@
 #include "storage/log/log_store.hpp"
 #include "storage/log/reader.hpp"
 #include "storage/sqlite.hpp"
-#include "storage/state/entry_lookup.hpp"
+#include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/state_store.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
 #include "tests/support/edit_options.hpp"

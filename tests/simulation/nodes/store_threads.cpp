@@ -1,6 +1,6 @@
 #include "tests/simulation/nodes/store_threads.hpp"
 
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>

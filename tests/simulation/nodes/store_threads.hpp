@@ -2,7 +2,7 @@
 
 #include "cluster/host.hpp"
 #include "messages/raft/cache_validity.hpp"
-#include "storage/state/order_progress.hpp"
+#include "storage/state/applier/apply_progress.hpp"
 #include "tests/simulation/nodes/environment.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
 

@@ -3,7 +3,7 @@
 #include "cluster/slot_table.hpp"
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader_actor.hpp"
-#include "storage/state/applier.hpp"
+#include "storage/state/applier/applier.hpp"
 #include "tests/support/edit_options.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/state/applier.hpp"
+#include "storage/state/applier/applier.hpp"
 #include "tests/support/actor_fixture.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"

@@ -1,7 +1,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/little_endian.hpp"
 #include "messages/raft/membership.hpp"
-#include "storage/state/apply.hpp"
+#include "storage/state/rules/apply.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/former_record.hpp"
 #include "tests/support/memory_tables.hpp"

@@ -1,4 +1,4 @@
-#include "storage/state/cut_scheduler.hpp"
+#include "storage/state/checkpoints/cut_scheduler.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "storage/state/dedupe_ring.hpp"
+#include "storage/state/formats/dedupe_ring.hpp"
 
 #include <gtest/gtest.h>
 

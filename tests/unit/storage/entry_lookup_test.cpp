@@ -1,6 +1,6 @@
 #include "messages/raft/raft_host.hpp"
 #include "storage/log/reader.hpp"
-#include "storage/state/entry_lookup.hpp"
+#include "storage/state/reads/entry_lookup.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>

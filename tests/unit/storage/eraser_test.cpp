@@ -1,7 +1,7 @@
 #include "storage/copies/shrink.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/retention/eraser.hpp"
-#include "storage/state/erasure_row.hpp"
+#include "storage/state/formats/erasure_row.hpp"
 #include "tests/unit/storage/member_store.hpp"
 
 #include <gtest/gtest.h>

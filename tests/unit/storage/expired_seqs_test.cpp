@@ -1,4 +1,4 @@
-#include "storage/state/expired_seqs.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
 #include "tests/support/memory_tables.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "storage/state/order_progress.hpp"
+#include "storage/state/applier/apply_progress.hpp"
 
 #include <gtest/gtest.h>
 

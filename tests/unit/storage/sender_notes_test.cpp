@@ -1,4 +1,4 @@
-#include "storage/state/sender_notes.hpp"
+#include "storage/state/overlays/sender_notes.hpp"
 
 #include <gtest/gtest.h>
 

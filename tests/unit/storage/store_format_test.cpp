@@ -1,9 +1,9 @@
 #include "messages/log/record.hpp"
-#include "storage/state/block.hpp"
-#include "storage/state/dedupe_ring.hpp"
-#include "storage/state/erasure_row.hpp"
-#include "storage/state/head.hpp"
-#include "storage/state/journal.hpp"
+#include "storage/state/checkpoints/journal.hpp"
+#include "storage/state/formats/block.hpp"
+#include "storage/state/formats/dedupe_ring.hpp"
+#include "storage/state/formats/erasure_row.hpp"
+#include "storage/state/formats/head.hpp"
 #include "storage/varint.hpp"
 
 #include <gtest/gtest.h>

@@ -1,0 +1,106 @@
+#include "storage/state/applier/applier.hpp"
+
+#include "messages/basics/assert.hpp"
+#include "storage/log.hpp"
+
+#include <caf/exit_reason.hpp>
+
+#include <utility>
+
+namespace jindou::storage {
+
+std::string validate(const applier_options& x) {
+  if (!x.report || !x.groups || !x.standing || !x.counters || !x.writer
+      || !x.fatal)
+    return "report, groups, versions, counters, writer and fatal are needed";
+  if (x.readers.empty())
+    return "at least one reader is needed";
+  return {};
+}
+
+applier_actor::behavior_type
+applier(applier_actor::stateful_pointer<applier_state> self,
+        applier_options options) {
+  return self->state.start(std::move(options));
+}
+
+applier_actor::behavior_type applier_state::handlers() {
+  return {
+    [this](const apply_order_ptr& x) { orders_.on_order(x); },
+    [this](const cut_work_ptr& x) { on_durable(*x); },
+    [this](const fetch_user_ptr& x) { reads_.on_fetch_user(*x); },
+    [this](const fetch_channel_ptr& x) { reads_.on_fetch_channel(*x); },
+    [this](const fetch_person_ptr& x) { reads_.on_fetch_person(*x); },
+    [this](const fetch_conversations_ptr& x) {
+      reads_.on_fetch_conversations(*x);
+    },
+    [this](const fetch_ends_ptr& x) { reads_.on_fetch_ends(*x); },
+    [this](const fetch_members_ptr& x) { reads_.on_fetch_members(*x); },
+    [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(*x); },
+    [this](const log_page_request_ptr& x) { reads_.on_log_page(x); },
+    [this](const history_request_ptr& x) { reads_.on_history(x); },
+    [this](const search_own_ptr& x) { reads_.on_searched(*x); },
+    [this](const look_up_ptr& x) { reads_.on_look_up(*x); },
+    [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
+    [this](atom::tick) { on_tick(); },
+    [this](atom::status) { return on_status(); },
+  };
+}
+
+applier_actor::behavior_type applier_state::start(applier_options options) {
+  JINDOU_ASSERT(validate(options).empty());
+  options_ = std::move(options);
+  self_->set_exit_handler([this](caf::exit_msg& x) { on_exit(x.reason); });
+  self_->set_exception_handler([this](std::exception_ptr&) -> caf::error {
+    log().critical("[applier-threw] applier ends by an exception");
+    replicas_.give_up({fault::threw, 0, 0, "exception in the applier"});
+    return caf::exit_reason::unhandled_exception;
+  });
+  options_.state.dedupe = window_of(*options_.config);
+  replicas_.open();
+  orders_.start();
+  options_.report.reset();
+  cuts_.start();
+  return handlers();
+}
+
+void applier_state::on_tick() {
+  orders_.resume();
+  cuts_.on_tick();
+}
+
+void applier_state::on_durable(const cut_work& work) {
+  auto i = cuts_.on_durable(work);
+  if (!i)
+    return;
+  orders_.carry_out(*i);
+  cuts_.plan_tick();
+}
+
+void applier_state::on_exit(const caf::error& reason) {
+  for (std::size_t i = 0; i < replicas_.size() && !replicas_.dead(); ++i) {
+    cuts_.cut_last(i);
+    orders_.refuse_all(i);
+  }
+  self_->quit(reason);
+}
+
+std::string applier_state::on_status() const {
+  auto line = [](const char* key, std::size_t x) {
+    return std::string{key} + ' ' + std::to_string(x) + '\n';
+  };
+  std::size_t channels = 0, broken = 0, journal = 0;
+  for (std::size_t i = 0; i < replicas_.size(); ++i) {
+    channels += replicas_[i].channels().size();
+    journal += replicas_[i].fold().left().journal_bytes;
+    broken += replicas_.broken(i) ? 1U : 0U;
+  }
+  return line("replicas", replicas_.size()) + line("damaged", broken)
+         + line("waiting_orders", orders_.waiting())
+         + line("channels", channels)
+         + line("clean_bytes", replicas_.clean_bytes())
+         + line("journal_bytes", journal) + line("to_cut", cuts_.to_cut())
+         + line("under_way", cuts_.under_way());
+}
+
+} // namespace jindou::storage

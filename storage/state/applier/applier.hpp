@@ -1,0 +1,48 @@
+#pragma once
+
+#include "storage/state/applier/applier_reads.hpp"
+#include "storage/state/applier/applier_requests.hpp"
+
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+#include <string>
+
+namespace jindou::storage {
+
+/// Memory of the APPLIER: the applied state of its groups.
+class applier_state {
+public:
+  static constexpr const char* name = "jindou.applier";
+
+  explicit applier_state(applier_actor::pointer self) : self_(self) {
+    // nop
+  }
+
+  /// Returns the behavior.
+  applier_actor::behavior_type start(applier_options options);
+
+private:
+  applier_actor::behavior_type handlers();
+  void on_tick();
+  void on_durable(const cut_work& work);
+  std::string on_status() const;
+
+  /// Hands the writer a last cut of everything, then ends.
+  void on_exit(const caf::error& reason);
+
+  applier_actor::pointer self_;
+  applier_options options_;
+  served_replicas replicas_{options_,
+                            [this](std::size_t i) { cuts_.set_aside(i); }};
+  applier_cuts cuts_{self_, options_, replicas_};
+  applier_orders orders_{self_, options_, replicas_, cuts_};
+  applier_reads reads_{self_, options_, replicas_, cuts_};
+};
+
+/// Creates the behavior of the APPLIER.
+applier_actor::behavior_type
+applier(applier_actor::stateful_pointer<applier_state> self,
+        applier_options options);
+
+} // namespace jindou::storage

@@ -1,0 +1,178 @@
+#include "storage/state/applier/applier_checkpoints.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+// A replica is cut at once when this much waits, and takes no more until a
+// cut is durable when that much waits. A cut stops the applier and the log
+// writer (5 ms for 65,000 messages) and with them everybody: small ones, often.
+constexpr std::size_t rows_due = 256;
+constexpr std::size_t rows_max = 512;
+constexpr std::size_t messages_due = 1 << 12;
+constexpr std::size_t messages_max = 1 << 18;
+
+constexpr std::size_t journal_bytes_due = 8 << 20;
+
+} // namespace
+
+void applier_cuts::start() {
+  const auto& chosen = options_.config->storage;
+  cuts_ = cut_scheduler{replicas_.size(), chosen.cut_age};
+  folds_ = fold_scheduler{replicas_.size(), chosen.fold_age};
+  plan_tick();
+}
+
+void applier_cuts::changed(std::size_t i) {
+  cuts_.changed(i, self_->clock().now());
+}
+
+void applier_cuts::awaits_fold(std::size_t i) {
+  folds_.waits(i, {replicas_[i].fold().waiting(), false}, self_->clock().now());
+}
+
+bool applier_cuts::cut_if_due(std::size_t i) {
+  auto& x = replicas_[i];
+  auto rows = x.open_rows();
+  auto messages = x.channels().open_messages();
+  if (rows < rows_due && messages < messages_due)
+    return true;
+  if (x.cut_under_way())
+    return rows < rows_max && messages < messages_max;
+  cut(i, false);
+  return true;
+}
+
+void applier_cuts::cut_last(std::size_t i) {
+  if (has_no_cut_under_way(i) && replicas_[i].loaded()
+      && replicas_[i].changed())
+    cut(i, true);
+}
+
+/// `in_turn`: it was due by its age; else the others keep their time.
+void applier_cuts::cut(std::size_t i, bool in_turn) {
+  hand_over(i, replicas_[i].seal());
+  if (in_turn)
+    cuts_.sealed(i, self_->clock().now());
+  else
+    cuts_.sealed_early(i);
+}
+
+void applier_cuts::fold(std::size_t i) {
+  auto& x = replicas_[i];
+  if (!x.fold().active())
+    x.begin_fold();
+  hand_over(i, x.next_fold_step());
+  fold_under_way_ = true;
+}
+
+void applier_cuts::hand_over(std::size_t i, state_change&& x) {
+  auto work = std::make_shared<cut_work>();
+  static_cast<state_change&>(*work) = std::move(x);
+  work->number = next_number_++;
+  work->from = static_cast<applier_actor>(self_);
+  under_way_.emplace(work.get(), i);
+  self_->send(options_.writer, cut_work_ptr{std::move(work)});
+}
+
+std::optional<std::size_t> applier_cuts::on_durable(const cut_work& work) {
+  if (work.what == state_change::kind::aside) { // others may have found it
+    auto i = replicas_.find(work.group);
+    if (i && replicas_.take_out(*i))
+      forget(*i);
+    return i;
+  }
+  auto found = under_way_.find(&work);
+  if (found == under_way_.end())
+    return std::nullopt;
+  auto i = found->second;
+  under_way_.erase(found);
+  auto& x = replicas_[i];
+  auto now = self_->clock().now();
+  x.done(work.what);
+  auto folded = work.what == state_change::kind::fold;
+  if (folded)
+    fold_under_way_ = false;
+  if (replicas_.broken(i))
+    return i; // it is the turn of another, and stays so
+  if (folded)
+    folds_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
+  auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
+  auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
+  folds_.waits(i, {left, overdue}, now);
+  fold_if_due(now); // at once, since what waits may make the next cut at once
+  return i;
+}
+
+void applier_cuts::on_tick() {
+  if (replicas_.dead())
+    return;
+  auto now = self_->clock().now();
+  if (next_tick_ && *next_tick_ <= now) // else an earlier one, or a later one
+    next_tick_.reset();
+  if (next_to_load_ < replicas_.size())
+    load_next();
+  auto may = [this](std::size_t i) { return has_no_cut_under_way(i); };
+  if (auto i = cuts_.due(now, may))
+    cut(*i, true);
+  fold_if_due(now);
+  plan_tick();
+}
+
+/// A fold takes heads as of a durable cut, so it waits for one on its way.
+void applier_cuts::fold_if_due(clock_type::time_point now) {
+  if (auto i = folds_.due(now);
+      i && !fold_under_way_ && has_no_cut_under_way(*i))
+    fold(*i);
+}
+
+bool applier_cuts::has_no_cut_under_way(std::size_t i) const {
+  return !replicas_.broken(i) && !replicas_[i].cut_under_way();
+}
+
+/// Loads one replica more; those that are asked first load themselves.
+void applier_cuts::load_next() {
+  auto i = next_to_load_++;
+  if (replicas_.usable(i))
+    awaits_fold(i);
+}
+
+void applier_cuts::plan_tick() {
+  auto now = self_->clock().now();
+  // A fold that is due may wait for a cut; looking now and then is enough.
+  auto soon = now + options_.config->storage.cut_age / 64;
+  std::optional<clock_type::time_point> at;
+  if (next_to_load_ < replicas_.size())
+    at = now;
+  else if (cuts_.active() > 0)
+    at = soon;
+  if (auto fold = folds_.next(); fold && !at && !fold_under_way_)
+    at = std::max(*fold, soon);
+  if (!at || (next_tick_ && *next_tick_ <= *at))
+    return;
+  next_tick_ = *at;
+  self_->delayed_send(static_cast<applier_actor>(self_), *at - now,
+                      atom::tick::value);
+}
+
+void applier_cuts::set_aside(std::size_t i) {
+  forget(i);
+  auto work = std::make_shared<cut_work>();
+  work->what = state_change::kind::aside;
+  work->group = replicas_[i].group();
+  work->from = static_cast<applier_actor>(self_);
+  self_->send(options_.writer, cut_work_ptr{std::move(work)});
+}
+
+void applier_cuts::forget(std::size_t i) {
+  cuts_.sealed(i, self_->clock().now());
+  folds_.forget(i);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,196 @@
+#include "storage/state/applier/applier_reads.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "messages/metrics/counter.hpp"
+#include "storage/read_entries.hpp"
+#include "storage/state/reads/entry_lookup.hpp"
+#include "storage/state/reads/log_paging.hpp"
+#include "storage/state/reads/message_lookup.hpp"
+#include "storage/state/reads/state_views.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+
+#include <memory>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+std::uint64_t hash_of(const channel_key& key) {
+  return hash_of_channel(key.type, key.id);
+}
+
+channel_key person(const std::string& uid) {
+  return {channel_type::person, uid};
+}
+
+} // namespace
+
+template <class Fetch>
+void applier_reads::answer_fetch(const Fetch& what, std::uint64_t hash) {
+  answer_at(what, replicas_.of_hash(hash));
+}
+
+template <class Fetch>
+void applier_reads::answer_at(const Fetch& what,
+                              jindou::result<std::size_t> index) {
+  if (!index)
+    return what.answer->answer(index.error());
+  auto view = view_of(what, replicas_[*index]);
+  if (!view)
+    return what.answer->answer(replicas_.failed(*index, view.error()));
+  what.answer->answer(std::move(*view));
+}
+
+void applier_reads::on_fetch_user(const fetch_user& what) {
+  // The record of (uid, person) may lie in another group than the user, and
+  // what is damaged there is no fault of this one.
+  auto key = person(what.uid);
+  auto other = replicas_.of_hash(hash_of(key));
+  if (!other)
+    return what.answer->answer(other.error());
+  auto mine = replicas_.of_hash(hash_of_user(what.uid));
+  if (!mine)
+    return what.answer->answer(mine.error());
+  auto view = view_of(what, replicas_[*mine]);
+  if (!view)
+    return what.answer->answer(replicas_.failed(*mine, view.error()));
+  auto record = replicas_[*other].channels().find(key.type, key.id);
+  if (!record)
+    return what.answer->answer(replicas_.failed(*other, record.error()));
+  if (*record != nullptr)
+    view->channel_flags = (*record)->row.flags;
+  what.answer->answer(std::move(*view));
+}
+
+void applier_reads::on_fetch_channel(const fetch_channel& what) {
+  answer_fetch(what, hash_of(what.channel));
+}
+
+void applier_reads::on_look_up(const look_up& x) {
+  auto answer = [this](const auto& what) {
+    if constexpr (requires { what.channel; })
+      answer_fetch(what, hash_of(what.channel));
+    else if constexpr (requires { what.name; })
+      answer_fetch(what, hash_of_user(what.name));
+    else
+      answer_at(what, replicas_.of_group(0));
+  };
+  std::visit(answer, x.what);
+}
+
+void applier_reads::on_fetch_person(const fetch_person& what) {
+  answer_fetch(what, hash_of(person(what.owner)));
+}
+
+void applier_reads::on_fetch_conversations(const fetch_conversations& what) {
+  answer_fetch(what, hash_of_user(what.uid));
+}
+
+void applier_reads::on_fetch_members(const fetch_members& what) {
+  answer_fetch(what, hash_of(what.channel));
+}
+
+void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
+  answer_fetch(what, hash_of_user(what.uids.front()));
+}
+
+/// A damaged group costs its channels, not the answer.
+void applier_reads::on_fetch_ends(const fetch_ends& what) {
+  std::vector<channel_end> res;
+  res.reserve(what.channels.size());
+  for (auto& key : what.channels) {
+    auto& end = res.emplace_back();
+    auto index = replicas_.of_hash(hash_of(key));
+    if (!index)
+      continue;
+    if (auto found = end_of(key, replicas_[*index]))
+      end = *found;
+    else
+      replicas_.failed(*index, found.error());
+  }
+  if (replicas_.dead())
+    return what.answer->answer(errc::disk_failed);
+  what.answer->answer(std::move(res));
+}
+
+// -- history ------------------------------------------------------------------
+
+void applier_reads::on_history(const history_request_ptr& what) {
+  auto index = replicas_.of_hash(hash_of(what->range.channel));
+  if (!index)
+    return what->answer->answer(index.error());
+  auto search = search_for(what, replicas_[*index]);
+  if (!search)
+    return what->answer->answer(replicas_.failed(*index, search.error()));
+  if (*search)
+    return self_->send(next_reader(), std::move(*search));
+  auto rows = resolve(what, replicas_[*index]);
+  if (!rows)
+    return what->answer->answer(replicas_.failed(*index, rows.error()));
+  options_.counters->add(counter::history_reads);
+  if (options_.state.damage)
+    (*rows)->removals = options_.state.damage->removals();
+  if (!(*rows)->positions.empty())
+    return self_->send(next_reader(), std::move(*rows));
+  auto all = std::move(what->so_far);
+  all.last_seq = (*rows)->last_seq;
+  all.own_seq = (*rows)->own_seq;
+  what->answer->answer(std::move(all));
+}
+
+const reader_actor& applier_reads::next_reader() {
+  return options_.readers[next_reader_++ % options_.readers.size()];
+}
+
+/// Notes what was found, so that nobody looks there again, and goes on.
+void applier_reads::on_searched(const search_own& x) {
+  auto& range = x.request->range;
+  auto index = replicas_.of_hash(hash_of(range.channel));
+  if (!index)
+    return x.request->answer->answer(index.error());
+  auto& of = replicas_[*index];
+  auto to = of.channels().find(range.channel.type, range.channel.id);
+  if (!to || *to == nullptr)
+    return x.request->answer->answer(to ? errc::corrupt
+                                        : replicas_.failed(*index, to.error()));
+  auto last = x.found != 0 ? last_sent{x.found, true}
+                           : last_sent{x.first - 1, x.first == 1};
+  of.channels().found_last(**to, range.own_of, last);
+  cuts_.awaits_fold(*index);
+  cuts_.plan_tick();
+  on_history(x.request);
+}
+
+// -- the log ------------------------------------------------------------------
+
+/// Apply needs no old block of the log, so a damaged one costs only who asks.
+/// One with rows comes back from a READER.
+void applier_reads::on_log_page(const log_page_request_ptr& what) {
+  if (what->rows.empty()) {
+    locate_page(replicas_, *what);
+    if (!what->rows.empty())
+      return self_->send(next_reader(), what);
+  }
+  name_page(replicas_, *what);
+  what->answer->answer(std::move(what->page));
+}
+
+void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
+  auto index = replicas_.of_group(what->group);
+  if (!index)
+    return what->answer->answer(index.error());
+  auto places = locate_entries(replicas_[*index], what->first, what->last);
+  if (places)
+    return self_->send(next_reader(),
+                       std::make_shared<const read_entries>(
+                         read_entries{*std::move(places), what}));
+  const auto& why = places.error();
+  if (why.what == fault::not_found)
+    return what->answer->answer(errc::not_found);
+  what->answer->answer(is_damage(why) ? errc::corrupt
+                                      : replicas_.failed(*index, why));
+}
+
+} // namespace jindou::storage

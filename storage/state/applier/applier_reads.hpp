@@ -1,0 +1,46 @@
+#pragma once
+
+#include "storage/state/applier/applier_checkpoints.hpp"
+
+#include <cstddef>
+#include <cstdint>
+
+namespace jindou::storage {
+
+/// Answers reads of the applied state, each exactly once.
+class applier_reads {
+public:
+  applier_reads(applier_actor::pointer self, const applier_options& options,
+                served_replicas& replicas, applier_cuts& cuts)
+      : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
+    // nop
+  }
+
+  void on_fetch_user(const fetch_user& what);
+  void on_fetch_channel(const fetch_channel& what);
+  void on_fetch_person(const fetch_person& what);
+  void on_fetch_conversations(const fetch_conversations& what);
+  void on_fetch_ends(const fetch_ends& what);
+  void on_fetch_members(const fetch_members& what);
+  void on_fetch_unopened(const fetch_unopened& what);
+  void on_look_up(const look_up& x);
+  void on_log_page(const log_page_request_ptr& what);
+  void on_history(const history_request_ptr& what);
+  void on_searched(const search_own& x);
+  void on_fetch_entries(const fetch_entries_ptr& what);
+
+private:
+  const reader_actor& next_reader();
+  template <class Fetch>
+  void answer_fetch(const Fetch& what, std::uint64_t hash);
+  template <class Fetch>
+  void answer_at(const Fetch& what, jindou::result<std::size_t> index);
+
+  applier_actor::pointer self_;
+  const applier_options& options_;
+  served_replicas& replicas_;
+  applier_cuts& cuts_;
+  std::size_t next_reader_ = 0;
+};
+
+} // namespace jindou::storage

@@ -1,0 +1,163 @@
+#include "storage/state/applier/applier_requests.hpp"
+
+#include "messages/metrics/counter.hpp"
+#include "storage/state/reads/state_views.hpp"
+#include "storage/state/rules/apply.hpp"
+
+#include <caf/send.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+#include <chrono>
+#include <memory>
+#include <span>
+#include <utility>
+
+namespace jindou::storage {
+
+void applier_orders::start() {
+  queues_.resize(replicas_.size());
+  teller_options x;
+  x.listener = options_.listener;
+  x.key_of = [this](auto group, auto no) { return key_of(group, no); };
+  x.read = [this](const channel_key& key) { return lists_of(key); };
+  x.wake = [weak = self_->address()] {
+    if (auto to = caf::actor_cast<applier_actor>(weak))
+      caf::anon_send(to, atom::tick::value);
+  };
+  x.first_fresh = options_.report->next_position;
+  teller_ = news_teller{std::move(x)};
+}
+
+void applier_orders::on_order(const apply_order_ptr& order) {
+  using namespace std::chrono;
+  if (replicas_.dead())
+    return; // nothing may be answered any more
+  auto i = replicas_.find(order->group);
+  if (!i)
+    return refuse(*order, errc::unavailable);
+  auto now
+    = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
+  queues_[*i].orders.push_back(
+    {order_progress{order, now.count()},
+     caf::actor_cast<raft_host_actor>(self_->current_sender())});
+  carry_out(*i);
+  cuts_.plan_tick();
+}
+
+void applier_orders::carry_out(std::size_t i) {
+  auto& orders = queues_[i].orders;
+  for (; !orders.empty(); orders.pop_front()) {
+    if (teller_.crowded() && !replicas_.broken(i)) {
+      paused_at_ = paused_at_.value_or(i);
+      return;
+    }
+    auto& x = orders.front();
+    auto done = replicas_.usable(i) && apply_items(i, x);
+    if (replicas_.usable(i)) // also before it waits, and answers reads
+      answer(x, queues_[i].parts);
+    if (replicas_.broken(i))
+      return refuse_all(i);
+    if (!done)
+      return;
+    if (x.host && x.progress.next() > 0)
+      self_->send(x.host, x.progress.reached());
+  }
+}
+
+/// Begins behind the replica that had the last turn.
+void applier_orders::resume() {
+  auto last = std::exchange(paused_at_, std::nullopt);
+  for (std::size_t n = 1; last && n <= queues_.size(); ++n)
+    carry_out((*last + n) % queues_.size());
+}
+
+/// Returns false if the order has to wait.
+bool applier_orders::apply_items(std::size_t i, open_order& order) {
+  auto& x = order.progress;
+  auto& to = replicas_[i];
+  std::uint64_t stored = 0;
+  auto before = x.next();
+  while (!x.done() && cuts_.cut_if_due(i)) {
+    if (news_teller::due_before_next(x)) {
+      answer(order, queues_[i].parts);
+      if (!replicas_.usable(i))
+        return false;
+    }
+    const auto& item = x.order()->items[x.next()];
+    changed_slots_.clear();
+    auto done = apply(to, item.record.span(), item.pos, changed_slots_);
+    if (!done) {
+      replicas_.failed(i, done.error());
+      return false;
+    }
+    for (auto slot : changed_slots_)
+      options_.standing->raise(slot);
+    stored += done->seq != 0 && !done->duplicate ? 1U : 0U;
+    x.note(*done, to.mark().digest);
+    teller_.note(x);
+  }
+  options_.counters->add(counter::entries_applied, x.next() - before);
+  options_.counters->add(counter::messages_stored, stored);
+  if (x.next() != before)
+    cuts_.changed(i);
+  return x.done();
+}
+
+/// Channels and origins hear of what is applied so far.
+void applier_orders::answer(open_order& x, proposal_parts& parts) {
+  while (const auto* origin = teller_.tell(x.progress, x.told))
+    if (auto batch = parts.add(x.progress, *origin); batch && origin->from)
+      self_->send(origin->from, std::move(batch));
+}
+
+std::optional<channel_key> applier_orders::key_of(group_id group,
+                                                  std::uint32_t chan_no) {
+  auto i = replicas_.of_group(group);
+  if (!i)
+    return {};
+  auto found = replicas_[*i].channels().find(chan_no);
+  if (!found)
+    replicas_.failed(*i, found.error());
+  if (!found || *found == nullptr)
+    return {};
+  return (*found)->row.key;
+}
+
+std::shared_ptr<const channel_view>
+applier_orders::lists_of(const channel_key& key) {
+  auto i = replicas_.of_hash(hash_of_channel(key.type, key.id));
+  if (!i)
+    return nullptr;
+  auto view = view_of(fetch_channel{key, nullptr}, replicas_[*i]);
+  if (view)
+    return std::make_shared<const channel_view>(*std::move(view));
+  replicas_.failed(*i, view.error());
+  return nullptr;
+}
+
+void applier_orders::refuse(const apply_order& x, errc why,
+                            std::size_t answered) {
+  for (const auto& origin : std::span{x.origins}.subspan(answered)) {
+    if (!origin.from || origin.behind != 0)
+      continue;
+    auto batch = std::make_shared<applied_batch>();
+    batch->request = origin.request;
+    batch->error = why;
+    self_->send(origin.from, applied_ptr{std::move(batch)});
+  }
+}
+
+void applier_orders::refuse_all(std::size_t i) {
+  for (const auto& x : queues_[i].orders)
+    refuse(*x.progress.order(), errc::unknown, x.told.origin);
+  queues_[i] = {};
+}
+
+std::size_t applier_orders::waiting() const {
+  std::size_t res = 0;
+  for (const auto& x : queues_)
+    res += x.orders.size();
+  return res;
+}
+
+} // namespace jindou::storage

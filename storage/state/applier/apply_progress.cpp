@@ -1,0 +1,57 @@
+#include "storage/state/applier/apply_progress.hpp"
+
+#include "messages/basics/mutant.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace jindou::storage {
+
+order_progress::order_progress(apply_order_ptr order, std::int64_t committed_us)
+    : order_(std::move(order)),
+      committed_us_(committed_us),
+      reached_{order_->group, order_->first - 1} {
+  results_.reserve(order_->items.size());
+}
+
+void order_progress::note(const command::applied& x, std::uint64_t digest) {
+  results_.push_back(x);
+  if (++reached_.index % digest_interval != 0)
+    return;
+  reached_.digest_index = reached_.index;
+  reached_.digest = digest;
+}
+
+applied_batch order_progress::share_of(const apply_order::origin& x) const {
+  auto first = results_.begin() + x.first;
+  return {x.request,
+          errc::none,
+          {first, first + x.count},
+          committed_us_,
+          {order_, order_->items.data() + x.first}};
+}
+
+applied_ptr proposal_parts::add(const order_progress& of,
+                                const apply_order::origin& x) {
+  auto res = std::make_shared<applied_batch>(of.share_of(x));
+  JINDOU_MUTANT_POINT("part-answers-all", return x.before == 0 ? res : nullptr);
+  if (x.before == 0 || x.request != request_)
+    *this = {};
+  if (x.before == 0 && x.behind == 0)
+    return res;
+  request_ = x.request;
+  results_.insert(results_.end(), res->results.begin(), res->results.end());
+  entries_.insert(entries_.end(), res->entries.get(),
+                  res->entries.get() + x.count);
+  if (x.behind != 0)
+    return nullptr;
+  auto entries
+    = std::make_shared<std::vector<apply_item>>(std::exchange(entries_, {}));
+  res->entries = {entries, entries->data()};
+  res->results = std::exchange(results_, {});
+  if (res->results.size() != x.before + x.count)
+    *res = {x.request, errc::unknown, {}};
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,151 @@
+#include "storage/state/applier/change_notifier.hpp"
+
+#include "messages/log/command.hpp"
+#include "messages/log/record.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// What an entry means to its channel.
+struct news_kind {
+  bool told = false;
+  bool changes = false;
+  bool pushed = false;
+  /// Only the CHANNEL proposes such entries.
+  bool by_channel = false;
+
+  bool operator==(const news_kind&) const = default;
+};
+
+/// Of an entry that is no command, none of the codes.
+command::op op_in(const apply_item& x) {
+  auto head = record::peek(x.record.span());
+  return static_cast<command::op>(head.kind == record::kind::command ? head.op
+                                                                     : 0);
+}
+
+bool changes_channel(command::op x) {
+  return x >= command::op::channel_put && x <= command::op::members_clear;
+}
+
+news_kind news_kind_of(const apply_item& x) {
+  using namespace command::append_flags;
+  if (auto message = command::decode_append(x.record.span()))
+    return {.told = true,
+            .pushed = (message->flags & (moved | no_fan_out)) == 0,
+            .by_channel = (message->flags & moved) == 0};
+  if (op_in(x) == command::op::event_put)
+    return {.told = true, .pushed = true};
+  if (changes_channel(op_in(x)))
+    return {.told = true, .changes = true, .by_channel = true};
+  return {};
+}
+
+/// The same, now that it is known what apply has made of it.
+news_kind news_kind_of(const apply_item& x, const command::applied& result,
+                       position first_fresh) {
+  if (result.error != errc::none || result.duplicate || result.chan_no == 0)
+    return {};
+  auto res = news_kind_of(x);
+  res.pushed = res.pushed && x.pos >= first_fresh;
+  return res;
+}
+
+} // namespace
+
+news_teller::news_teller(teller_options options)
+    : options_(std::move(options)), load_(std::make_shared<load>()) {
+  load_->wake = options_.wake;
+}
+
+bool news_teller::due_before_next(const order_progress& x) {
+  auto& items = x.order()->items;
+  return x.next() > 0 && changes_channel(op_in(items[x.next()]))
+         && !changes_channel(op_in(items[x.next() - 1]));
+}
+
+void news_teller::note(const order_progress& x) const {
+  auto& result = x.results().back();
+  if (result.seq != 0 || result.error != errc::none || !options_.listener)
+    return;
+  auto& item = x.order()->items[x.next() - 1];
+  auto op = op_in(item);
+  if (x.order()->group != 0 && !changes_channel(op)
+      && op != command::op::user_put && op != command::op::device_put)
+    return;
+  if (auto what = command::decode(item.record.span()))
+    options_.listener->on_command(*what, item.pos < options_.first_fresh);
+}
+
+const apply_order::origin* news_teller::tell(const order_progress& x,
+                                             cursor& at) {
+  auto& order = *x.order();
+  if (at.origin == order.origins.size()) {
+    tell_items(x, at, x.next(), nullptr);
+    return nullptr;
+  }
+  auto& own = order.origins[at.origin];
+  std::size_t end = own.first + own.count;
+  tell_items(x, at, std::min<std::size_t>(own.first, x.next()), nullptr);
+  auto by_channel = own.from && own.count > 0
+                    && news_kind_of(order.items[own.first]).by_channel;
+  if (!by_channel || own.before != 0 || own.behind != 0)
+    tell_items(x, at, std::min(end, x.next()), by_channel ? &own : nullptr);
+  if (end > x.next())
+    return nullptr;
+  at = {end, at.origin + 1};
+  return &own;
+}
+
+/// Neighbours of one channel and kind are told together.
+void news_teller::tell_items(const order_progress& x, cursor& at,
+                             std::size_t end, const apply_order::origin* own) {
+  auto* items = x.order()->items.data();
+  auto* results = x.results().data();
+  auto kind_at = [&](std::size_t i) {
+    return news_kind_of(items[i], results[i], options_.first_fresh);
+  };
+  while (options_.listener && at.item < end) {
+    auto first = at.item++;
+    auto kind = kind_at(first);
+    if (!kind.told)
+      continue;
+    while (at.item < end && results[at.item].chan_no == results[first].chan_no
+           && kind_at(at.item) == kind)
+      ++at.item;
+    channel_news news;
+    news.entries.assign(items + first, items + at.item);
+    news.results.assign(results + first, results + at.item);
+    news.changes = kind.changes;
+    news.pushed = kind.pushed;
+    if (own != nullptr) {
+      news.request = own->request;
+      news.first = own->before + first - own->first;
+    }
+    send(x.order()->group, std::move(news));
+  }
+}
+
+void news_teller::send(group_id group, channel_news x) {
+  auto key = options_.key_of(group, x.results.front().chan_no);
+  if (!key)
+    return;
+  x.channel = *std::move(key);
+  auto weight = weight_of_one;
+  for (auto& entry : x.entries)
+    weight += entry.record.size();
+  load_->weight += weight;
+  auto give_back = [all = load_, weight](const void*) {
+    auto before = all->weight.fetch_sub(weight);
+    if (before > weight_max / 2 && before - weight <= weight_max / 2)
+      all->wake();
+  };
+  x.credit = std::shared_ptr<const void>(nullptr, std::move(give_back));
+  options_.listener->on_news(std::move(x), options_.read);
+}
+
+} // namespace jindou::storage

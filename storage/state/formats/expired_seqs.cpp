@@ -1,0 +1,153 @@
+#include "storage/state/formats/expired_seqs.hpp"
+
+#include "storage/varint.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <span>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr std::uint64_t seqs_per_child(unsigned level) {
+  return std::uint64_t{1} << (8 * level);
+}
+
+constexpr std::uint8_t child_at(unsigned level, std::uint64_t index) {
+  return static_cast<std::uint8_t>(index / seqs_per_child(level));
+}
+
+/// Level 2 bits, place in it 24. Written to disk, never change.
+constexpr std::uint32_t node_no_at(unsigned level, std::uint64_t index) {
+  return level << 24
+         | static_cast<std::uint32_t>(index / seqs_per_child(level + 1));
+}
+
+constexpr bool needs_row(unsigned level, std::uint64_t total) {
+  return total != 0 && total != seqs_per_child(level + 1);
+}
+
+/// Returns their sum; 0 if the bytes are no counts of at most `most` each.
+std::uint64_t decode_counts(byte_span bytes, std::uint64_t most,
+                            std::span<std::uint32_t> to) {
+  std::size_t at = 0;
+  std::uint64_t sum = 0;
+  for (auto& count : to) {
+    std::uint64_t x = 0;
+    if (at < bytes.size() && (!read_varint(bytes, at, x) || x > most))
+      return 0;
+    count = static_cast<std::uint32_t>(x);
+    sum += x;
+  }
+  return at == bytes.size() ? sum : 0;
+}
+
+} // namespace
+
+result<bool> expired_seqs::contains(message_seq seq) {
+  if (of_.expired == 0)
+    return false;
+  if (auto done = load_path(seq - 1); !done)
+    return done.error();
+  return path_[0].counts[child_at(0, seq - 1)] != 0;
+}
+
+result<message_seq> expired_seqs::kept_to(message_seq seq) {
+  if (of_.expired == 0)
+    return seq;
+  if (auto done = load_path(seq); !done)
+    return done.error();
+  auto res = seq;
+  for (unsigned level = 0; level < levels; ++level) {
+    auto before = std::span{path_[level].counts}.first(child_at(level, seq));
+    res -= std::accumulate(before.begin(), before.end(), message_seq{0});
+  }
+  return res;
+}
+
+result<message_seq> expired_seqs::nth_kept(message_seq n) {
+  if (of_.expired == 0 || n == 0)
+    return n;
+  std::uint64_t index = 0;
+  std::uint64_t total = of_.expired;
+  for (auto level = levels; level-- > 0 && total != 0;) {
+    if (auto done = load(level, index, total); !done)
+      return done.error();
+    auto width = seqs_per_child(level);
+    for (auto count : path_[level].counts) {
+      total = count;
+      if (n <= width - count)
+        break;
+      n -= width - count;
+      index += width;
+    }
+  }
+  return index + n;
+}
+
+result<message_seq> expired_seqs::last_kept(message_seq seq,
+                                            message_seq skipped) {
+  auto n = kept_to(seq);
+  if (!n)
+    return n;
+  return nth_kept(*n - std::min(*n, skipped));
+}
+
+result<void> expired_seqs::mark(message_seq seq, bool expired) {
+  auto index = seq - 1;
+  if (auto done = load_path(index); !done)
+    return done;
+  if ((path_[0].counts[child_at(0, index)] != 0) == expired)
+    return {};
+  auto total = expired ? ++of_.expired : --of_.expired;
+  for (auto level = levels; level-- > 0;) {
+    auto& count = path_[level].counts[child_at(level, index)];
+    count = expired ? count + 1 : count - 1;
+    store(level, std::exchange(total, count));
+  }
+  return {};
+}
+
+/// `total` is what the parent counts for that node.
+result<void> expired_seqs::load(unsigned level, std::uint64_t index,
+                                std::uint64_t total) {
+  auto& to = path_[level];
+  auto no = node_no_at(level, index);
+  if (to.no == no)
+    return {};
+  to.no = UINT32_MAX;
+  if (needs_row(level, total)) {
+    auto bytes = tables_.expired_node(of_.chan_no, no);
+    if (!bytes)
+      return bytes.error();
+    if (decode_counts(*bytes, seqs_per_child(level), to.counts) != total)
+      return damaged("counts of expired messages");
+  } else {
+    to.counts.fill(static_cast<std::uint32_t>(total / to.counts.size()));
+  }
+  to.no = no;
+  return {};
+}
+
+result<void> expired_seqs::load_path(std::uint64_t index) {
+  std::uint64_t total = of_.expired;
+  for (auto level = levels; level-- > 0;) {
+    if (auto done = load(level, index, total); !done)
+      return done;
+    total = path_[level].counts[child_at(level, index)];
+  }
+  return {};
+}
+
+void expired_seqs::store(unsigned level, std::uint64_t total) {
+  const auto& from = path_[level];
+  byte_vector bytes;
+  auto left = needs_row(level, total) ? total : 0;
+  for (std::size_t i = 0; left != 0; left -= from.counts[i++])
+    append_varint(bytes, from.counts[i]);
+  tables_.put_expired_node(of_.chan_no, from.no, std::move(bytes));
+}
+
+} // namespace jindou::storage

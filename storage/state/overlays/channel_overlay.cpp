@@ -1,0 +1,336 @@
+#include "storage/state/overlays/channel_overlay.hpp"
+
+#include "messages/basics/assert.hpp"
+#include "storage/columns.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+cached_channel& cached(channel& x) {
+  return static_cast<cached_channel&>(x);
+}
+
+sender_notes& notes_of(cached_channel& x) {
+  if (!x.senders)
+    x.senders = std::make_unique<sender_notes>();
+  return *x.senders;
+}
+
+} // namespace
+
+channel_overlay::channel_overlay(const replica_context& shared, cut_row& mark)
+    : shared_(shared),
+      mark_(mark),
+      cache_(shared.clean),
+      fold_(cache_, mark.rep) {
+  // nop
+}
+
+result<channel*> channel_overlay::find(std::uint8_t type, std::string_view id) {
+  shared_.clean.shrink();
+  if (auto x = cache_.find(type, id)) {
+    cache_.used(*x);
+    return x;
+  }
+  return take(shared_.tables.channel(mark_.rep, type, id));
+}
+
+result<channel*> channel_overlay::find(chan_t chan_no) {
+  shared_.clean.shrink();
+  if (auto x = cache_.find(chan_no)) {
+    cache_.used(*x);
+    return x;
+  }
+  if (chan_no == 0 || chan_no >= mark_.next_chan)
+    return nullptr;
+  return take(shared_.tables.channel(mark_.rep, chan_no));
+}
+
+/// Brings a channel into memory whose row was read.
+result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
+  if (!row)
+    return row.error();
+  if (!*row)
+    return nullptr;
+  if (cache_.find((*row)->chan_no)) // is known by another name
+    return damaged("row of a channel");
+  auto head = shared_.tables.head(mark_.rep, (*row)->chan_no);
+  if (!head)
+    return head.error();
+  auto& res
+    = cache_.add(std::move(**row), std::move(*head).value_or(channel_head{}));
+  cache_.used(res);
+  return &res;
+}
+
+channel* channel_overlay::make(const channel_key& key, std::uint64_t time) {
+  channel_row row;
+  row.chan_no = mark_.next_chan++;
+  row.key = key;
+  row.created = row.updated = time;
+  auto& res = cache_.add(std::move(row), {});
+  touch(res);
+  return &res;
+}
+
+void channel_overlay::touch(channel& x) {
+  auto& c = cached(x);
+  if (c.row_open)
+    return;
+  c.row_open = true;
+  touched_.push_back(c.row.chan_no);
+  cache_.used(c);
+}
+
+// -- messages -----------------------------------------------------------------
+
+void channel_overlay::append(channel& x, position pos, std::uint16_t hint,
+                             std::string_view sender) {
+  auto& c = cached(x);
+  auto& head = c.head;
+  head.open.push(pos, hint);
+  ++head.last_seq;
+  if (head.open.full()) {
+    c.full.push_back(std::move(head.open));
+    head.open.clear();
+    ++fold_.left().full_blocks;
+  }
+  pending_.push_back({c.row.chan_no, head.last_seq, pos, hint});
+  if (!sender.empty() && notes_of(c).sent(sender, head.last_seq))
+    ++fold_.left().senders;
+  if (c.listed)
+    cache_.used(c); // no longer clean
+}
+
+result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
+  auto& c = cached(x);
+  if (c.senders)
+    if (auto* note = c.senders->find(uid))
+      return *note;
+  auto row = shared_.tables.last_of(mark_.rep, c.row.chan_no, uid);
+  if (!row)
+    return row.error();
+  if (*row)
+    return **row;
+  auto seq = last_unnoted(c);
+  if (!seq)
+    return seq.error();
+  return last_sent{*seq, *seq == 0};
+}
+
+/// The last message whose sender nobody has noted: positions rise with seqs.
+result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
+  if (x.unnoted)
+    return *x.unnoted;
+  message_seq low = 0;
+  auto high = shared_.unnoted_to == 0 ? low : x.head.last_seq;
+  while (low < high) {
+    auto middle = low == 0 ? 1 : high - (high - low) / 2; // most have none
+    auto at = locate(x, middle);
+    if (!at)
+      return at.error();
+    if (*at <= shared_.unnoted_to)
+      low = middle;
+    else
+      high = middle - 1;
+  }
+  x.unnoted = low;
+  return low;
+}
+
+void channel_overlay::found_last(channel& x, std::string_view uid,
+                                 last_sent found) {
+  auto& c = cached(x);
+  if (notes_of(c).found(uid, found))
+    ++fold_.left().senders;
+  fold_.await(c);
+}
+
+result<position> channel_overlay::locate(channel& x, message_seq seq) {
+  if (seq <= x.row.removed_to)
+    return position{0};
+  auto i = static_cast<unsigned>((seq - 1) % position_block::capacity);
+  auto block = block_of(x, seq);
+  if (block)
+    return (*block)->at(i);
+  if (!is_damage(block.error()))
+    return block.error();
+  auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
+  if (shared_.damage != nullptr)
+    shared_.damage->add({table::ix, ix_key(mark_.rep, x.row.chan_no, no),
+                         words_of(x.row.key, seq - i) + " and 63 behind it"});
+  return position{0};
+}
+
+result<const position_block*> channel_overlay::block_of(channel& x,
+                                                        message_seq seq) {
+  auto& c = cached(x);
+  JINDOU_ASSERT(seq >= 1 && seq <= c.head.last_seq);
+  auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
+  if (no == c.open_block_no())
+    return &c.head.open;
+  if (no >= c.first_full)
+    return &c.full[no - c.first_full];
+  return stored_block(ix_key(mark_.rep, c.row.chan_no, no));
+}
+
+result<const position_block*> channel_overlay::stored_block(std::int64_t key) {
+  if (key == memo_key_)
+    return &memo_;
+  auto block = shared_.tables.block(key);
+  if (!block)
+    return block.error();
+  if (!*block || !(*block)->full())
+    return damaged("position block is missing");
+  memo_ = std::move(**block);
+  memo_key_ = key;
+  return &memo_;
+}
+
+result<byte_vector> channel_overlay::record_at(position pos) {
+  return shared_.tables.record_at(pos);
+}
+
+void channel_overlay::pass_over(const channel& of, message_seq seq,
+                                position pos) {
+  if (shared_.damage != nullptr && pos != 0)
+    shared_.damage->add(
+      {table::log, static_cast<std::int64_t>(pos), words_of(of.row.key, seq)});
+}
+
+// -- cuts ---------------------------------------------------------------------
+
+void channel_overlay::seal(state_change& to) {
+  seal_journal(to);
+  for (auto chan_no : touched_) {
+    auto* c = cache_.find(chan_no);
+    JINDOU_ASSERT(c != nullptr && c->row_open);
+    c->row_open = false;
+    c->row_sealed = true;
+    to.puts.push_back(put_of(c->row, chan_key(mark_.rep, chan_no), mark_.rep));
+  }
+  sealed_ = std::move(touched_);
+  touched_.clear();
+}
+
+void channel_overlay::seal_journal(state_change& to) {
+  if (pending_.empty())
+    return;
+  auto order = [](const journal_entry& x) {
+    return std::pair{x.chan_no, x.seq};
+  };
+  std::ranges::sort(pending_, {}, order);
+  journal all;
+  chan_t last = 0;
+  for (auto& x : pending_) {
+    if (x.chan_no == last)
+      continue;
+    last = x.chan_no;
+    auto* c = cache_.find(last);
+    JINDOU_ASSERT(c != nullptr);
+    c->cut_seq = c->head.last_seq;
+    fold_.await(*c);
+    if (c->senders)
+      c->senders->seal([&](std::string_view uid, message_seq seq) {
+        all.senders.push_back({last, seq, uid});
+      });
+  }
+  all.entries = std::move(pending_);
+  auto blob = encode_journal(all);
+  fold_.left().journal_bytes += blob.size();
+  to.puts.push_back(
+    {table::journal, {serial_key(mark_.rep, mark_.cut_no), std::move(blob)}});
+  pending_.clear();
+}
+
+void channel_overlay::done() {
+  for (auto chan_no : sealed_) {
+    auto* c = cache_.find(chan_no);
+    JINDOU_ASSERT(c != nullptr);
+    c->row_sealed = false;
+    cache_.used(*c);
+  }
+  sealed_.clear();
+}
+
+// -- the start ----------------------------------------------------------------
+
+result<void> channel_overlay::load() {
+  if (auto checked = check_channels(); !checked)
+    return checked;
+  for (std::uint64_t cut_no = 0;;) {
+    auto row = shared_.tables.journal_from(mark_.rep, cut_no);
+    if (!row)
+      return row.error();
+    if (!*row)
+      return {};
+    auto found = decode_journal((*row)->bytes);
+    if (!found || (*row)->cut_no > mark_.cut_no)
+      return damaged("journal");
+    if (auto done = replay(*found); !done)
+      return done;
+    fold_.left().journal_bytes += (*row)->bytes.size();
+    cut_no = (*row)->cut_no + 1;
+  }
+}
+
+/// A cut writes each channel that it counts, and none is ever deleted. One that
+/// is not counted would lose its row to the next new channel.
+result<void> channel_overlay::check_channels() {
+  auto last = shared_.tables.last_channel(mark_.rep);
+  if (!last)
+    return last.error();
+  if (*last + 1 != mark_.next_chan)
+    return damaged("number of channels in the cut row");
+  return {};
+}
+
+/// Brings heads to where the cut had them. A fold may have been half done, so
+/// a head may already be further than these entries.
+result<void> channel_overlay::replay(const journal& from) {
+  cached_channel* x = nullptr;
+  for (auto& entry : from.entries) {
+    if (x == nullptr || x->row.chan_no != entry.chan_no) {
+      auto found = await_fold(entry.chan_no);
+      if (!found)
+        return found.error();
+      x = *found;
+    }
+    auto& head = x->head;
+    if (entry.seq <= head.last_seq)
+      continue;
+    if (entry.seq != head.last_seq + 1 || entry.pos < head.open.last())
+      return damaged("journal entry does not follow the head");
+    append(*x, entry.pos, entry.hint, {});
+    x->cut_seq = head.last_seq;
+  }
+  pending_.clear(); // they are in the journal already
+  return replay_senders(from);
+}
+
+result<cached_channel*> channel_overlay::await_fold(chan_t chan_no) {
+  auto found = find(chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return damaged("channel of a journal entry is missing");
+  auto& x = cached(**found);
+  fold_.await(x);
+  return &x;
+}
+
+result<void> channel_overlay::replay_senders(const journal& from) {
+  for (auto& sender : from.senders) {
+    auto* x = cache_.find(sender.chan_no);
+    if (x == nullptr || !x->awaits_fold)
+      return damaged("journal names a sender without a message");
+    if (notes_of(*x).found(sender.uid, {sender.seq, true}))
+      ++fold_.left().senders;
+  }
+  return {};
+}
+
+} // namespace jindou::storage

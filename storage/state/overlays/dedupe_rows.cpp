@@ -1,0 +1,96 @@
+#include "storage/state/overlays/dedupe_rows.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Rows of duplicates that one cut drops at most.
+constexpr std::size_t dedupe_drops_max = 64;
+
+/// A row of duplicates with fewer records is written again with those of the
+/// next cut, half a page at most: a node that cuts for every message would
+/// leave 259,200 rows of one record behind in three days.
+constexpr std::size_t dedupe_row_short = 256;
+
+} // namespace
+
+result<void> dedupe_rows::load(state_tables& tables, const cut_row& mark) {
+  ring_.restart(mark.dd_first);
+  sealed_ = mark.dd_next;
+  auto done = tables.each_dedupe(
+    rep_, [&](auto first, auto bytes) { return take(first, bytes, mark); });
+  if (!done)
+    return done;
+  if (ring_.next() != mark.dd_next)
+    return damaged("duplicate records are missing");
+  return {};
+}
+
+result<void> dedupe_rows::take(std::uint64_t first, byte_span bytes,
+                               const cut_row& mark) {
+  auto row = decode_dedupe(bytes);
+  if (!row)
+    return damaged("duplicate records");
+  rows_.push_back(first);
+  for (std::size_t i = 0; i < row->records.size(); ++i) {
+    auto ordinal = first + i;
+    if (ordinal < mark.dd_first)
+      continue;
+    if (ordinal != ring_.next())
+      return damaged("duplicate records do not follow each other");
+    ring_.add(row->records[i], row->cover);
+  }
+  return {};
+}
+
+void dedupe_rows::seal(state_change& to) {
+  auto from = begin_row();
+  std::vector<dedupe_record> row;
+  while (from < ring_.next()) {
+    auto cover = ring_.cover_at(from);
+    row.clear();
+    for (auto i = from; i < ring_.next() && ring_.cover_at(i) == cover
+                        && row.size() < dedupe_records_per_row;
+         ++i)
+      row.push_back(ring_.at(i));
+    to.puts.push_back(
+      {table::dedupe, {serial_key(rep_, from), encode_dedupe(row, cover)}});
+    rows_.push_back(from);
+    from += row.size();
+  }
+  sealed_ = ring_.next();
+  drop_old(to);
+}
+
+/// Where the rows of this cut begin: behind the last one, or in its place. That
+/// needs all its records, and hashes that cover what those of the next do.
+std::uint64_t dedupe_rows::begin_row() {
+  auto next = std::max(sealed_, ring_.first());
+  if (next == ring_.next() || rows_.empty())
+    return next;
+  auto last = rows_.back();
+  if (last < ring_.first() || ring_.cover_at(last) != ring_.cover_at(next)
+      || sealed_ - last >= dedupe_row_short)
+    return next;
+  rows_.pop_back();
+  return last;
+}
+
+void dedupe_rows::drop_old(state_change& to) {
+  row_drop_range gone{table::dedupe, 0, 0};
+  for (std::size_t i = 0;
+       i < dedupe_drops_max && rows_.size() >= 2 && rows_[1] <= ring_.first();
+       ++i) {
+    auto key = serial_key(rep_, rows_.front());
+    if (gone.first == 0)
+      gone.first = key;
+    gone.last = key;
+    rows_.pop_front();
+  }
+  if (gone.first != 0)
+    to.ranges.push_back(gone);
+}
+
+} // namespace jindou::storage

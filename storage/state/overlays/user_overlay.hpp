@@ -1,0 +1,55 @@
+#pragma once
+
+#include "storage/state/overlays/overlay.hpp"
+#include "storage/state/state_tables.hpp"
+
+#include <string>
+#include <tuple>
+#include <utility>
+
+namespace jindou::storage {
+
+/// The users of one replica: the tables and what is newer.
+class user_overlay final : public user_tables {
+public:
+  user_overlay(state_tables& tables, rep_t rep) : tables_(tables), rep_(rep) {
+    // nop
+  }
+
+  result<std::optional<user_row>> user(std::string_view uid) override;
+  void put(const user_row& x) override;
+  result<std::optional<device_row>> device(std::string_view uid,
+                                           std::uint8_t flag) override;
+  void put(const device_row& x) override;
+
+  /// Returns the tokens of all devices of a user that have one.
+  result<std::vector<std::string>> tokens(const std::string& uid);
+  result<std::optional<conversation_row>>
+  conversation(std::string_view uid, const channel_key& channel) override;
+  void put(const conversation_row& x) override;
+  result<std::vector<conversation_row>>
+  conversations(std::string_view uid, std::uint8_t kind,
+                const channel_key& after, std::size_t limit) override;
+  void drop_conversation(const std::string& uid,
+                         const channel_key& channel) override;
+
+  void seal(state_change& to);
+  void done();
+
+  /// Rows changed since the last cut.
+  std::size_t open() const {
+    return users_.open() + devices_.open() + conversations_.open();
+  }
+
+private:
+  using conversation_key = std::tuple<std::string, std::uint8_t, std::string>;
+  using device_key = std::pair<std::string, std::uint8_t>;
+
+  state_tables& tables_;
+  rep_t rep_;
+  overlay<std::string, user_row> users_;
+  overlay<device_key, device_row> devices_;
+  overlay<conversation_key, conversation_row> conversations_;
+};
+
+} // namespace jindou::storage

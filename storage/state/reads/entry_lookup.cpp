@@ -1,0 +1,64 @@
+#include "storage/state/reads/entry_lookup.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Entries of one look-up: 256 KiB of short messages, 32 blocks.
+constexpr raft::log_index located_entries_max = 2'048;
+
+unsigned place_in_block(raft::log_index index) {
+  return static_cast<unsigned>((index - 1) % position_block::capacity);
+}
+
+/// A cut keeps the last runs only; 0 below them.
+raft::term_t known_term(const cut_row& mark, raft::log_index index) {
+  raft::term_t res = index == 1 ? 1 : 0; // where all logs begin, without a row
+  for (const auto& run : mark.terms)
+    if (run.first <= index)
+      res = run.term;
+  return res;
+}
+
+result<void> locate_term_before(replica_store& of, entry_places& to) {
+  auto index = to.first - 1;
+  to.term_before = known_term(of.mark(), index);
+  if (to.term_before != 0)
+    return {};
+  if (index == of.mark().keep_from)
+    return error{fault::not_found, 0, 0, "no entry in front"};
+  auto block = of.log_block_of(index);
+  if (!block)
+    return block.error();
+  to.before = block->at(place_in_block(index));
+  return {};
+}
+
+} // namespace
+
+result<entry_places> locate_entries(replica_store& of, raft::log_index first,
+                                    raft::log_index last) {
+  last = std::min(last, of.mark().applied);
+  if (first < 2 || first <= of.mark().keep_from || first > last)
+    return error{fault::not_found, 0, 0, "no such entry"};
+  last = std::min(last, first + located_entries_max - 1);
+  entry_places res{of.group(), first};
+  if (auto done = locate_term_before(of, res); !done)
+    return done.error();
+  res.positions.reserve(last - first + 1);
+  for (auto index = first; index <= last;) {
+    auto block = of.log_block_of(index);
+    if (!block && index > first)
+      break; // who asks for the rest hears why
+    if (!block)
+      return block.error();
+    for (auto i = place_in_block(index); i < block->size() && index <= last;
+         ++i, ++index)
+      res.positions.push_back(block->at(i));
+  }
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,126 @@
+#include "storage/state/reads/log_paging.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Of one page: all that is to be applied waits while they are looked at.
+constexpr std::size_t page_blocks_max = 256;
+
+/// `log_hint` comes round after so many seqs.
+constexpr message_seq seqs_per_hint = 65'535;
+static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
+
+/// Moves a cursor to the end of its block, or of the page.
+result<void> pass_block(replica_store& of, log_cursor& at,
+                        log_page_request& x) {
+  auto i = static_cast<unsigned>(at.passed % position_block::capacity);
+  auto block = of.log_block_of(at.passed + 1);
+  if (!block) {
+    if (!is_damage(block.error()))
+      return block.error();
+    at.passed += position_block::capacity - i;
+    ++x.page.damaged;
+    return {};
+  }
+  for (; i < block->size() && x.rows.size() < x.messages_max; ++i) {
+    ++at.passed;
+    if (block->hint(i) != 0)
+      x.rows.push_back({at.group, at.passed, block->at(i), block->hint(i)});
+  }
+  return {};
+}
+
+result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
+                        std::size_t& blocks) {
+  if (!x.value_name.empty()) {
+    auto kept = of.control(x.value_name);
+    if (!kept)
+      return kept.error();
+    at.value = kept->value_or("");
+  }
+  at.applied = of.mark().applied;
+  while (at.wanted && at.passed < at.applied) {
+    if (x.rows.size() >= x.messages_max || ++blocks > page_blocks_max) {
+      x.page.more = true;
+      break;
+    }
+    if (auto done = pass_block(of, at, x); !done)
+      return done;
+  }
+  return {};
+}
+
+/// Of the seqs that fit the hint, the last that does not lie behind the row.
+result<message_seq> seq_of_row(state& of, channel& in,
+                               const log_page_request::row& x) {
+  auto seq = in.head.last_seq - (in.head.last_seq - x.seq_hint) % seqs_per_hint;
+  for (; seq >= in.head.first_seq + seqs_per_hint; seq -= seqs_per_hint) {
+    auto pos = of.channels().locate(in, seq);
+    if (!pos)
+      return pos.error();
+    if (*pos <= x.pos)
+      break;
+  }
+  return seq;
+}
+
+result<void> name_row(state& of, const log_page_request::row& x, log_page& to) {
+  auto body = command::decode_append(x.record.span());
+  if (!body || record::peek(x.record.span()).index != x.index) {
+    ++to.damaged;
+    return {};
+  }
+  if ((body->flags & command::append_flags::moved) != 0)
+    return {};
+  auto in = body->chan_no != 0
+              ? of.channels().find(body->chan_no)
+              : of.channels().find(body->channel_type, body->channel_id);
+  if (!in)
+    return in.error();
+  if (*in == nullptr || (*in)->head.last_seq < x.seq_hint) {
+    ++to.damaged;
+    return {};
+  }
+  auto seq = seq_of_row(of, **in, x);
+  if (!seq)
+    return seq.error();
+  auto time = record::peek(x.record.span()).time;
+  to.messages.push_back(
+    {x.group, x.index, (*in)->row.key, {x.record, *body, *seq, time}});
+  return {};
+}
+
+} // namespace
+
+void locate_page(served_replicas& replicas, log_page_request& x) {
+  std::size_t blocks = 0;
+  for (auto& at : x.page.cursors) {
+    auto i = replicas.of_group(at.group);
+    if (!i)
+      continue;
+    if (auto done = pass_group(replicas[*i], at, x, blocks); !done)
+      replicas.failed(*i, done.error());
+  }
+  if (x.rows.size() < x.messages_min)
+    x.keep_rows(0);
+}
+
+void name_page(served_replicas& replicas, log_page_request& x) {
+  for (std::size_t n = 0; n < x.rows.size(); ++n) {
+    auto i = replicas.of_group(x.rows[n].group);
+    if (!i)
+      return x.keep_rows(n);
+    if (auto done = name_row(replicas[*i], x.rows[n], x.page); !done) {
+      replicas.failed(*i, done.error());
+      return x.keep_rows(n);
+    }
+    std::ranges::find(x.page.cursors, x.rows[n].group, &log_cursor::group)
+      ->had_messages
+      = true;
+  }
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,143 @@
+#include "storage/state/reads/message_lookup.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_retention.hpp"
+
+#include <algorithm>
+#include <bitset>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Of one answer, so that each takes some 2 ms.
+constexpr std::size_t stream_bytes_enough = 1 << 20;
+constexpr std::size_t stream_rows_enough = 512;
+constexpr std::size_t hint_blocks_max = 256;
+
+/// Each is a record to be read.
+constexpr std::size_t candidates_max = 16;
+
+using hint_set = std::bitset<1 << 16>;
+
+/// Goes on in the block that holds the seq `to.rest`.
+result<void> add_candidates(const result<const position_block*>& block,
+                            const hint_set& wanted, expired_seqs& expired,
+                            number_candidates& to) {
+  if (!block && !is_damage(block.error()))
+    return block.error();
+  auto left
+    = static_cast<unsigned>((to.rest - 1) % position_block::capacity) + 1;
+  for (; left > 0 && to.seqs.size() < candidates_max; --left, --to.rest) {
+    if (!block || !wanted[(*block)->hint(left - 1)])
+      continue;
+    auto gone = expired.contains(to.rest);
+    if (!gone)
+      return gone.error();
+    if (!*gone)
+      to.seqs.push_back(to.rest);
+  }
+  auto next = expired.last_kept(to.rest);
+  if (!next)
+    return next.error();
+  to.rest = *next;
+  return {};
+}
+
+} // namespace
+
+result<std::vector<std::vector<stream_state>>>
+view_of(const fetch_streams& what, state& of) {
+  std::vector<std::vector<stream_state>> res;
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr) {
+    res.resize(what.client_msg_nos.size());
+    return res;
+  }
+  std::size_t bytes = 0;
+  std::size_t rows = 0;
+  for (const auto& client_msg_no : what.client_msg_nos) {
+    auto all = of.messages().streams((*found)->row.chan_no, client_msg_no);
+    if (!all)
+      return all.error();
+    for (const auto& x : *all)
+      bytes += x.content_bytes();
+    rows += 1 + all->size();
+    res.push_back(*std::move(all));
+    if (bytes >= stream_bytes_enough || rows >= stream_rows_enough)
+      break;
+  }
+  return res;
+}
+
+result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return std::vector<seq_span>(what.ids.size());
+  const auto& row = (*found)->row;
+  seq_span own{message_seq{row.moved_to} + 1, (*found)->head.last_seq};
+  std::vector<seq_span> res(what.ids.size(), own);
+  for (std::size_t i = 0; row.moved_to != 0 && i < res.size(); ++i) {
+    auto seq = of.messages().moved_seq(row.chan_no, what.ids[i]);
+    if (!seq)
+      return seq.error();
+    if (*seq != 0)
+      res[i] = {*seq, *seq};
+  }
+  return res;
+}
+
+result<number_candidates> view_of(const fetch_candidates& what,
+                                  replica_store& of) {
+  number_candidates res;
+  const auto& key = what.channel;
+  auto found = of.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  hint_set wanted;
+  for (const auto& x : what.client_msg_nos)
+    wanted.set(number_hint(hash_of_number(key.type, key.id, x)));
+  res.rest = std::min(what.up_to, (*found)->head.last_seq);
+  auto enough = std::min(what.client_msg_nos.size(), candidates_max);
+  expired_seqs expired{of.messages(), (*found)->row};
+  for (std::size_t blocks = 0;
+       blocks < hint_blocks_max && res.rest > 0 && res.seqs.size() < enough;
+       ++blocks) {
+    auto block = of.channels().block_of(**found, res.rest);
+    if (auto done = add_candidates(block, wanted, expired, res); !done)
+      return done.error();
+  }
+  if (res.rest <= (*found)->row.hidden_to)
+    res.rest = 0;
+  return res;
+}
+
+result<message_seq> view_of(const fetch_read_to& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return message_seq{0};
+  return expired_seqs{of.messages(), (*found)->row}.last_kept(
+    std::min(what.last, (*found)->head.last_seq), what.unread);
+}
+
+result<std::string> view_of(const fetch_note& what, state& of) {
+  auto found = of.control(what.name);
+  if (!found)
+    return found.error();
+  return std::move(*found).value_or("");
+}
+
+result<retention_view> view_of(const fetch_retention& what, state& of) {
+  return retention_of(of, what.channel);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,263 @@
+#include "storage/state/reads/state_views.hpp"
+
+#include "storage/state/formats/expired_seqs.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Records that are looked through at once for their sender: 32 blocks, so that
+/// nobody waits for a long channel.
+constexpr message_seq search_max = 2'048;
+
+/// Returns the seqs of a page: of what is there, and has not expired.
+result<std::vector<message_seq>>
+seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
+  std::vector<message_seq> res;
+  auto begin = std::max(in.head.first_seq, message_seq{in.row.hidden_to} + 1);
+  auto first = std::max(x.first, begin);
+  auto last
+    = x.last == 0 ? in.head.last_seq : std::min(x.last, in.head.last_seq);
+  if (last < first)
+    return res;
+  auto below = expired.kept_to(std::clamp(oldest_of(x), begin, first) - 1);
+  auto end = below ? expired.kept_to(last) : below;
+  if (!end)
+    return end.error();
+  auto size = std::min<message_seq>(
+    {x.limit, limits::history_rows_max, last - first + 1, *end - *below});
+  auto passed = x.which == history_range::order::newest ? *end - size : *below;
+  res.reserve(size);
+  while (res.size() < size) {
+    auto seq = expired.nth_kept(++passed);
+    if (!seq)
+      return seq.error();
+    res.push_back(*seq);
+  }
+  return res;
+}
+
+/// Adds what the unread messages of `own_of` are counted from.
+result<void> add_reading(state& of, channel& in, expired_seqs& expired,
+                         read_rows& to) {
+  const auto& range = to.request->range;
+  auto own = of.channels().last_of(in, range.own_of);
+  if (!own)
+    return own.error();
+  to.own_seq = own->seq > range.own_above ? own->seq : 0;
+  auto& page = to.request->so_far;
+  auto read_to = std::max({range.own_above, to.own_seq, page.hidden_to});
+  auto begun = !page.messages.empty() || !page.missing.empty();
+  if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
+    return {};
+  auto all = expired.kept_to(to.seqs.back());
+  auto read = all ? expired.kept_to(read_to) : all;
+  if (!read)
+    return read.error();
+  page.expired_unread = (to.seqs.back() - *all) - (read_to - *read);
+  return {};
+}
+
+} // namespace
+
+result<user_view> view_of(const fetch_user& what, replica_store& mine) {
+  user_view res;
+  auto user = mine.users().user(what.uid);
+  if (!user)
+    return user.error();
+  res.exists = user->has_value();
+  if (what.device_flag >= 0 && what.device_flag <= 255) {
+    auto flag = static_cast<std::uint8_t>(what.device_flag);
+    auto device = mine.users().device(what.uid, flag);
+    if (!device)
+      return device.error();
+    if (auto& x = *device)
+      res.asked_device = user_view::device{x->level, std::move(x->token)};
+  }
+  if (what.with_tokens && res.exists) {
+    auto tokens = mine.users().tokens(what.uid);
+    if (!tokens)
+      return tokens.error();
+    res.tokens = *std::move(tokens);
+  }
+  return res;
+}
+
+result<channel_view> view_of(const fetch_channel& what, state& of) {
+  channel_view res;
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  auto& row = (*found)->row;
+  res.flags = row.flags;
+  res.chan_no = row.chan_no;
+  res.last_seq = (*found)->head.last_seq;
+  if (!what.with_lists)
+    return res;
+  auto counts = row.counts;
+  std::vector<std::string>* lists[]
+    = {&res.subscribers, &res.denied, &res.allowed};
+  for (std::size_t i = 0; i < counts.size(); ++i) {
+    if (counts[i] == 0)
+      continue;
+    auto uids = of.lists().list(res.chan_no, static_cast<command::list>(i));
+    if (!uids)
+      return uids.error();
+    *lists[i] = std::move(*uids);
+  }
+  return res;
+}
+
+result<person_view> view_of(const fetch_person& what, state& of) {
+  person_view res;
+  auto found = of.channels().find(channel_type::person, what.owner);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  auto chan_no = (*found)->row.chan_no;
+  auto denied = of.lists().has(chan_no, command::list::deny, what.sender);
+  if (!denied)
+    return denied.error();
+  auto allowed = of.lists().has(chan_no, command::list::allow, what.sender);
+  if (!allowed)
+    return allowed.error();
+  auto size
+    = (*found)->row.counts[static_cast<std::size_t>(command::list::allow)];
+  return person_view{*denied, *allowed, size > 0};
+}
+
+result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
+                                               state& of) {
+  auto rows
+    = of.users().conversations(what.uid, what.kind, what.after, what.limit);
+  if (!rows)
+    return rows.error();
+  std::vector<conversation_view> res;
+  for (auto& x : *rows)
+    res.push_back({std::move(x.channel), x.read_to, x.deleted_at, x.updated});
+  return res;
+}
+
+result<std::vector<list_member>> view_of(const fetch_members& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return std::vector<list_member>{};
+  return of.lists().members((*found)->row.chan_no, what.list, what.after,
+                            what.limit);
+}
+
+result<std::vector<std::string>> view_of(const fetch_unopened& what,
+                                         state& of) {
+  std::vector<std::string> res;
+  for (auto& uid : what.uids) {
+    auto row = of.users().conversation(uid, what.channel);
+    if (!row)
+      return row.error();
+    if (!*row)
+      res.push_back(uid);
+  }
+  return res;
+}
+
+result<channel_end> end_of(const channel_key& key, state& of) {
+  auto found = of.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || (*found)->head.last_seq == 0)
+    return channel_end{};
+  auto& in = **found;
+  channel_end res{in.head.last_seq};
+  auto seq = expired_seqs{of.messages(), in.row}.last_kept(res.last_seq);
+  if (!seq)
+    return seq.error();
+  res.expired = res.last_seq - *seq;
+  if (*seq <= in.row.hidden_to)
+    return res;
+  auto last_at = of.channels().locate(in, *seq);
+  if (!last_at)
+    return last_at.error();
+  res.last_at = *last_at;
+  res.last_id = res.expired == 0 ? in.last_id : 0;
+  if (res.last_id == 0) {
+    auto rec = of.channels().record_at(*last_at);
+    if (!rec)
+      return rec.error();
+    // Without its crc: a damaged payload does not move a chat.
+    if (auto last = command::decode_append(*rec))
+      res.last_id = last->message_id;
+  }
+  if (res.expired == 0)
+    in.last_id = res.last_id;
+  return res;
+}
+
+result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
+  auto res = std::make_shared<read_rows>();
+  res->request = what;
+  auto& key = what->range.channel;
+  auto found = of.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  auto& from = **found;
+  res->last_seq = from.head.last_seq;
+  what->so_far.hidden_to = from.row.hidden_to;
+  expired_seqs expired{of.messages(), from.row};
+  auto seqs = seqs_in(what->range, from, expired);
+  if (!seqs)
+    return seqs.error();
+  res->seqs = *std::move(seqs);
+  if (!what->range.own_of.empty())
+    if (auto done = add_reading(of, from, expired, *res); !done)
+      return done.error();
+  for (auto seq : res->seqs) {
+    auto pos = of.channels().locate(from, seq);
+    if (!pos)
+      return pos.error();
+    res->positions.push_back(*pos);
+  }
+  return res;
+}
+
+result<search_own_ptr> search_for(const history_request_ptr& what, state& of) {
+  const auto& uid = what->range.own_of;
+  auto above = what->range.own_above;
+  if (uid.empty())
+    return search_own_ptr{};
+  auto& key = what->range.channel;
+  auto found = of.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || (*found)->head.last_seq <= above)
+    return search_own_ptr{};
+  auto own = of.channels().last_of(**found, uid);
+  if (!own)
+    return own.error();
+  if (own->exact || own->seq <= above)
+    return search_own_ptr{};
+  auto last = expired_seqs{of.messages(), (*found)->row}.last_kept(own->seq);
+  if (!last)
+    return last.error();
+  auto res = std::make_shared<search_own>();
+  res->request = what;
+  res->first = std::max(above, *last - std::min(*last, search_max)) + 1;
+  for (auto seq = res->first; seq <= *last; ++seq) {
+    auto pos = of.channels().locate(**found, seq);
+    if (!pos)
+      return pos.error();
+    res->positions.push_back(*pos);
+  }
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,44 @@
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/applying.hpp"
+
+// The rule of messages that another server has given their seqs and ids.
+
+namespace jindou::storage {
+
+/// They are the beginning of their channel. Their ids need not rise, so each
+/// has a row; those behind them are found by bisection.
+result<void> applying::move_in(const command::append_message& x) {
+  if (x.channel_id.empty())
+    return refuse(errc::invalid_argument);
+  auto found = find_or_make({x.channel_type, std::string{x.channel_id}});
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return refuse(errc::unavailable);
+  auto& to = **found;
+  if (x.moved_seq <= to.row.moved_to) {
+    auto seq = state_.messages().moved_seq(to.row.chan_no, x.message_id);
+    if (!seq)
+      return seq.error();
+    auto gone
+      = x.moved_seq <= to.row.removed_to
+          ? result<bool>{true}
+          : expired_seqs{state_.messages(), to.row}.contains(x.moved_seq);
+    if (!gone)
+      return gone.error();
+    // The id of a removed one has gone with it.
+    if (*seq != x.moved_seq && !*gone)
+      return refuse(errc::not_allowed);
+    repeats(to, x.moved_seq, x.message_id);
+    return {};
+  }
+  if (to.head.last_seq != to.row.moved_to || x.moved_seq != to.row.moved_to + 1)
+    return refuse(errc::not_allowed);
+  store(to, x, hashes_of(x, &to));
+  to.row.moved_to = x.moved_seq;
+  state_.channels().touch(to);
+  state_.messages().put_moved(to.row.chan_no, {x.message_id, x.moved_seq});
+  return {};
+}
+
+} // namespace jindou::storage

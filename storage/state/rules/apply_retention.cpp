@@ -1,0 +1,148 @@
+#include "storage/state/rules/apply_retention.hpp"
+
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/applying.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
+                           message_id id) {
+  if (seq > of.row.moved_to)
+    return {};
+  auto named = in.messages().moved_seq(of.row.chan_no, id);
+  if (!named)
+    return named.error();
+  if (*named == seq) // a later one may have the same id
+    in.messages().drop_moved(of.row.chan_no, id);
+  return {};
+}
+
+/// The id of one whose row or page is damaged stays; nobody asks for it again.
+result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
+  auto at = in.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  auto rec = in.channels().record_at(*at);
+  if (!rec)
+    return is_malformed_page(rec.error()) ? result<void>{} : rec.error();
+  auto x = command::decode_append(*rec);
+  return x ? drop_moved_id(in, of, seq, x->message_id) : result<void>{};
+}
+
+/// Drops the messages behind `removed_to` with what is noted of each.
+result<void> remove_messages(state& in, channel& of, message_seq to) {
+  expired_seqs expired{in.messages(), of.row};
+  for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
+    auto done = expired.mark(seq, false);
+    if (done && seq <= of.row.moved_to)
+      done = drop_moved_id(in, of, seq);
+    if (!done)
+      return done;
+  }
+  return in.removal().drop_messages(of, to);
+}
+
+} // namespace
+
+result<retention_view> retention_of(state& in, const channel_key& key) {
+  auto own = in.control(policy_name(key));
+  auto of_type = own ? in.control(policy_name({key.type, {}})) : own;
+  if (!of_type)
+    return of_type.error();
+  retention_view res{std::nullopt, policy_in(of_type->value_or(""))};
+  if (!key.id.empty())
+    res.own = policy_in(own->value_or(""));
+  auto found = in.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found != nullptr) {
+    res.hidden_to = (*found)->row.hidden_to;
+    res.removed_to = (*found)->row.removed_to;
+  }
+  return res;
+}
+
+result<void> applying::on(const command::messages_hide& x) {
+  auto now = retention_of(state_, x.channel);
+  if (!now)
+    return now.error();
+  if (x.to != 0 && x.policy != policy_value(now->policy()))
+    return refuse(errc::not_allowed);
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  auto& row = (*found)->row;
+  auto last = static_cast<std::uint32_t>((*found)->head.last_seq);
+  if (x.to == 0)
+    state_.messages().drop_streams(row.chan_no, {});
+  auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
+  res_.changed = to - row.hidden_to;
+  row.hidden_to = to;
+  state_.channels().touch(**found);
+  state_.mark().hidden_at = head_.index;
+  return {};
+}
+
+result<void> applying::on(const command::messages_remove& x) {
+  auto found = state_.channels().find(x.chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || x.to <= (*found)->row.removed_to)
+    return {};
+  auto& row = (*found)->row;
+  if (x.to > row.hidden_to || x.to - row.removed_to > removed_rows_max)
+    return refuse(errc::invalid_argument);
+  if (auto gone = remove_messages(state_, **found, x.to); !gone)
+    return gone;
+  for (const auto& client_msg_no : x.streamed)
+    if (!client_msg_no.empty())
+      state_.messages().drop_streams(x.chan_no, client_msg_no);
+  res_.changed = x.to - row.removed_to;
+  row.removed_to = x.to;
+  state_.channels().touch(**found);
+  return {};
+}
+
+/// Goes by the command alone: the row may be damaged here.
+result<void> applying::on(const command::message_expire& x) {
+  auto found = state_.channels().find(x.chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || x.seq <= (*found)->row.hidden_to)
+    return {};
+  if (x.seq > (*found)->head.last_seq || x.index > state_.mark().keep_from)
+    return refuse(errc::invalid_argument);
+  auto at = state_.channels().locate(**found, x.seq);
+  if (!at)
+    return at.error();
+  expired_seqs expired{state_.messages(), (*found)->row};
+  if (auto marked = expired.mark(x.seq, true); !marked)
+    return marked;
+  state_.channels().touch(**found);
+  state_.removal().drop_row(*at);
+  if (!x.client_msg_no.empty())
+    state_.messages().drop_streams(x.chan_no, x.client_msg_no);
+  res_.changed = 1;
+  return drop_moved_id(state_, **found, x.seq, x.message_id);
+}
+
+result<void> applying::on(const command::log_trim& x) {
+  auto& mark = state_.mark();
+  if (x.to <= mark.keep_from)
+    return {};
+  if (x.to >= mark.applied || x.to - mark.keep_from > trimmed_entries_max)
+    return refuse(errc::invalid_argument);
+  if (auto gone = state_.removal().drop_entries(x.to); !gone)
+    return gone;
+  mark.keep_from = x.to;
+  mark.apply_schema = state_by_copy;
+  return {};
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,109 @@
+#include "storage/state/rules/applying.hpp"
+
+#include <algorithm>
+
+// The rule of message events.
+
+namespace jindou::storage {
+
+namespace {
+
+/// The streams of a message as one event sees them.
+struct message_streams {
+  message_streams(std::vector<stream_state> all, const std::string& key) {
+    own.key = key;
+    for (auto& x : all) {
+      last_seq = std::max(last_seq, x.seq);
+      if (x.key == key) {
+        own = std::move(x);
+        continue;
+      }
+      others += x.key == finish_stream ? 0U : 1U;
+      other_bytes += x.content_bytes();
+      another_runs = another_runs || !has_ended(x.status);
+    }
+  }
+
+  stream_state own;
+  std::uint32_t last_seq = 0;
+  std::size_t others = 0;
+  std::size_t other_bytes = 0;
+  bool another_runs = false;
+};
+
+bool is_delta(event_effect x) {
+  return x == event_effect::append || x == event_effect::replace;
+}
+
+bool changes_stream(const command::event_put& x, const stream_state& old) {
+  if (x.effect == event_effect::restore)
+    return x.event.seq >= old.seq;
+  return !has_ended(old.status)
+         && (is_delta(x.effect) || x.event.event_id != old.event_id);
+}
+
+void add_delta(const command::event_put& x, stream_state& to) {
+  if (x.effect == event_effect::replace)
+    to.text.clear();
+  to.text.insert(to.text.end(), x.event.text.begin(), x.event.text.end());
+  to.snapshot = x.event.snapshot;
+  to.status = stream_status::open;
+}
+
+void record_event(stream_state event, std::uint64_t time, message_streams& to) {
+  if (event.content_bytes() == 0) {
+    event.snapshot = std::move(to.own.snapshot);
+    event.text = std::move(to.own.text);
+  }
+  if (event.status == stream_status::none)
+    event.status = to.own.status;
+  if (event.occurred_at == 0)
+    event.occurred_at = time;
+  event.seq = to.last_seq + 1;
+  to.own = std::move(event);
+}
+
+/// False: the message would pass its bounds.
+bool change_stream(const command::event_put& x, std::uint64_t time,
+                   message_streams& of) {
+  if (is_delta(x.effect))
+    add_delta(x, of.own);
+  else if (x.effect == event_effect::record)
+    record_event(x.event, time, of);
+  else
+    of.own = x.event;
+  return (of.others < streams_per_message_max || x.event.key == finish_stream)
+         && of.other_bytes + of.own.content_bytes()
+              <= stream_bytes_per_message_max;
+}
+
+} // namespace
+
+/// As in v2 a delta behind the end is refused only while another stream of the
+/// message runs. Else it is passed on, but what has ended stays as it is.
+result<void> applying::on(const command::event_put& x) {
+  if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
+    return refuse(errc::invalid_argument);
+  auto to = find_or_make(x.channel);
+  if (!to)
+    return to.error();
+  if (*to == nullptr)
+    return refuse(errc::unavailable);
+  res_.chan_no = (*to)->row.chan_no;
+  auto stored = state_.messages().streams(res_.chan_no, x.client_msg_no);
+  if (!stored)
+    return stored.error();
+  message_streams all{*std::move(stored), x.event.key};
+  if (changes_stream(x, all.own)) {
+    if (!change_stream(x, head_.time, all))
+      return refuse(errc::too_large);
+    state_.messages().put_stream(res_.chan_no, {all.own, x.client_msg_no});
+  } else if (is_delta(x.effect) && all.another_runs) {
+    return refuse(errc::not_allowed);
+  }
+  res_.changed = all.own.seq;
+  res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;
+  return {};
+}
+
+} // namespace jindou::storage
