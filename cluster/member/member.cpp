@@ -1,6 +1,6 @@
 #include "cluster/member/member.hpp"
 
-#include "cluster/member/founding.hpp"
+#include "cluster/member/bootstrap.hpp"
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"

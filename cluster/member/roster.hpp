@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host_options.hpp"
-#include "cluster/member/beat_exchange.hpp"
+#include "cluster/member/heartbeat_exchange.hpp"
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/peer_stream.hpp"
 #include "cluster/replica_set.hpp"

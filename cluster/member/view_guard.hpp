@@ -1,9 +1,9 @@
 #pragma once
 
 #include "cluster/member/barrier_queue.hpp"
+#include "cluster/member/read_lease.hpp"
 #include "cluster/member/readiness.hpp"
 #include "cluster/member/roster.hpp"
-#include "cluster/member/trust.hpp"
 
 #include <array>
 #include <cstdint>

@@ -4,10 +4,10 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
 #include "storage/columns.hpp"
-#include "storage/log/checkpoint_plan.hpp"
 #include "storage/log/file_watch.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/log/tail_runs.hpp"
+#include "storage/log/wal_checkpoint_plan.hpp"
 #include "storage/start/data_folder.hpp"
 
 #include <algorithm>

@@ -39,7 +39,7 @@ list(APPEND decoders
      configs/wk_settings.cpp configs/wk_yaml.cpp)
 list(APPEND decoders
      actors/inspection/port/envelope.cpp cluster/link/basp/basp_reader.cpp
-     cluster/link/frame.cpp cluster/link/hello.cpp cluster/link/hub.cpp
+     cluster/link/frame.cpp cluster/link/handshake.cpp cluster/link/peer_transport.cpp
      cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peers/peer_address.cpp)
 list(APPEND decoders
      messages/basics/channel_id.cpp messages/log/command.cpp messages/basics/errc.cpp

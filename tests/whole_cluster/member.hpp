@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/presence/online_users.hpp"
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/user.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/user/user_options.hpp"
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 #include "tests/whole_cluster/defect.hpp"
 
 /// Puts a defect between the parts of a node.

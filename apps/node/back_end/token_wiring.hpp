@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/channel/news_router.hpp"
+#include "actors/channel/change_router.hpp"
 #include "actors/named_tokens.hpp"
 #include "apps/node/local_replicas.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/link/hello.hpp"
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/handshake.hpp"
+#include "cluster/link/transport_port.hpp"
 #include "cluster/raft_host.hpp"
 #include "messages/raft/cluster.hpp"
 #include "storage/work.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host_port.hpp"
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/transport_port.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <memory>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/channel/news_router.hpp"
+#include "actors/channel/change_router.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/system_accounts.hpp"
 #include "apps/node/start/start_error.hpp"
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/transport_port.hpp"
 
 #include <functional>
 #include <memory>

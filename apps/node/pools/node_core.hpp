@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/channel/change_router.hpp"
 #include "actors/channel/channel_directory.hpp"
-#include "actors/channel/news_router.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
@@ -10,7 +10,7 @@
 #include "apps/node/cluster/member_presence.hpp"
 #include "apps/node/local_replicas.hpp"
 #include "apps/node/pools/sweeper.hpp"
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/transport_port.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "cluster/link/basp/network.hpp"
 
 #include "cluster/link/basp/dialer.hpp"
-#include "cluster/link/basp/hub_actor.hpp"
+#include "cluster/link/basp/transport_actor.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

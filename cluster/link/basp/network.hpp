@@ -1,7 +1,7 @@
 #pragma once
 
-#include "cluster/link/hub.hpp"
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/peer_transport.hpp"
+#include "cluster/link/transport_port.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/peers/peer_address.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/host.hpp"
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 #include "tests/simulation/nodes/environment.hpp"
 #include "tests/simulation/nodes/store_threads.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 #include "tests/simulation/nodes/timeline.hpp"
 
 #include <array>

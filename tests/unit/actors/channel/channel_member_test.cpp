@@ -1,5 +1,5 @@
 #include "actors/barrier_port.hpp"
-#include "actors/channel/news_router.hpp"
+#include "actors/channel/change_router.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/channel/news_router.hpp"
+#include "actors/channel/change_router.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"

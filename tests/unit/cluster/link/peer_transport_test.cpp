@@ -1,5 +1,5 @@
 #include "cluster/link/frame.hpp"
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 
 #include <gtest/gtest.h>
 

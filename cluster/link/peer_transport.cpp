@@ -1,4 +1,4 @@
-#include "cluster/link/hub.hpp"
+#include "cluster/link/peer_transport.hpp"
 
 #include "cluster/link/frame.hpp"
 #include "cluster/link/inbound.hpp"

@@ -1,4 +1,4 @@
-#include "cluster/link/basp/hub_actor.hpp"
+#include "cluster/link/basp/transport_actor.hpp"
 
 #include "cluster/link/basp/dialer.hpp"
 #include "cluster/link/frame.hpp"

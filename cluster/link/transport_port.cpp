@@ -1,4 +1,4 @@
-#include "cluster/link/hub_port.hpp"
+#include "cluster/link/transport_port.hpp"
 
 #include "messages/basics/mutant.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/member/trust.hpp"
+#include "cluster/member/read_lease.hpp"
 
 #include <gtest/gtest.h>
 

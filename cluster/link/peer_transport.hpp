@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/link/bounds.hpp"
-#include "cluster/link/hello.hpp"
+#include "cluster/link/handshake.hpp"
 #include "messages/peers/peer.hpp"
 #include "messages/peers/peer_status.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/member/beat_exchange.hpp"
+#include "cluster/member/heartbeat_exchange.hpp"
 
 #include <cstddef>
 

@@ -1,4 +1,4 @@
-#include "cluster/member/founding.hpp"
+#include "cluster/member/bootstrap.hpp"
 
 #include "messages/basics/mutant.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/link/hello.hpp"
+#include "cluster/link/handshake.hpp"
 
 #include "messages/basics/little_endian.hpp"
 #include "messages/basics/visible_text.hpp"
