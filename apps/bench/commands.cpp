@@ -1,14 +1,14 @@
 #include "apps/bench/commands.hpp"
 
 #include "apps/bench/brokers/broker_load.hpp"
-#include "apps/bench/crowd.hpp"
-#include "apps/bench/echo.hpp"
-#include "apps/bench/fanout.hpp"
-#include "apps/bench/history.hpp"
-#include "apps/bench/idle.hpp"
+#include "apps/bench/network/crowd.hpp"
+#include "apps/bench/network/echo.hpp"
+#include "apps/bench/network/fanout.hpp"
+#include "apps/bench/network/history.hpp"
+#include "apps/bench/network/idle.hpp"
+#include "apps/bench/network/pairs.hpp"
 #include "apps/bench/options.hpp"
 #include "apps/bench/outcome.hpp"
-#include "apps/bench/pairs.hpp"
 #include "apps/client/words.hpp"
 
 #include <CLI/Config.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/bench/accounts.hpp"
-#include "apps/bench/conductor.hpp"
+#include "apps/bench/network/accounts.hpp"
+#include "apps/bench/network/conductor.hpp"
 
 #include <CLI/App.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/bench/figure.hpp"
 #include "apps/bench/options.hpp"
+#include "apps/bench/results/figure.hpp"
 
 #include <CLI/App.hpp>
 

@@ -1,6 +1,6 @@
 #include "apps/bench/brokers/broker_load.hpp"
 
-#include "apps/bench/crowd.hpp"
+#include "apps/bench/network/crowd.hpp"
 #include "apps/client/words.hpp"
 
 #include <charconv>

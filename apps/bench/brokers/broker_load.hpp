@@ -1,9 +1,9 @@
 #pragma once
 
-#include "apps/bench/accounts.hpp"
 #include "apps/bench/brokers/broker_link.hpp"
-#include "apps/bench/conductor.hpp"
-#include "apps/bench/figure.hpp"
+#include "apps/bench/network/accounts.hpp"
+#include "apps/bench/network/conductor.hpp"
+#include "apps/bench/results/figure.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/bench/figure.hpp"
+#include "apps/bench/results/figure.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,5 +1,5 @@
-#include "apps/bench/figure.hpp"
-#include "apps/bench/idle.hpp"
+#include "apps/bench/network/idle.hpp"
+#include "apps/bench/results/figure.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

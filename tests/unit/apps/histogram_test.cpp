@@ -1,4 +1,4 @@
-#include "apps/bench/histogram.hpp"
+#include "apps/bench/results/histogram.hpp"
 
 #include <gtest/gtest.h>
 

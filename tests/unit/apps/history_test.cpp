@@ -1,4 +1,4 @@
-#include "apps/bench/history.hpp"
+#include "apps/bench/network/history.hpp"
 #include "tests/unit/apps/fake_api.hpp"
 #include "tests/unit/apps/faults_of.hpp"
 

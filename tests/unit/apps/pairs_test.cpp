@@ -1,4 +1,4 @@
-#include "apps/bench/pairs.hpp"
+#include "apps/bench/network/pairs.hpp"
 #include "tests/unit/apps/fake_server.hpp"
 #include "tests/unit/apps/faults_of.hpp"
 

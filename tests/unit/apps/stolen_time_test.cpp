@@ -1,4 +1,4 @@
-#include "apps/bench/stolen_time.hpp"
+#include "apps/bench/results/stolen_time.hpp"
 
 #include <gtest/gtest.h>
 
