@@ -1,8 +1,12 @@
-// The manual, the description and what WuKongIM v2 answered, against a node.
+// Checks a node against the OpenAPI description, its examples and the recorded
+// responses of WuKongIM v2.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
+import { calls, description, examplesOf } from '../../scripts/api-reference.mjs';
 import { Api, group } from './support/api.mjs';
 import { Client } from './support/client5.mjs';
 import { JsonClient } from './support/json_client.mjs';
@@ -40,20 +44,56 @@ function holds(found, shown, where) {
     holds(found[name], shown[name], `${where} ${name}`);
 }
 
-test('the manual has a true example of each call', async (t) => {
+test('the node serves the description from the source tree', async () => {
+  assert.deepEqual(await api.ok('/docs/openapi.json'), description);
+});
+
+test('each call has an example that gives the documented response', async (t) => {
   await login(t, 'ben');
-  const seen = new Set();
-  for (const [, method, path, example = '', shown] of read('../../docs/reference/http-api.md')
-    .matchAll(/^\| `(GET|POST) (\S+)` \|.*?\| (?:`(.*)`)? \| `(.*)` \|$/gm)) {
-    seen.add(path);
-    if (method === 'POST')
-      Api.check(JSON.parse(example), 'paths', path, 'post', 'requestBody',
-        'content', 'application/json');
-    const found = await (method === 'POST' ? api.ok(path, example)
-      : api.ok(example.startsWith('/') ? example : path + example));
-    holds(found, JSON.parse(shown), path);
+  assert.deepEqual(new Set(calls.map((x) => x.path)),
+    new Set(Object.keys(description.paths)), 'a call has an unknown tag');
+  for (const call of calls) {
+    const { method, path } = call;
+    assert.ok(examplesOf(call).length > 0, `${path} has no example`);
+    for (const { target, body, response } of examplesOf(call)) {
+      assert.notEqual(response, undefined, `${path} has no example response`);
+      if (method === 'POST')
+        Api.check(body, 'paths', path, 'post', 'requestBody', 'content',
+          'application/json');
+      holds(await api.ok(target, body), response, path);
+    }
   }
-  assert.deepEqual(seen, new Set(Object.keys(Api.description.paths)));
+});
+
+/** Returns the paths of all fields below `x` that have no description. */
+function undescribedFields(x, path) {
+  if (typeof x !== 'object' || x === null)
+    return [];
+  return [
+    ...Object.entries(x.properties ?? {})
+      // OpenAPI 3.0 ignores a description next to `$ref`. Use `allOf` there.
+      .filter(([, field]) => !field.description || field.$ref)
+      .map(([name]) => `${path} ${name}`),
+    ...Object.entries(x)
+      .flatMap(([name, inner]) => undescribedFields(inner, `${path} ${name}`))];
+}
+
+test('each call, parameter and field has a description', () => {
+  assert.deepEqual(undescribedFields(description, '#'), []);
+  for (const { path, parameters = [], requestBody, ...call } of calls) {
+    assert.ok(call.summary && call.description, path);
+    for (const x of parameters)
+      assert.ok(x.description, `${path} ${x.name}`);
+    if (Array.isArray(requestBody?.content['application/json'].example))
+      assert.ok(requestBody.description, `the body of ${path}`);
+  }
+});
+
+test('the reference page is up to date', () => {
+  const script = new URL('../../scripts/api-reference.mjs', import.meta.url);
+  const { status, stderr } = spawnSync(process.execPath,
+    [fileURLToPath(script), '--check'], { encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
 });
 
 /**

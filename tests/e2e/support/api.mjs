@@ -1,7 +1,9 @@
-// Calls the HTTP API, and holds every answer against the description that the
-// node serves.
+// Calls the HTTP API and validates every response against the OpenAPI
+// description. api_manual.test.mjs checks that the node serves the same file.
 import Ajv from 'ajv';
 import assert from 'node:assert/strict';
+
+import { description } from '../../../scripts/api-reference.mjs';
 
 export const base64 = (text) => Buffer.from(text).toString('base64');
 export const plain = (coded) => Buffer.from(coded, 'base64').toString();
@@ -11,15 +13,11 @@ const stringify = (x) => JSON.stringify(x,
   (_, v) => typeof v === 'bigint' ? `<big>${v}` : v)
   .replace(/"<big>(\d+)"/g, '$1');
 
-const ajv = new Ajv({ format: false });
+const ajv = new Ajv({ format: false }).addSchema(description, 'api');
 
 export class Api {
   static async of(node) {
-    const api = Object.assign(new Api(), { node });
-    Api.description ??= (await api.unchecked('/docs/openapi.json')).body;
-    if (!ajv.getSchema('api'))
-      ajv.addSchema(Api.description, 'api');
-    return api;
+    return Object.assign(new Api(), { node });
   }
 
   /** The same node, called with another token. */
@@ -53,7 +51,7 @@ export class Api {
       /^(\/cluster\/channels)\/[^/]*\/[^/]*/, '$1/{channel_id}/{channel_type}');
     const place = ['paths', path, body ? 'post' : 'get', 'responses',
       res.status === 200 ? '200' : '4XX'];
-    const { $ref } = place.reduce((x, name) => x[name], Api.description);
+    const { $ref } = place.reduce((x, name) => x[name], description);
     Api.check(res.body, ...$ref?.split('/').slice(1) ?? place, 'content',
       res.type);
     return res;
