@@ -1,10 +1,12 @@
 #!/bin/bash
-# An operator's year: follows docs/operate/operations.md in a clean Debian root with a
-# systemd of its own, from the last release to this version. As root; needs the
-# network for the root, which then runs without.
+# Tests the procedures of the manual, from installing release 0.1.0 to recovering a lost
+# disk. It follows docs/get-started/installation.md and the pages in docs/operate in a
+# clean Debian root with its own systemd. tests/year/manual.mjs says which code blocks it
+# follows. Run it as root. It needs the network only to create the Debian root.
 # usage: scripts/year.sh
-#        OLD=file.deb and NEW=file.deb in place of building them, BASE=folder of
-#        a root to copy in place of debootstrap, MESSAGES=200000
+#        OLD=file.deb, NEW=file.deb  use these packages instead of building them
+#        BASE=directory              copy this Debian root instead of running debootstrap
+#        MESSAGES=200000             number of messages to send
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -36,7 +38,7 @@ chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
   satisfy -y -qq --no-install-recommends "$(dpkg-deb -f "$OLD" Depends)" \
   "$(dpkg-deb -f "$NEW" Depends)" "$(dpkg-deb -f "$NEW" Recommends)" >/dev/null
 
-# Clients and the root share a loopback of their own, so the ports are free.
-# shellcheck disable=SC2016 # for the inner shell
+# The clients and the root share a new network namespace, so all ports are free.
+# shellcheck disable=SC2016 # the inner shell expands $0
 unshare --net bash -ec 'chroot "$0" ip link set lo up
   exec timeout --foreground 1200 node tests/year/year.mjs "$0"' "$root"

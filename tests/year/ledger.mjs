@@ -1,17 +1,17 @@
-// Sends as a client, and knows every acknowledged message that must be there.
+// Sends messages as a client, and records every acknowledged message for later checks.
 import assert from 'node:assert/strict';
 
 import { Client } from '../e2e/support/client5.mjs';
 import { eventually } from '../e2e/support/node_process.mjs';
 
-export const channels = ['crew', ...Array.from({ length: 9 }, (_, i) => `team${i}`)];
+export const channels = ['g1', ...Array.from({ length: 9 }, (_, i) => `team${i}`)];
 
 export class Ledger {
-  /** By channel: { seq, id, text } in the order of their seqs. */
+  /** The messages of each channel as { seq, id, text }, ordered by sequence number. */
   messages = Object.fromEntries(channels.map((x) => [x, []]));
   sent = 0;
 
-  /** The manager token is read once: back ends keep theirs all year. */
+  /** Creates the user and the groups. `token` must stay valid for the whole test. */
   async open(token) {
     this.token = token;
     await this.post('/user/token', { uid: 'ann', token: 't', device_flag: 0 });
@@ -28,7 +28,7 @@ export class Ledger {
     return JSON.parse(text);
   }
 
-  /** Sends to the channels in turn; each SENDACK must have this reason. */
+  /** Sends `count` messages round-robin. Each SENDACK must have `reason` (1 is Success). */
   async send(count, reason = 1) {
     const ann = new Client('ann', 't');
     assert.equal((await ann.login('127.0.0.1:5100')).reason, 1);
@@ -60,7 +60,7 @@ export class Ledger {
     return Object.values(this.messages).reduce((n, x) => n + x.length, 0);
   }
 
-  /** Reads all history: it has these messages and no others. */
+  /** Checks that the history contains exactly the recorded messages. */
   async check() {
     for (const [channel, wanted] of Object.entries(this.messages)) {
       let n = 0;

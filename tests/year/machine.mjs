@@ -1,31 +1,26 @@
-// A Debian root that runs under its own systemd, and the manual of its operator.
+// Boots a Debian root with its own systemd, and runs commands in it.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { eventually } from '../e2e/support/node_process.mjs';
+import { takeProcedure } from './manual.mjs';
 
-/** Waits for what may take minutes; a probe that throws has not found it. */
+/** Waits up to four minutes for `probe` to return true. An exception counts as false. */
 export const until = (what, probe) => eventually(async () =>
   await probe().catch(() => false) || pause(300), what, 240_000);
 
-/** The indented blocks of the manual that nobody has followed yet. */
-export const unfollowed = new Set(
-  readFileSync(new URL('../../docs/operate/operations.md', import.meta.url), 'utf8')
-    .match(/(?<=\n\n)( {4}.*\n)+/g).map((x) => x.replace(/^ {4}/gm, '')));
-const blocks = [...unfollowed];
-
 export class Machine {
-  /** Where the operator stands: beside one of the packages. */
+  /** The working directory of commands. It holds the old or the new package. */
   folder = '/srv/old';
 
   constructor(root) {
     this.root = root;
   }
 
-  /** The data directory is a file system of its own, whose size can change. */
+  /** Boots the root. The data directory is a tmpfs, so that the test can resize it. */
   async boot() {
     this.child = spawn('systemd-nspawn', ['-q', '-D', this.root, '--register=no',
       '--keep-unit', '--console=passive', '--tmpfs=/var/lib/jindou:size=8G,mode=0755',
@@ -36,7 +31,7 @@ export class Machine {
       if (this.child.exitCode !== null)
         return true;
       this.init = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim();
-      // Before that it is a part of nspawn, and may still see this machine.
+      // Until the process is systemd, it is still nspawn and may see the host's files.
       return readFileSync(`/proc/${this.init}/comm`, 'utf8') === 'systemd\n'
         && this.run('systemctl is-active multi-user.target');
     });
@@ -49,7 +44,7 @@ export class Machine {
     await this.ended;
   }
 
-  /** Runs lines as root, insists on their exit code, returns what they print. */
+  /** Runs shell commands as root, checks their exit code and returns their output. */
   async run(lines, code = 0) {
     const [failure, text] = await new Promise((done) => {
       execFile('nsenter', ['-t', this.init, '-a', '-r', 'bash', '-eo', 'pipefail',
@@ -61,16 +56,32 @@ export class Machine {
     return text;
   }
 
+  /**
+   * Appends a section to node.conf. The node rejects an option that is set twice, so
+   * earlier lines with the same keys in that section are removed.
+   */
   configure(lines) {
-    appendFileSync(`${this.root}/etc/jindou/node.conf`, `\n${lines}\n`);
+    const path = `${this.root}/etc/jindou/node.conf`;
+    const keyOf = (line) => /^[\w-]+(?= =)/.exec(line)?.[0];
+    const [section, ...options] = lines.trim().split('\n');
+    const keys = options.map(keyOf).filter(Boolean);
+    let current;
+    const kept = readFileSync(path, 'utf8').split('\n').filter((line) => {
+      if (line.startsWith('['))
+        current = line;
+      return current !== section || !keys.includes(keyOf(line));
+    });
+    writeFileSync(path, [...kept, section, ...options, ''].join('\n'));
   }
 
-  /** Does what the one block says that has these words: commands, or options. */
-  async follow(words) {
-    const found = blocks.filter((x) => x.includes(words));
-    assert.equal(found.length, 1, `blocks of the manual with "${words}"`);
-    unfollowed.delete(found[0]);
-    console.log(found[0].trimEnd().replace(/^/gm, '    '));
-    return found[0].startsWith('[') ? this.configure(found[0]) : this.run(found[0]);
+  /** Follows all steps of one procedure of the manual, named "page: heading". */
+  async follow(name) {
+    for (const { language, text } of takeProcedure(name)) {
+      console.log(text.trimEnd().replace(/^/gm, '    '));
+      if (language === 'ini')
+        this.configure(text);
+      else
+        await this.run(text);
+    }
   }
 }

@@ -1,10 +1,12 @@
-// What happens to a node in a year (scripts/year.sh). `follow` does what
-// docs/operate/operations.md says; `run` is fate, or a look at what came of it.
+// Takes a node through the events of a year of operation. scripts/year.sh starts it.
+// `follow` carries out a procedure of the manual (see manual.mjs). `run` causes a failure
+// or checks a result.
 import assert from 'node:assert/strict';
 import { readdirSync, renameSync } from 'node:fs';
 
 import { Ledger } from './ledger.mjs';
-import { Machine, unfollowed, until } from './machine.mjs';
+import { Machine, until } from './machine.mjs';
+import { unfollowed } from './manual.mjs';
 
 const machine = new Machine(process.argv[2]);
 const follow = machine.follow.bind(machine);
@@ -17,18 +19,29 @@ const config = '--config-file=/etc/jindou/node.conf';
 const monitor = async (path) => (await fetch(`http://127.0.0.1:5300${path}`)).text();
 const metric = async (name) =>
   Number(new RegExp(`^${name}\\S* (.*)`, 'm').exec(await monitor('/metrics'))[1]);
-const restart = () => follow('--check-config');
+const restart = () => follow('configuration: Change an option and restart');
 
 async function installTheLastRelease() {
-  await follow('apt-get install -y ./');
+  await follow('installation: Install the Debian package');
   await ledger.open((await run('cat /var/lib/jindou/manager.token')).trim());
   await ledger.send(half);
+}
+
+async function upgradeAndGoBack() {
+  const backedUp = structuredClone(ledger.messages);
+  machine.folder = '/srv/new';
+  await follow('upgrading: Upgrade a single node');
+  await ledger.send(100);
+  machine.folder = '/srv/old';
+  await follow('upgrading: Go back to the old release');
+  ledger.messages = backedUp;
+  await run('rm -r /var/backups/jindou/before-upgrade /var/lib/jindou.upgraded');
 }
 
 async function upgrade() {
   await run('cp /usr/bin/jindou-node /srv/old');
   machine.folder = '/srv/new';
-  await follow('before-upgrade');
+  await follow('upgrading: Upgrade a single node');
   await run('journalctl --sync; journalctl -u jindou-node | grep -F store-upgraded');
   await ledger.send(half);
   await run('systemctl stop jindou-node');
@@ -38,7 +51,17 @@ async function upgrade() {
   await restart();
   await run(`curl -fsS 127.0.0.1:5001/demo/ | grep -F app.js
     zgrep -F 'SS [backup]' /usr/share/man/man5/jindou.conf.5.gz
-    ls /usr/share/doc/jindou/{docs/operate/operations.md,examples/cluster-1.conf}`);
+    ls /usr/share/doc/jindou/{docs/operate/upgrading.md,examples/cluster-1.conf}`);
+}
+
+async function configureAndMonitor() {
+  await follow('installation: Accept remote clients');
+  assert.match(await run('curl -fsS 127.0.0.1:5001/route'), /"im\.example\.org:5100"/);
+  await follow('configuration: Reload without a restart');
+  await until('the reload', () =>
+    run('journalctl --sync; journalctl -u jindou-node | grep -F option-changed'));
+  await follow('monitoring: Health probes');
+  await follow('monitoring: Logs');
 }
 
 async function renewACertificate() {
@@ -48,8 +71,7 @@ async function renewACertificate() {
       -keyout privkey.pem -out fullchain.pem`);
   const shown = () => run('openssl s_client -connect 127.0.0.1:5110');
   await certify(10);
-  await follow('LoadCredential=');
-  await follow('tls-cert-file');
+  await follow('tls-and-proxies: Enable TLS for clients');
   await restart();
   await run('systemctl reload jindou-node');
   assert.match(await shown(), /for-10-days/);
@@ -63,7 +85,7 @@ async function renewACertificate() {
 const backups = `${machine.root}/var/backups/jindou`;
 const dailies = () => readdirSync(backups).filter((x) => /^node-1-.*Z$/.test(x)).sort();
 
-/** The clock is that of this machine, so the backups grow older instead. */
+/** Simulates the next day. The root uses the host's clock, so this backdates the backups. */
 async function nextDay() {
   await run('systemctl stop jindou-node');
   for (const name of dailies())
@@ -72,13 +94,13 @@ async function nextDay() {
   const last = dailies().at(-1);
   await restart();
   await until('a daily backup', async () => {
-    const age = await metric('jindou_backup_age_seconds'); // -1: none yet
+    const age = await metric('jindou_backup_age_seconds'); // -1 means no backup yet.
     return dailies().at(-1) !== last && dailies().length <= 7 && age >= 0 && age < 600;
   });
 }
 
 async function backUpDaily() {
-  await follow('[backup]');
+  await follow('backup-and-restore: Daily backups');
   for (let day = 0; day < 9; ++day) {
     await ledger.send(100);
     await nextDay();
@@ -95,27 +117,28 @@ async function fillTheDisk() {
   await restart();
   await ledger.check();
   await run('rm /var/lib/jindou/junk; mount -o remount,size=8G /var/lib/jindou');
-  await until('room', async () => !/disk-full/.test(await monitor('/readyz')));
+  await until('free space', async () => !/disk-full/.test(await monitor('/readyz')));
   await ledger.send(100);
 }
 
-async function damageAMessage() {
-  await follow('--backup-to /var/backups/jindou/monday');
-  await follow('--check-store');
-  assert.equal(await run('wc -l <all.jsonl; wc -l <crew.jsonl'),
-    `${ledger.size}\n${ledger.messages.crew.length}\n`);
-  await follow('sqlite3 -readonly');
-  const [victim] = ledger.messages.crew.splice(4, 1);
+async function corruptAMessage() {
+  await follow('backup-and-restore: Back up an installed node');
+  await follow('backup-and-restore: Check a store');
+  await follow('backup-and-restore: Export messages');
+  assert.equal(await run('wc -l <all.jsonl; wc -l <g1.jsonl'),
+    `${ledger.size}\n${ledger.messages.g1.length}\n`);
+  await follow('troubleshooting: Read the store with other programs');
+  const [victim] = ledger.messages.g1.splice(4, 1);
   await run(`systemctl stop jindou-node
     ${asNode} sqlite3 /var/lib/jindou/store.db "UPDATE log
       SET rec = substr(rec, 1, length(rec) - 1) WHERE instr(rec, CAST('${victim.text}' AS BLOB))"
     systemctl start jindou-node`);
-  assert.deepEqual((await ledger.page('crew', 1)).missing_seqs, [5]);
+  assert.deepEqual((await ledger.page('g1', 1)).missing_seqs, [5]);
   assert.match(await run(`${asNode} jindou-node --check-store /var/lib/jindou`, 65),
-    /damaged: message 5 of channel 2\/crew/);
+    /damaged: message 5 of channel 2\/g1/);
   await ledger.check();
-  await follow('--restore-from /var/backups/jindou/monday');
-  ledger.messages.crew.splice(4, 0, victim);
+  await follow('backup-and-restore: Restore an installed node');
+  ledger.messages.g1.splice(4, 0, victim);
 }
 
 async function loseTheDataDirectory() {
@@ -124,7 +147,7 @@ async function loseTheDataDirectory() {
   await ledger.send(100);
   await run('find /var/lib/jindou -mindepth 1 -delete');
   await until('the end of the node', () => run('systemctl is-failed jindou-node'));
-  await follow('newest=');
+  await follow('troubleshooting: Recover a single node');
   ledger.messages = backedUp;
   await ledger.send(100);
 }
@@ -133,29 +156,35 @@ async function removeOldMessages() {
   const size = async () => Number(await run('stat -c %s /var/lib/jindou/store.db'));
   machine.configure('[retention]\ninterval = 1s');
   await restart();
-  await follow('/retention/set');
-  const gone = ledger.messages.crew.splice(0, ledger.messages.crew.length - 500).at(-1);
+  await follow('retention: Set a policy');
+  const gone = ledger.messages.g1.splice(0, ledger.messages.g1.length - 500).at(-1);
   await until('their removal', async () => (await ledger.post('/retention/get',
-    { channel_id: 'crew', channel_type: 2 })).removed_to_seq === gone.seq);
+    { channel_id: 'g1', channel_type: 2 })).removed_to_seq === gone.seq);
   const before = await size();
-  await follow('--shrink');
+  await follow('retention: Shrink the store');
   assert.ok(await size() < before);
   await run(`grep -cF '${gone.text}' /var/lib/jindou/store.db`, 1);
+}
+
+async function purgeAChannel() {
+  await follow('retention: Purge a channel');
+  ledger.messages.g1 = [];
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => machine.halt().then(() => process.exit(1)));
 try {
   await machine.boot();
-  for (const event of [installTheLastRelease, upgrade, renewACertificate, backUpDaily,
-    fillTheDisk, damageAMessage, loseTheDataDirectory, removeOldMessages]) {
+  for (const event of [installTheLastRelease, upgradeAndGoBack, upgrade,
+    configureAndMonitor, renewACertificate, backUpDaily, fillTheDisk, corruptAMessage,
+    loseTheDataDirectory, removeOldMessages, purgeAChannel]) {
     console.log(`== ${event.name.replace(/[A-Z]/g, (c) => ` ${c.toLowerCase()}`)}`);
     await event();
     await ledger.check();
     console.log(`   all ${ledger.size} messages are there (${process.uptime().toFixed()} s)`);
   }
-  assert.deepEqual([...unfollowed], [], 'blocks of the manual that nobody has tried');
-  console.log('== a good year');
+  assert.deepEqual([...unfollowed], [], 'procedures that the test did not follow');
+  console.log('== all procedures passed');
 } catch (e) {
   console.error(e);
   process.exitCode = 1;
