@@ -1,5 +1,6 @@
-# What is wrong with a node, for Prometheus. The node itself goes by the same
-# rules: `alerts` of jindou-shell and its log name them likewise.
+# Prometheus alert rules for a jindou node. The node also evaluates the same rules
+# itself. Its log and the `alerts` command of jindou-shell use the same names.
+# docs/operate/monitoring.md says what to do about each alert.
 groups:
   - name: jindou
     rules:
@@ -12,7 +13,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.pool }} {{ $labels.event }} on {{ $labels.instance }}: P99
-            is {{ $value | humanizeDuration }}, more than 100 ms
+            latency is {{ $value | humanizeDuration }}, above 100 ms
       - alert: JindouQueueFull
         expr: >-
           label_replace(increase(jindou_user_queue_full_total[1m]),
@@ -25,7 +26,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.pool }} on {{ $labels.instance }}: {{ $value | humanize }}
-            batches met a full queue in a minute, more than 10
+            batches found a full queue within a minute, more than 10
       - alert: JindouHandlerErrors
         expr: >-
           rate(jindou_handler_errors_total[1m])
@@ -46,67 +47,73 @@ groups:
         annotations:
           summary: >-
             {{ $labels.pool }} on {{ $labels.instance }}: {{ $value | humanize }}
-            events/s, less than half of the ten minutes before
+            events/s, less than half the rate of the previous 10 minutes
       - alert: JindouQueueFilling
         expr: jindou_queue_longest > 0.8 * jindou_queue_limit
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.pool }} on {{ $labels.instance }}: a queue has
-            {{ $value | humanize }} places taken, more than 80 %
+            {{ $labels.pool }} on {{ $labels.instance }}: a queue holds
+            {{ $value | humanize }} entries, more than 80 % of its limit
       - alert: JindouBackupMissing
         expr: jindou_backup_missing > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: the daily backup failed, is doubtful or overdue"
+          summary: >-
+            {{ $labels.instance }}: the daily backup failed, is suspect or is overdue
       - alert: JindouRetentionHeld
         expr: jindou_retention_held_groups > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: removal waits for a member or a webhook"
+          summary: >-
+            {{ $labels.instance }}: retention is waiting for a member or a webhook
       - alert: JindouMessagesDamaged
         expr: jindou_messages_damaged > 0
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $labels.instance }}: damaged messages: {{ $value }}; the log of the
-            node names them
+            {{ $labels.instance }}: corrupt messages: {{ $value }}. See the node's log.
       - alert: JindouMemberMissing
         expr: jindou_cluster_incomplete > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: a member is missing; /readyz says why"
+          summary: >-
+            {{ $labels.instance }}: a cluster member is missing. See /readyz.
       - alert: JindouGroupsLeaderless
         expr: jindou_raft_groups_leaderless > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: groups have no leader"
+          summary: >-
+            {{ $labels.instance }}: some Raft groups have no leader
       - alert: JindouNodeLagging
         expr: jindou_raft_lag_entries > 100000
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: over 100000 entries are not applied"
+          summary: >-
+            {{ $labels.instance }}: over 100000 committed entries are not applied
       - alert: JindouReplicasDiffer
         expr: jindou_raft_digests_differing_total > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: replicas have come to other states"
+          summary: >-
+            {{ $labels.instance }}: replicas have reached different states
       - alert: JindouClockAhead
         expr: jindou_clock_ahead > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: its clock is over an hour ahead"
+          summary: >-
+            {{ $labels.instance }}: the clock is over an hour ahead of other members
       - alert: JindouWebhookLagging
         expr: jindou_webhook_lag_seconds > 60
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.event }} on {{ $labels.instance }}: the back end is
+            {{ $labels.event }} on {{ $labels.instance }}: webhook delivery is
             {{ $value | humanizeDuration }} behind, more than 60 s
       - alert: JindouWebhookLosing
         expr: >-
@@ -117,5 +124,5 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }}: the back end missed {{ $value | humanize }}
-            reports or verdicts in a minute
+            {{ $labels.instance }}: {{ $value | humanize }} webhook events or veto
+            results were lost within a minute

@@ -22,7 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, pool: user, event: OnSend}
             exp_annotations:
-              summary: "user OnSend on n1: P99 is 180ms, more than 100 ms"
+              summary: "user OnSend on n1: P99 latency is 180ms, above 100 ms"
 
   - name: full queues
     interval: 15s
@@ -39,7 +39,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1, pool: channel}
             exp_annotations:
-              summary: "channel on n1: 20 batches met a full queue in a minute, more than 10"
+              summary: "channel on n1: 20 batches found a full queue within a minute, more than 10"
 
   - name: handlers that fail
     interval: 15s
@@ -76,7 +76,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, pool: user}
             exp_annotations:
-              summary: "user on n1: 10 events/s, less than half of the ten minutes before"
+              summary: "user on n1: 10 events/s, less than half the rate of the previous 10 minutes"
 
   - name: a queue that fills
     interval: 15s
@@ -95,7 +95,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, pool: channel}
             exp_annotations:
-              summary: "channel on n1: a queue has 801 places taken, more than 80 %"
+              summary: "channel on n1: a queue holds 801 entries, more than 80 % of its limit"
 
   - name: retention that waits
     interval: 15s
@@ -108,7 +108,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1: removal waits for a member or a webhook"
+              summary: "n1: retention is waiting for a member or a webhook"
 
   - name: a damaged message
     interval: 15s
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1}
             exp_annotations:
-              summary: "n1: damaged messages: 2; the log of the node names them"
+              summary: "n1: corrupt messages: 2. See the node's log."
 
   - name: a member with all that can be wrong in a cluster
     interval: 15s
@@ -153,27 +153,27 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
-            exp_annotations: {summary: "n1: a member is missing; /readyz says why"}
+            exp_annotations: {summary: "n1: a cluster member is missing. See /readyz."}
       - alertname: JindouGroupsLeaderless
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1}
-            exp_annotations: {summary: "n1: groups have no leader"}
+            exp_annotations: {summary: "n1: some Raft groups have no leader"}
       - alertname: JindouNodeLagging
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
-            exp_annotations: {summary: "n1: over 100000 entries are not applied"}
+            exp_annotations: {summary: "n1: over 100000 committed entries are not applied"}
       - alertname: JindouReplicasDiffer
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1}
-            exp_annotations: {summary: "n1: replicas have come to other states"}
+            exp_annotations: {summary: "n1: replicas have reached different states"}
       - alertname: JindouClockAhead
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
-            exp_annotations: {summary: "n1: its clock is over an hour ahead"}
+            exp_annotations: {summary: "n1: the clock is over an hour ahead of other members"}
 
   - name: a back end that lags and misses reports
     interval: 15s
@@ -196,10 +196,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, event: msg.notify}
             exp_annotations:
-              summary: "msg.notify on n1: the back end is 1m 1s behind, more than 60 s"
+              summary: "msg.notify on n1: webhook delivery is 1m 1s behind, more than 60 s"
       - alertname: JindouWebhookLosing
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1: the back end missed 4 reports or verdicts in a minute"
+              summary: "n1: 4 webhook events or veto results were lost within a minute"
