@@ -1,7 +1,9 @@
 #pragma once
 
 #include "messages/raft/membership.hpp"
+#include "storage/replica_rows.hpp"
 #include "storage/schema.hpp"
+#include "storage/state_change.hpp"
 
 #include <string>
 #include <type_traits>

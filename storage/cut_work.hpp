@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/actors.hpp"
-#include "storage/work.hpp"
+#include "storage/state_change.hpp"
 
 namespace jindou::storage {
 

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "storage/work.hpp"
+#include "storage/error.hpp"
+#include "storage/tables.hpp"
 
 #include <concepts>
 #include <memory>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/work.hpp"
+#include "storage/error.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/copies/copy_identity.hpp"
-#include "storage/work.hpp"
+#include "storage/error.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,8 @@
 #pragma once
 
-#include "storage/work.hpp"
+#include "storage/error.hpp"
+#include "storage/start/start_report.hpp"
+#include "storage/state_change.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,8 +1,10 @@
 #pragma once
 
+#include "storage/error.hpp"
 #include "storage/log/quarantine_table.hpp"
+#include "storage/start/start_report.hpp"
 #include "storage/start/store_start.hpp"
-#include "storage/work.hpp"
+#include "storage/state_change.hpp"
 
 #include <memory>
 #include <optional>

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "storage/replica_rows.hpp"
 #include "storage/schema.hpp"
+#include "storage/state_change.hpp"
 
 #include <array>
 #include <map>

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "storage/work.hpp"
+#include "storage/start/start_report.hpp"
+#include "storage/state_change.hpp"
 
 #include <atomic>
 #include <cstddef>

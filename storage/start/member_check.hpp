@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/work.hpp"
+#include "storage/start/start_report.hpp"
 
 #include <cstdint>
 #include <string>

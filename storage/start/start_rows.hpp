@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/sqlite.hpp"
+#include "storage/start/start_report.hpp"
 
 namespace jindou::storage {
 

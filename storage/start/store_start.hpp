@@ -2,6 +2,7 @@
 
 #include "messages/options.hpp"
 #include "storage/sqlite.hpp"
+#include "storage/start/start_report.hpp"
 
 #include <cstdint>
 #include <string>

@@ -3,10 +3,12 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/pools/views.hpp"
+#include "storage/error.hpp"
+#include "storage/replica_rows.hpp"
 #include "storage/state/formats/dedupe_ring.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/work.hpp"
+#include "storage/tables.hpp"
 
 #include <cstdint>
 #include <optional>

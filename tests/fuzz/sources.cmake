@@ -57,7 +57,8 @@ list(APPEND decoders
      storage/state/formats/erasure_row.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
-     messages/log/duplicate_window.cpp storage/repair/repair_record.cpp storage/work.cpp)
+     messages/log/duplicate_window.cpp storage/repair/repair_record.cpp
+     storage/error.cpp storage/replica_rows.cpp storage/start/start_report.cpp)
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)

@@ -4,7 +4,8 @@
 #include "cluster/link/transport_port.hpp"
 #include "cluster/raft_host.hpp"
 #include "messages/raft/cluster.hpp"
-#include "storage/work.hpp"
+#include "storage/start/start_report.hpp"
+#include "storage/state_change.hpp"
 
 #include <vector>
 

@@ -3,6 +3,7 @@
 #include "messages/actors.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/peers/peer.hpp"
+#include "storage/error.hpp"
 #include "storage/start/damage_list.hpp"
 
 #include <caf/actor.hpp>

@@ -5,9 +5,9 @@
 #include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
+#include "storage/error.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
-#include "storage/work.hpp"
 
 #include <caf/actor_addr.hpp>
 #include <caf/fwd.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apps/node/start/start_error.hpp"
-#include "storage/work.hpp"
+#include "storage/error.hpp"
 
 namespace jindou::app {
 

@@ -4,7 +4,8 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/store.hpp"
-#include "storage/work.hpp"
+#include "storage/error.hpp"
+#include "storage/tables.hpp"
 
 #include <cstdint>
 #include <string_view>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/state/overlays/channel_cache.hpp"
+#include "storage/state_change.hpp"
 
 #include <optional>
 #include <vector>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/state/state_tables.hpp"
+#include "storage/state_change.hpp"
 
 #include <deque>
 

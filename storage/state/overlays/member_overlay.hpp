@@ -3,6 +3,7 @@
 #include "messages/log/command_parts.hpp"
 #include "storage/state/overlays/overlay.hpp"
 #include "storage/state/state_tables.hpp"
+#include "storage/state_change.hpp"
 
 #include <map>
 #include <string>

@@ -2,6 +2,7 @@
 
 #include "storage/state/overlays/overlay.hpp"
 #include "storage/state/state_tables.hpp"
+#include "storage/state_change.hpp"
 
 #include <string>
 #include <tuple>

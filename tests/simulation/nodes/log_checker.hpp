@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/raft/core.hpp"
-#include "storage/work.hpp"
+#include "storage/start/start_report.hpp"
 #include "tests/simulation/nodes/timeline.hpp"
 
 #include <array>

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "cluster/host_output.hpp"
+#include "storage/error.hpp"
+#include "storage/start/start_report.hpp"
 #include "storage/state/state.hpp"
-#include "storage/work.hpp"
 #include "tests/simulation/nodes/timeline.hpp"
 
 #include <memory>

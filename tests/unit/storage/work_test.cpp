@@ -1,5 +1,7 @@
 #include "messages/raft/membership.hpp"
-#include "storage/work.hpp"
+#include "storage/replica_rows.hpp"
+#include "storage/start/start_report.hpp"
+#include "storage/tables.hpp"
 
 #include <gtest/gtest.h>
 
