@@ -1,7 +1,7 @@
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/limits.hpp"
 #include "tests/fuzz/target.hpp"

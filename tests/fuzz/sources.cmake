@@ -31,7 +31,11 @@ set(decoders
     actors/http/api/streams/stream_json.cpp
     actors/http/api/messages/wanted_messages.cpp
     actors/http/api/messages/outgoing.cpp actors/http/server/query.cpp
-    actors/http/server/request_head.cpp actors/http/api/channels/channel_requests.cpp)
+    actors/http/server/request_head.cpp
+    actors/http/api/channels/channel_requests.cpp
+    actors/http/api/users/user_requests.cpp
+    actors/http/api/messages/send_requests.cpp
+    actors/http/api/messages/command_requests.cpp)
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp

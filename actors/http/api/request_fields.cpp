@@ -1,7 +1,10 @@
 #include "actors/http/api/request_fields.hpp"
 
+#include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+
+#include <charconv>
 
 namespace jindou::actors::http {
 
@@ -46,6 +49,51 @@ std::vector<json_fields> import_rows(json_fields& x, std::string_view name) {
     return rows;
   x.refuse_if(true, "one call takes at most 10000 " + std::string{name});
   return {};
+}
+
+channel_key read_channel(json_fields& x) {
+  channel_key key;
+  key.id = x.name("channel_id");
+  key.type = static_cast<std::uint8_t>(x.number("channel_type", 0, UINT8_MAX));
+  return key;
+}
+
+result<channel_key, bad_request> parse_channel_query(std::string_view query) {
+  channel_key key;
+  key.id = query_value(query, "channel_id").value_or("");
+  auto type = query_value(query, "channel_type").value_or("0");
+  auto end = type.data() + type.size();
+  auto read = std::from_chars(type.data(), end, key.type);
+  if (read.ec != std::errc{} || read.ptr != end)
+    return bad_request{"channel_type must be a whole number up to 255"};
+  if (is_blank(key.id) || !is_storable(key.id))
+    return bad_request{"channel_id must be a name that can be stored"};
+  return key;
+}
+
+channel_key stored_channel(channel_key named, std::string_view uid,
+                           channel_use use) {
+  if (split_channel_id(named.id))
+    return named;
+  if (use == channel_use::send)
+    return {named.type, stored_channel_id(uid, named.id, named.type)};
+  if (named.type != channel_type::person)
+    return named;
+  auto id = person_channel_id(uid, without_command_suffix(named.id));
+  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
+                                                   : std::move(id)};
+}
+
+std::string parse_uid(json_fields& x) {
+  return needed_name(x, "uid");
+}
+
+std::vector<std::string> parse_names(json_fields& x) {
+  return x.as_names();
+}
+
+void need_uids(json_fields& x, const std::vector<std::string>& uids) {
+  x.refuse_if(uids.empty(), "at least one uid is needed");
 }
 
 } // namespace jindou::actors::http

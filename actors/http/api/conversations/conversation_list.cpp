@@ -1,8 +1,8 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 

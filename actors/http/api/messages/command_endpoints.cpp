@@ -1,6 +1,6 @@
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/messages/command_requests.hpp"
 #include "actors/http/api/messages/synced_marks.hpp"
 #include "actors/http/api/routes.hpp"
 

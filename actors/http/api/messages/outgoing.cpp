@@ -1,5 +1,6 @@
 #include "actors/http/api/messages/outgoing.hpp"
 
+#include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
 

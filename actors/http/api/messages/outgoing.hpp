@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/http/api/messages/send_requests.hpp"
 #include "messages/pools/channel.hpp"
 
 #include <string>

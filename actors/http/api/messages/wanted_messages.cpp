@@ -1,6 +1,5 @@
 #include "actors/http/api/messages/wanted_messages.hpp"
 
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"

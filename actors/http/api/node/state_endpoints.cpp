@@ -1,7 +1,7 @@
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/node/metrics_page.hpp"
 #include "actors/http/api/openapi.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
 

@@ -1,6 +1,6 @@
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"

@@ -1,6 +1,5 @@
 #include "actors/http/api/streams/event_requests.hpp"
 
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/net/trimmed.hpp"

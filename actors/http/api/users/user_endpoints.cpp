@@ -1,6 +1,7 @@
-#include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/users/user_requests.hpp"
 #include "actors/presence/kick_rules.hpp"
 #include "messages/wire/reason.hpp"
 

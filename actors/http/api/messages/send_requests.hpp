@@ -1,0 +1,34 @@
+#pragma once
+
+#include "actors/http/api/json/json_body.hpp"
+#include "messages/wire/frame.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// Parsers of the requests that send messages, with the checks of WuKongIM v2.
+/// Pure.
+namespace jindou::actors::http {
+
+/// A message of the business back end.
+struct send_request {
+  wire::header_flags flags;
+  std::string from_uid;
+  std::string channel_id;
+  std::uint8_t channel_type = 0;
+  std::string payload;
+  std::string client_msg_no;
+  std::uint32_t expire = 0;
+  bool stream = false;
+  /// Receivers instead of a channel.
+  std::vector<std::string> subscribers;
+};
+
+/// POST /message/send.
+send_request parse_send(json_fields& x);
+
+/// POST /message/sendbatch: a person message to each of `subscribers`.
+send_request parse_send_batch(json_fields& x);
+
+} // namespace jindou::actors::http

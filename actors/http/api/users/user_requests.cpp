@@ -1,0 +1,39 @@
+#include "actors/http/api/users/user_requests.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/limits.hpp"
+
+namespace jindou::actors::http {
+
+user_token_request parse_user_token(json_fields& x) {
+  user_token_request out;
+  out.uid = x.name("uid");
+  out.token = x.text("token", limits::wire_string_bytes_max);
+  out.device_flag
+    = static_cast<std::uint8_t>(x.number("device_flag", 0, UINT8_MAX));
+  out.level = x.number("device_level", 0, UINT8_MAX) == 1 ? device_level::master
+                                                          : device_level::slave;
+  x.refuse_if(is_blank(out.uid), "uid must not be empty");
+  x.refuse_if(out.token.empty(), "token must not be empty");
+  x.refuse_if(has_special_characters(out.uid),
+              "uid must not contain @, # or &");
+  x.refuse_if(!is_speakable(out.uid),
+              "uid must not contain control characters, nor end in ____cmd");
+  x.refuse_if(out.uid == well_known::system_uid,
+              "the system account has no token");
+  return out;
+}
+
+device_quit_request parse_device_quit(json_fields& x) {
+  device_quit_request out;
+  out.uid = parse_uid(x);
+  auto flag = x.number("device_flag", -1, UINT8_MAX);
+  if (flag < 0)
+    out.device_flags = {0, 1, 2};
+  else
+    out.device_flags = {static_cast<std::uint8_t>(flag)};
+  return out;
+}
+
+} // namespace jindou::actors::http

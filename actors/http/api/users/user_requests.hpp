@@ -1,0 +1,32 @@
+#pragma once
+
+#include "actors/http/api/json/json_body.hpp"
+#include "messages/basics/ids.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// Parsers of the requests about users, with the checks of WuKongIM v2. Pure.
+namespace jindou::actors::http {
+
+struct user_token_request {
+  std::string uid;
+  std::string token;
+  std::uint8_t device_flag = 0;
+  device_level level = device_level::slave;
+};
+
+/// POST /user/token.
+user_token_request parse_user_token(json_fields& x);
+
+/// Whose devices are logged out.
+struct device_quit_request {
+  std::string uid;
+  std::vector<std::uint8_t> device_flags;
+};
+
+/// POST /user/device_quit: the flag -1 stands for 0, 1 and 2.
+device_quit_request parse_device_quit(json_fields& x);
+
+} // namespace jindou::actors::http
