@@ -56,8 +56,10 @@ actors::http::route_addresses node::impl::addresses() const {
 
 /// Returns the folder of the demo page; empty: it was not built.
 std::string node::impl::find_demo() {
-  auto folder = demo_folder();
   std::error_code unreadable;
+  auto self = std::filesystem::read_symlink("/proc/self/exe", unreadable);
+  auto folder
+    = (self.parent_path().parent_path() / "share/jindou/demo").string();
   demo_there_ = std::filesystem::exists(folder + "/index.html", unreadable);
   if (demo_there_)
     return folder;
@@ -140,7 +142,8 @@ actors::http::node_functions node::impl::node_functions_of() {
   x.online = online_;
   x.ready = [this] { return not_ready(); };
   x.healthy = [this] {
-    return stopping_ ? std::string{"stopping"} : replicas_->broken();
+    return stopping_ ? std::string{"stopping"}
+                     : replicas_->condition().broken();
   };
   x.lacks = [this] {
     auto words = replicas_->health().lacks.load();

@@ -4,6 +4,7 @@
 #include "apps/node/back_end/proposer.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
+#include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/retention/retention_runner.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start/start_deadline.hpp"
@@ -22,12 +23,8 @@
 #include "storage/store_health.hpp"
 
 #include <caf/scoped_actor.hpp>
-#include <spdlog/spdlog.h>
 
-#include <algorithm>
 #include <chrono>
-#include <filesystem>
-#include <random>
 #include <thread>
 #include <utility>
 
@@ -39,111 +36,6 @@ using namespace std::chrono_literals;
 
 /// How often the free space of the disk is measured.
 constexpr auto probe_interval = 500ms;
-
-storage::store_options store_options_of(const shared_options& config) {
-  storage::store_options x;
-  x.config = config;
-  x.dir = config->node.data_dir;
-  return x;
-}
-
-std::vector<cluster::restored_group>
-restored_groups(const storage::start_report& report) {
-  std::vector<cluster::restored_group> res;
-  for (auto& x : report.replicas) {
-    if (!x.healthy()) {
-      spdlog::error("[replica-quarantined] group {} takes no part: {}",
-                    x.row.group, x.quarantine_reason);
-      continue;
-    }
-    if (x.looked_at_again)
-      spdlog::info("[replica-back] group {} takes part again: it was set aside "
-                   "when a single message was enough for that",
-                   x.row.group);
-    cluster::restored_group g{storage::restored_of(x), {}};
-    for (auto& t : x.tail)
-      g.tail.push_back({t.entry, t.pos});
-    res.push_back(std::move(g));
-  }
-  return res;
-}
-
-/// What is found damaged from now on is noted in the store: a backup made after
-/// the next start must know of it, too.
-std::shared_ptr<storage::damage_list>
-damage_list_of(const storage::start_report& report,
-               const log_writer_actor& writer) {
-  if (!report.damaged.empty())
-    spdlog::error(
-      "[messages-damaged] store has damaged messages: {}, the first "
-      "is {}; everything else goes on",
-      report.damaged.size(), report.damaged.front().what);
-  auto note = [to = writer.address()](const storage::damaged_row& x) {
-    keep_note(to, put_of(x));
-  };
-  return std::make_shared<storage::damage_list>(report.damaged,
-                                                std::move(note));
-}
-
-std::int64_t newest_log_time(const storage::start_report& report) {
-  std::uint64_t res = 0;
-  for (auto& x : report.replicas) {
-    res = std::max(res, x.cut.log_time);
-    for (auto& t : x.tail)
-      res = std::max(res, t.log_time);
-  }
-  return static_cast<std::int64_t>(res);
-}
-
-/// How many groups hold data: the store knows, since each key lies where the
-/// number of the first start has put it. The option counts for new stores.
-std::uint32_t data_groups_of(const storage::start_report& report,
-                             const shared_options& config) {
-  std::uint32_t groups = 0; // the control group
-  for (auto& x : report.replicas)
-    groups = std::max<std::uint32_t>(groups, x.row.group);
-  if (groups != config->cluster.groups)
-    spdlog::warn("[groups-kept] store keeps the {} groups it was made with; "
-                 "cluster.groups = {} counts for new ones",
-                 groups, config->cluster.groups);
-  return groups;
-}
-
-std::shared_ptr<const storage::group_map>
-groups_of_slots(std::uint32_t groups) {
-  auto table = cluster::slot_table::initial(groups);
-  return std::make_shared<const storage::group_map>(table.groups_of_slots());
-}
-
-storage::applier_options
-applier_options_of(const shared_options& config,
-                   std::shared_ptr<const storage::start_report> report,
-                   std::shared_ptr<standing> versions, metrics_ptr stats) {
-  storage::applier_options x;
-  x.config = config;
-  x.state.path = config->node.data_dir + "/store.db";
-  x.state.salt = std::random_device{}();
-  x.report = std::move(report);
-  x.standing = std::move(versions);
-  x.counters = std::move(stats);
-  x.fatal = store_failed;
-  return x;
-}
-
-cluster::raft_host_options host_options_of(
-  const shared_options& config, const storage::start_report& report,
-  const std::shared_ptr<storage::store_health>& health, metrics_ptr stats) {
-  cluster::raft_host_options x;
-  x.groups = restored_groups(report);
-  x.limits.window = window_of(*config);
-  x.metrics = std::move(stats);
-  x.fatal = host_failed;
-  x.status = std::make_shared<cluster::host_status>();
-  x.has_space = [health] { return !health->no_space; };
-  x.damaged = [health](group_id group) { return health->damaged(group); };
-  x.cluster.seed = std::random_device{}();
-  return x;
-}
 
 /// Keeps the initial slot table in the control group of a new store.
 errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
@@ -190,9 +82,10 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   auto copies = writer.copies;
   x->writer_ = spawn_detached(system, storage::log_writer, std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
+  x->condition_.emplace(*report, x->health_, x->damage_);
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, config->storage.free_bytes_min, x->writer_,
-    std::move(copies), [of = x.get()] { return of->damage(); });
+    std::move(copies), [of = x.get()] { return of->condition().damage(); });
   auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;
@@ -218,8 +111,6 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
   if (auto done = start_upkeep(system, config, std::move(stats)); !done)
     return store_fault(store_options.dir, done.error());
   auto found = std::exchange(report_, nullptr);
-  for (auto& x : found->replicas)
-    known_groups_.push_back({x.row.group, x.healthy()});
   founds_ = found->created && !found->replicas.front().members().all.empty();
   first_hello_ = hello_of(*found);
   return peers_ ? result<void, start_error>{} : settle(system, config);
@@ -284,6 +175,7 @@ void local_replicas::introduce(caf::actor_system& system,
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
   host_port_ = hosting.port;
+  condition_->follow(hosting, peers_ != nullptr);
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_,
                  peer::member_ids(config->cluster.members));
@@ -305,40 +197,6 @@ bool local_replicas::wait_until_ready() const {
       return false;
     std::this_thread::sleep_for(1ms);
   }
-}
-
-std::string local_replicas::not_ready() const {
-  auto res = broken();
-  if (status_->store_full)
-    res += res.empty() ? "disk-full" : "; disk-full";
-  return res;
-}
-
-std::string local_replicas::broken() const {
-  if (!peers_ && status_->ready_groups + status_->aside_groups < groups_)
-    return "raft: a group has no leader";
-  std::string res;
-  for (auto group : damaged_groups())
-    res += (res.empty() ? "damaged-groups " : ",") + std::to_string(group);
-  return res.empty() && peers_ ? host_port_->snapshot()->not_ready : res;
-}
-
-std::vector<group_id> local_replicas::damaged_groups() const {
-  std::vector<group_id> res;
-  for (auto& x : known_groups_)
-    if (!x.healthy || health_->damaged(x.group))
-      res.push_back(x.group);
-  return res;
-}
-
-std::string local_replicas::damage() const {
-  std::string res;
-  for (auto group : damaged_groups())
-    res += (res.empty() ? "groups " : ",") + std::to_string(group);
-  if (auto rows = damage_->size(); rows != 0)
-    res += fmt::format("{}messages: {}, the first is {}",
-                       res.empty() ? "" : "; ", rows, damage_->first());
-  return res;
 }
 
 std::vector<std::pair<std::string, status_actor>>
@@ -383,12 +241,6 @@ void local_replicas::stop(caf::actor_system& system) {
   for (auto& hdl : readers_)
     end(hdl);
   end(writer_);
-}
-
-std::string demo_folder() {
-  std::error_code ignored;
-  auto self = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  return (self.parent_path().parent_path() / "share/jindou/demo").string();
 }
 
 } // namespace jindou::app

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/node/backup/backup_runner.hpp"
+#include "apps/node/replicas/replica_health.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "cluster/host_port.hpp"
 #include "cluster/link/handshake.hpp"
@@ -20,20 +21,11 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <thread>
 #include <utility>
 #include <vector>
-
-namespace jindou::cluster {
-struct host_status;
-} // namespace jindou::cluster
-
-namespace jindou::storage {
-class damage_list;
-class store_health;
-struct start_report;
-} // namespace jindou::storage
 
 namespace jindou::app {
 
@@ -87,22 +79,15 @@ public:
     return applier_;
   }
 
-  /// Why the node may not take traffic, or not all of it; empty: it may.
-  std::string not_ready() const;
-
-  /// The same, but for a full disk, with which reads and deliveries go on.
-  std::string broken() const;
-
-  /// Groups whose replica is damaged, found by this start or later.
-  std::vector<group_id> damaged_groups() const;
+  /// Reports whether the replicas can serve, and what is corrupt.
+  const replica_health& condition() const {
+    return *condition_;
+  }
 
   /// Messages that are damaged and cost only themselves.
   const std::shared_ptr<storage::damage_list>& damaged_messages() const {
     return damage_;
   }
-
-  /// What is known to be damaged, in words; empty: nothing.
-  std::string damage() const;
 
   /// Where the store comes from.
   const storage::store_lineage& lineage() const {
@@ -151,14 +136,10 @@ private:
 
   /// What the start found. Not kept beyond it: it holds the tail of the log.
   std::shared_ptr<const storage::start_report> report_;
-  struct known_group {
-    group_id group = 0;
-    bool healthy = true; // when the node started
-  };
-  std::vector<known_group> known_groups_;
   std::shared_ptr<cluster::host_status> status_;
   std::shared_ptr<storage::store_health> health_;
   std::shared_ptr<storage::damage_list> damage_;
+  std::optional<replica_health> condition_;
   /// Null on a node alone.
   std::shared_ptr<cluster::link::hub_port> peers_;
   std::shared_ptr<applied_listener> listener_;
@@ -182,8 +163,5 @@ private:
   std::uint32_t data_groups_ = 0;
   std::shared_ptr<const storage::group_map> group_of_slot_;
 };
-
-/// Where the built demo page lies: in ../share/jindou/demo of the program.
-std::string demo_folder();
 
 } // namespace jindou::app

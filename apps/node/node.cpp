@@ -131,7 +131,7 @@ bool node::impl::lives() {
 std::string node::impl::not_ready() const {
   if (stopping_)
     return "stopping";
-  auto why = replicas_->not_ready();
+  auto why = replicas_->condition().not_ready();
   return why.empty() || !member_ ? why : member_->with_reasons(why);
 }
 

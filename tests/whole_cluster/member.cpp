@@ -113,7 +113,7 @@ bool member::listens() const {
 
 bool member::is_whole() const {
   auto& replicas = *parts_->replicas_;
-  return listens() && replicas.not_ready().empty()
+  return listens() && replicas.condition().not_ready().empty()
          && replicas.host()->snapshot()->missing.empty();
 }
 

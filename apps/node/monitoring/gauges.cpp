@@ -110,7 +110,9 @@ void node::impl::add_gauges() {
         return as_double(replicas_->health().erased_to_ms.load()) / 1'000;
       });
   add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
-      [=, this] { return as_double(replicas_->damaged_groups().size()); });
+      [=, this] {
+        return as_double(replicas_->condition().damaged_groups().size());
+      });
   add("jindou_messages_damaged", "Messages that cannot be read any more.", "",
       [=, book = replicas_->damaged_messages()] {
         return as_double(book->size());

@@ -102,7 +102,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.store = [this] {
     auto& health = replicas_->health();
     return inspection::store_state{health.free_bytes, health.no_space,
-                                   replicas_->damaged_groups(),
+                                   replicas_->condition().damaged_groups(),
                                    upkeep_->last().backup_age_s};
   };
   x.quarantine = replicas_->quarantine_orders();

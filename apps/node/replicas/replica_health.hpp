@@ -1,0 +1,57 @@
+#pragma once
+
+#include "cluster/host_port.hpp"
+#include "cluster/raft_host.hpp"
+#include "storage/start/damage_list.hpp"
+#include "storage/start/start_report.hpp"
+#include "storage/store_health.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace jindou::app {
+
+/// Reports whether the replicas of this node can serve, and what is corrupt.
+/// Probes, metrics, the shell and backups read it from their own threads.
+class replica_health {
+public:
+  /// Takes the replicas that the node found when it started.
+  replica_health(const storage::start_report& found,
+                 std::shared_ptr<const storage::store_health> store,
+                 std::shared_ptr<const storage::damage_list> damage);
+
+  /// Adds the state of the Raft host. Call it once during the start, before
+  /// `not_ready` or `broken`.
+  void follow(const cluster::raft_host_options& host, bool in_cluster);
+
+  /// Returns why the node cannot take all traffic, or "" if it can.
+  std::string not_ready() const;
+
+  /// Like `not_ready`, but ignores a full disk, because reads and deliveries
+  /// still work then.
+  std::string broken() const;
+
+  /// Returns the groups with a corrupt replica, found at the start or later.
+  std::vector<group_id> damaged_groups() const;
+
+  /// Describes all known corruption for an operator, or returns "".
+  std::string damage() const;
+
+private:
+  struct known_group {
+    group_id group = 0;
+    bool healthy = true; // when the node started
+  };
+
+  std::vector<known_group> known_groups_;
+  std::shared_ptr<const storage::store_health> store_;
+  std::shared_ptr<const storage::damage_list> damage_;
+  std::shared_ptr<const cluster::host_status> status_;
+  /// Null on a single node.
+  std::shared_ptr<const cluster::host_port> member_;
+  std::size_t running_groups_ = 0;
+};
+
+} // namespace jindou::app

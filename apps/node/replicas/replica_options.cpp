@@ -1,0 +1,120 @@
+#include "apps/node/replicas/replica_options.hpp"
+
+#include "apps/node/sudden_end.hpp"
+#include "cluster/slot_table.hpp"
+#include "storage/log/log_writer.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <random>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+std::vector<cluster::restored_group>
+restored_groups(const storage::start_report& report) {
+  std::vector<cluster::restored_group> res;
+  for (auto& x : report.replicas) {
+    if (!x.healthy()) {
+      spdlog::error("[replica-quarantined] group {} takes no part: {}",
+                    x.row.group, x.quarantine_reason);
+      continue;
+    }
+    if (x.looked_at_again)
+      spdlog::info("[replica-back] group {} takes part again: it was set aside "
+                   "when a single message was enough for that",
+                   x.row.group);
+    cluster::restored_group g{storage::restored_of(x), {}};
+    for (auto& t : x.tail)
+      g.tail.push_back({t.entry, t.pos});
+    res.push_back(std::move(g));
+  }
+  return res;
+}
+
+} // namespace
+
+storage::store_options store_options_of(const shared_options& config) {
+  storage::store_options x;
+  x.config = config;
+  x.dir = config->node.data_dir;
+  return x;
+}
+
+std::shared_ptr<storage::damage_list>
+damage_list_of(const storage::start_report& report,
+               const log_writer_actor& writer) {
+  if (!report.damaged.empty())
+    spdlog::error(
+      "[messages-damaged] store has damaged messages: {}, the first "
+      "is {}; everything else goes on",
+      report.damaged.size(), report.damaged.front().what);
+  auto note = [to = writer.address()](const storage::damaged_row& x) {
+    keep_note(to, put_of(x));
+  };
+  return std::make_shared<storage::damage_list>(report.damaged,
+                                                std::move(note));
+}
+
+std::int64_t newest_log_time(const storage::start_report& report) {
+  std::uint64_t res = 0;
+  for (auto& x : report.replicas) {
+    res = std::max(res, x.cut.log_time);
+    for (auto& t : x.tail)
+      res = std::max(res, t.log_time);
+  }
+  return static_cast<std::int64_t>(res);
+}
+
+std::uint32_t data_groups_of(const storage::start_report& report,
+                             const shared_options& config) {
+  std::uint32_t groups = 0; // the control group
+  for (auto& x : report.replicas)
+    groups = std::max<std::uint32_t>(groups, x.row.group);
+  if (groups != config->cluster.groups)
+    spdlog::warn("[groups-kept] store keeps the {} groups it was made with; "
+                 "cluster.groups = {} counts for new ones",
+                 groups, config->cluster.groups);
+  return groups;
+}
+
+std::shared_ptr<const storage::group_map>
+groups_of_slots(std::uint32_t groups) {
+  auto table = cluster::slot_table::initial(groups);
+  return std::make_shared<const storage::group_map>(table.groups_of_slots());
+}
+
+storage::applier_options
+applier_options_of(const shared_options& config,
+                   std::shared_ptr<const storage::start_report> report,
+                   std::shared_ptr<standing> versions, metrics_ptr stats) {
+  storage::applier_options x;
+  x.config = config;
+  x.state.path = config->node.data_dir + "/store.db";
+  x.state.salt = std::random_device{}();
+  x.report = std::move(report);
+  x.standing = std::move(versions);
+  x.counters = std::move(stats);
+  x.fatal = store_failed;
+  return x;
+}
+
+cluster::raft_host_options host_options_of(
+  const shared_options& config, const storage::start_report& report,
+  const std::shared_ptr<storage::store_health>& health, metrics_ptr stats) {
+  cluster::raft_host_options x;
+  x.groups = restored_groups(report);
+  x.limits.window = window_of(*config);
+  x.metrics = std::move(stats);
+  x.fatal = host_failed;
+  x.status = std::make_shared<cluster::host_status>();
+  x.has_space = [health] { return !health->no_space; };
+  x.damaged = [health](group_id group) { return health->damaged(group); };
+  x.cluster.seed = std::random_device{}();
+  return x;
+}
+
+} // namespace jindou::app
