@@ -144,7 +144,7 @@ const std::vector<exception> exceptions{
    "a command asks a node now and then how far it is"},
   {"apps/node/node.cpp", "sleep_for",
    "the main thread waits for queues to empty, with a deadline"},
-  {"apps/node/local_replicas.cpp", "sleep_for",
+  {"apps/node/replicas/local_replicas.cpp", "sleep_for",
    "the main thread waits for the groups to elect themselves"},
   {"messages/pools/lease.hpp", "std::mutex",
    "who hands over a batch and who ends it keep one line, which shells read"},

@@ -2,7 +2,7 @@
 
 #include "actors/channel/change_router.hpp"
 #include "actors/named_tokens.hpp"
-#include "apps/node/local_replicas.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/net/tls_context.hpp"
-#include "apps/node/local_replicas.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "cluster/link/basp/network.hpp"
 

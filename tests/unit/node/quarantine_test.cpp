@@ -2,7 +2,7 @@
 #include "actors/channel/distribution.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
-#include "apps/node/local_replicas.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
 #include "configs/node_config.hpp"
 #include "messages/basics/type_ids.hpp"
 #include "storage/sqlite.hpp"

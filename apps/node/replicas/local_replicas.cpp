@@ -1,4 +1,4 @@
-#include "apps/node/local_replicas.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
 
 #include "actors/barrier_port.hpp"
 #include "apps/node/back_end/proposer.hpp"
