@@ -1,13 +1,13 @@
 #pragma once
 
 #include "actors/steady_ms.hpp"
-#include "messages/pools/lease.hpp"
+#include "messages/pools/hold_state.hpp"
 
 #include <chrono>
 #include <cstdint>
 
 /// An operator stops one actor in front of its next event. Nothing is sent to
-/// it for that: it looks at its own lease, and a hold ends by itself.
+/// it for that: it looks at its own `hold_state`, and a hold ends by itself.
 namespace jindou::actors::inspection {
 
 constexpr std::chrono::minutes hold_time_max{10};
@@ -20,13 +20,13 @@ enum class pace : std::uint8_t {
   late, ///< the next event has waited too long: it is answered
 };
 
-inline bool is_held(const lease& x) {
+inline bool is_held(const hold_state& x) {
   auto until = x.held_until_ns.load(std::memory_order_relaxed);
   return until != 0 && steady_ns() < until;
 }
 
 /// For the actor, in front of each event: takes one of the steps if it is held.
-inline pace pace_of(lease& x) {
+inline pace pace_of(hold_state& x) {
   auto until = x.held_until_ns.load(std::memory_order_relaxed);
   if (until == 0)
     return pace::free;
@@ -41,12 +41,12 @@ inline pace pace_of(lease& x) {
 }
 
 /// Holds it from now on, or longer, or shorter.
-inline void hold(lease& x, std::chrono::nanoseconds time) {
+inline void hold(hold_state& x, std::chrono::nanoseconds time) {
   x.steps = 0;
   x.held_until_ns = steady_ns() + time.count();
 }
 
-inline void release(lease& x) {
+inline void release(hold_state& x) {
   x.held_until_ns = 0;
   x.steps = 0;
 }

@@ -146,7 +146,7 @@ const std::vector<exception> exceptions{
    "the main thread waits for queues to empty, with a deadline"},
   {"apps/node/replicas/local_replicas.cpp", "sleep_for",
    "the main thread waits for the groups to elect themselves"},
-  {"messages/pools/lease.hpp", "std::mutex",
+  {"messages/pools/queue_state.hpp", "std::mutex",
    "who hands over a batch and who ends it keep one line, which shells read"},
   {"messages/metrics/metrics.hpp", "std::mutex",
    "registration of metrics at the start; counting takes no lock"},
