@@ -56,7 +56,7 @@ void channel_state::start(channel_pointer self, channel_services_ptr services,
 void channel_state::on_idle() {
   if (self_->lease()->depth() != 0 || !in_flight_.empty()
       || follower_.pushes.has_gathered() || follower_.lists.has_listeners()
-      || inspection::is_held(*self_->lease()))
+      || is_held(*self_->lease()))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
     return;
@@ -205,7 +205,7 @@ void channel_state::take_waiting() {
       line.pop_front();
       continue;
     }
-    if (inspection::pace_of(*self_->lease()) == inspection::pace::none)
+    if (pace_of(*self_->lease()) == pace::none)
       return;
     auto next = line.pop_front();
     if (std::holds_alternative<submit_batch>(next.x->content)) {

@@ -54,7 +54,7 @@ struct channel_services {
   /// Keeps an event that cannot be handled.
   std::function<void(quarantine_row)> quarantine;
   /// Remembers what became of messages.
-  inspection::traces_ptr traces = inspection::no_traces();
+  traces_ptr traces = no_traces();
   /// The chains of Distribute and of Store, which is the same without fan-out.
   std::shared_ptr<const handler_chain<distribution>> distribute;
   std::shared_ptr<const handler_chain<distribution>> store;

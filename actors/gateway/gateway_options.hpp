@@ -43,7 +43,7 @@ struct gateway_options {
   /// Shared with who tells the other nodes.
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
   /// Remembers what became of messages.
-  inspection::traces_ptr traces = inspection::no_traces();
+  traces_ptr traces = no_traces();
 };
 
 } // namespace jindou::actors

@@ -80,7 +80,7 @@ void pusher_state::try_push(const push_batch& x, const session_ptr& to,
     } catch (const std::exception& e) {
       self_->lease()->faults.fetch_add(1, std::memory_order_relaxed);
       if (failed) {
-        pushed_to_.push_back({to->id(), inspection::traces::push::set_aside});
+        pushed_to_.push_back({to->id(), traces::push::set_aside});
         return set_aside(x, who, e.what(), sum);
       }
       options_.stats->add(counter::events_retried, x.content->items.size());
@@ -116,7 +116,7 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
       to->remember({f.id, block.bytes.window(f.begin, f.end), now_ms_,
                     static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark});
   auto how = to->append(block.bytes);
-  pushed_to_.push_back({to->id(), inspection::traces::push_that(how)});
+  pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {
   case session::pushed::wake:
     mark_dirty(std::move(to));

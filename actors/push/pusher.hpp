@@ -24,7 +24,7 @@ struct pusher_options {
   /// Keeps what cannot be pushed to a session.
   std::function<void(quarantine_row)> quarantine = [](const auto&) {};
   /// Remembers what became of messages.
-  inspection::traces_ptr traces = inspection::no_traces();
+  traces_ptr traces = no_traces();
 };
 
 class pusher_state;
@@ -60,7 +60,7 @@ private:
   recv_writer writer_;
   std::int64_t now_ms_ = 0;
   presence presence_;
-  std::vector<inspection::traces::push_to> pushed_to_;
+  std::vector<traces::push_to> pushed_to_;
   std::vector<std::pair<io_port*, std::vector<session_ptr>>> dirty_;
   timed_event online_;
   timed_event batch_;

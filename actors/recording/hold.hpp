@@ -8,7 +8,7 @@
 
 /// An operator stops one actor in front of its next event. Nothing is sent to
 /// it for that: it looks at its own `hold_state`, and a hold ends by itself.
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 constexpr std::chrono::minutes hold_time_max{10};
 
@@ -51,4 +51,4 @@ inline void release(hold_state& x) {
   x.steps = 0;
 }
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

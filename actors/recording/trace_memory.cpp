@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 namespace {
 
@@ -51,4 +51,4 @@ trace_memory::view trace_memory::look() const {
   return res;
 }
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 /// What happened. Only in memory: may be renumbered.
 enum class happening : std::uint8_t {
@@ -150,4 +150,4 @@ private:
   std::int64_t exact_since_us_;
 };
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cstring>
 
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 namespace {
 
@@ -51,7 +51,7 @@ trace_word short_time(std::int64_t us) {
 }
 
 trip_id trip_of(const submit_batch& x, const submit_item& item) {
-  return x.from ? inspection::trip_of(x.from->id(), item.client_seq)
+  return x.from ? actors::trip_of(x.from->id(), item.client_seq)
                 : trip_over_http(item.client_msg_no);
 }
 
@@ -104,7 +104,7 @@ void traces::read(connection_id from, const user_batch& x,
     auto number = clipped(f->client_msg_no);
     auto n = words_for(uid.size() + id.size() + number.size());
     memory_.put(happening::read, now, 2 + n, [&](trace_word* to) {
-      to[0] = inspection::trip_of(from, f->client_seq);
+      to[0] = trip_of(from, f->client_seq);
       to[1] = short_time(now - since_us) << 32
               | trace_word{f->channel_type} << 24 | uid.size() << 16
               | id.size() << 8 | number.size();
@@ -168,7 +168,7 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
       happening::answered, now, 1 + 3 * part.size(), [&](trace_word* to) {
         *to = committed_us == 0 ? 0 : 1 + short_time(now - committed_us);
         for (auto& x : part) {
-          *++to = from != 0 ? inspection::trip_of(from, x.client_seq)
+          *++to = from != 0 ? actors::trip_of(from, x.client_seq)
                             : trip_over_http(x.client_msg_no);
           *++to = x.message_id;
           *++to = x.seq << 16 | trace_word{x.flags.no_persist} << 8
@@ -375,4 +375,4 @@ session_trace::session_trace(const trace& x)
   // nop
 }
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 /// Longer names are remembered by their beginning.
 constexpr std::size_t traced_name_bytes = 120;
@@ -166,4 +166,4 @@ struct session_trace {
   std::string_view uid;
 };
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace jindou::actors::inspection {
+namespace jindou::actors {
 
 /// What a webhook has not told yet.
 struct webhook_backlog {
@@ -24,4 +24,4 @@ struct webhook_state {
   std::string last_failure = {};
 };
 
-} // namespace jindou::actors::inspection
+} // namespace jindou::actors

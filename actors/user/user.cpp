@@ -60,7 +60,7 @@ void user_state::start(user_pointer self, user_services_ptr services,
 
 void user_state::on_idle() {
   if (self_->lease()->depth() != 0 || !sessions_.empty() || !tokens_.empty()
-      || (marks_ && !marks_->empty()) || inspection::is_held(*self_->lease()))
+      || (marks_ && !marks_->empty()) || is_held(*self_->lease()))
     return work();
   if (!self_->lease()->retire()) // a delivery is on its way
     return;
@@ -75,7 +75,7 @@ void user_state::on_tick() {
     if (x.since_ms < limit)
       x.order->answer->answer(errc::unknown);
   sessions_.push_again(*services_);
-  if (inspection::is_held(*self_->lease()))
+  if (is_held(*self_->lease()))
     queue_.note_held(services_->steady_ms());
   if (fetching_ && asked_ms_ < limit) // what waits for it is answered so
     return on_fetched({awaited_, 0, errc::unavailable, nullptr});
@@ -175,7 +175,7 @@ bool user_state::handle_next() {
   if (next == nullptr)
     return false;
   auto pace = pace_of_next();
-  if (pace == inspection::pace::none)
+  if (pace == pace::none)
     return false;
   if (std::holds_alternative<wire::send_frame>(*next)) {
     collect_sends(pace);
@@ -188,13 +188,13 @@ bool user_state::handle_next() {
 
 /// Everybody has an answer in time, though an operator holds this user: what
 /// is too late passes. SENDs are refused then, all else goes its way.
-inspection::pace user_state::pace_of_next() const {
+pace user_state::pace_of_next() const {
   using namespace std::chrono;
-  auto pace = inspection::pace_of(*self_->lease());
-  if (pace != inspection::pace::none || queue_.held_since_ms() == 0)
+  auto pace = pace_of(*self_->lease());
+  if (pace != pace::none || queue_.held_since_ms() == 0)
     return pace;
   auto waited = milliseconds{services_->steady_ms() - queue_.held_since_ms()};
-  return waited > limits::request_deadline ? inspection::pace::late : pace;
+  return waited > limits::request_deadline ? pace::late : pace;
 }
 
 void user_state::handle(const user_delivery_ptr& from,
@@ -224,20 +224,19 @@ void user_state::handle(const user_delivery_ptr& from,
 }
 
 /// Takes the SENDs that follow each other, across the batches of one session.
-void user_state::collect_sends(inspection::pace pace) {
+void user_state::collect_sends(pace pace) {
   auto& session = queue_.current()->content.from;
   sending_ = std::make_unique<sending>();
   sending_->self = this;
   sending_->from = queue_.current();
   sending_->who = session->identity();
   sending_->taken_us = steady_us();
-  sending_->late = pace == inspection::pace::late;
+  sending_->late = pace == pace::late;
   auto& frames = sending_->frames;
   for (;;) {
     while (auto* f = queue_.take_if<wire::send_frame>())
       frames.push_back(f);
-    if (pace != inspection::pace::free
-        || frames.size() >= limits::frames_per_batch_max
+    if (pace != pace::free || frames.size() >= limits::frames_per_batch_max
         || !queue_.turn_to_more_sends())
       return;
     sending_->more.push_back(queue_.current());

@@ -70,10 +70,10 @@ private:
     std::int64_t began_ns = 0;
   };
 
-  inspection::pace pace_of_next() const;
+  pace pace_of_next() const;
   bool handle_next();
   void handle(const user_delivery_ptr& from, const user_event& event);
-  void collect_sends(inspection::pace pace);
+  void collect_sends(pace pace);
   void run_login();
   void run_sending();
   void close_session(const user_delivery& from);

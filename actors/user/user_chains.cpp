@@ -147,8 +147,7 @@ step user_state::establish(login& x) {
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);
-  self.services_->traces->note(inspection::happening::opened, session->id(),
-                               self.uid_);
+  self.services_->traces->note(happening::opened, session->id(), self.uid_);
   return step::next();
 }
 

@@ -62,7 +62,7 @@ struct user_services {
   /// Keeps an event that cannot be handled.
   std::function<void(quarantine_row)> quarantine;
   /// Remembers what became of messages.
-  inspection::traces_ptr traces = inspection::no_traces();
+  traces_ptr traces = no_traces();
   std::shared_ptr<const handler_chain<login>> connect;
   std::shared_ptr<const handler_chain<sending>> on_send;
   /// What the events of the pool take: of the two chains, and of those that

@@ -25,7 +25,7 @@ const std::map<std::string, names> may_include{
 
 /// Folders that use others of their room and that none of these may use.
 const names top_folders{"actors/gateway/", "actors/http/api/",
-                        "actors/http/webhooks/"};
+                        "actors/http/webhooks/", "actors/inspection/"};
 
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{

@@ -114,7 +114,7 @@ struct http_options : server_options {
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;
   /// Remembers what became of messages.
-  inspection::traces_ptr traces = inspection::no_traces();
+  traces_ptr traces = no_traces();
   node_functions node;
 };
 

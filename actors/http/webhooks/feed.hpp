@@ -60,7 +60,7 @@ public:
   /// Whether a stop has nothing to wait for.
   virtual bool drained() const = 0;
 
-  virtual inspection::webhook_backlog backlog() const {
+  virtual webhook_backlog backlog() const {
     return {};
   }
 };

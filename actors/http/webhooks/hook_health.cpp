@@ -37,22 +37,21 @@ void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
              shown.name, shown.last_failure);
 }
 
-void hook_health::note(hook which, inspection::webhook_backlog x) {
+void hook_health::note(hook which, webhook_backlog x) {
   std::lock_guard guard{mx_};
   if (auto i = all_.find(which); i != all_.end())
     i->second.shown.backlog = x;
 }
 
-inspection::webhook_backlog hook_health::backlog_of(hook which) const {
+webhook_backlog hook_health::backlog_of(hook which) const {
   std::lock_guard guard{mx_};
   auto i = all_.find(which);
-  return i == all_.end() ? inspection::webhook_backlog{}
-                         : i->second.shown.backlog;
+  return i == all_.end() ? webhook_backlog{} : i->second.shown.backlog;
 }
 
-std::vector<inspection::webhook_state> hook_health::states() const {
+std::vector<webhook_state> hook_health::states() const {
   std::lock_guard guard{mx_};
-  std::vector<inspection::webhook_state> res;
+  std::vector<webhook_state> res;
   res.reserve(all_.size());
   for (auto& [which, x] : all_)
     res.push_back(x.shown);

@@ -18,17 +18,17 @@ public:
   hook_health(const destinations& all, metrics_ptr stats);
 
   void note(hook which, const response& x, std::int64_t now_ms);
-  void note(hook which, inspection::webhook_backlog x);
+  void note(hook which, webhook_backlog x);
 
   /// One that is off has none.
-  inspection::webhook_backlog backlog_of(hook which) const;
+  webhook_backlog backlog_of(hook which) const;
 
   /// Of those that are on.
-  std::vector<inspection::webhook_state> states() const;
+  std::vector<webhook_state> states() const;
 
 private:
   struct entry {
-    inspection::webhook_state shown;
+    webhook_state shown;
     log_limit warnings{60'000};
     bool warned = false;
   };

@@ -154,8 +154,8 @@ void notify_feed::pass(const batch& x) {
   }
 }
 
-inspection::webhook_backlog notify_feed::backlog() const {
-  inspection::webhook_backlog res{positions_.entries_behind()};
+webhook_backlog notify_feed::backlog() const {
+  webhook_backlog res{positions_.entries_behind()};
   auto now = services_.now_ms();
   for (auto& [group, x] : arrears_)
     res.lag_ms = std::max(res.lag_ms, now - x.oldest_ms);

@@ -28,7 +28,7 @@ public:
     return !busy_ && positions_.saved();
   }
 
-  inspection::webhook_backlog backlog() const override;
+  webhook_backlog backlog() const override;
 
 private:
   /// A group of which messages are known to wait.

@@ -59,7 +59,7 @@ void offline_feed::step(bool stopping) {
     read();
 }
 
-inspection::webhook_backlog offline_feed::backlog() const {
+webhook_backlog offline_feed::backlog() const {
   auto lag_ms = times_.empty() ? 0 : services_.now_ms() - *times_.begin();
   return {positions_.entries_behind() + unlogged_,
           std::max<std::int64_t>(0, lag_ms)};

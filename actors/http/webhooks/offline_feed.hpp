@@ -35,7 +35,7 @@ public:
     return in_flight_ == 0 && positions_.saved();
   }
 
-  inspection::webhook_backlog backlog() const override;
+  webhook_backlog backlog() const override;
 
 private:
   /// The entries of one group that are read and not done with.

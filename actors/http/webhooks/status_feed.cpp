@@ -140,7 +140,7 @@ void status_feed::forget(const entry& x, counter as) {
     times_.erase(x.since_ms);
 }
 
-inspection::webhook_backlog status_feed::backlog() const {
+webhook_backlog status_feed::backlog() const {
   return {size_,
           times_.empty() ? 0 : services_.steady_ms() - times_.begin()->first};
 }

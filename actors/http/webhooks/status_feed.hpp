@@ -37,7 +37,7 @@ public:
     return fresh_.empty() && in_flight_ == 0;
   }
 
-  inspection::webhook_backlog backlog() const override;
+  webhook_backlog backlog() const override;
 
 private:
   struct entry {

@@ -49,7 +49,7 @@ cause queue_of(const passage& x) {
 
 bool is_own(const handover& x, const why_facts& of) {
   return of.way && !of.way->over_http
-         && of.way->trip >> 32 == inspection::trip_of(x.to, 0) >> 32;
+         && of.way->trip >> 32 == trip_of(x.to, 0) >> 32;
 }
 
 bool is_command(const why_facts& x) {

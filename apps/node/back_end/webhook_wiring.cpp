@@ -85,7 +85,7 @@ hook_positions_of(const back_end::parts& of,
 /// `of` holds the metrics.
 void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
-  using backlog = actors::inspection::webhook_backlog;
+  using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
     for (auto which :
          {hook::notify, hook::agent, hook::offline, hook::online_status})

@@ -43,9 +43,8 @@ protected:
   shared_options config_;
   std::string token_;
   metrics_ptr stats_ = std::make_shared<metrics>();
-  actors::inspection::traces_ptr traces_
-    = std::make_shared<actors::inspection::traces>(
-      config_->inspection.trace_bytes_max);
+  actors::traces_ptr traces_
+    = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
   /// Null on a node alone.
   std::shared_ptr<cluster::link::hub_port> peers_

@@ -35,7 +35,7 @@ TEST_F(channel_ids_test, gives_an_id_of_the_node_to_what_the_log_refuses) {
 }
 
 TEST_F(channel_ids_test, a_message_that_is_stored_late_is_traced_by_both_ids) {
-  shared->traces = std::make_shared<inspection::traces>(8 << 20);
+  shared->traces = std::make_shared<traces>(8 << 20);
   submit_batch x;
   x.items = {message("1")};
   shared->traces->read_over_http(x);

@@ -10,7 +10,7 @@ struct held_channel_test : channel_fixture {
   held_channel_test() {
     group(g, {"a", "b"});
     settled(send("a", g, {message("first")}));
-    inspection::hold(*lease(), 60s);
+    hold(*lease(), 60s);
   }
 
   std::shared_ptr<jindou::lease> lease() const {
@@ -26,7 +26,7 @@ TEST_F(held_channel_test, handles_one_batch_for_each_step) {
   pass(10);
   EXPECT_EQ(one->answers, 1);
   EXPECT_EQ(two->answers, 0);
-  inspection::release(*lease());
+  actors::release(*lease());
   pass(10);
   EXPECT_EQ(two->answers, 1);
 }
@@ -43,7 +43,7 @@ TEST_F(held_channel_test, answers_what_has_waited_too_long) {
 TEST_F(held_channel_test, stays_in_memory) {
   remind_idle_ones();
   EXPECT_TRUE(lease());
-  inspection::release(*lease());
+  actors::release(*lease());
   remind_idle_ones();
   EXPECT_FALSE(lease());
 }

@@ -12,7 +12,7 @@ struct held_user_test : user_fixture {
     test::edit(services->config)->auth.disable_encryption = true;
     know("u", "t");
     s = log_in("u", "t");
-    inspection::hold(*lease(), 60s);
+    hold(*lease(), 60s);
   }
 
   std::shared_ptr<jindou::lease> lease() const {
@@ -39,7 +39,7 @@ TEST_F(held_user_test, handles_one_event_for_each_step) {
   lease()->steps = 1;
   remind();
   EXPECT_EQ(submitted_to.size(), 1u);
-  inspection::release(*lease());
+  actors::release(*lease());
   remind();
   EXPECT_EQ(submitted_to.size(), 2u);
 }

@@ -13,6 +13,8 @@
 namespace jindou::test {
 
 using namespace actors::inspection;
+using actors::happening;
+using actors::traces;
 
 /// Tells traces what the node would tell them of messages.
 class message_story {
