@@ -11,6 +11,8 @@
 #include "messages/pools/channel.hpp"
 #include "messages/pools/history.hpp"
 #include "messages/pools/push.hpp"
+#include "messages/pools/quarantine.hpp"
+#include "messages/pools/reads.hpp"
 #include "messages/pools/user.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/raft/raft_host.hpp"
@@ -21,8 +23,9 @@
 #include <caf/type_id.hpp>
 #include <caf/typed_actor.hpp>
 
+#include <functional>
+#include <memory>
 #include <string>
-#include <vector>
 
 namespace jindou {
 
@@ -39,141 +42,6 @@ using status_actor = caf::typed_actor<
   // Says what it is, one "name value" per line.
   caf::replies_to<atom::status>::with<std::string>>;
 
-/// Asks for the view of a user; `device_flag` < 0 asks for no device.
-struct fetch_user {
-  std::string uid;
-  int device_flag = -1;
-  reply_ptr<user_view> answer;
-  /// Asks for the tokens of all devices, too.
-  bool with_tokens = false;
-};
-using fetch_user_ptr = std::shared_ptr<fetch_user>;
-
-/// Asks for everything a CHANNEL keeps in memory.
-struct fetch_channel {
-  channel_key channel;
-  reply_ptr<channel_view> answer;
-  /// False leaves the lists empty: reading a long one takes its time, and all
-  /// that is to be applied waits for it.
-  bool with_lists = true;
-};
-using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
-
-/// Asks what the lists of the channel (`owner`, person) say of `sender`.
-struct fetch_person {
-  std::string owner;
-  std::string sender;
-  reply_ptr<person_view> answer;
-};
-using fetch_person_ptr = std::shared_ptr<fetch_person>;
-
-/// Asks where channels end, as many as may be looked up while others wait.
-/// Shape: the answers stand in the order of `channels`.
-struct fetch_ends {
-  std::vector<channel_key> channels;
-  reply_ptr<std::vector<channel_end>> answer;
-};
-using fetch_ends_ptr = std::shared_ptr<fetch_ends>;
-
-/// Asks for a list of a channel, page by page.
-/// Shape: the first `limit` behind `after`, in the order of their uids.
-struct fetch_members {
-  channel_key channel;
-  command::list list = command::list::subscriber;
-  std::string after;
-  std::size_t limit = 0;
-  reply_ptr<std::vector<list_member>> answer;
-};
-using fetch_members_ptr = std::shared_ptr<fetch_members>;
-
-/// Asks for the conversations of a user, page by page.
-/// Shape: the first `limit` behind `after`, in the order of their channels.
-struct fetch_conversations {
-  std::string uid;
-  /// One of `command::conversation_kind`.
-  std::uint8_t kind = 0;
-  channel_key after;
-  std::size_t limit = 0;
-  reply_ptr<std::vector<conversation_view>> answer;
-};
-using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
-
-/// Asks who of `uids` has no conversation with a channel.
-/// Shape: 1 to `limits::uids_per_command_max` uids, all of one group.
-struct fetch_unopened {
-  channel_key channel;
-  std::vector<std::string> uids;
-  reply_ptr<std::vector<std::string>> answer;
-};
-using fetch_unopened_ptr = std::shared_ptr<fetch_unopened>;
-
-struct look_up; // messages/log/look_up.hpp
-using look_up_ptr = std::shared_ptr<look_up>;
-struct log_page_request;
-using log_page_request_ptr = std::shared_ptr<log_page_request>;
-
-using history_request_ptr = std::shared_ptr<history_request>;
-
-/// Rows to be read by position, with what the applier knows of them.
-struct read_rows {
-  /// 0: nobody knows where the message lies any more.
-  std::vector<position> positions;
-  std::vector<message_seq> seqs;
-  message_seq last_seq = 0;
-  message_seq own_seq = 0;
-  /// What they are for. Goes back to the APPLIER for as many messages more as
-  /// are damaged.
-  history_request_ptr request;
-  /// `damage_list::removals` when the positions were looked up.
-  std::uint64_t removals = 0;
-};
-using read_rows_ptr = std::shared_ptr<read_rows>;
-
-/// Looks for the last message of `request->range.own_of` where only the records
-/// say who sent them.
-struct search_own {
-  /// Of consecutive messages, the first one being `first`.
-  std::vector<position> positions;
-  message_seq first = 1;
-  /// The answer; 0 = none of them.
-  message_seq found = 0;
-  /// What waits for it.
-  history_request_ptr request;
-};
-using search_own_ptr = std::shared_ptr<search_own>;
-
-/// An event that failed twice and was set aside.
-struct quarantine_row {
-  std::string actor;
-  event_type event = event_type::connect;
-  std::string reason;
-  byte_vector body;
-};
-using quarantine_row_ptr = std::shared_ptr<const quarantine_row>;
-
-/// One of them as it is kept, without its bytes.
-struct quarantined_event {
-  std::int64_t no = 0;
-  /// Milliseconds since 1970.
-  std::int64_t at_ms = 0;
-  std::string actor;
-  event_type event = event_type::connect;
-  std::string reason;
-  std::uint64_t body_bytes = 0;
-};
-
-/// Asks for what was set aside, or gives up one of it.
-struct quarantine_order {
-  enum class act { list, drop };
-
-  act what = act::list;
-  /// Names one event; 0 lists all of them.
-  std::int64_t no = 0;
-  /// Those listed or dropped, the newest first.
-  reply_ptr<std::vector<quarantined_event>> answer;
-};
-using quarantine_order_ptr = std::shared_ptr<const quarantine_order>;
-
 using flush_result_ptr = std::shared_ptr<const flush_result>;
 
 namespace storage {
@@ -182,6 +50,12 @@ struct read_entries;
 } // namespace storage
 using read_entries_ptr = std::shared_ptr<const storage::read_entries>;
 using cut_work_ptr = std::shared_ptr<const storage::cut_work>;
+
+/// Any actor that proposes commands. `raft_host.hpp` declares the same alias,
+/// because a `propose` holds such a handle.
+using proposer_actor = caf::typed_actor<
+  // Receives the result of a `propose`, exactly once.
+  caf::reacts_to<applied_ptr>>;
 
 /// The way into the log of a group, whoever leads it.
 using proposal_port = caf::typed_actor<
@@ -264,27 +138,6 @@ using reader_actor = caf::typed_actor<
   // Conforms to the STATUS protocol.
   ::extend_with<status_actor>;
 
-/// Answers to a CHANNEL's and a USER's reads, tagged with what was asked.
-struct channel_fetched {
-  std::uint64_t version = 0;
-  errc error = errc::none;
-  std::shared_ptr<const channel_view> view;
-  /// Nothing else was asked for.
-  bool last_seq_only = false;
-};
-struct person_fetched {
-  std::string sender;
-  std::uint64_t version = 0;
-  errc error = errc::none;
-  person_view view;
-};
-struct user_fetched {
-  std::uint64_t request = 0;
-  std::uint64_t version = 0;
-  errc error = errc::none;
-  std::shared_ptr<const user_view> view;
-};
-
 /// All sessions of one uid; its mailbox is the ordered queue of that user.
 using user_actor = caf::typed_actor<
   // Connect, OnSend, RecvAck, Sub, ConnClose and SetToken events, and orders
@@ -322,6 +175,58 @@ using pusher_actor = caf::typed_actor<
   // Conforms to the STATUS protocol.
   ::extend_with<status_actor>;
 
+namespace app {
+struct proposal_order;  // apps/node/back_end/proposer.hpp
+struct status_question; // apps/node/monitoring/shell_wiring.cpp
+} // namespace app
+using proposal_order_ptr = std::shared_ptr<app::proposal_order>;
+using status_question_ptr = std::shared_ptr<app::status_question>;
+
+/// A function that the inspector runs on its own thread. It cannot be
+/// serialized, so no peer can send one.
+using task_ptr = std::shared_ptr<const std::function<void()>>;
+
+/// Proposes the commands of the HTTP API that no user or channel has to order.
+using http_proposer_actor = caf::typed_actor<
+  // Proposes the records and sends the result to the request's `answer`.
+  caf::reacts_to<proposal_order_ptr>>
+  // Conforms to the PROPOSER protocol.
+  ::extend_with<proposer_actor>;
+
+/// Visits all users and channels once a second, so that none needs a timer.
+using sweeper_actor = caf::typed_actor<
+  // INTERNAL: asks idle actors to retire, and waiting ones to check deadlines.
+  caf::reacts_to<atom::tick>>;
+
+/// Shows that the scheduler still runs actors. The systemd watchdog relies on
+/// it.
+using probe_actor = caf::typed_actor<
+  // Counts the tick.
+  caf::reacts_to<atom::tick>>;
+
+/// Serves `jindou-shell`. It runs in an actor system of its own.
+using inspector_actor = caf::typed_actor<
+  // Runs a command. Request and response are JSON texts, defined in
+  // actors/inspection/port/envelope.hpp.
+  caf::replies_to<std::string>::with<std::string>>;
+
+/// The inspector as its own process sees it.
+using inner_inspector_actor = inspector_actor::extend<
+  // INTERNAL: runs a task, such as a response, a timeout or the stop.
+  caf::reacts_to<task_ptr>>;
+
+/// Asks an actor for its status on behalf of the inspector. A request from
+/// another actor system would make the actor run on that system's threads.
+using status_asker_actor = caf::typed_actor<
+  // Responds with the actor's status, or with `errc::unknown` after a second.
+  caf::reacts_to<status_question_ptr>>;
+
+// These actors are untyped, so they have no interface here:
+// - actors/barrier_port.cpp: a `read_port` that waits for a read barrier first.
+// - apps/node/cluster/member_presence.cpp: the timer of the presence service.
+// - apps/node/repair/repairer.cpp: fetches corrupt messages from other nodes.
+// - cluster/link/basp: the broker of the peer transport, and its dialers.
+
 } // namespace jindou
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::user_delivery_ptr)
@@ -354,3 +259,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::search_own_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::channel_fetched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::person_fetched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::user_fetched)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::proposal_order_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::status_question_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::task_ptr)

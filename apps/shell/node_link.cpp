@@ -26,7 +26,6 @@ namespace jindou::shell {
 namespace {
 
 using namespace std::chrono_literals;
-using actors::inspection::inspector_actor;
 
 class link_config : public caf::actor_system_config {
 public:

@@ -19,7 +19,7 @@ namespace jindou {
 struct applied_batch;
 using applied_ptr = std::shared_ptr<const applied_batch>;
 
-/// Anybody who proposes commands.
+/// Anybody who proposes commands; listed in messages/actors.hpp too.
 using proposer_actor = caf::typed_actor<
   // Says what became of a `propose`, exactly once.
   caf::reacts_to<applied_ptr>>;

@@ -63,6 +63,10 @@ const std::vector<word_rule> rules{
     "tests/"},
    "only directories, the pusher pool, the port of shells and apps make "
    "actors"},
+  {"caf::typed_actor<",
+   place::code,
+   {"messages/actors.hpp", "apps/bench/", "tests/"},
+   "messages/actors.hpp holds every actor interface"},
   {"std::mutex",
    place::code,
    {"apps/bench/", "tests/"},
@@ -148,6 +152,8 @@ const std::vector<exception> exceptions{
    "the main thread waits for the groups to elect themselves"},
   {"messages/pools/queue_state.hpp", "std::mutex",
    "who hands over a batch and who ends it keep one line, which shells read"},
+  {"messages/raft/raft_host.hpp", "caf::typed_actor<",
+   "a proposal holds a `proposer_actor`, which messages/actors.hpp repeats"},
   {"messages/metrics/metrics.hpp", "std::mutex",
    "registration of metrics at the start; counting takes no lock"},
 };

@@ -1,9 +1,8 @@
 #pragma once
 
 #include "actors/inspection/port/dispatcher.hpp"
+#include "messages/actors.hpp"
 
-#include <caf/allowed_unsafe_message_type.hpp>
-#include <caf/replies_to.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -17,20 +16,6 @@
 #include <string>
 
 namespace jindou::actors::inspection {
-
-/// What a node shows to a shell. Both texts are defined in envelope.hpp.
-using inspector_actor = caf::typed_actor<
-  // Answers a `question` with a `table`.
-  caf::replies_to<std::string>::with<std::string>>;
-
-/// Something that the inspector does on its own thread. Never from outside: it
-/// cannot be written to a wire.
-using task_ptr = std::shared_ptr<const std::function<void()>>;
-
-/// The same actor as its own process knows it.
-using inner_inspector_actor = inspector_actor::extend<
-  // INTERNAL: answers, deadlines, timers of commands, its end.
-  caf::reacts_to<task_ptr>>;
 
 /// Lets nobody end the actor by a message, as any peer could: it ends by a
 /// task.
@@ -91,5 +76,3 @@ void ask(const inner_inspector_actor& x,
 void end(const inner_inspector_actor& x);
 
 } // namespace jindou::actors::inspection
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::actors::inspection::task_ptr)

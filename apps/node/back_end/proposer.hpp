@@ -16,12 +16,6 @@ struct proposal_order {
   propose_ptr records;
   reply_ptr<std::vector<command::applied>> answer;
 };
-using proposal_order_ptr = std::shared_ptr<proposal_order>;
-
-/// Proposes commands that no user or channel queue has to order.
-using http_proposer_actor = caf::typed_actor<
-  // Proposes; the order's own `answer` hears the outcome.
-  caf::reacts_to<proposal_order_ptr>>::extend_with<proposer_actor>;
 
 /// Handle with a plain function in front.
 class http_proposer {
@@ -48,5 +42,3 @@ private:
 };
 
 } // namespace jindou::app
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::app::proposal_order_ptr)

@@ -10,11 +10,6 @@
 
 namespace jindou::app {
 
-/// Counts the ticks that it gets.
-using probe_actor = caf::typed_actor<
-  // Notes that the scheduler has come this far.
-  caf::reacts_to<atom::tick>>;
-
 /// Tells whether the scheduler works: an actor of its own in the same queue as
 /// users and channels. One caller.
 class scheduler_probe {

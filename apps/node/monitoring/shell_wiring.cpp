@@ -17,23 +17,10 @@ struct status_question {
   status_actor whom;
   reply_ptr<std::string> answer;
 };
-using status_question_ptr = std::shared_ptr<status_question>;
-
-} // namespace jindou::app
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::app::status_question_ptr)
-
-namespace jindou::app {
 
 namespace {
 
 namespace inspection = actors::inspection;
-
-/// Asks actors for those who are none, or belong to another actor system: a
-/// request of theirs would have the actor run on their threads.
-using status_asker_actor = caf::typed_actor<
-  // Answers with what the actor says, or `errc::unknown` after a second.
-  caf::reacts_to<status_question_ptr>>;
 
 status_asker_actor::behavior_type
 status_asker(status_asker_actor::pointer self) {

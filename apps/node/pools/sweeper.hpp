@@ -4,9 +4,9 @@
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/user/user_directory.hpp"
+#include "messages/actors.hpp"
 #include "messages/options.hpp"
 
-#include <caf/replies_to.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_actor.hpp>
 
@@ -19,11 +19,6 @@
 #include <vector>
 
 namespace jindou::app {
-
-/// Walks the directories once a second, instead of a timer per actor.
-using sweeper_actor = caf::typed_actor<
-  // INTERNAL: probes idle actors, reminds waiting ones of their deadlines.
-  caf::reacts_to<atom::tick>>;
 
 struct sweeper_options {
   std::shared_ptr<actors::user_directory> users;
