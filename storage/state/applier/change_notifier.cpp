@@ -28,8 +28,42 @@ command::op op_in(const apply_item& x) {
                                                                      : 0);
 }
 
+/// What a command changes of the things that actors cache or push.
+enum class effect : std::uint8_t { none, stream, channel, user };
+
+/// The switch has no default, so a new op does not compile until it is listed.
+effect effect_of(command::op x) {
+  using command::op;
+  switch (x) {
+  case op::event_put:
+    return effect::stream;
+  case op::channel_put:
+  case op::channel_disband:
+  case op::members_add:
+  case op::members_remove:
+  case op::members_clear:
+    return effect::channel;
+  case op::user_put:
+  case op::device_put:
+    return effect::user;
+  case op::append_message: // its flags decide, so callers decode it first
+  case op::conversation_put:
+  case op::conversation_drop:
+  case op::control_put:
+  case op::conversations_open:
+  case op::conversation_read:
+  case op::conversations_drop:
+  case op::messages_hide:
+  case op::messages_remove:
+  case op::message_expire:
+  case op::log_trim:
+    break;
+  }
+  return effect::none;
+}
+
 bool changes_channel(command::op x) {
-  return x >= command::op::channel_put && x <= command::op::members_clear;
+  return effect_of(x) == effect::channel;
 }
 
 news_kind news_kind_of(const apply_item& x) {
@@ -38,7 +72,7 @@ news_kind news_kind_of(const apply_item& x) {
     return {.told = true,
             .pushed = (message->flags & (moved | no_fan_out)) == 0,
             .by_channel = (message->flags & moved) == 0};
-  if (op_in(x) == command::op::event_put)
+  if (effect_of(op_in(x)) == effect::stream)
     return {.told = true, .pushed = true};
   if (changes_channel(op_in(x)))
     return {.told = true, .changes = true, .by_channel = true};
@@ -75,7 +109,7 @@ void news_teller::note(const order_progress& x) const {
   auto& item = x.order()->items[x.next() - 1];
   auto op = op_in(item);
   if (x.order()->group != 0 && !changes_channel(op)
-      && op != command::op::user_put && op != command::op::device_put)
+      && effect_of(op) != effect::user)
     return;
   if (auto what = command::decode(item.record.span()))
     options_.listener->on_command(*what, item.pos < options_.first_fresh);
