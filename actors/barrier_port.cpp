@@ -20,7 +20,8 @@ std::vector<group_id> untrusted_of(const slot_map& slots,
   std::vector<group_id> res;
   for (auto hash : keys) {
     auto group = slots.group_of_hash(hash);
-    if (!slots.standing->trusted(group) && (res.empty() || res[0] != group))
+    if (!slots.cache_validity->has_read_lease(group)
+        && (res.empty() || res[0] != group))
       res.push_back(group);
   }
   return res;

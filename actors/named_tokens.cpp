@@ -20,8 +20,8 @@ std::string digest_of_token(std::string_view token) {
 
 } // namespace
 
-named_tokens::named_tokens(std::shared_ptr<const standing> of)
-    : standing_(std::move(of)) {
+named_tokens::named_tokens(std::shared_ptr<const cache_validity> of)
+    : validity_(std::move(of)) {
   // nop
 }
 
@@ -43,7 +43,7 @@ void named_tokens::follow(std::string_view key, const std::string& value) {
 }
 
 bool named_tokens::current() const {
-  return standing_->trusted(0);
+  return validity_->has_read_lease(0);
 }
 
 /// The time of a comparison tells of a digest at most, which opens nothing.

@@ -23,7 +23,7 @@ public:
   /// them: it cannot be removed, so nobody locks himself out.
   static constexpr std::string_view of_file = "file";
 
-  explicit named_tokens(std::shared_ptr<const standing> of);
+  explicit named_tokens(std::shared_ptr<const cache_validity> of);
 
   /// The command that gives a name its token; an empty one takes it away.
   static command::any change(std::string_view name, std::string_view token);
@@ -41,7 +41,7 @@ public:
   std::vector<std::string> names() const;
 
 private:
-  std::shared_ptr<const standing> standing_;
+  std::shared_ptr<const cache_validity> validity_;
   mutable std::shared_mutex mx_;
   std::map<std::string, std::string> digests_; // by name
 };

@@ -223,7 +223,7 @@ void host::link(const peer::link_state& state) {
     member_->link(state);
 }
 
-void host::receive(const peer::parcel& what) {
+void host::receive(const peer::batch& what) {
   if (member_)
     member_->receive(what);
 }

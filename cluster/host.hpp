@@ -87,7 +87,7 @@ public:
   void link(const peer::link_state& state);
 
   /// Takes any bytes. Keeps the credit until the entries in them are durable.
-  void receive(const peer::parcel& what);
+  void receive(const peer::batch& what);
 
   // -- output -----------------------------------------------------------------
 

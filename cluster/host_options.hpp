@@ -67,7 +67,7 @@ struct member_options {
   /// Decides election timeouts.
   std::uint64_t seed = 0;
   /// Written by the host, from its construction on.
-  std::shared_ptr<jindou::standing> standing = {};
+  std::shared_ptr<jindou::cache_validity> cache_validity = {};
   /// A founder on a new directory cannot tell its first start from one after
   /// the loss of its disk. It takes nothing until a majority is linked with it:
   /// those of a cluster that is founded already would refuse.
@@ -78,7 +78,7 @@ struct member_options {
 struct moment {
   /// Units: ms since 1970.
   std::uint64_t wall = 0;
-  /// Units: ms by the clock of `standing`, not negative.
+  /// Units: ms by the clock of `cache_validity`, not negative.
   std::int64_t steady = 0;
 };
 

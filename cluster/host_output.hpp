@@ -51,8 +51,8 @@ struct host_output {
     raft::event event;
   };
 
-  std::vector<log_batch> write;   // in this order, each answered once
-  std::vector<peer::parcel> send; // one for a peer and flush
+  std::vector<log_batch> write;  // in this order, each answered once
+  std::vector<peer::batch> send; // one for a peer and flush
   std::vector<std::shared_ptr<apply_order>> apply;
   std::vector<group_fetch> fetch; // each answered once, by `fetched`
   std::vector<answer> answers;

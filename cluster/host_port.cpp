@@ -10,8 +10,8 @@ void host_port::link(const peer::link_state& state) {
   post([state](host& to) { to.link(state); });
 }
 
-void host_port::receive(peer::parcel what) {
-  post([parcel = std::move(what)](host& to) { to.receive(parcel); });
+void host_port::receive(peer::batch what) {
+  post([batch = std::move(what)](host& to) { to.receive(batch); });
 }
 
 void host_port::await(std::shared_ptr<barrier> what) {

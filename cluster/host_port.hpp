@@ -31,7 +31,7 @@ public:
   // -- as in `host` -----------------------------------------------------------
 
   void link(const peer::link_state& state);
-  void receive(peer::parcel what);
+  void receive(peer::batch what);
   void await(std::shared_ptr<barrier> what);
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);

@@ -237,7 +237,7 @@ void raft_host_state::fetch(const group_fetch& what) {
 void raft_host_state::publish() {
   auto now = std::make_shared<const raft_snapshot>(host_->snapshot());
   if (has_peers() && !stopping_)
-    log_.note(*now, options_.cluster.standing->serves(), full_,
+    log_.note(*now, options_.cluster.cache_validity->serves(), full_,
               options_.steady());
   options_.port->publish(std::move(now));
 }

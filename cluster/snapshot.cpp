@@ -11,7 +11,7 @@ namespace {
 std::string_view role_in_words(const hosted_replica& x, raft::role role) {
   if (x.aside)
     return "aside";
-  if (is_guest(x))
+  if (is_learner(x))
     return "guest";
   if (role == raft::role::follower)
     return "follower";
@@ -20,10 +20,10 @@ std::string_view role_in_words(const hosted_replica& x, raft::role role) {
 
 /// Returns nothing for a peer that does its part.
 std::string_view absence_of(const roster& all, const peer_node& p) {
-  if (!p.beats.alive())
+  if (!p.heartbeats.alive())
     return p.stream.link().up ? "does not answer" : "is not linked";
   for (auto x : all.replicas.all()) {
-    if (!is_guest(*x) && !votes(*x, p.replicas[x->group()]))
+    if (!is_learner(*x) && !votes(*x, p.replicas[x->group()]))
       return "is no voter yet";
     if (!x->aside && p.last.rows[x->group()].raft.term == 0)
       return "has set a replica aside";
@@ -44,8 +44,8 @@ raft_snapshot snapshot_of(const replica_set& replicas) {
     to.role = role_in_words(*x, v.role);
     to.term = v.term;
     to.members = x->core.shared().quorum().members();
-    to.trusted = v.ready && !x->aside;
-    to.leader = to.trusted ? to.members.front().node : 0;
+    to.has_read_lease = v.ready && !x->aside;
+    to.leader = to.has_read_lease ? to.members.front().node : 0;
     to.last = v.last;
     to.commit = v.commit;
     to.applied = v.applied;
@@ -65,7 +65,7 @@ raft_snapshot snapshot_of(const roster& all) {
     for (const auto& p : all.peers) {
       const auto& row = p.last.rows[to.id];
       auto said = std::max(row.raft.match, row.raft.commit);
-      auto heard = p.beats.heard_at();
+      auto heard = p.heartbeats.heard_at();
       to.peers.push_back(
         {p.node, x.core.leads() ? x.core.match(p.replicas[to.id]) : said,
          row.applied, heard == long_ago ? -1 : all.now.steady - heard});

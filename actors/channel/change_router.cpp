@@ -7,37 +7,37 @@
 
 namespace jindou::actors {
 
-void news_router::open(std::shared_ptr<channel_directory> channels,
-                       std::shared_ptr<const session_table> sessions,
-                       slot_map_ptr slots) {
+void change_router::open(std::shared_ptr<channel_directory> channels,
+                         std::shared_ptr<const session_table> sessions,
+                         slot_map_ptr slots) {
   std::lock_guard guard{mx_};
   pools_ = std::make_shared<const pools>(
     pools{std::move(channels), std::move(sessions), std::move(slots)});
 }
 
-void news_router::watch(watcher x) {
+void change_router::watch(watcher x) {
   std::lock_guard guard{mx_};
   watchers_.push_back(std::move(x));
 }
 
-void news_router::close() {
+void change_router::close() {
   std::lock_guard guard{mx_};
   pools_ = nullptr;
   watchers_.clear();
 }
 
-std::shared_ptr<const news_router::pools> news_router::opened() {
+std::shared_ptr<const change_router::pools> change_router::opened() {
   std::lock_guard guard{mx_};
   return pools_;
 }
 
-void news_router::on_command(const command::any& x, bool replayed) {
+void change_router::on_command(const command::any& x, bool replayed) {
   std::lock_guard guard{mx_};
   for (auto& one : watchers_)
     one(x, replayed);
 }
 
-void news_router::on_news(channel_news x, const read_fun& read) {
+void change_router::on_news(channel_news x, const read_fun& read) {
   auto to = opened();
   if (!to)
     return;
@@ -55,7 +55,7 @@ void news_router::on_news(channel_news x, const read_fun& read) {
   });
 }
 
-void news_router::on_push(const channel_delivery_ptr& x) {
+void change_router::on_push(const channel_delivery_ptr& x) {
   auto to = opened();
   auto& what = std::get<remote_push>(x->content);
   if (to && (what.receivers || to->may_hear(what.channel)))
@@ -64,7 +64,7 @@ void news_router::on_push(const channel_delivery_ptr& x) {
     x->answer(errc::none);
 }
 
-bool news_router::pools::may_hear(const channel_key& x) const {
+bool change_router::pools::may_hear(const channel_key& x) const {
   if (!has_two_ends(x))
     return sessions->session_count() > 0;
   auto ends = split_channel_id(without_command_suffix(x.id));
@@ -75,14 +75,14 @@ bool news_router::pools::may_hear(const channel_key& x) const {
 
 /// Lists that a CHANNEL asked for itself would be those of a later point of the
 /// log: who was removed right behind a message would miss it.
-void news_router::pools::add_lists(channel_news& x, lease& to,
-                                   const read_fun& read) const {
+void change_router::pools::add_lists(channel_news& x, lease& to,
+                                     const read_fun& read) const {
   auto mark = to.lists_mark.load();
   if (!x.pushed || (mark != 0 && !is_command_channel(x.channel.id)))
     return;
   auto id = without_command_suffix(x.channel.id);
-  x.version
-    = slots->standing->version_of(slot_of(hash_of_channel(x.channel.type, id)));
+  x.version = slots->cache_validity->version_of(
+    slot_of(hash_of_channel(x.channel.type, id)));
   if (mark == lists_mark_of(x.version))
     return;
   x.lists = read({x.channel.type, std::string{id}});

@@ -14,7 +14,7 @@ namespace jindou::actors {
 /// Brings what others have written to the CHANNELs of this node. One that lives
 /// hears everything; one is woken only for messages that somebody here may get.
 /// Any thread.
-class news_router final : public applied_listener {
+class change_router final : public applied_listener {
 public:
   /// See `applied_listener::on_command`.
   using watcher = std::function<void(const command::any&, bool replayed)>;

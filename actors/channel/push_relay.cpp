@@ -90,13 +90,13 @@ void push_relay::send_to(node_id node, shared_bytes body) {
   if (!to.open)
     return options_.stats->add(counter::remote_pushes_dropped);
   options_.stats->add(counter::remote_pushes);
-  std::vector<peer::parcel> out{{node, to.epoch, peer::service::push}};
+  std::vector<peer::batch> out{{node, to.epoch, peer::service::push}};
   out.front().records.push_back(
     {push_record_kind, peer::lane::request, std::move(body)});
   options_.send(std::move(out));
 }
 
-void push_relay::on_parcel(const peer::parcel& x) {
+void push_relay::on_batch(const peer::batch& x) {
   for (auto& one : x.records)
     if (one.kind == push_record_kind)
       receive(one.body.span());

@@ -38,7 +38,7 @@ public:
   void send(const remote_push& x);
 
   void on_link(const peer::link_state& x);
-  void on_parcel(const peer::parcel& x);
+  void on_batch(const peer::batch& x);
 
 private:
   struct link {

@@ -14,7 +14,7 @@ namespace jindou::actors {
 bool view_reader::holds(std::uint64_t hash, asked as_of,
                         std::int64_t arrived_ns) const {
   return arrived_ns < as_of.at_ns
-         || (slots_->standing->trusted(slots_->group_of_hash(hash))
+         || (slots_->cache_validity->has_read_lease(slots_->group_of_hash(hash))
              && version_of(hash) == as_of.version);
 }
 
@@ -44,7 +44,7 @@ bool view_reader::knows_accounts(std::int64_t arrived_ns) const {
   if (!slots_->barrier)
     return true;
   auto hash = hash_of_channel(channel_type::person, well_known::system_uid);
-  return slots_->standing->trusted(slots_->group_of_hash(hash))
+  return slots_->cache_validity->has_read_lease(slots_->group_of_hash(hash))
          || person(well_known::system_uid, {}, arrived_ns) != nullptr;
 }
 

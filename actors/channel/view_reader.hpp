@@ -78,7 +78,7 @@ private:
   };
 
   std::uint64_t version_of(std::uint64_t hash) const {
-    return slots_->standing->version_of(slot_of(hash));
+    return slots_->cache_validity->version_of(slot_of(hash));
   }
 
   bool holds(std::uint64_t hash, asked as_of, std::int64_t arrived_ns) const;

@@ -225,7 +225,7 @@ void client_session::write() {
   if (x.what != byte_stream::verdict::done)
     return x.what == byte_stream::verdict::again_write ? arm_write() : shut();
   if (x.bytes > 0)
-    loop_->options().traces->note(happening::written, id());
+    loop_->options().traces->note(trace_event::written, id());
   if (phase_ == phase::closing && steady_ms() >= deadline_ms_)
     finish();
 }
@@ -286,7 +286,7 @@ void client_session::end_now() {
 /// Closes on a reader that is too slow. No DISCONNECT: clients take that for
 /// final, but come back after a plain close and fetch what they have missed.
 void client_session::drop_backlog() {
-  loop_->options().traces->note(happening::too_slow, id());
+  loop_->options().traces->note(trace_event::too_slow, id());
   loop_->complain(counter::slow_readers_closed, link_.transport,
                   "it reads too slowly");
   auto dropped = link_.stream.drop_unwritten();

@@ -256,7 +256,7 @@ void session_port::on_closed() {
   unacked_ = unacked{};
   guard.unlock();
   if (has_identity_)
-    loop_->options().traces->note(happening::closed, id_, uid_);
+    loop_->options().traces->note(trace_event::closed, id_, uid_);
   if (asked_user_)
     report_closed();
 }

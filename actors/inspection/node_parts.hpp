@@ -75,7 +75,8 @@ struct node_parts {
   std::function<std::string()> not_ready;
   std::function<std::shared_ptr<const raft_snapshot>()> raft;
   std::function<void(group_id, node_id, reply_ptr<void>)> transfer;
-  std::function<peer::hub_status()> links = [] { return peer::hub_status{}; };
+  std::function<peer::transport_status()> links
+    = [] { return peer::transport_status{}; };
   /// Null on a node alone.
   std::shared_ptr<shell_relay> relay;
 };

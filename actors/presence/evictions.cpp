@@ -17,26 +17,27 @@ namespace {
 /// Who was closed has left the table by then.
 constexpr std::int64_t eviction_interval_ms = 3'000;
 
-std::optional<kick_order> kick_for_command(const command::any& x) {
+std::optional<kick_request> kick_for_command(const command::any& x) {
   auto* device = std::get_if<command::device_put>(&x);
   if (device != nullptr && device->level == device_level::master)
-    return device->token.empty() ? kick_order{.uid = device->uid,
-                                              .flag = device->flag,
-                                              .linger = kick_linger}
+    return device->token.empty() ? kick_request{.uid = device->uid,
+                                                .flag = device->flag,
+                                                .linger = kick_linger}
                                  : kick_for_token(device->uid, device->flag);
   auto* put = std::get_if<command::channel_put>(&x);
   if (put != nullptr && put->channel.type == channel_type::person
       && (put->flags & command::channel_flags::ban) != 0)
-    return kick_order{.uid = put->channel.id, .why = wire::reason::ban};
+    return kick_request{.uid = put->channel.id, .why = wire::reason::ban};
   return std::nullopt;
 }
 
 } // namespace
 
 evictions::evictions(std::shared_ptr<const session_table> sessions,
-                     std::shared_ptr<const standing> node, metrics_ptr stats)
+                     std::shared_ptr<const cache_validity> node,
+                     metrics_ptr stats)
     : sessions_(std::move(sessions)),
-      standing_(std::move(node)),
+      validity_(std::move(node)),
       stats_(std::move(stats)) {
   // nop
 }
@@ -55,7 +56,7 @@ std::uint32_t evictions::count_of(std::string_view uid) const {
 /// No DISCONNECT: clients take that for final, but come back after a plain
 /// close.
 void evictions::on_tick(std::int64_t steady_ms) {
-  if (standing_->serves() || steady_ms < next_walk_ms_)
+  if (validity_->serves() || steady_ms < next_walk_ms_)
     return;
   std::uint64_t closed = 0;
   sessions_->for_each([&](const session_ptr& x) {

@@ -20,7 +20,7 @@ class session_table;
 class evictions {
 public:
   evictions(std::shared_ptr<const session_table> sessions,
-            std::shared_ptr<const standing> node, metrics_ptr stats);
+            std::shared_ptr<const cache_validity> node, metrics_ptr stats);
 
   /// In the thread of the applier, before it answers another read: who logs in
   /// with the new token is not in the table yet.
@@ -35,7 +35,7 @@ public:
 
 private:
   std::shared_ptr<const session_table> sessions_;
-  std::shared_ptr<const standing> standing_;
+  std::shared_ptr<const cache_validity> validity_;
   metrics_ptr stats_;
   /// By the hash of the uid. Not the versions of slots: a long change of a list
   /// moves those all the time.

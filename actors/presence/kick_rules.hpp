@@ -15,8 +15,8 @@ namespace jindou::actors {
 constexpr std::chrono::seconds kick_linger{2};
 
 /// Of a connection that cannot stay beside a later log-in.
-inline kick_order kick_for_login(const std::string& uid, connection_id old,
-                                 device_policy::fate fate) {
+inline kick_request kick_for_login(const std::string& uid, connection_id old,
+                                   device_policy::fate fate) {
   if (fate == device_policy::fate::replace)
     return {uid, old, {}, wire::reason::unknown, {}, kick_linger};
   return {
@@ -25,7 +25,7 @@ inline kick_order kick_for_login(const std::string& uid, connection_id old,
 }
 
 /// Of a master device that has a new token: another device takes over.
-inline kick_order kick_for_token(const std::string& uid, std::uint8_t flag) {
+inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
   return {.uid = uid,
           .flag = flag,
           .text = "账号在其他设备上登录",

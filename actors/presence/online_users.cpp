@@ -17,7 +17,7 @@ online_device online_device_of(const session& x) {
 
 } // namespace
 
-void kick_order::apply_to(session& x) const {
+void kick_request::apply_to(session& x) const {
   if (names(online_device_of(x)))
     x.close(why, text, linger);
 }
@@ -66,7 +66,7 @@ online_users::page_of_others(const online_session& after,
   return others_ ? others_->page(after, limit) : std::vector<online_session>{};
 }
 
-void online_users::kick(kick_order x, reply_ptr<void> done) const {
+void online_users::kick(kick_request x, reply_ptr<void> done) const {
   kick_here(x);
   if (others_)
     others_->kick(std::move(x), std::move(done));
@@ -74,7 +74,7 @@ void online_users::kick(kick_order x, reply_ptr<void> done) const {
     done->answer({});
 }
 
-void online_users::kick_here(const kick_order& x) const {
+void online_users::kick_here(const kick_request& x) const {
   std::vector<session_ptr> sessions;
   own_->append_sessions(x.uid, sessions);
   for (auto& one : sessions)

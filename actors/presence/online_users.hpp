@@ -51,7 +51,7 @@ struct online_change {
 };
 
 /// Which sessions of a user are to end, and how; see `session::close`.
-struct kick_order {
+struct kick_request {
   std::string uid;
   /// 0: any.
   connection_id connection = 0;
@@ -69,7 +69,7 @@ struct kick_order {
   /// Closes an established session of that user if it is named.
   void apply_to(session& x) const;
 
-  bool operator==(const kick_order&) const = default;
+  bool operator==(const kick_request&) const = default;
 };
 
 /// The sessions of the other linked nodes. Any thread; does not block.
@@ -85,7 +85,7 @@ public:
                                            std::size_t limit) const = 0;
 
   /// Answers when all have carried it out, or have had their time for it.
-  virtual void kick(kick_order x, reply_ptr<void> done) = 0;
+  virtual void kick(kick_request x, reply_ptr<void> done) = 0;
 };
 
 /// Who is on line, here or on a linked node. Cheap to copy; any thread.
@@ -112,10 +112,10 @@ public:
                                              std::size_t limit) const;
 
   /// Ends sessions wherever they are; that there are none is no error.
-  void kick(kick_order x, reply_ptr<void> done) const;
+  void kick(kick_request x, reply_ptr<void> done) const;
 
   /// Ends those of this node.
-  void kick_here(const kick_order& x) const;
+  void kick_here(const kick_request& x) const;
 
 private:
   std::shared_ptr<const session_table> own_;

@@ -51,7 +51,7 @@ std::vector<online_session> presence_service::page(const online_session& after,
   return state_.others().page(after, limit);
 }
 
-void presence_service::kick(kick_order x, reply_ptr<void> done) {
+void presence_service::kick(kick_request x, reply_ptr<void> done) {
   guard_type guard{mx_};
   wait_for(state_.kick(std::move(x), options_.now_ms()), std::move(done));
   flush(std::move(guard));
@@ -70,7 +70,7 @@ void presence_service::on_link(const peer::link_state& x) {
   flush(std::move(guard));
 }
 
-void presence_service::on_parcel(const peer::parcel& x) {
+void presence_service::on_batch(const peer::batch& x) {
   guard_type guard{mx_};
   auto known = epochs_.find(x.node);
   if (known == epochs_.end() || known->second != x.epoch)
@@ -134,7 +134,7 @@ void presence_service::send(node_id to, presence_kind kind, byte_vector body) {
   peer::record x{static_cast<std::uint8_t>(kind), peer::lane::control,
                  shared_bytes{std::move(body)}};
   options_.send(
-    {peer::parcel{to, link->second, peer::service::presence, {std::move(x)}}});
+    {peer::batch{to, link->second, peer::service::presence, {std::move(x)}}});
 }
 
 /// Sends what may leave, and answers who has waited enough.

@@ -47,11 +47,11 @@ public:
                       std::vector<online_device>& out) const override;
   std::vector<online_session> page(const online_session& after,
                                    std::size_t limit) const override;
-  void kick(kick_order x, reply_ptr<void> done) override;
+  void kick(kick_request x, reply_ptr<void> done) override;
 
   /// From the hub.
   void on_link(const peer::link_state& x);
-  void on_parcel(const peer::parcel& x);
+  void on_batch(const peer::batch& x);
 
   /// Once in `tick_interval`.
   void on_tick();

@@ -40,7 +40,7 @@ void presence_state::log_out(const presence_gone& x) {
     tell(x);
 }
 
-std::uint64_t presence_state::kick(kick_order x, std::int64_t wall_ms) {
+std::uint64_t presence_state::kick(kick_request x, std::int64_t wall_ms) {
   return tell(presence_kick{std::move(x), next_stamp(wall_ms)});
 }
 

@@ -24,7 +24,7 @@ public:
   /// What an update means for this node.
   struct outcome {
     /// Each names one of its connections.
-    std::vector<kick_order> kicks;
+    std::vector<kick_request> kicks;
     /// Changes beyond the bound, or of sessions that are not the sender's.
     std::size_t dropped = 0;
   };
@@ -37,7 +37,7 @@ public:
   void log_out(const presence_gone& x);
 
   /// Has the linked nodes end sessions. Returns a number for `confirmed`.
-  std::uint64_t kick(kick_order x, std::int64_t wall_ms);
+  std::uint64_t kick(kick_request x, std::int64_t wall_ms);
 
   void link_up(node_id node, std::uint64_t boot);
   void link_down(node_id node, std::int64_t now_ms);

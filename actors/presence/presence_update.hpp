@@ -55,7 +55,7 @@ struct presence_gone {
 
 /// Spares who has logged in since `stamp`, unless it names the connection.
 struct presence_kick {
-  kick_order order;
+  kick_request order;
   std::uint64_t stamp = 0;
 
   auto state() const {

@@ -14,7 +14,7 @@
 namespace jindou::actors {
 
 /// What happened. Only in memory: may be renumbered.
-enum class happening : std::uint8_t {
+enum class trace_event : std::uint8_t {
   read,      ///< a SEND came from a socket, or a message over HTTP
   submitted, ///< its user handed it to the channel
   proposed,  ///< the channel gave it to the log
@@ -35,7 +35,7 @@ enum class happening : std::uint8_t {
 
 /// One record, as it stands in memory.
 struct trace {
-  happening what = happening::read;
+  trace_event what = trace_event::read;
   /// Steady clock.
   std::int64_t at_us = 0;
   std::span<const std::uint64_t> words;
@@ -70,7 +70,7 @@ public:
   /// Writes a record of `n` words, which `fill` writes. Any thread.
   /// Shape: `is_on`, `n` is at most `words_max`.
   template <class Fill>
-  void put(happening what, std::int64_t at_us, std::size_t n, Fill fill) {
+  void put(trace_event what, std::int64_t at_us, std::size_t n, Fill fill) {
     auto& to = space_for(n + 1);
     auto used = to.used.load(std::memory_order_relaxed);
     auto* first = to.words.data() + used;
@@ -103,7 +103,7 @@ public:
         for (std::size_t i = 0; i < used;) {
           auto head = x->words[i];
           auto n = static_cast<std::size_t>(head >> 5 & words_max);
-          f(trace{static_cast<happening>(head & 0x1f),
+          f(trace{static_cast<trace_event>(head & 0x1f),
                   static_cast<std::int64_t>(head >> 16),
                   std::span{x->words.data() + i + 1, n}});
           i += n + 1;
@@ -125,7 +125,7 @@ private:
     return one;
   }
 
-  static std::uint64_t head_of(happening what, std::int64_t at_us,
+  static std::uint64_t head_of(trace_event what, std::int64_t at_us,
                                std::size_t n) {
     return static_cast<std::uint64_t>(at_us) << 16 | n << 5
            | static_cast<std::uint64_t>(what);

@@ -103,7 +103,7 @@ void traces::read(connection_id from, const user_batch& x,
     auto id = clipped(f->channel_id);
     auto number = clipped(f->client_msg_no);
     auto n = words_for(uid.size() + id.size() + number.size());
-    memory_.put(happening::read, now, 2 + n, [&](trace_word* to) {
+    memory_.put(trace_event::read, now, 2 + n, [&](trace_word* to) {
       to[0] = trip_of(from, f->client_seq);
       to[1] = short_time(now - since_us) << 32
               | trace_word{f->channel_type} << 24 | uid.size() << 16
@@ -122,7 +122,7 @@ void traces::read_over_http(const submit_batch& x) {
   for (auto& item : x.items) {
     auto number = clipped(item.client_msg_no);
     auto n = words_for(uid.size() + id.size() + number.size());
-    memory_.put(happening::read, now, 2 + n, [&](trace_word* to) {
+    memory_.put(trace_event::read, now, 2 + n, [&](trace_word* to) {
       to[0] = trip_over_http(item.client_msg_no);
       to[1] = trace_word{x.channel.type} << 24 | uid.size() << 16
               | id.size() << 8 | number.size();
@@ -137,7 +137,7 @@ void traces::submitted(const submit_batch& x, std::int64_t taken_us) {
     return;
   auto now = steady_us();
   in_pieces(std::span{x.items}, [&](auto part) {
-    memory_.put(happening::submitted, now, 1 + part.size(),
+    memory_.put(trace_event::submitted, now, 1 + part.size(),
                 [&](trace_word* to) {
                   *to = short_time(now - taken_us);
                   for (auto& item : part)
@@ -150,7 +150,7 @@ void traces::proposed(const submit_batch& x) {
   if (!memory_.is_on())
     return;
   in_pieces(std::span{x.items}, [&](auto part) {
-    memory_.put(happening::proposed, steady_us(), part.size(),
+    memory_.put(trace_event::proposed, steady_us(), part.size(),
                 [&](trace_word* to) {
                   for (auto& item : part)
                     *to++ = trip_of(x, item);
@@ -165,7 +165,7 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
   auto now = steady_us();
   in_pieces(items, [&](auto part) {
     memory_.put(
-      happening::answered, now, 1 + 3 * part.size(), [&](trace_word* to) {
+      trace_event::answered, now, 1 + 3 * part.size(), [&](trace_word* to) {
         *to = committed_us == 0 ? 0 : 1 + short_time(now - committed_us);
         for (auto& x : part) {
           *++to = from != 0 ? actors::trip_of(from, x.client_seq)
@@ -199,7 +199,7 @@ void traces::refused(connection_id from, std::uint32_t client_seq,
 
 void traces::stored_late(message_id told, message_id stored) {
   if (memory_.is_on())
-    memory_.put(happening::late, steady_us(), 2, [&](trace_word* to) {
+    memory_.put(trace_event::late, steady_us(), 2, [&](trace_word* to) {
       to[0] = told;
       to[1] = stored;
     });
@@ -227,7 +227,7 @@ void traces::pushed(const push_content& x, std::span<const push_to> to,
   auto first_byte = to.empty() ? 0 : to.front().to >> 56;
   auto write = [&](std::span<const push_to> part) {
     memory_.put(
-      happening::pushed, now, 1 + n + part.size(), [&](trace_word* at) {
+      trace_event::pushed, now, 1 + n + part.size(), [&](trace_word* at) {
         *at++ = short_time(now - since_us) << 32 | first_byte << 16 | n;
         write_ids(at, x, n);
         at += n;
@@ -245,7 +245,7 @@ void traces::push_full(const push_content& x) {
   if (!memory_.is_on())
     return;
   auto n = ids_of(x);
-  memory_.put(happening::push_full, steady_us(), n,
+  memory_.put(trace_event::push_full, steady_us(), n,
               [&](trace_word* to) { write_ids(to, x, n); });
 }
 
@@ -253,7 +253,7 @@ void traces::acked(connection_id by, std::span<const message_id> ids) {
   if (!memory_.is_on())
     return;
   in_pieces(ids, [&](auto part) {
-    memory_.put(happening::acked, steady_us(), 1 + part.size(),
+    memory_.put(trace_event::acked, steady_us(), 1 + part.size(),
                 [&](trace_word* to) {
                   *to = by;
                   std::copy(part.begin(), part.end(), to + 1);
@@ -264,7 +264,7 @@ void traces::acked(connection_id by, std::span<const message_id> ids) {
 void traces::resent(connection_id to, message_id id, unsigned attempts) {
   if (!memory_.is_on())
     return;
-  memory_.put(happening::resent, steady_us(), 3, [&](trace_word* at) {
+  memory_.put(trace_event::resent, steady_us(), 3, [&](trace_word* at) {
     at[0] = to;
     at[1] = id;
     at[2] = attempts;
@@ -273,12 +273,12 @@ void traces::resent(connection_id to, message_id id, unsigned attempts) {
 
 // -- connections and lists ----------------------------------------------------
 
-void traces::note(happening what, connection_id who) {
+void traces::note(trace_event what, connection_id who) {
   if (memory_.is_on())
     memory_.put(what, steady_us(), 1, [&](trace_word* to) { *to = who; });
 }
 
-void traces::note(happening what, connection_id who, std::string_view uid) {
+void traces::note(trace_event what, connection_id who, std::string_view uid) {
   if (!memory_.is_on())
     return;
   uid = clipped(uid);
@@ -298,16 +298,16 @@ void traces::listed(std::uint64_t channel_hash, const command::any& x,
   auto* clear = std::get_if<command::members_clear>(&x);
   if (add && add->list == mine) {
     if (add->reset)
-      note_list(happening::left_all, channel_hash, {}, is_news);
-    note_list(happening::joined, channel_hash, add->uids, is_news);
+      note_list(trace_event::left_all, channel_hash, {}, is_news);
+    note_list(trace_event::joined, channel_hash, add->uids, is_news);
   } else if (remove && remove->list == mine) {
-    note_list(happening::left, channel_hash, remove->uids, is_news);
+    note_list(trace_event::left, channel_hash, remove->uids, is_news);
   } else if (clear && clear->list == mine) {
-    note_list(happening::left_all, channel_hash, {}, is_news);
+    note_list(trace_event::left_all, channel_hash, {}, is_news);
   }
 }
 
-void traces::note_list(happening what, std::uint64_t channel_hash,
+void traces::note_list(trace_event what, std::uint64_t channel_hash,
                        const std::vector<std::string>& uids,
                        const std::function<bool(const std::string&)>& is_news) {
   if (!memory_.is_on())
@@ -316,7 +316,7 @@ void traces::note_list(happening what, std::uint64_t channel_hash,
   for (auto& uid : uids)
     if (is_news(uid))
       words.push_back(hash_of_user(uid));
-  if (words.size() > 1 || what == happening::left_all)
+  if (words.size() > 1 || what == trace_event::left_all)
     memory_.put(what, steady_us(), words.size(), [&](trace_word* to) {
       std::copy(words.begin(), words.end(), to);
     });

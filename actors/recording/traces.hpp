@@ -86,10 +86,10 @@ public:
   void resent(connection_id to, message_id id, unsigned attempts);
 
   /// Of one connection: `written`, `too_slow`.
-  void note(happening what, connection_id who);
+  void note(trace_event what, connection_id who);
 
   /// `opened` and `closed`.
-  void note(happening what, connection_id who, std::string_view uid);
+  void note(trace_event what, connection_id who, std::string_view uid);
 
   /// A command has changed the lists of a channel: notes who of the named uids
   /// became a subscriber or ceased to be one.
@@ -101,7 +101,7 @@ public:
   }
 
 private:
-  void note_list(happening what, std::uint64_t channel_hash,
+  void note_list(trace_event what, std::uint64_t channel_hash,
                  const std::vector<std::string>& uids,
                  const std::function<bool(const std::string&)>& is_news);
 
@@ -115,7 +115,7 @@ traces_ptr no_traces();
 
 // -- how the words of a record are to be read ---------------------------------
 
-/// `happening::read`.
+/// `trace_event::read`.
 struct read_trace {
   explicit read_trace(const trace& x);
 
@@ -130,7 +130,7 @@ struct read_trace {
   std::string_view client_msg_no;
 };
 
-/// One message of `happening::answered`.
+/// One message of `trace_event::answered`.
 struct answer_trace {
   trip_id trip = 0;
   message_id id = 0;
@@ -148,7 +148,7 @@ struct answers_trace {
   std::vector<answer_trace> items;
 };
 
-/// `happening::pushed`.
+/// `trace_event::pushed`.
 struct push_trace {
   explicit push_trace(const trace& x);
 
@@ -158,7 +158,7 @@ struct push_trace {
   std::vector<traces::push_to> to;
 };
 
-/// `happening::opened` and `closed`.
+/// `trace_event::opened` and `closed`.
 struct session_trace {
   explicit session_trace(const trace& x);
 

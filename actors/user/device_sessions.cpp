@@ -18,7 +18,7 @@ void device_sessions::make_way_for(const session_identity& fresh) {
   }
 }
 
-void device_sessions::end(const kick_order& which) {
+void device_sessions::end(const kick_request& which) {
   for (auto& one : all_)
     which.apply_to(*one);
 }

@@ -6,7 +6,7 @@
 
 namespace jindou::actors {
 
-struct kick_order;
+struct kick_request;
 struct user_services;
 
 /// The established sessions of one user, and what ends them. One that is closed
@@ -29,7 +29,7 @@ public:
   void make_way_for(const session_identity& fresh);
 
   /// Closes those that are named.
-  void end(const kick_order& which);
+  void end(const kick_request& which);
 
   /// Writes the RECVs once more whose RECVACK is overdue.
   void push_again(const user_services& services);

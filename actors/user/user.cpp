@@ -95,7 +95,7 @@ std::string user_state::on_status() const {
 
 void user_state::on_delivery(const user_delivery_ptr& x) {
   auto elsewhere = services_->member && event_queue::is_login(*x)
-                   && !services_->slots->standing->serves();
+                   && !services_->slots->cache_validity->serves();
   if (elsewhere || !queue_.push(x)) {
     refuse_login(*services_, login_of(this, x),
                  elsewhere ? errc::unavailable : errc::busy);
@@ -329,7 +329,7 @@ void user_state::recv_acks(const user_delivery& from,
 /// The flag of a visitor is what he says: it keeps none of his sessions, and
 /// none lingers.
 void user_state::end_named(const end_sessions& which) {
-  kick_order x{.uid = uid_, .why = which.why};
+  kick_request x{.uid = uid_, .why = which.why};
   if (!services_->is_visitor(uid_)) {
     x.flag = which.device_flag;
     x.linger = which.linger;

@@ -83,7 +83,7 @@ void welcome_when_known(const user_services& services, const login& x,
   // Those who end sessions may have looked into the table just before. Without
   // a word, so that the client tries again.
   if (x.evictions != evictions_of(services, x)
-      || !services.slots->standing->serves())
+      || !services.slots->cache_validity->serves())
     return to->close(wire::reason::unknown, {}, {});
   auto known = [to, connack = std::move(connack)](result<void>) {
     to->welcome(connack);
@@ -147,7 +147,7 @@ step user_state::establish(login& x) {
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);
-  self.services_->traces->note(happening::opened, session->id(), self.uid_);
+  self.services_->traces->note(trace_event::opened, session->id(), self.uid_);
   return step::next();
 }
 

@@ -20,14 +20,14 @@ public:
   }
 
   std::uint64_t version() const {
-    return map_->standing->version_of(devices_)
-           + map_->standing->version_of(record_);
+    return map_->cache_validity->version_of(devices_)
+           + map_->cache_validity->version_of(record_);
   }
 
   /// Whether the flags of the record are still those read at `read_version`.
   /// An election in the group of the devices holds up no SEND.
   bool has_same_flags(std::uint64_t read_version) const {
-    return map_->standing->trusted(map_->group_of[record_])
+    return map_->cache_validity->has_read_lease(map_->group_of[record_])
            && version() == read_version;
   }
 

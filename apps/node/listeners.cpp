@@ -196,7 +196,7 @@ result<void, start_error> node::impl::open_links() {
     replicas_->node(), peers_->sender());
   peers_->subscribe(peer::service::shell,
                     {[relay](const peer::link_state& x) { relay->on_link(x); },
-                     [relay](const peer::parcel& x) { relay->on_parcel(x); }});
+                     [relay](const peer::batch& x) { relay->on_batch(x); }});
   member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
   return member_->open();
 }

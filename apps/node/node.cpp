@@ -88,13 +88,13 @@ result<void, start_error> node::impl::open_store() {
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
-  upkeep_ = std::make_shared<store_upkeep>(
+  backup_scheduler_ = std::make_shared<backup_scheduler>(
     config_, replicas_->lineage(), replicas_->backups(),
-    [of = replicas_->slots()->standing] { return of->serves(); });
+    [of = replicas_->slots()->cache_validity] { return of->serves(); });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),
-     upkeep = upkeep_] {
+     upkeep = backup_scheduler_] {
       return actors::inspection::lost_messages{book->size(), book->first(),
                                                of->retention_held,
                                                upkeep->last().backup_fault};
@@ -247,8 +247,8 @@ void node::impl::stop() {
   probe_ = nullptr;
   if (pushers_)
     pushers_->stop();
-  if (upkeep_)
-    upkeep_->stop();
+  if (backup_scheduler_)
+    backup_scheduler_->stop();
   if (replicas_)
     replicas_->stop(*system_);
   if (member_)

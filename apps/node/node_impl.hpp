@@ -91,7 +91,7 @@ private:
   std::string token_file_;
   std::shared_ptr<actors::named_tokens> tokens_;
   std::unique_ptr<caf::actor_system> system_;
-  std::shared_ptr<store_upkeep> upkeep_;
+  std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};
   std::shared_ptr<http_proposer> proposer_;
   back_end back_end_;

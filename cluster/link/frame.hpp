@@ -15,8 +15,9 @@
 /// ever, so that any two versions can tell each other why they part.
 namespace jindou::cluster::link {
 
-/// Wire values. Both sides say `hello`, then `refuse` with words, or `records`.
-enum class frame_kind : std::uint8_t { hello = 1, refuse, records };
+/// Wire values. Both sides say `handshake`, then `refuse` with words, or
+/// `records`.
+enum class frame_kind : std::uint8_t { handshake = 1, refuse, records };
 
 struct frame {
   frame_kind kind = frame_kind::records;

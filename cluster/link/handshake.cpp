@@ -10,18 +10,18 @@ namespace jindou::cluster::link {
 
 namespace {
 
-bool speak_alike(const hello& a, const hello& b) {
+bool speak_alike(const handshake& a, const handshake& b) {
   return a.protocol_min <= b.protocol_max && b.protocol_min <= a.protocol_max;
 }
 
-std::string list_of(const hello& x) {
+std::string list_of(const handshake& x) {
   std::string res;
   for (auto id : x.members)
     res += (res.empty() ? "" : ", ") + std::to_string(id);
   return "(" + res + ")";
 }
 
-std::string other_settings(const hello& a, const hello& b) {
+std::string other_settings(const handshake& a, const handshake& b) {
   auto differs = [&](const std::string& what, auto text_of) {
     return what + " differs: " + name_of(a.node) + " has " + text_of(a) + ", "
            + name_of(b.node) + " has " + text_of(b);
@@ -44,22 +44,22 @@ std::string other_settings(const hello& a, const hello& b) {
 
 /// Shape: both have as many groups.
 template <class Test>
-bool in_any_group(const hello& a, const hello& b, Test holds) {
+bool in_any_group(const handshake& a, const handshake& b, Test holds) {
   return !std::ranges::equal(a.groups, b.groups,
                              [&](auto& x, auto& y) { return !holds(x, y); });
 }
 
-bool founds(const hello& x) {
+bool founds(const handshake& x) {
   return !x.members.empty() && x.members.front() == x.node;
 }
 
-bool has_lost_data(const hello& x, const hello& witness) {
+bool has_lost_data(const handshake& x, const handshake& witness) {
   return in_any_group(x, witness, [](auto& own, auto& known) {
     return known.yours != 0 && known.yours != own.replica;
   });
 }
 
-std::string held_against(const hello& x, const hello& witness) {
+std::string held_against(const handshake& x, const handshake& witness) {
   auto name = name_of(x.node);
   if (witness.to != x.node)
     return name_of(witness.node) + " looks for " + name_of(witness.to)
@@ -88,7 +88,7 @@ std::string name_of(node_id node) {
   return "node " + std::to_string(node);
 }
 
-hello up_to_date(hello x, const raft_snapshot& now, node_id to) {
+handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
   for (auto& group : now.groups) {
     if (group.id >= x.groups.size() || group.role == "aside")
       continue;
@@ -106,7 +106,7 @@ hello up_to_date(hello x, const raft_snapshot& now, node_id to) {
   return x;
 }
 
-byte_vector encode(const hello& x) {
+byte_vector encode(const handshake& x) {
   byte_vector out;
   append_le(out, x.protocol_min);
   append_le(out, x.protocol_max);
@@ -133,9 +133,9 @@ byte_vector encode(const hello& x) {
   return out;
 }
 
-std::optional<hello> decode_hello(byte_span bytes) {
+std::optional<handshake> decode_handshake(byte_span bytes) {
   le_reader in{bytes};
-  hello x;
+  handshake x;
   x.protocol_min = in.number<std::uint16_t>();
   x.protocol_max = in.number<std::uint16_t>();
   x.node = in.number<node_id>();
@@ -166,7 +166,7 @@ std::optional<hello> decode_hello(byte_span bytes) {
   return x;
 }
 
-std::string objection(const hello& a, const hello& b) {
+std::string objection(const handshake& a, const handshake& b) {
   auto& low = a.node <= b.node ? a : b;
   auto& high = a.node <= b.node ? b : a;
   if (auto why = other_settings(low, high); !why.empty())
@@ -178,8 +178,10 @@ std::string objection(const hello& a, const hello& b) {
   return why.empty() ? held_against(high, low) : why;
 }
 
-std::string objection_to_successor(const hello& own, const hello& former,
-                                   const hello& fresh, bool former_is_linked) {
+std::string objection_to_successor(const handshake& own,
+                                   const handshake& former,
+                                   const handshake& fresh,
+                                   bool former_is_linked) {
   auto same_store = former.data_uuid == fresh.data_uuid;
   if (same_store && former.boot == fresh.boot
       && former.process == fresh.process)
@@ -198,7 +200,7 @@ std::string objection_to_successor(const hello& own, const hello& former,
   return {};
 }
 
-bool is_rolled_back(const hello& own, const hello& other) {
+bool is_rolled_back(const handshake& own, const handshake& other) {
   return founds(own) && other_settings(own, other).empty()
          && in_any_group(own, other, [](auto& here, auto& there) {
               return here.voters == 1 && there.voters > 1;

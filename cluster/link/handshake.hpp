@@ -15,7 +15,7 @@ namespace jindou::cluster::link {
 constexpr std::uint16_t protocol = 1;
 
 /// What a node says of itself first on every connection.
-struct hello {
+struct handshake {
   struct group {
     std::uint64_t replica = 0;
     /// The replica that is known here as the voter on the greeted node; or 0.
@@ -49,7 +49,7 @@ struct hello {
   /// By id.
   std::vector<group> groups;
 
-  bool operator==(const hello&) const = default;
+  bool operator==(const handshake&) const = default;
 };
 
 /// Returns "node 3".
@@ -57,23 +57,25 @@ std::string name_of(node_id node);
 
 /// Fills in how the groups are `now`, for the node `to`. Those that are set
 /// aside stay as they are.
-hello up_to_date(hello x, const raft_snapshot& now, node_id to);
+handshake up_to_date(handshake x, const raft_snapshot& now, node_id to);
 
-byte_vector encode(const hello& x);
+byte_vector encode(const handshake& x);
 
 /// Shape: of one without a common protocol only that and `node` are read.
-std::optional<hello> decode_hello(byte_span bytes);
+std::optional<handshake> decode_handshake(byte_span bytes);
 
 /// Returns why two nodes must not be linked, the same words on both; or "".
-std::string objection(const hello& a, const hello& b);
+std::string objection(const handshake& a, const handshake& b);
 
 /// The same for what only this node knows: the `former` greeting under the id
 /// of `fresh`. Shape: there is no `objection`.
-std::string objection_to_successor(const hello& own, const hello& former,
-                                   const hello& fresh, bool former_is_linked);
+std::string objection_to_successor(const handshake& own,
+                                   const handshake& former,
+                                   const handshake& fresh,
+                                   bool former_is_linked);
 
 /// Says whether `own` takes itself for the sole voter of a group that `other`
 /// knows to be founded: whatever it acknowledges would be lost.
-bool is_rolled_back(const hello& own, const hello& other);
+bool is_rolled_back(const handshake& own, const handshake& other);
 
 } // namespace jindou::cluster::link

@@ -16,7 +16,7 @@ struct inbound::tally {
   std::function<void()> wake;
 };
 
-/// What `peer::parcel::credit` points to.
+/// What `peer::batch::credit` points to.
 class inbound::receipt {
 public:
   receipt(std::shared_ptr<tally> to, std::size_t lane, std::uint64_t bytes)
@@ -40,13 +40,13 @@ private:
 
 namespace {
 
-void sort_into(std::vector<peer::parcel>& all, piece x) {
-  auto at = std::ranges::find_if(all, [&x](auto& parcel) {
-    return parcel.service == x.service
-           && parcel.records.front().lane == x.record.lane;
+void sort_into(std::vector<peer::batch>& all, piece x) {
+  auto at = std::ranges::find_if(all, [&x](auto& batch) {
+    return batch.service == x.service
+           && batch.records.front().lane == x.record.lane;
   });
   if (at == all.end())
-    at = all.insert(at, peer::parcel{.service = x.service});
+    at = all.insert(at, peer::batch{.service = x.service});
   at->records.push_back(std::move(x.record));
 }
 
@@ -64,11 +64,11 @@ void inbound::restart() {
   begun_ = byte_vector{};
 }
 
-result<std::vector<peer::parcel>, std::string>
+result<std::vector<peer::batch>, std::string>
 inbound::receive(std::vector<piece> pieces) {
   if (held().front() > bounds_.window.front())
     return std::string{"this node does not work off what it is sent"};
-  std::vector<peer::parcel> res;
+  std::vector<peer::batch> res;
   for (auto& x : pieces) {
     auto lane = static_cast<std::size_t>(x.record.lane);
     if (lane != 0 && received_[lane] >= granted_[lane])
@@ -95,7 +95,7 @@ bool inbound::join(piece& x) {
   return !x.more;
 }
 
-void inbound::attach_credit(peer::parcel& to) {
+void inbound::attach_credit(peer::batch& to) {
   auto lane = static_cast<std::size_t>(to.records.front().lane);
   std::uint64_t bytes = 0;
   for (auto& x : to.records)

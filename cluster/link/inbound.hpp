@@ -23,7 +23,7 @@ public:
 
   /// Returns one parcel for each service and lane, without node and epoch.
   /// Errors: why the link must end.
-  result<std::vector<peer::parcel>, std::string>
+  result<std::vector<peer::batch>, std::string>
   receive(std::vector<piece> pieces);
 
   /// Returns the limits for a frame that leaves now.
@@ -42,7 +42,7 @@ private:
   lane_bytes limits() const;
   /// Returns whether `x` is a whole record now.
   bool join(piece& x);
-  void attach_credit(peer::parcel& to);
+  void attach_credit(peer::batch& to);
 
   bounds bounds_;
   std::shared_ptr<tally> worked_off_;

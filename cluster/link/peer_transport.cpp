@@ -15,8 +15,8 @@ namespace jindou::cluster::link {
 constexpr std::size_t reason_bytes_max = 400;
 
 /// All that is kept of another member, from link to link.
-struct hub::member {
-  member(node_id node, const hub_options& options)
+struct peer_transport::member {
+  member(node_id node, const transport_options& options)
       : in(options.bounds, options.wake) {
     state.node = shown.node = node;
   }
@@ -25,7 +25,7 @@ struct hub::member {
   peer::link_state state;
   peer::link_status shown;
   /// The last greeting that was accepted.
-  std::optional<hello> greeted;
+  std::optional<handshake> greeted;
   inbound in;
   /// The rest counts from such a greeting to the end of its connection.
   std::optional<outbound> out;
@@ -34,15 +34,16 @@ struct hub::member {
   bool overrun = false;
 };
 
-hub::hub(hub_options options) : options_(std::move(options)) {
+peer_transport::peer_transport(transport_options options)
+    : options_(std::move(options)) {
   for (auto node : options_.members)
     if (node != options_.self)
       members_.push_back(std::make_unique<member>(node, options_));
 }
 
-hub::~hub() = default;
+peer_transport::~peer_transport() = default;
 
-hub::member* hub::find(node_id node) const {
+peer_transport::member* peer_transport::find(node_id node) const {
   for (auto& x : members_)
     if (x->state.node == node)
       return x.get();
@@ -51,22 +52,22 @@ hub::member* hub::find(node_id node) const {
 
 // -- connections --------------------------------------------------------------
 
-void hub::dialled(connection on, node_id node) {
+void peer_transport::dialled(connection on, node_id node) {
   streams_[on] = {.node = node, .dialled = true};
-  options_.write(on,
-                 encode_frame(frame_kind::hello, encode(greeting_for(node))));
+  options_.write(
+    on, encode_frame(frame_kind::handshake, encode(greeting_for(node))));
 }
 
-void hub::accepted(connection on) {
+void peer_transport::accepted(connection on) {
   streams_[on] = {};
 }
 
-void hub::unreachable(node_id node, std::string why) {
+void peer_transport::unreachable(node_id node, std::string why) {
   if (auto* x = find(node); x != nullptr && !x->state.up)
     x->shown.why = std::move(why);
 }
 
-void hub::received(connection on, const shared_bytes& frame) {
+void peer_transport::received(connection on, const shared_bytes& frame) {
   auto at = streams_.find(on);
   if (at == streams_.end())
     return;
@@ -78,20 +79,20 @@ void hub::received(connection on, const shared_bytes& frame) {
   if (x->kind == frame_kind::refuse)
     return closed(on,
                   visible(as_text(x->body.span()).substr(0, reason_bytes_max)));
-  if (x->kind == frame_kind::hello && from.of == nullptr)
-    return on_hello(on, from, x->body.span());
+  if (x->kind == frame_kind::handshake && from.of == nullptr)
+    return on_handshake(on, from, x->body.span());
   if (x->kind != frame_kind::records || from.of == nullptr)
     return refuse(on, "a frame is out of turn");
   from.of->shown.bytes_in += frame.size();
   on_records(*from.of, x->body);
 }
 
-void hub::refuse(connection on, const std::string& why) {
+void peer_transport::refuse(connection on, const std::string& why) {
   options_.write(on, encode_frame(frame_kind::refuse, as_bytes(why)));
   closed(on, why);
 }
 
-void hub::closed(connection on, const std::string& why) {
+void peer_transport::closed(connection on, const std::string& why) {
   auto ended = streams_.extract(on);
   if (ended.empty())
     return;
@@ -111,7 +112,7 @@ void hub::closed(connection on, const std::string& why) {
 
 // -- the greeting -------------------------------------------------------------
 
-hello hub::greeting_for(node_id node) const {
+handshake peer_transport::greeting_for(node_id node) const {
   auto x = options_.greeting(node);
   x.node = options_.self;
   x.to = node;
@@ -119,15 +120,15 @@ hello hub::greeting_for(node_id node) const {
   return x;
 }
 
-void hub::on_hello(connection on, stream& from, byte_span body) {
-  auto other = decode_hello(body);
+void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
+  auto other = decode_handshake(body);
   if (!other)
     return refuse(on, "a greeting is malformed");
   auto node = from.node = from.dialled ? from.node : other->node;
   auto own = greeting_for(node);
   // Also to who is refused: a founder must see that it was rolled back.
   if (!from.dialled)
-    options_.write(on, encode_frame(frame_kind::hello, encode(own)));
+    options_.write(on, encode_frame(frame_kind::handshake, encode(own)));
   auto* of = find(node);
   auto why = objection(own, *other);
   if (of == nullptr)
@@ -142,7 +143,7 @@ void hub::on_hello(connection on, stream& from, byte_span body) {
 }
 
 /// The first frame of records says yes, and brings the first credit.
-void hub::accept(connection on, member& x, hello greeting) {
+void peer_transport::accept(connection on, member& x, handshake greeting) {
   if (x.out)
     closed(x.on, "it has dialled anew");
   options_.met(greeting);
@@ -155,13 +156,13 @@ void hub::accept(connection on, member& x, hello greeting) {
   write_records(x);
 }
 
-void hub::come_up(member& x) {
+void peer_transport::come_up(member& x) {
   x.state.up = true;
   x.state.epoch = ++epochs_;
   x.state.boot = x.shown.boot = x.greeted->boot;
   x.state.replicas.resize(x.greeted->groups.size());
   std::ranges::transform(x.greeted->groups, x.state.replicas.begin(),
-                         &hello::group::replica);
+                         &handshake::group::replica);
   x.shown.why.clear();
   ++x.shown.links;
   options_.note({notice::kind::up, x.state.node, x.on});
@@ -170,7 +171,7 @@ void hub::come_up(member& x) {
 
 // -- parcels ------------------------------------------------------------------
 
-void hub::tell(member& x) const {
+void peer_transport::tell(member& x) const {
   x.state.open = {};
   if (x.state.up)
     x.state.open = x.out->open();
@@ -179,17 +180,17 @@ void hub::tell(member& x) const {
       to.link(x.state);
 }
 
-void hub::on_records(member& from, const shared_bytes& body) {
+void peer_transport::on_records(member& from, const shared_bytes& body) {
   auto records = decode_records(body);
   if (!records)
     return refuse(from.on, "a frame is malformed");
   from.out->allow(records->limits);
   if (!from.state.up)
     come_up(from);
-  auto parcels = from.in.receive(std::move(records->pieces));
-  if (!parcels)
-    return closed(from.on, parcels.error());
-  for (auto& x : *parcels) {
+  auto batches = from.in.receive(std::move(records->pieces));
+  if (!batches)
+    return closed(from.on, batches.error());
+  for (auto& x : *batches) {
     x.node = from.state.node;
     x.epoch = from.state.epoch;
     auto service = static_cast<std::size_t>(x.service);
@@ -198,8 +199,8 @@ void hub::on_records(member& from, const shared_bytes& body) {
   }
 }
 
-void hub::send(std::vector<peer::parcel> parcels) {
-  for (auto& x : parcels) {
+void peer_transport::send(std::vector<peer::batch> batches) {
+  for (auto& x : batches) {
     auto* to = find(x.node);
     if (to == nullptr || !to->state.up || to->state.epoch != x.epoch)
       continue;
@@ -209,7 +210,7 @@ void hub::send(std::vector<peer::parcel> parcels) {
   }
 }
 
-void hub::write_records(member& to) const {
+void peer_transport::write_records(member& to) const {
   for (auto& x : encode_records(to.in.grant(), to.out->ready(),
                                 options_.bounds.frame_bytes_max)) {
     to.shown.bytes_out += x.size();
@@ -219,7 +220,7 @@ void hub::write_records(member& to) const {
   to.ticks_since_frame = 0;
 }
 
-void hub::flush(member& to) {
+void peer_transport::flush(member& to) {
   if (to.overrun)
     return refuse(to.on, name_of(options_.self)
                            + " has more to send than a link may hold");
@@ -230,7 +231,7 @@ void hub::flush(member& to) {
     write_records(to);
 }
 
-void hub::flush() {
+void peer_transport::flush() {
   do {
     sent_ = false; // who hears of an open lane may send at once
     for (auto& x : members_)
@@ -239,7 +240,7 @@ void hub::flush() {
   } while (sent_);
 }
 
-void hub::tick() {
+void peer_transport::tick() {
   for (auto at = streams_.begin(); at != streams_.end();) {
     auto& [on, x] = *at++;
     if (x.of != nullptr) {
@@ -252,8 +253,8 @@ void hub::tick() {
   }
 }
 
-peer::hub_status hub::status() const {
-  peer::hub_status res;
+peer::transport_status peer_transport::status() const {
+  peer::transport_status res;
   res.refused = refused_;
   res.links.reserve(members_.size());
   for (auto& x : members_) {

@@ -29,11 +29,11 @@ struct notice {
   std::string why = {};
 };
 
-struct hub_options {
+struct transport_options {
   node_id self = 0;
   std::vector<node_id> members;
   /// What this node is now, as told to that one. The hub fills in the ids.
-  std::function<hello(node_id)> greeting;
+  std::function<handshake(node_id)> greeting;
   /// By service; what comes for one without functions is dropped.
   std::array<peer::receiver, peer::service_count> receivers;
   /// The way out. Neither may call the hub. `close` comes behind the last frame
@@ -42,7 +42,7 @@ struct hub_options {
   std::function<void(connection)> close;
   std::function<void(const notice&)> note = [](const notice&) {};
   /// Hears a greeting that this node accepts, before anything else of it.
-  std::function<void(const hello&)> met = [](const hello&) {};
+  std::function<void(const handshake&)> met = [](const handshake&) {};
   /// Asks for a `flush`, from the thread that has worked much off. Without it
   /// that credit returns with the next one.
   std::function<void()> wake = [] {};
@@ -52,11 +52,11 @@ struct hub_options {
 /// The links of one node: greets, refuses, and carries parcels with credit.
 /// No socket, clock or thread. A turn is any inputs, then `flush`. Receivers
 /// may call `send`. Of two nodes the one with the higher id dials.
-class hub {
+class peer_transport {
 public:
-  explicit hub(hub_options options);
-  hub(const hub&) = delete;
-  ~hub();
+  explicit peer_transport(transport_options options);
+  peer_transport(const peer_transport&) = delete;
+  ~peer_transport();
 
   /// This node has reached the address of `node`.
   void dialled(connection on, node_id node);
@@ -67,7 +67,7 @@ public:
   void received(connection on, const shared_bytes& frame);
   void closed(connection on, const std::string& why);
 
-  void send(std::vector<peer::parcel> parcels);
+  void send(std::vector<peer::batch> batches);
 
   /// Every `tick_interval`.
   void tick();
@@ -75,7 +75,7 @@ public:
   /// Writes what has gathered: mostly one frame for each peer.
   void flush();
 
-  peer::hub_status status() const;
+  peer::transport_status status() const;
 
 private:
   struct member;
@@ -92,16 +92,16 @@ private:
 
   member* find(node_id node) const;
   void refuse(connection on, const std::string& why);
-  hello greeting_for(node_id node) const;
-  void on_hello(connection on, stream& from, byte_span body);
-  void accept(connection on, member& x, hello greeting);
+  handshake greeting_for(node_id node) const;
+  void on_handshake(connection on, stream& from, byte_span body);
+  void accept(connection on, member& x, handshake greeting);
   void come_up(member& x);
   void tell(member& x) const;
   void on_records(member& from, const shared_bytes& body);
   void write_records(member& to) const;
   void flush(member& to);
 
-  hub_options options_;
+  transport_options options_;
   std::map<connection, stream> streams_;
   std::vector<std::unique_ptr<member>> members_;
   std::uint64_t epochs_ = 0;

@@ -8,49 +8,49 @@
 
 namespace jindou::cluster::link {
 
-peer::sender hub_port::sender() {
+peer::sender transport_port::sender() {
   // Weak, since receivers hold senders.
-  return [weak = weak_from_this()](std::vector<peer::parcel> parcels) {
+  return [weak = weak_from_this()](std::vector<peer::batch> batches) {
     if (auto self = weak.lock())
-      self->post(std::move(parcels));
+      self->post(std::move(batches));
   };
 }
 
-void hub_port::subscribe(peer::service service, peer::receiver receiver) {
+void transport_port::subscribe(peer::service service, peer::receiver receiver) {
   JINDOU_MUTANT_POINT("presence-dropped", {
     if (service == peer::service::presence)
-      receiver.take = [](const peer::parcel&) {};
+      receiver.take = [](const peer::batch&) {};
   });
   std::lock_guard guard{mutex_};
   receivers_[static_cast<std::size_t>(service)] = std::move(receiver);
 }
 
-peer::hub_status hub_port::status() const {
+peer::transport_status transport_port::status() const {
   std::lock_guard guard{mutex_};
   return status_;
 }
 
-hub_port::receivers hub_port::open(std::function<void()> wake) {
+transport_port::receivers transport_port::open(std::function<void()> wake) {
   std::lock_guard guard{mutex_};
   wake_ = std::make_shared<const std::function<void()>>(std::move(wake));
   return std::exchange(receivers_, {});
 }
 
-void hub_port::close() {
+void transport_port::close() {
   receivers unused; // die behind the lock
   std::lock_guard guard{mutex_};
   unused.swap(receivers_);
   wake_ = nullptr;
 }
 
-void hub_port::post(std::vector<peer::parcel> parcels) {
+void transport_port::post(std::vector<peer::batch> batches) {
   std::unique_lock guard{mutex_};
   if (!wake_)
     return;
   if (waiting_.empty())
-    waiting_.swap(parcels);
+    waiting_.swap(batches);
   else
-    std::ranges::move(parcels, std::back_inserter(waiting_));
+    std::ranges::move(batches, std::back_inserter(waiting_));
   if (std::exchange(woken_, true))
     return;
   auto wake = wake_;
@@ -58,13 +58,13 @@ void hub_port::post(std::vector<peer::parcel> parcels) {
   (*wake)();
 }
 
-std::vector<peer::parcel> hub_port::take() {
+std::vector<peer::batch> transport_port::take() {
   std::lock_guard guard{mutex_};
   woken_ = false;
   return std::exchange(waiting_, {});
 }
 
-void hub_port::publish(peer::hub_status now) {
+void transport_port::publish(peer::transport_status now) {
   std::lock_guard guard{mutex_};
   status_ = std::move(now);
 }

@@ -9,10 +9,11 @@ namespace jindou::cluster {
 
 namespace {
 
-bool guests_are_near(const roster& all, const hosted_replica& x) {
+bool learners_are_near(const roster& all, const hosted_replica& x) {
   return std::ranges::all_of(all.peers, [&](const peer_node& p) {
     auto match = x.core.match(p.replicas[x.group()]);
-    return p.beats.alive() && match > x.core.shared().log().snapshot_index()
+    return p.heartbeats.alive()
+           && match > x.core.shared().log().snapshot_index()
            && match + limits::flush_entries_max >= x.core.last();
   });
 }
@@ -36,14 +37,14 @@ void found_groups(roster& all, const catch_up& old_entries) {
   auto hinders = [&](const hosted_replica* x) {
     return x->core.shared().sole_voter()
            && (x->aside || old_entries.failed(x->group())
-               || !guests_are_near(all, *x));
+               || !learners_are_near(all, *x));
   };
   if (all.place != 0 || replicas.all().size() < all.options.groups
       || std::ranges::any_of(replicas.all(), hinders))
     return;
   for (auto x : replicas.all())
     if (x->core.shared().sole_voter()
-        && x->core.found(members_to_be(all, *x)) == raft::founding::begun)
+        && x->core.found(members_to_be(all, *x)) == raft::bootstrap::begun)
       replicas.touch(*x);
 }
 

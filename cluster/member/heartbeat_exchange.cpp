@@ -9,11 +9,11 @@ namespace {
 constexpr unsigned alive_ticks_max = 10;
 
 /// More than leave within one lease, receipts at full speed included.
-constexpr std::size_t unanswered_beats_max = 1'024;
+constexpr std::size_t unanswered_heartbeats_max = 1'024;
 
 } // namespace
 
-void beat_exchange::restart() {
+void heartbeat_exchange::restart() {
   unanswered_.clear();
   asked_ = echoed_ = heard_ = 0;
   echoed_at_ = long_ago;
@@ -21,12 +21,12 @@ void beat_exchange::restart() {
   ask();
 }
 
-void beat_exchange::tick() {
+void heartbeat_exchange::tick() {
   if (alive_ticks_ > 0)
     --alive_ticks_;
 }
 
-void beat_exchange::send(beat& x, std::int64_t now) {
+void heartbeat_exchange::send(heartbeat& x, std::int64_t now) {
   x.echo = heard_;
   x.urgent = std::exchange(asks_, false);
   x.report = std::exchange(asks_report_, false);
@@ -34,12 +34,12 @@ void beat_exchange::send(beat& x, std::int64_t now) {
   sent_ = x.number;
   if (x.urgent)
     asked_ = x.number;
-  if (unanswered_.size() == unanswered_beats_max)
+  if (unanswered_.size() == unanswered_heartbeats_max)
     unanswered_.pop_front();
   unanswered_.emplace_back(x.number, now);
 }
 
-bool beat_exchange::take(const beat& x) {
+bool heartbeat_exchange::take(const heartbeat& x) {
   if (x.echo > sent_ || x.echo < echoed_)
     return false;
   if (std::exchange(echoed_, x.echo) != x.echo)
@@ -54,7 +54,7 @@ bool beat_exchange::take(const beat& x) {
   return true;
 }
 
-void beat_exchange::date(moment now) {
+void heartbeat_exchange::date(moment now) {
   if (!std::exchange(undated_, false))
     return;
   heard_at_ = now.steady;

@@ -12,7 +12,7 @@ namespace jindou::cluster {
 
 /// The beats on the links to one peer: when the next is due, and when the one
 /// left that the peer has answered last.
-class beat_exchange {
+class heartbeat_exchange {
 public:
   /// Forgets the link that was.
   void restart();
@@ -30,7 +30,7 @@ public:
     asks_ = true;
   }
 
-  /// The same with `beat::report`.
+  /// The same with `heartbeat::report`.
   void ask_for_report() {
     asks_ = asks_report_ = true;
   }
@@ -40,10 +40,10 @@ public:
   }
 
   /// Notes that `x` leaves, and fills in its echo and what it asks for.
-  void send(beat& x, std::int64_t now);
+  void send(heartbeat& x, std::int64_t now);
 
   /// Takes a beat of the peer; returns false if it echoes what never left.
-  bool take(const beat& x);
+  bool take(const heartbeat& x);
 
   /// Dates what was taken in this turn.
   void date(moment now);

@@ -42,7 +42,7 @@ void lead_placement::transfer(group_id group, node_id to,
   if (std::ranges::count(voters, to, &raft::member::node) == 0)
     return refuse(errc::invalid_argument);
   auto p = roster_.peer_of(to);
-  if (p != nullptr ? !p->beats.alive() || p->last.unfit : unfit_)
+  if (p != nullptr ? !p->heartbeats.alive() || p->last.unfit : unfit_)
     return refuse(errc::unavailable);
   wish(group, to);
   requests_.push_back({std::move(done), group, to});
@@ -52,7 +52,7 @@ void lead_placement::wish(group_id group, node_id node) {
   auto& x = groups_[group].wish;
   x = {x.serial + 1, node};
   for (auto& p : roster_.peers)
-    p.beats.tell();
+    p.heartbeats.tell();
 }
 
 void lead_placement::hand_over(reply_ptr<void> done) {
@@ -69,7 +69,7 @@ std::optional<errc> lead_placement::outcome_of(request& x) {
   if (x.to == 0 ? handed_over() : transferred(x))
     return errc::none;
   auto can_lead
-    = [](const peer_node& p) { return p.beats.alive() && !p.last.unfit; };
+    = [](const peer_node& p) { return p.heartbeats.alive() && !p.last.unfit; };
   if (now < *x.deadline
       && (x.to != 0 || std::ranges::any_of(roster_.peers, can_lead)))
     return std::nullopt;
@@ -87,10 +87,10 @@ bool lead_placement::transferred(const request& x) {
 /// Others lead, and know that they must not hand anything back.
 bool lead_placement::handed_over() {
   auto knows = [this](const peer_node& p) {
-    return !p.beats.alive() || p.beats.echoed() >= leaving_;
+    return !p.heartbeats.alive() || p.heartbeats.echoed() >= leaving_;
   };
   auto settled = [this](const hosted_replica* x) {
-    return x->aside || x->core.shared().sole_voter() || is_guest(*x)
+    return x->aside || x->core.shared().sole_voter() || is_learner(*x)
            || roster_.ready_leader(*x) != nullptr;
   };
   return std::ranges::all_of(roster_.peers, knows)
@@ -116,7 +116,7 @@ void lead_placement::fill(const hosted_replica& x, group_row& row) const {
 }
 
 bool lead_placement::declines(const hosted_replica& x) const {
-  return x.aside || is_guest(x) || catch_up_.failed(x.group());
+  return x.aside || is_learner(x) || catch_up_.failed(x.group());
 }
 
 // -- a turn -------------------------------------------------------------------
@@ -154,9 +154,9 @@ void lead_placement::assess() {
   };
   note(roster_.place, roster_.hears());
   for (auto& p : roster_.peers) {
-    note(p.place, p.beats.alive() && !p.last.unfit ? p.last.hears : -1);
+    note(p.place, p.heartbeats.alive() && !p.last.unfit ? p.last.hears : -1);
     if (changed)
-      p.beats.ask();
+      p.heartbeats.ask();
   }
 }
 
@@ -166,11 +166,11 @@ contender lead_placement::contender_of(const hosted_replica& x,
   auto since = std::max(steady_[p.place].since, steady_[roster_.place].since);
   return {.rank = roster_.rank(p.place, x.group()),
           .hears = p.last.hears,
-          .willing = p.beats.alive() && !p.last.unfit && !row.declines
+          .willing = p.heartbeats.alive() && !p.last.unfit && !row.declines
                      && p.last.hears >= roster_.size() / 2
                      && row.raft.leader == x.core.leader_id(),
           .wished = groups_[x.group()].wish.node == p.node,
-          .current = row.trusted,
+          .current = row.has_read_lease,
           .steady = ticks_ - since >= steady_ticks};
 }
 

@@ -34,7 +34,7 @@ member::member(replica_set& replicas, const member_options& options,
       catch_up_(roster_),
       leads_(roster_, catch_up_),
       groups_(options.groups, {{roster_.size(), roster_.place}}) {
-  options.standing->serve(false);
+  options.cache_validity->serve(false);
   replicas.observe(*this);
   for (auto& x : groups) {
     JINDOU_ASSERT(x.state.group < options.groups);
@@ -67,7 +67,7 @@ void member::link(const peer::link_state& state) {
     roster_.replicas.touch(*x); // a lane may have opened
   if (!p->stream.update(state))
     return;
-  p->beats.restart();
+  p->heartbeats.restart();
   p->blamed = false;
   for (auto x : roster_.replicas.all()) {
     auto& row = p->last.rows[x->group()];
@@ -80,7 +80,7 @@ void member::link(const peer::link_state& state) {
   }
 }
 
-void member::receive(const peer::parcel& what) {
+void member::receive(const peer::batch& what) {
   auto from = roster_.peer_of(what.node);
   if (from == nullptr || !from->stream.link().up
       || from->stream.link().epoch != what.epoch)
@@ -92,7 +92,7 @@ void member::receive(const peer::parcel& what) {
     auto kind = static_cast<raft_record>(x.kind);
     if (kind == raft_record::proposals)
       proposals_.receive(*from, x.body);
-    if ((kind == raft_record::beat && !on_beat(*from, x.body.span()))
+    if ((kind == raft_record::heartbeat && !on_heartbeat(*from, x.body.span()))
         || (kind == raft_record::messages
             && !on_messages(*from, x.body.span())))
       roster_.blame(*from);
@@ -121,9 +121,9 @@ bool member::on_messages(const peer_node& from, byte_span bytes) {
   return sound;
 }
 
-bool member::on_beat(peer_node& from, byte_span bytes) {
+bool member::on_heartbeat(peer_node& from, byte_span bytes) {
   if (!decode(bytes, scratch_) || scratch_.rows.size() != groups_.size()
-      || !from.beats.take(scratch_))
+      || !from.heartbeats.take(scratch_))
     return false;
   std::swap(from.last, scratch_);
   from.stream.confirmed(from.last);
@@ -190,9 +190,9 @@ void member::tick() {
     groups_[x->group()].aside_ticks += x->aside ? 1 : 0;
   }
   for (auto& p : roster_.peers) {
-    p.beats.tick();
+    p.heartbeats.tick();
     if (ticks_ % 2 == 0)
-      p.beats.tell();
+      p.heartbeats.tell();
   }
   proposals_.tick();
   catch_up_.tick();
@@ -202,7 +202,7 @@ void member::tick() {
 void member::begin_flush(moment now) {
   roster_.now = now;
   for (auto& p : roster_.peers)
-    p.beats.date(now);
+    p.heartbeats.date(now);
   if (!ticked_)
     return;
   proposals_.expire(now.steady);
@@ -219,8 +219,8 @@ void member::end_flush() {
   roster_.replicas.pump(roster_.round);
   catch_up_.read();
   for (auto& p : roster_.peers) {
-    if (p.stream.link().up && (p.beats.due() || p.stream.owes_receipt()))
-      send_beat(p);
+    if (p.stream.link().up && (p.heartbeats.due() || p.stream.owes_receipt()))
+      send_heartbeat(p);
     p.stream.seal(roster_.replicas.out().send);
   }
   ++roster_.round;
@@ -256,18 +256,18 @@ void member::judge() {
     }
     auto leader = roster_.ready_leader(*x);
     auto follows = [g](const peer_node& p) {
-      return p.beats.alive() && p.last.rows[g].raft.leader != 0;
+      return p.heartbeats.alive() && p.last.rows[g].raft.leader != 0;
     };
     // It gets no entries and takes no SENDs, while the others do.
     auto spared = roster_.replicas.store_full() && !roster_.out_of_space(*x)
                   && !x->core.shared().sole_voter();
     readiness_.note(
       g,
-      {.guest = is_guest(*x),
+      {.learner = is_learner(*x),
        .sole_voter = x->core.shared().sole_voter(),
        .has_leader = x->core.leader_id() != 0
                      || std::ranges::any_of(roster_.peers, follows),
-       .trusted = views_.trusted(g) && !spared,
+       .has_read_lease = views_.has_read_lease(g) && !spared,
        .commit = leader != nullptr ? leader->last.rows[g].raft.commit
                                    : x->core.shared().commit(),
        .applied = x->core.applied_index()},
@@ -276,7 +276,7 @@ void member::judge() {
   readiness_.judge(now);
   auto& waits = roster_.options.needs_witnesses;
   waits = waits && roster_.hears() < roster_.size() / 2;
-  roster_.options.standing->serve(readiness_.serves() && !waits);
+  roster_.options.cache_validity->serve(readiness_.serves() && !waits);
 }
 
 // -- what leaves --------------------------------------------------------------
@@ -320,7 +320,7 @@ bool member::on_order(hosted_replica& x, apply_order& order) {
   return !x.aside;
 }
 
-void member::send_beat(peer_node& to) {
+void member::send_heartbeat(peer_node& to) {
   scratch_.number = roster_.round;
   scratch_.wall = roster_.now.wall;
   scratch_.hears = roster_.hears();
@@ -331,7 +331,7 @@ void member::send_beat(peer_node& to) {
     if (!takes_part(*x))
       continue;
     auto& row = scratch_.rows[x->group()];
-    row.raft = x->core.beat();
+    row.raft = x->core.heartbeat();
     row.applied = x->core.applied_index();
     row.digest_index = groups_[x->group()].digested.digest_index;
     row.digest = groups_[x->group()].digested.digest;
@@ -340,14 +340,14 @@ void member::send_beat(peer_node& to) {
     views_.fill(*x, to, row);
     leads_.fill(*x, row);
   }
-  to.beats.send(scratch_, roster_.now.steady);
+  to.heartbeats.send(scratch_, roster_.now.steady);
   to.stream.send(scratch_);
 }
 
 raft_snapshot member::snapshot() const {
   auto res = snapshot_of(roster_);
   for (auto& x : res.groups) {
-    x.trusted = views_.trusted(x.id);
+    x.has_read_lease = views_.has_read_lease(x.id);
     x.waiting = proposals_.waiting(x.id);
   }
   res.not_ready = roster_.options.needs_witnesses

@@ -44,7 +44,7 @@ public:
   // -- as in `host` -----------------------------------------------------------
 
   void link(const peer::link_state& state);
-  void receive(const peer::parcel& what);
+  void receive(const peer::batch& what);
   void applied(const applied_to& what);
   void tick();
   void abandon();
@@ -78,10 +78,10 @@ private:
 
   bool takes_part(const hosted_replica& x) const;
   bool on_messages(const peer_node& from, byte_span bytes);
-  bool on_beat(peer_node& from, byte_span bytes);
+  bool on_heartbeat(peer_node& from, byte_span bytes);
   bool on_row(peer_node& from, hosted_replica& x);
   void compare(member_place who, const applied_to& what);
-  void send_beat(peer_node& to);
+  void send_heartbeat(peer_node& to);
   void judge();
   void return_credit();
 
@@ -95,7 +95,7 @@ private:
   /// Of this turn; then each until so many jobs are durable.
   std::vector<std::shared_ptr<const void>> new_credit_;
   std::deque<std::pair<std::uint64_t, std::shared_ptr<const void>>> credit_;
-  beat scratch_; // kept for its memory
+  heartbeat scratch_; // kept for its memory
   std::uint64_t ticks_ = 0;
   bool ticked_ = false;
 };

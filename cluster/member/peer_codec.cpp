@@ -17,7 +17,7 @@ namespace {
 /// Terms and indexes stay below, so that no sum of them wraps.
 constexpr std::uint64_t wire_count_end = std::uint64_t{1} << 62;
 
-auto beat_fields(auto& x) {
+auto heartbeat_fields(auto& x) {
   return std::tie(x.number, x.echo, x.wall, x.appends_read, x.requests_read,
                   x.hears, x.urgent, x.report, x.unfit, x.full);
 }
@@ -25,8 +25,8 @@ auto beat_fields(auto& x) {
 auto row_fields(auto& x) {
   return std::tie(x.raft.term, x.raft.leader, x.raft.match, x.raft.commit,
                   x.applied, x.digest_index, x.digest, x.wish.serial,
-                  x.wish.node, x.trusted, x.declines, x.ready, x.leased,
-                  x.taken, x.trust_ms, x.excused, x.in_force);
+                  x.wish.node, x.has_read_lease, x.declines, x.ready, x.leased,
+                  x.taken, x.read_lease_ms, x.excused, x.in_force);
 }
 
 auto message_fields(auto& x) {
@@ -102,16 +102,17 @@ bool take_entries(byte_span bytes, group_id group, raft::message& x) {
 
 } // namespace
 
-void encode(const beat& x, byte_vector& out) {
-  out.reserve(out.size() + sizeof(beat) + x.rows.size() * sizeof(group_row));
-  put_fields(out, beat_fields(x));
+void encode(const heartbeat& x, byte_vector& out) {
+  out.reserve(out.size() + sizeof(heartbeat)
+              + x.rows.size() * sizeof(group_row));
+  put_fields(out, heartbeat_fields(x));
   for (const auto& row : x.rows)
     put_fields(out, row_fields(row));
 }
 
-bool decode(byte_span bytes, beat& x) {
+bool decode(byte_span bytes, heartbeat& x) {
   le_reader in{bytes};
-  take_fields(in, beat_fields(x));
+  take_fields(in, heartbeat_fields(x));
   x.rows.clear();
   while (in.good() && in.left() > 0 && x.rows.size() <= limits::slots) {
     auto& row = x.rows.emplace_back();

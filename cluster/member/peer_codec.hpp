@@ -13,7 +13,11 @@
 namespace jindou::cluster {
 
 /// Wire values. The last two hold any number of items, of any groups.
-enum class raft_record : std::uint8_t { beat = 1, messages = 2, proposals = 3 };
+enum class raft_record : std::uint8_t {
+  heartbeat = 1,
+  messages = 2,
+  proposals = 3
+};
 
 /// Where an operator wants a group to be led. The higher of two counts.
 struct lead_wish {
@@ -27,12 +31,12 @@ struct lead_wish {
 /// What a beat says of one group.
 struct group_row {
   /// Term 0: the sender's replica takes no part.
-  raft::beat_row raft;
+  raft::heartbeat_row raft;
   raft::log_index applied = 0;
   raft::log_index digest_index = 0;
   std::uint64_t digest = 0;
   lead_wish wish;
-  bool trusted = false;
+  bool has_read_lease = false;
   /// The sender does not want to lead it.
   bool declines = false;
   /// The sender leads and takes proposals; the rest is of such a one.
@@ -42,13 +46,13 @@ struct group_row {
   /// The receiver's last number in the log.
   std::uint64_t taken = 0;
   /// As in `grant`.
-  std::uint16_t trust_ms = 0;
+  std::uint16_t read_lease_ms = 0;
   std::uint8_t excused = 0;
   raft::log_index in_force = 0;
 };
 
 /// What each node tells each other one, ten times a second and when asked.
-struct beat {
+struct heartbeat {
   /// Rises, also over restarts.
   std::uint64_t number = 0;
   /// Of the last beat that came from the receiver on this link, or 0.
@@ -84,13 +88,13 @@ struct group_proposals {
 };
 
 /// Each appends one item to `out`.
-void encode(const beat& x, byte_vector& out);
+void encode(const heartbeat& x, byte_vector& out);
 void encode(group_id group, const raft::message& x, byte_vector& out);
 void encode(group_id group, std::span<const byte_span> proposals,
             byte_vector& out);
 
 /// Reads a whole record; returns whether it is well-formed.
-bool decode(byte_span bytes, beat& x);
+bool decode(byte_span bytes, heartbeat& x);
 
 /// Reads the next item; returns whether it has the shape that a core asks for.
 /// Entries get a block of their own: a quiet group would keep whole frames.

@@ -37,14 +37,14 @@ void peer_stream::send(group_id group, std::span<const byte_span> proposals) {
   encode(group, proposals, room_in(peer::lane::request));
 }
 
-void peer_stream::send(beat& x) {
+void peer_stream::send(heartbeat& x) {
   x.appends_read = at(peer::lane::append).read;
   x.requests_read = at(peer::lane::request).read;
   untold_ = 0;
   byte_vector bytes;
   encode(x, bytes);
   close(peer::lane::control);
-  records_.push_back({static_cast<std::uint8_t>(raft_record::beat),
+  records_.push_back({static_cast<std::uint8_t>(raft_record::heartbeat),
                       peer::lane::control, shared_bytes{std::move(bytes)}});
 }
 
@@ -68,7 +68,7 @@ void peer_stream::close(peer::lane lane) {
                       shared_bytes{std::exchange(x.open, {})}});
 }
 
-void peer_stream::seal(std::vector<peer::parcel>& out) {
+void peer_stream::seal(std::vector<peer::batch>& out) {
   close(peer::lane::control);
   close(peer::lane::append);
   close(peer::lane::request);
@@ -85,7 +85,7 @@ void peer_stream::read(const peer::record& x) {
   untold_ += x.body.size();
 }
 
-void peer_stream::confirmed(const beat& x) {
+void peer_stream::confirmed(const heartbeat& x) {
   auto& appends = at(peer::lane::append);
   auto& requests = at(peer::lane::request);
   appends.confirmed = std::min(x.appends_read, appends.sent);

@@ -37,16 +37,16 @@ public:
   void send(group_id group, std::span<const byte_span> proposals);
 
   /// Fills in what was read of the peer.
-  void send(beat& x);
+  void send(heartbeat& x);
 
   /// Appends the parcel of this turn, if there is anything to say.
-  void seal(std::vector<peer::parcel>& out);
+  void seal(std::vector<peer::batch>& out);
 
   /// Counts a record of the peer as read.
   void read(const peer::record& x);
 
   /// Takes the peer's word for what it has read.
-  void confirmed(const beat& x);
+  void confirmed(const heartbeat& x);
 
   /// So much was read that the peer should not wait for the next regular beat.
   bool owes_receipt() const {

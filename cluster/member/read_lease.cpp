@@ -13,14 +13,15 @@ constexpr std::size_t pending_grants_max = 8;
 
 } // namespace
 
-trust::trust(std::size_t members, member_place self, trust_times times)
+read_lease::read_lease(std::size_t members, member_place self,
+                       read_lease_times times)
     : times_(times), self_(self), members_(members) {
   JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.lease);
 }
 
 // -- of a leader --------------------------------------------------------------
 
-void trust::lead(raft::term_t term, std::int64_t now) {
+void read_lease::lead(raft::term_t term, std::int64_t now) {
   if (std::exchange(term_, term) == term)
     return;
   JINDOU_MUTANT_POINT("wait-not-from-votes", now = long_ago);
@@ -28,11 +29,11 @@ void trust::lead(raft::term_t term, std::int64_t now) {
     x = {.applied = x.applied, .in_force = x.in_force, .trusted = now};
 }
 
-void trust::answered(member_place from, std::int64_t sent) {
+void read_lease::answered(member_place from, std::int64_t sent) {
   members_[from].answered = std::max(members_[from].answered, sent);
 }
 
-std::int64_t trust::lease() const {
+std::int64_t read_lease::lease() const {
   auto sent = long_ago;
   for (const auto& x : members_) {
     std::size_t agreeing = 1; // the leader
@@ -44,13 +45,13 @@ std::int64_t trust::lease() const {
   return sent + times_.lease;
 }
 
-void trust::renew(raft::log_index commit, std::int64_t now) {
+void read_lease::renew(raft::log_index commit, std::int64_t now) {
   until_ = std::max(until_, lease());
   excuse(untrusted(now), commit);
 }
 
-grant trust::give(member_place to, raft::log_index commit, std::int64_t heard,
-                  std::int64_t now) {
+grant read_lease::give(member_place to, raft::log_index commit,
+                       std::int64_t heard, std::int64_t now) {
   JINDOU_MUTANT_POINT("trust-unanswered", answered(to, now));
   auto& x = members_[to];
   if (x.applied >= x.owed) {
@@ -65,7 +66,7 @@ grant trust::give(member_place to, raft::log_index commit, std::int64_t heard,
   return res;
 }
 
-std::uint8_t trust::untrusted(std::int64_t now) const {
+std::uint8_t read_lease::untrusted(std::int64_t now) const {
   unsigned res = 0;
   for (std::size_t i = 0; i < members_.size(); ++i)
     if (i != self_ && now - members_[i].trusted >= times_.silence)
@@ -75,7 +76,7 @@ std::uint8_t trust::untrusted(std::int64_t now) const {
 
 // -- of everybody -------------------------------------------------------------
 
-void trust::take(const grant& x, raft::term_t term, std::int64_t sent) {
+void read_lease::take(const grant& x, raft::term_t term, std::int64_t sent) {
   // Before a restart this node may have reported more than that leader knows.
   JINDOU_MUTANT_POINT("trust-of-old-term", term = x.term);
   if (x.term < term)
@@ -91,7 +92,7 @@ void trust::take(const grant& x, raft::term_t term, std::int64_t sent) {
   applied(self_, members_[self_].applied);
 }
 
-void trust::applied(member_place who, raft::log_index index) {
+void read_lease::applied(member_place who, raft::log_index index) {
   members_[who].applied = index;
   members_[who].in_force = std::max(members_[who].in_force, index);
   if (who != self_)
@@ -102,13 +103,13 @@ void trust::applied(member_place who, raft::log_index index) {
   std::erase_if(pending_, [index](auto x) { return x.first <= index; });
 }
 
-void trust::excuse(std::uint8_t who, raft::log_index index) {
+void read_lease::excuse(std::uint8_t who, raft::log_index index) {
   for (std::size_t i = 0; i < members_.size(); ++i)
     if ((who >> i & 1) != 0)
       members_[i].in_force = std::max(members_[i].in_force, index);
 }
 
-raft::log_index trust::in_force() const {
+raft::log_index read_lease::in_force() const {
   auto res = members_[self_].applied;
   JINDOU_MUTANT_POINT("in-force-when-committed", return res);
   for (const auto& x : members_)

@@ -15,7 +15,7 @@ namespace jindou::cluster {
 constexpr std::int64_t long_ago = INT64_MIN / 2;
 
 /// Units: ms, by clocks whose rates may be off by 10 %.
-struct trust_times {
+struct read_lease_times {
   /// Ends before the 950 ms for which a follower has promised its vote.
   std::int64_t lease = 750;
   /// Outlasts a lease.
@@ -45,9 +45,10 @@ struct grant {
 /// before its vote, so all trust from earlier terms is over when `silence` has
 /// passed since the election. Trust may therefore outlive the term that gave
 /// it.
-class trust {
+class read_lease {
 public:
-  trust(std::size_t members, member_place self, trust_times times = {});
+  read_lease(std::size_t members, member_place self,
+             read_lease_times times = {});
 
   // -- of a leader ------------------------------------------------------------
 
@@ -105,7 +106,7 @@ private:
   std::uint8_t untrusted(std::int64_t now) const;
   void excuse(std::uint8_t who, raft::log_index index);
 
-  trust_times times_;
+  read_lease_times times_;
   member_place self_;
   std::vector<of_member> members_;
   /// Trust that waits for an index to be applied.

@@ -18,12 +18,12 @@ constexpr std::int64_t unready_after_ms = 2'000;
 void readiness::note(group_id group, const sample& x, std::int64_t now) {
   auto& of = groups_[group];
   of.last = x;
-  if (x.trusted)
+  if (x.has_read_lease)
     of.trusted_at = now;
   if (x.applied >= of.named) {
     of.named = x.commit;
     of.named_at = now;
-    of.behind = of.behind && !x.trusted && x.applied < x.commit;
+    of.behind = of.behind && !x.has_read_lease && x.applied < x.commit;
   } else if (now - of.named_at >= request_deadline_ms) {
     of.behind = true;
   }
@@ -33,27 +33,27 @@ void readiness::judge(std::int64_t now) {
   now_ = now;
   if (started_at_ == long_ago)
     started_at_ = now;
-  std::size_t trusted = 0;
+  std::size_t has_read_lease = 0;
   auto alone = true; // then there is no other node for clients to go to
   auto hindered = false;
   ready_ = 0;
   for (const auto& x : groups_) {
-    trusted += x.last.trusted ? 1 : 0;
+    has_read_lease += x.last.has_read_lease ? 1 : 0;
     ready_ += lack_of(x) == lack::none ? 1U : 0U;
     alone = alone && (x.last.sole_voter || x.last.aside);
-    hindered = hindered || x.last.aside || x.last.guest || x.behind;
+    hindered = hindered || x.last.aside || x.last.learner || x.behind;
   }
-  if (trusted > groups_.size() / 2)
+  if (has_read_lease > groups_.size() / 2)
     mostly_trusted_at_ = now;
-  serves_ = alone ? trusted > 0
+  serves_ = alone ? has_read_lease > 0
                   : !hindered && now - mostly_trusted_at_ < request_deadline_ms;
 }
 
 readiness::lack readiness::lack_of(const of_group& x) const {
   if (x.last.aside)
     return lack::aside;
-  if (x.last.guest)
-    return lack::guest;
+  if (x.last.learner)
+    return lack::learner;
   if (!x.behind && now_ - x.trusted_at < unready_after_ms)
     return lack::none;
   return x.last.has_leader ? lack::entries : lack::leader;
@@ -70,7 +70,7 @@ bool readiness::given_up(group_id group) const {
 std::string readiness::not_ready() const {
   std::string res;
   for (auto [what, words] : {std::pair{lack::aside, "set aside"},
-                             {lack::guest, "not yet a member"},
+                             {lack::learner, "not yet a member"},
                              {lack::leader, "no leader"},
                              {lack::entries, "catching up"}}) {
     auto count = std::ranges::count(

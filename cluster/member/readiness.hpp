@@ -18,10 +18,10 @@ public:
   /// How one group stands.
   struct sample {
     bool aside = false;
-    bool guest = false;
+    bool learner = false;
     bool sole_voter = false;
     bool has_leader = false;
-    bool trusted = false;
+    bool has_read_lease = false;
     /// As the leader has named it.
     raft::log_index commit = 0;
     raft::log_index applied = 0;
@@ -52,7 +52,7 @@ public:
   std::string not_ready() const;
 
 private:
-  enum class lack : std::uint8_t { none, aside, guest, leader, entries };
+  enum class lack : std::uint8_t { none, aside, learner, leader, entries };
 
   struct of_group {
     sample last;

@@ -9,7 +9,7 @@ namespace jindou::cluster {
 
 roster::roster(replica_set& own, member_options given)
     : replicas(own), options(std::move(given)), round(options.boot << 44 | 1) {
-  JINDOU_ASSERT(options.standing && size() <= members_max);
+  JINDOU_ASSERT(options.cache_validity && size() <= members_max);
   for (std::size_t n = 0; n < size(); ++n) {
     auto i = static_cast<member_place>(n);
     if (options.members[i] == options.self) {
@@ -55,15 +55,15 @@ node_id roster::leader_of(const hosted_replica& x) const {
 
 std::uint8_t roster::hears() const {
   return static_cast<std::uint8_t>(std::ranges::count_if(
-    peers, [](const peer_node& p) { return p.beats.alive(); }));
+    peers, [](const peer_node& p) { return p.heartbeats.alive(); }));
 }
 
 bool roster::out_of_space(const hosted_replica& x) const {
   std::size_t full = replicas.store_full() ? 1 : 0;
   std::size_t heard = hears();
   for (const auto& p : peers) {
-    full += p.last.full && p.beats.alive() ? 1U : 0U;
-    if (p.beats.alive() && p.replicas[x.group()] == x.core.leader_id())
+    full += p.last.full && p.heartbeats.alive() ? 1U : 0U;
+    if (p.heartbeats.alive() && p.replicas[x.group()] == x.core.leader_id())
       heard = std::max<std::size_t>(heard, p.last.hears);
   }
   return full > 0 && heard + 1 - full <= size() / 2
@@ -75,9 +75,9 @@ std::uint64_t roster::clock_error() const {
   std::size_t behind = 0;
   auto least = INT64_MAX;
   for (const auto& p : peers) {
-    if (p.beats.alive() && p.beats.clock_lead() > hour) {
+    if (p.heartbeats.alive() && p.heartbeats.clock_lead() > hour) {
       ++behind;
-      least = std::min(least, p.beats.clock_lead());
+      least = std::min(least, p.heartbeats.clock_lead());
     }
   }
   return behind > size() / 2 ? static_cast<std::uint64_t>(least) : 0;

@@ -19,9 +19,9 @@ struct peer_node {
   node_id node = 0;
   member_place place = 0;
   peer_stream stream;
-  beat_exchange beats = {};
+  heartbeat_exchange heartbeats = {};
   /// Its last beat on this link; has a row for each group.
-  beat last = {};
+  heartbeat last = {};
   /// By group, from its last greeting; 0: none that counts.
   std::vector<raft::replica_id> replicas = {};
   /// It has sent nonsense on this link.
@@ -82,7 +82,7 @@ inline bool votes(const hosted_replica& x, raft::replica_id id) {
 }
 
 /// Says whether a replica still waits for the founding entry.
-inline bool is_guest(const hosted_replica& x) {
+inline bool is_learner(const hosted_replica& x) {
   return !votes(x, x.core.shared().id());
 }
 

@@ -13,7 +13,7 @@ view_guard::view_guard(roster& all, readiness& ready)
       groups_(all.options.groups, {{all.size(), all.place}}),
       barriers_(all.options.groups) {
   for (group_id g = 0; g < groups_.size(); ++g)
-    all.options.standing->publish(g, long_ago, false);
+    all.options.cache_validity->publish(g, long_ago, false);
 }
 
 // -- beats --------------------------------------------------------------------
@@ -24,17 +24,17 @@ void view_guard::heard(const peer_node& from) {
   for (auto x : roster_.replicas.all()) {
     const auto& row = from.last.rows[x->group()];
     auto& of = groups_[x->group()];
-    auto sent = from.beats.echoed_at();
-    of.trust.applied(from.place, row.applied);
+    auto sent = from.heartbeats.echoed_at();
+    of.read_lease.applied(from.place, row.applied);
     if (x->core.leads() && row.raft.term == x->core.term()
         && row.raft.leader == x->core.leader_id())
-      of.trust.answered(from.place, sent);
+      of.read_lease.answered(from.place, sent);
     if (!row.ready)
       continue;
     JINDOU_MUTANT_POINT("trust-from-receipt", sent = roster_.now.steady);
-    of.trust.take(
-      {row.raft.term, row.raft.commit, row.trust_ms, row.excused, row.in_force},
-      x->core.term(), sent);
+    of.read_lease.take({row.raft.term, row.raft.commit, row.read_lease_ms,
+                        row.excused, row.in_force},
+                       x->core.term(), sent);
     if (row.leased && from.last.echo > of.progress.round) {
       of.progress.round = from.last.echo;
       of.progress.commit = row.raft.commit;
@@ -44,7 +44,7 @@ void view_guard::heard(const peer_node& from) {
 
 void view_guard::fill(const hosted_replica& x, const peer_node& to,
                       group_row& row) {
-  row.trusted = trusted(x.group());
+  row.has_read_lease = has_read_lease(x.group());
   if (!row.ready)
     return;
   auto& of = groups_[x.group()];
@@ -52,14 +52,15 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
   // Guests take no clients, so they need no trust and nobody waits for them.
   auto alone = x.core.shared().sole_voter();
   JINDOU_MUTANT_POINT("never-founds", alone = false);
-  row.leased = alone || now < of.trust.lease();
+  row.leased = alone || now < of.read_lease.lease();
   if (alone)
     return;
   // One that has set its replica aside would only be waited for.
   auto takes_part = to.last.rows[x.group()].raft.term != 0;
-  auto given = of.trust.give(to.place, row.raft.commit,
-                             takes_part ? to.beats.heard_at() : long_ago, now);
-  row.trust_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
+  auto given
+    = of.read_lease.give(to.place, row.raft.commit,
+                         takes_part ? to.heartbeats.heard_at() : long_ago, now);
+  row.read_lease_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
   row.excused = given.excused;
   row.in_force = given.in_force;
 }
@@ -78,7 +79,7 @@ void view_guard::send_report(peer_node& to) {
     if (x != nullptr && !x->aside && x->core.applied_index() < owed.back())
       return;
   }
-  to.beats.tell();
+  to.heartbeats.tell();
 }
 
 // -- a turn -------------------------------------------------------------------
@@ -96,21 +97,21 @@ void view_guard::settle() {
 
 void view_guard::settle(const hosted_replica& x) {
   auto& of = groups_[x.group()];
-  of.trust.applied(roster_.place, x.core.applied_index());
+  of.read_lease.applied(roster_.place, x.core.applied_index());
   if (x.core.leads())
-    of.trust.lead(x.core.term(), roster_.now.steady);
+    of.read_lease.lead(x.core.term(), roster_.now.steady);
   auto commit = x.aside ? std::nullopt : x.core.read_index();
   if (commit)
     lead(x, *commit);
   else
     of.leased = false;
-  auto until = x.aside ? long_ago : of.trust.until();
+  auto until = x.aside ? long_ago : of.read_lease.until();
   if (commit && x.core.shared().sole_voter())
-    until = standing::for_ever;
+    until = cache_validity::for_ever;
   if (until != of.until || commit.has_value() != of.leads) {
     of.until = until;
     of.leads = commit.has_value();
-    roster_.options.standing->publish(x.group(), until, of.leads);
+    roster_.options.cache_validity->publish(x.group(), until, of.leads);
   }
   if (!barriers_.empty() && !x.aside)
     advance_barriers(x);
@@ -119,12 +120,12 @@ void view_guard::settle(const hosted_replica& x) {
 void view_guard::lead(const hosted_replica& x, raft::log_index commit) {
   auto& of = groups_[x.group()];
   auto now = roster_.now.steady;
-  of.trust.renew(commit, now);
-  auto leased = x.core.shared().sole_voter() || now < of.trust.lease();
+  of.read_lease.renew(commit, now);
+  auto leased = x.core.shared().sole_voter() || now < of.read_lease.lease();
   // Lines wait for a ready leader, barriers for one that has a lease.
   if (!of.leads || (leased && !of.leased))
     for (auto& p : roster_.peers)
-      p.beats.ask();
+      p.heartbeats.ask();
   of.leased = leased;
 }
 
@@ -157,15 +158,15 @@ void view_guard::advance_barriers(const hosted_replica& x) {
     now = {roster_.round, x.core.shared().commit()};
   now.applied = x.core.applied_index();
   now.in_force
-    = x.core.shared().sole_voter() ? now.applied : of.trust.in_force();
+    = x.core.shared().sole_voter() ? now.applied : of.read_lease.in_force();
   if (barriers_.advance(x.group(), now))
     for (auto& p : roster_.peers)
-      p.beats.ask_for_report();
+      p.heartbeats.ask_for_report();
   if (!barriers_.asks(x.group(), roster_.round))
     return;
   // Without such a leader the regular beats ask.
   if (auto leader = roster_.ready_leader(x); leader != nullptr)
-    leader->beats.ask();
+    leader->heartbeats.ask();
 }
 
 void view_guard::expire(std::int64_t now, errc why) {

@@ -36,13 +36,13 @@ public:
   /// Fails the barriers whose deadline is at or before `now`.
   void expire(std::int64_t now, errc why);
 
-  bool trusted(group_id group) const {
+  bool has_read_lease(group_id group) const {
     return roster_.now.steady < groups_[group].until;
   }
 
 private:
   struct of_group {
-    cluster::trust trust;
+    cluster::read_lease read_lease;
     barrier_queue::progress progress = {};
     std::int64_t until = long_ago; // as published
     bool leads = false;            // likewise

@@ -88,10 +88,10 @@ void core::fetched(replica_id to, term_t before,
     lead->fetched(self_, to, before, entries);
 }
 
-founding core::found(std::vector<member> members) {
+bootstrap core::found(std::vector<member> members) {
   auto lead = std::get_if<leader>(&role_);
   return lead != nullptr ? lead->found(self_, std::move(members))
-                         : founding::not_founder;
+                         : bootstrap::not_bootstrap_node;
 }
 
 bool core::transfer(replica_id to) {
@@ -118,7 +118,7 @@ bool core::plausible(const message& x) const {
   return (following != nullptr ? *following : follower{}).can_take(self_, x);
 }
 
-bool core::plausible(replica_id from, const beat_row& row) const {
+bool core::plausible(replica_id from, const heartbeat_row& row) const {
   return row.leader != from
          || !(self_.sole_voter() || (leads() && row.term == term()));
 }
@@ -170,15 +170,15 @@ void core::dispatch(message x) {
   }
 }
 
-void core::heard(replica_id from, const beat_row& row) {
+void core::heard(replica_id from, const heartbeat_row& row) {
   JINDOU_ASSERT(from != 0 && from != self_.id());
   auto leads = row.leader == from;
   if (!enter_term(row.term, leads))
     return;
   if (leads)
-    follow(from).on_beat(self_, row.commit);
+    follow(from).on_heartbeat(self_, row.commit);
   else if (auto lead = std::get_if<leader>(&role_))
-    lead->on_beat(self_, from, row);
+    lead->on_heartbeat(self_, from, row);
 }
 
 void core::unreachable(replica_id peer) {
@@ -264,8 +264,8 @@ output core::take() {
   return self_.take();
 }
 
-beat_row core::beat() const {
-  beat_row res{.term = term(), .leader = leader_};
+heartbeat_row core::heartbeat() const {
+  heartbeat_row res{.term = term(), .leader = leader_};
   if (auto following = std::get_if<follower>(&role_))
     res.match = following->match(self_);
   if (leader_ == self_.id())

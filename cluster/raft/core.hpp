@@ -85,7 +85,7 @@ public:
   void fetched(replica_id to, term_t before, std::span<const entry> entries);
 
   /// Appends the entry that makes `members` of a sole voter and its guests.
-  founding found(std::vector<member> members);
+  bootstrap found(std::vector<member> members);
 
   /// Begins to hand the lead to another voter; returns whether it has.
   bool transfer(replica_id to);
@@ -97,13 +97,13 @@ public:
   /// Shape:  entries are consecutive records of this group, with checked crc
   ///         and terms that rise up to that of the message.
   bool plausible(const message& x) const;
-  bool plausible(replica_id from, const beat_row& row) const;
+  bool plausible(replica_id from, const heartbeat_row& row) const;
 
   /// Takes a message for this replica.
   void step(message x);
 
   /// Takes a beat. A sole voter sends its log to whomever it hears: a guest.
-  void heard(replica_id from, const beat_row& row);
+  void heard(replica_id from, const heartbeat_row& row);
 
   /// What was under way to `peer` is lost.
   void unreachable(replica_id peer);
@@ -118,7 +118,7 @@ public:
   output take();
 
   /// Returns what the next beat tells every peer.
-  beat_row beat() const;
+  heartbeat_row heartbeat() const;
 
   // -- observation ------------------------------------------------------------
 

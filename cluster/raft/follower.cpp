@@ -29,7 +29,7 @@ void refuse_append(replica& self, const message& x) {
              .commit = self.commit()});
 }
 
-bool is_founding(const entry& x, replica_id of) {
+bool is_bootstrapping(const entry& x, replica_id of) {
   auto members = decode_membership(record::body_of(x.bytes.span()));
   if (!members || members->at != x.index || members->all.size() < 2)
     return false;
@@ -54,10 +54,10 @@ bool follower::can_take(const replica& self, const message& x) const {
   for (auto i = fresh->index; i <= log.last(); ++i)
     if (log.at(i).kind == entry_kind::membership)
       return false;
-  auto founded = self.founding_at() != 0 || self.quorum().is_voter(self.id());
+  auto founded = self.bootstrap_at() != 0 || self.quorum().is_voter(self.id());
   return std::all_of(fresh, x.entries.end(), [&](const entry& e) {
     return e.kind != entry_kind::membership
-           || (!std::exchange(founded, true) && is_founding(e, self.id()));
+           || (!std::exchange(founded, true) && is_bootstrapping(e, self.id()));
   });
 }
 
@@ -81,7 +81,7 @@ void follower::on_append(replica& self, message x) {
     {.kind = message::what::append_ok, .to = x.from, .index = last}, last);
 }
 
-void follower::on_beat(replica& self, log_index commit) const {
+void follower::on_heartbeat(replica& self, log_index commit) const {
   JINDOU_MUTANT_POINT("commit-unverified",
                       self.commit_to(std::min(commit, self.log().last())));
   self.commit_to(std::min(commit, verified_));

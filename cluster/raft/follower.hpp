@@ -19,7 +19,7 @@ public:
   void on_append(replica& self, message x);
 
   /// Takes the commit index of this term's leader.
-  void on_beat(replica& self, log_index commit) const;
+  void on_heartbeat(replica& self, log_index commit) const;
 
   /// Returns the index up to which the leader may count on this replica.
   log_index match(const replica& self) const;

@@ -33,7 +33,7 @@ void append_own(replica& self, entry_kind kind, byte_span body) {
 /// guests could elect with it, and the founder forget it and lead on alone.
 log_index last_to_send(const replica& self) {
   JINDOU_MUTANT_POINT("founding-leaves-early", return self.log().last());
-  return self.founding_at() != 0 ? self.founding_at() - 1 : self.log().last();
+  return self.bootstrap_at() != 0 ? self.bootstrap_at() - 1 : self.log().last();
 }
 
 /// Sends one append with as many entries of `source` as the peer may get.
@@ -112,15 +112,16 @@ void leader::on_answer(replica& self, const message& x) {
   }
 }
 
-void leader::on_beat(replica& self, replica_id from, const beat_row& row) {
+void leader::on_heartbeat(replica& self, replica_id from,
+                          const heartbeat_row& row) {
   if (row.leader != self.id() || row.match > self.log().last())
     return; // who does not hear the leader does not answer it
-  if (self.sole_voter() && self.founding_at() == 0)
+  if (self.sole_voter() && self.bootstrap_at() == 0)
     peers_.try_emplace(
-      from, peer{.log = progress{self.log().last() + 1}, .guest = true});
+      from, peer{.log = progress{self.log().last() + 1}, .learner = true});
   if (auto x = find(from); x != nullptr) {
     x->silent_ticks = 0;
-    x->log.on_beat(row.match);
+    x->log.on_heartbeat(row.match);
     advance_commit(self);
   }
 }
@@ -129,7 +130,7 @@ void leader::unreachable(replica_id id) {
   auto x = find(id);
   if (x == nullptr)
     return;
-  if (x->guest)
+  if (x->learner)
     peers_.erase(id); // it may come back as somebody else
   else
     x->log.probe();
@@ -210,24 +211,24 @@ void leader::fetched(replica& self, replica_id to, term_t before,
 
 // -- founding and transfer ----------------------------------------------------
 
-founding leader::found(replica& self, std::vector<member> members) {
-  if (!ready(self) || !self.sole_voter() || self.founding_at() != 0)
-    return founding::not_founder;
+bootstrap leader::found(replica& self, std::vector<member> members) {
+  if (!ready(self) || !self.sole_voter() || self.bootstrap_at() != 0)
+    return bootstrap::not_bootstrap_node;
   membership next{self.log().last() + 1, std::move(members)};
   const auto& all = next.all;
   auto unordered = [](const auto& x, const auto& y) { return x.id >= y.id; };
   if (std::adjacent_find(all.begin(), all.end(), unordered) != all.end()
       || !quorum{next}.is_voter(self.id()))
-    return founding::wrong_list;
+    return bootstrap::wrong_list;
   for (const auto& x : all)
     if (x.id != self.id() && !near_the_end(self, match(self, x.id)))
-      return founding::guest_behind;
+      return bootstrap::learner_behind;
   for (const auto& x : all)
     if (x.id != self.id())
-      peers_.at(x.id).guest = false;
-  std::erase_if(peers_, [](const auto& x) { return x.second.guest; });
+      peers_.at(x.id).learner = false;
+  std::erase_if(peers_, [](const auto& x) { return x.second.learner; });
   append_own(self, entry_kind::membership, encode(next));
-  return founding::begun;
+  return bootstrap::begun;
 }
 
 bool leader::transfer(const replica& self, replica_id to) {

@@ -16,11 +16,12 @@
 namespace jindou::raft {
 
 /// What became of the wish to turn guests into members.
-enum class founding : std::uint8_t {
+enum class bootstrap : std::uint8_t {
   begun,
-  not_founder,  ///< no ready sole voter, or the entry is in the log already
-  wrong_list,   ///< not sorted by id, an id twice, or the founder is no voter
-  guest_behind, ///< one is unheard of, or more than a window from the end
+  not_bootstrap_node, ///< no ready sole voter, or the entry is in the log
+                      ///< already
+  wrong_list,     ///< not sorted by id, an id twice, or the founder is no voter
+  learner_behind, ///< one is unheard of, or more than a window from the end
 };
 
 /// The role that appends, replicates and commits, for one term.
@@ -48,7 +49,7 @@ public:
   void on_answer(replica& self, const message& x);
 
   /// Takes a beat of this term.
-  void on_beat(replica& self, replica_id from, const beat_row& row);
+  void on_heartbeat(replica& self, replica_id from, const heartbeat_row& row);
 
   /// Commits what a majority has on disk.
   void advance_commit(replica& self) const;
@@ -61,7 +62,7 @@ public:
   void fetched(replica& self, replica_id to, term_t before,
                std::span<const entry> entries);
   void unreachable(replica_id id);
-  founding found(replica& self, std::vector<member> members);
+  bootstrap found(replica& self, std::vector<member> members);
   bool transfer(const replica& self, replica_id to);
 
   auto state() const {
@@ -73,10 +74,10 @@ private:
     progress log;
     unsigned silent_ticks = 0;
     log_index fetching = 0; // the first entry that the store is asked for
-    bool guest = false;
+    bool learner = false;
 
     auto state() const {
-      return std::tie(log, silent_ticks, fetching, guest);
+      return std::tie(log, silent_ticks, fetching, learner);
     }
   };
 

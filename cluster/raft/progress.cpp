@@ -51,7 +51,7 @@ void progress::rejected(log_index index, log_index guess) {
   probe();
 }
 
-void progress::on_beat(log_index match) {
+void progress::on_heartbeat(log_index match) {
   accepted(match);
   // Also if it has acknowledged everything: after a restart a peer takes no
   // commit index until an append has verified its log again.

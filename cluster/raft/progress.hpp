@@ -48,7 +48,7 @@ public:
   void rejected(log_index index, log_index guess);
 
   /// The peer's beat names `match`.
-  void on_beat(log_index match);
+  void on_heartbeat(log_index match);
 
   /// Gives up what is under way, and probes.
   void probe();

@@ -60,10 +60,10 @@ void replica::adopt(hard_state hs) {
 
 void replica::append(entry x, std::uint64_t log_time) {
   if (x.kind == entry_kind::membership) {
-    JINDOU_ASSERT(!founding_);
-    founding_ = members_in(x);
+    JINDOU_ASSERT(!bootstrap_);
+    bootstrap_ = members_in(x);
     JINDOU_MUTANT_POINT("founded-on-append",
-                        quorum_ = raft::quorum{*founding_});
+                        quorum_ = raft::quorum{*bootstrap_});
   }
   log_time_ = log_time;
   auto job = jobs_.write(x);
@@ -111,11 +111,11 @@ void replica::persisted(std::uint64_t job) {
   log_.finished(job);
   // Not when appended: two guests could commit what the founder then loses in
   // a crash, from which it wakes as the sole voter.
-  if (founding_ && founding_->at <= log_.durable()) {
+  if (bootstrap_ && bootstrap_->at <= log_.durable()) {
     JINDOU_MUTANT_POINT("counted-before-founded",
                         commit_to(sole_voter() ? log_.durable() : 0));
-    quorum_ = raft::quorum{std::move(*founding_)};
-    founding_.reset();
+    quorum_ = raft::quorum{std::move(*bootstrap_)};
+    bootstrap_.reset();
     announce(event::what::members);
   }
   for (auto& [gate, x] : held_)

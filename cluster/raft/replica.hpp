@@ -117,13 +117,13 @@ public:
   }
 
   /// Index of a founding entry that is not durable here yet, or 0.
-  log_index founding_at() const {
-    return founding_ ? founding_->at : 0;
+  log_index bootstrap_at() const {
+    return bootstrap_ ? bootstrap_->at : 0;
   }
 
   /// See `core::state`.
   auto state() const {
-    return std::tie(hs_, hs_job_, log_, jobs_, quorum_, founding_, commit_,
+    return std::tie(hs_, hs_job_, log_, jobs_, quorum_, bootstrap_, commit_,
                     ordered_, log_time_, held_);
   }
 
@@ -134,7 +134,7 @@ private:
   hard_state hs_;
   std::uint64_t hs_job_ = 0; // writes hs_
   raft::quorum quorum_;
-  std::optional<membership> founding_;
+  std::optional<membership> bootstrap_;
   raft::log log_;
   job_queue jobs_;
   log_index commit_;

@@ -32,7 +32,7 @@ struct record {
 
 /// Records of one service, to or from `node`. While a link lasts nothing is
 /// lost or repeated; what names an earlier `epoch` is dropped.
-struct parcel {
+struct batch {
   node_id node = 0;
   std::uint64_t epoch = 0;
   peer::service service = peer::service::raft;
@@ -59,12 +59,12 @@ struct link_state {
 };
 
 /// The way to the HUB. Any thread; does not block.
-using sender = std::function<void(std::vector<parcel>)>;
+using sender = std::function<void(std::vector<batch>)>;
 
 /// The way from the HUB to one service. Called in its thread; must not block.
 struct receiver {
   std::function<void(const link_state&)> link;
-  std::function<void(parcel)> take;
+  std::function<void(batch)> take;
 };
 
 } // namespace jindou::peer

@@ -30,7 +30,7 @@ struct link_status {
 };
 
 /// What the HUB shows of itself to shell, /readyz and metrics.
-struct hub_status {
+struct transport_status {
   /// One for each other member.
   std::vector<link_status> links;
   /// Connections that ended without having become a link.

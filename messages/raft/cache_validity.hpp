@@ -18,17 +18,17 @@ std::int64_t boot_clock_ms();
 /// of its slot has not moved since before it was asked for. So a change over
 /// HTTP is in force on every node when its answer arrives. Read by any thread.
 /// Begins as that of a node alone, which leads and trusts everything.
-class standing {
+class cache_validity {
 public:
   static constexpr std::int64_t for_ever = INT64_MAX;
 
-  explicit standing(std::function<std::int64_t()> now_ms = boot_clock_ms)
+  explicit cache_validity(std::function<std::int64_t()> now_ms = boot_clock_ms)
       : now_ms_(std::move(now_ms)) {
     // nop
   }
 
   /// Who uses a view asks this first, then for the version.
-  bool trusted(group_id group) const {
+  bool has_read_lease(group_id group) const {
     auto until = groups_[group].until.load(std::memory_order_acquire);
     return until == for_ever || now_ms_() < until;
   }

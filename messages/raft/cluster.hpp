@@ -24,7 +24,7 @@ struct group_ports {
 struct slot_map {
   std::array<group_id, limits::slots> group_of{};
   std::vector<group_ports> groups; // by group_id
-  std::shared_ptr<jindou::standing> standing;
+  std::shared_ptr<jindou::cache_validity> cache_validity;
   /// The way to the RAFT HOST. Empty on a node alone, which is never behind.
   std::function<void(barrier_ptr)> barrier;
 

@@ -37,7 +37,7 @@ struct message {
 
 /// One group's share of the beat that each node sends to each other every
 /// second tick. It is heartbeat and answer in one, and waits for no disk.
-struct beat_row {
+struct heartbeat_row {
   term_t term = 0;
   /// The sender if it leads, else the leader that it has heard lately, or 0.
   replica_id leader = 0;

@@ -30,7 +30,7 @@ struct raft_snapshot {
     raft::term_t term = 0;
     /// 0: none known.
     node_id leader = 0;
-    bool trusted = false;
+    bool has_read_lease = false;
     /// In force here: none at a guest, one until the founding.
     std::vector<raft::member> members;
     raft::log_index last = 0, commit = 0, applied = 0;

@@ -92,7 +92,7 @@ struct log_store::inner {
   statement clean;
   statement forget;
   file_watch files;
-  checkpoint_plan plan;
+  wal_checkpoint_plan plan;
   std::map<group_id, writable> replicas;
   position next = 1;
   position next_before = 1;

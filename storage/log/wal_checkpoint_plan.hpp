@@ -11,11 +11,11 @@ namespace jindou::storage {
 
 /// Says when the write-ahead log is to be moved into the main file, from how
 /// long it is. Units: pages.
-class checkpoint_plan {
+class wal_checkpoint_plan {
 public:
   /// `step` makes a checkpoint due, `long_log` one that waits for the readers
   /// which keep the log from beginning anew.
-  checkpoint_plan(std::uint32_t step, std::uint32_t long_log)
+  wal_checkpoint_plan(std::uint32_t step, std::uint32_t long_log)
       : step_(step), long_(std::max(long_log, 2 * step)) {
     // nop
   }

@@ -102,7 +102,7 @@ void entry_repair::ask_next() {
        {repair_record::kind::wanted, *open_});
 }
 
-result<void> entry_repair::on_parcel(const peer::parcel& x) {
+result<void> entry_repair::on_batch(const peer::batch& x) {
   auto from = links_.find(x.node);
   if (from == links_.end() || from->second.epoch != x.epoch)
     return {};

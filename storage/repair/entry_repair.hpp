@@ -30,7 +30,7 @@ public:
   entry_repair(connection db, repair_options options);
 
   void on_link(const peer::link_state& x);
-  result<void> on_parcel(const peer::parcel& x);
+  result<void> on_batch(const peer::batch& x);
 
   /// Once a second.
   result<void> on_tick();

@@ -54,7 +54,7 @@ public:
   /// Seals everything since the last cut. Shape: none is on its way.
   state_change seal();
 
-  journal_fold& fold() {
+  journal_compaction& fold() {
     return channels_.fold();
   }
 

@@ -139,7 +139,7 @@ void check(const command::conversation_put& x) {
   check_command(x);
 }
 
-void check(const moved_history& x) {
+void check(const imported_history& x) {
   auto range = x.overlap();
   require(range.last - range.first == x.messages.size());
   for (auto& one : x.messages)
@@ -202,9 +202,9 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_names>,
                               parse<parse_event>,
                               parse<parse_event_sync>,
-                              parse<parse_moved_streams>,
-                              parse<parse_moved_histories>,
-                              parse<parse_moved_conversations>,
+                              parse<parse_imported_streams>,
+                              parse<parse_imported_histories>,
+                              parse<parse_imported_conversations>,
                               parse<parse_wanted_messages>,
                               parse<parse_wanted_message>,
                               parse<parse_connection>,

@@ -13,8 +13,8 @@ namespace {
 
 using namespace cluster::link;
 
-hello greeting_of(node_id node) {
-  hello x;
+handshake greeting_of(node_id node) {
+  handshake x;
   x.node = node;
   x.to = 3 - node;
   x.cluster_id = "east";
@@ -28,16 +28,16 @@ void check_codecs(byte_span bytes) {
   auto body = share(std::string{as_text(bytes)});
   if (auto x = decode_frame(body))
     require(encode_frame(x->kind, x->body.span()) == as_text(bytes));
-  if (auto x = decode_hello(bytes))
-    require(decode_hello(encode(*x)) == x);
+  if (auto x = decode_handshake(bytes))
+    require(decode_handshake(encode(*x)) == x);
 }
 
 void run(byte_span input) {
   auto [which, body] = choose(input, 8);
   check_codecs(body);
   auto up = false;
-  std::vector<peer::parcel> kept;
-  hub_options x;
+  std::vector<peer::batch> kept;
+  transport_options x;
   x.self = 1;
   x.members = {1, 2, 3};
   x.bounds = {{200, 50, 50, 50}, 40, 100};
@@ -47,15 +47,15 @@ void run(byte_span input) {
   };
   x.close = [](connection) {};
   x.receivers.fill({[&](const peer::link_state& now) { up = now.up; },
-                    [&](peer::parcel one) {
+                    [&](peer::batch one) {
                       require(up && !one.records.empty());
                       kept.push_back(std::move(one));
                     }});
-  hub it{x};
+  peer_transport it{x};
   it.accepted(1);
   it.accepted(2);
-  it.received(1,
-              share(encode_frame(frame_kind::hello, encode(greeting_of(2)))));
+  it.received(
+    1, share(encode_frame(frame_kind::handshake, encode(greeting_of(2)))));
   auto bytes = share(encode_frame(static_cast<frame_kind>(which % 4), body));
   for (int i = 0; i < 2; ++i) {
     it.received(1 + which / 4, bytes);

@@ -52,7 +52,7 @@ std::string message_of(message_type type, const std::string& payload) {
   return serialized(caf::io::basp::header{
            type, 1, static_cast<std::uint32_t>(payload.size()),
            caf::make_message_id().integer_value(), 0,
-           static_cast<std::uint64_t>(cluster::link::hub_name)})
+           static_cast<std::uint64_t>(cluster::link::transport_name)})
          + payload;
 }
 

@@ -52,8 +52,8 @@ public:
   /// Returns the next record of that kind.
   byte_vector record_of(raft_record kind, node_id from) {
     byte_vector res;
-    if (kind == raft_record::beat) {
-      cluster::encode(next_beat(), res);
+    if (kind == raft_record::heartbeat) {
+      cluster::encode(next_heartbeat(), res);
     } else if (kind == raft_record::messages) {
       cluster::encode(0, next_message(), res);
     } else {
@@ -71,7 +71,7 @@ private:
     return {{},
             {{state, {}}},
             std::make_shared<id_generator>(1, 0),
-            {1, 1, {1, 2, 3}, 1, 0, std::make_shared<standing>()}};
+            {1, 1, {1, 2, 3}, 1, 0, std::make_shared<cache_validity>()}};
   }
 
   unsigned pick(unsigned n) {
@@ -109,9 +109,9 @@ private:
     }
   }
 
-  cluster::beat next_beat() {
+  cluster::heartbeat next_heartbeat() {
     auto v = host_.core_of(0)->inspect();
-    cluster::beat res;
+    cluster::heartbeat res;
     res.echo = static_cast<std::uint64_t>(now_);
     auto& row = res.rows.emplace_back();
     row.raft = {near(v.term), pick(4), near(v.last), near(v.last)};
@@ -156,7 +156,7 @@ void run(byte_span input) {
     return hostile_peers{which == 5 ? 3 : which - 3, rest}.run();
   le_reader in{rest};
   byte_vector again;
-  if (cluster::beat x; which == 0 && decode(rest, x))
+  if (cluster::heartbeat x; which == 0 && decode(rest, x))
     encode(x, again);
   for (cluster::group_message x; which == 1 && decode(in, x);)
     cluster::encode(x.group, x.message, again);

@@ -21,7 +21,7 @@ protected:
       aut.ask_person("ben", "mal", 0);
       return channel_actor::behavior_type{
         [&](const person_fetched& x) {
-          slots->standing->raise(slot_of(hash_of_channel(1, "ben")));
+          slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
           aut.settle(x);
           ++answers;
         },

@@ -43,7 +43,7 @@ void checker::check(std::span<const node* const> all, const node& who,
 }
 
 void checker::check_votes(const effects& did) {
-  for (const auto& [x, beat] : did.send)
+  for (const auto& [x, heartbeat] : did.send)
     if (x.kind == raft::message::what::voted && x.granted)
       require(always(votes_, {x.from, x.term}, x.to), "I8: one vote per term");
 }

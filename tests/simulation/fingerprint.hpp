@@ -82,7 +82,7 @@ private:
     add_all(x.job, x.vote, x.cut_from, x.append);
   }
 
-  void add(const raft::beat_row& x) {
+  void add(const raft::heartbeat_row& x) {
     add_all(x.term, x.leader, x.match, x.commit);
   }
 

@@ -20,7 +20,7 @@ namespace {
 
 enum step {
   // At any time.
-  beat,
+  heartbeat,
   send,
   arrive,
   commit,
@@ -55,7 +55,7 @@ public:
 
   std::vector<step> steps() const {
     auto res = events_;
-    res.insert(res.end(), {beat, send, arrive, commit, apply, tick});
+    res.insert(res.end(), {heartbeat, send, arrive, commit, apply, tick});
     return res;
   }
 
@@ -72,7 +72,7 @@ public:
   void check() const {
     auto rest = *this;
     for (int i = 0; i < 20 && rest.line_.entries() > 0; ++i)
-      for (auto x : {beat, send, arrive, commit, apply, tick})
+      for (auto x : {heartbeat, send, arrive, commit, apply, tick})
         rest.work(x);
     require(rest.line_.entries() + rest.line_.bytes() == 0
               && rest.answered_ == offered_,
@@ -87,7 +87,7 @@ public:
 
 private:
   void work(step x) {
-    if (x == beat) {
+    if (x == heartbeat) {
       line_.aim(route_);
       line_.taken(appended_.of(1).packed());
     } else if (x == send && line_.has_unsent() && wire_.size() < 2) {

@@ -48,7 +48,7 @@ constexpr std::array<const char*, mark_count> mark_names{
 } // namespace
 
 void marks::arrives(const node& at, const packet& x) {
-  if (x.beat)
+  if (x.heartbeat)
     return;
   const auto& m = x.message;
   const auto& log = at.written();
@@ -62,7 +62,7 @@ void marks::arrives(const node& at, const packet& x) {
   } else if (m.kind == raft::message::what::vote) {
     note(rival_candidates, stands);
     note(transfer_vote, m.transfer);
-    note(guest_asked_to_vote, at.guest());
+    note(guest_asked_to_vote, at.learner());
   } else if (m.kind == raft::message::what::pre_vote) {
     note(longer_log_loses,
          m.index > log.last() && m.log_term < log.at(log.last()).term);

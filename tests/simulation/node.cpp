@@ -50,14 +50,14 @@ void disk::execute(const log_job& job) {
   hs_ = job.vote.value_or(hs_);
   if (job.cut_from) {
     require(*job.cut_from <= last(), "H: a job cuts what is there");
-    require(*job.cut_from > founding_, "I9: the founding entry is never cut");
+    require(*job.cut_from > bootstrap_, "I9: the founding entry is never cut");
     entries_.resize(*job.cut_from - 1);
     prefixes_.resize(entries_.size());
   }
   for (const auto& x : job.append) {
     require(x.index == last() + 1, "H: a job appends at the end");
     if (x.kind == raft::entry_kind::membership)
-      require(std::exchange(founding_, x.index) == 0, "I9: one founding");
+      require(std::exchange(bootstrap_, x.index) == 0, "I9: one founding");
     entries_.push_back(x);
     prefixes_.push_back(fingerprint::of(prefixes_.back(), x));
   }
@@ -114,8 +114,8 @@ void node::restart(log_index applied) {
 }
 
 void node::receive(packet x) {
-  if (x.beat)
-    core_.heard(x.message.from, *x.beat);
+  if (x.heartbeat)
+    core_.heard(x.message.from, *x.heartbeat);
   else
     core_.step(std::move(x.message));
 }

@@ -48,7 +48,7 @@ public:
 
   /// Says whether the founding entry stands at or below `index`.
   bool founded_by(log_index index) const {
-    return founding_ != 0 && founding_ <= index;
+    return bootstrap_ != 0 && bootstrap_ <= index;
   }
 
   auto state() const {
@@ -59,16 +59,16 @@ private:
   raft::hard_state hs_{1, 0};
   std::vector<raft::entry> entries_{{1, 1, raft::entry_kind::noop, {}}};
   std::vector<std::uint64_t> prefixes_{1};
-  log_index founding_ = 0;
+  log_index bootstrap_ = 0;
 };
 
 /// A message, or a beat for which `message` says only from whom and to whom.
 struct packet {
   raft::message message;
-  std::optional<raft::beat_row> beat{};
+  std::optional<raft::heartbeat_row> heartbeat{};
 
   auto state() const {
-    return std::tie(message, beat);
+    return std::tie(message, heartbeat);
   }
 };
 
@@ -110,8 +110,8 @@ public:
   /// nothing is left to do.
   effects settle(bool slow);
 
-  packet beat(replica_id to) const {
-    return {{.from = id(), .to = to}, core_.beat()};
+  packet heartbeat(replica_id to) const {
+    return {{.from = id(), .to = to}, core_.heartbeat()};
   }
 
   /// Returns all nodes as voters.
@@ -143,7 +143,7 @@ public:
     return jobs_.size();
   }
 
-  bool guest() const {
+  bool learner() const {
     return setup_.guests && id() != 1 && !durable_.founded_by(durable_.last());
   }
 

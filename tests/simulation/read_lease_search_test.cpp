@@ -10,8 +10,8 @@
 #include <tuple>
 #include <vector>
 
-// Three real `trust`s around what raft guarantees, and less: anybody may be
-// elected at any time, and a beat deposes no leader.
+// Three real `read_lease`s around what raft guarantees, and less: anybody may
+// be elected at any time, and a beat deposes no leader.
 
 namespace jindou::sim::trusting {
 
@@ -20,7 +20,7 @@ namespace {
 using cluster::long_ago;
 using cluster::member_place;
 
-enum verb { pass_time, beat, deliver, elect, change, apply, restart };
+enum verb { pass_time, heartbeat, deliver, elect, change, apply, restart };
 
 /// `other` gets the beat, gives its vote, stores the change, or is the leader.
 struct step {
@@ -43,9 +43,9 @@ std::string text_of(const step& x) {
 
 /// In a step of time a slow clock gains 2 and a fast one 3: the longest lease
 /// ends with the shortest silence.
-constexpr cluster::trust_times times{.lease = 3, .silence = 6, .lag = 2};
+constexpr cluster::read_lease_times times{.lease = 3, .silence = 6, .lag = 2};
 
-struct sent_beat {
+struct sent_heartbeat {
   std::int64_t sent = 0, echo = 0; // times stand for numbers
   raft::term_t term = 0;
   raft::log_index applied = 0;
@@ -58,7 +58,7 @@ struct sent_beat {
 };
 
 struct direction {
-  std::optional<sent_beat> under_way;
+  std::optional<sent_heartbeat> under_way;
   std::int64_t last = long_ago, came = long_ago;
 
   auto state() const {
@@ -67,13 +67,13 @@ struct direction {
 };
 
 struct replica {
-  cluster::trust trust;
+  cluster::read_lease read_lease;
   raft::term_t term = 1;
   raft::log_index applied = 0;
   bool leads = false;
 
   auto state() const {
-    return std::tie(trust, term, applied, leads);
+    return std::tie(read_lease, term, applied, leads);
   }
 };
 
@@ -83,9 +83,9 @@ public:
   world(member_place fast, std::vector<step> events) : fast_(fast) {
     nodes_[0].leads = true;
     for (step x : {step{apply, 0, 0},
-                   {beat, 0, 2},
+                   {heartbeat, 0, 2},
                    {deliver, 0, 2},
-                   {beat, 2, 0},
+                   {heartbeat, 2, 0},
                    {deliver, 2, 0}})
       take(x);
     events_ = std::move(events);
@@ -107,18 +107,18 @@ public:
     perform(x);
     for (member_place i = 0; i < 3; ++i) {
       auto& y = nodes_[i];
-      y.trust.applied(i, y.applied);
+      y.read_lease.applied(i, y.applied);
       if (y.leads) {
-        y.trust.lead(y.term, clock(i));
-        y.trust.renew(y.applied, clock(i));
+        y.read_lease.lead(y.term, clock(i));
+        y.read_lease.renew(y.applied, clock(i));
       }
-      answered_ = std::max(answered_, y.trust.in_force());
+      answered_ = std::max(answered_, y.read_lease.in_force());
     }
   }
 
   void check() const {
     for (member_place i = 0; i < 3; ++i)
-      require(clock(i) >= nodes_[i].trust.until()
+      require(clock(i) >= nodes_[i].read_lease.until()
                 || nodes_[i].applied >= answered_,
               "V11: no trusted view is older than a change that was answered");
   }
@@ -153,7 +153,7 @@ private:
     case pass_time:
       ++time_;
       return;
-    case beat:
+    case heartbeat:
       return send(x.at, x.other);
     case deliver:
       return receive(x.at, x.other);
@@ -179,9 +179,9 @@ private:
   void send(member_place from, member_place to) {
     auto& self = nodes_[from];
     const auto& back = links_[to][from];
-    sent_beat x{clock(from), back.last, self.term, self.applied};
+    sent_heartbeat x{clock(from), back.last, self.term, self.applied};
     if (self.leads)
-      x.given = self.trust.give(to, self.applied, back.came, clock(from));
+      x.given = self.read_lease.give(to, self.applied, back.came, clock(from));
     links_[from][to].under_way = x;
   }
 
@@ -189,11 +189,11 @@ private:
     auto x = *links_[from][to].under_way;
     links_[from][to] = {{}, x.sent, clock(to)};
     auto& self = nodes_[to];
-    self.trust.applied(from, x.applied);
+    self.read_lease.applied(from, x.applied);
     if (self.leads && x.term == self.term)
-      self.trust.answered(from, x.echo);
+      self.read_lease.answered(from, x.echo);
     if (x.given.term != 0)
-      self.trust.take(x.given, self.term, x.echo);
+      self.read_lease.take(x.given, self.term, x.echo);
   }
 
   member_place fast_;
@@ -210,10 +210,10 @@ TEST(trust_search_test, outwaits_a_follower_with_a_slow_clock) {
                           {{pass_time},
                            {pass_time},
                            {change, 0, 1},
-                           {beat, 0, 1},
-                           {beat, 1, 0},
-                           {beat, 2, 0},
-                           {beat, 0, 2},
+                           {heartbeat, 0, 1},
+                           {heartbeat, 1, 0},
+                           {heartbeat, 2, 0},
+                           {heartbeat, 0, 2},
                            {apply, 1, 0}}}),
             1'000U);
 }
@@ -225,9 +225,9 @@ TEST(trust_search_test, outwaits_what_earlier_leaders_have_and_lend) {
                            {elect, 1, 2},
                            {elect, 2, 1},
                            {change, 1, 2},
-                           {beat, 0, 2},
-                           {beat, 2, 0},
-                           {beat, 2, 1}}}),
+                           {heartbeat, 0, 2},
+                           {heartbeat, 2, 0},
+                           {heartbeat, 2, 1}}}),
             1'000U);
 }
 
@@ -238,10 +238,10 @@ TEST(trust_search_test, holds_a_node_to_its_report_over_a_restart) {
                            {apply, 2, 1},
                            {apply, 0, 1},
                            {restart, 2},
-                           {beat, 2, 1},
-                           {beat, 2, 0},
-                           {beat, 0, 2},
-                           {beat, 0, 1}}}),
+                           {heartbeat, 2, 1},
+                           {heartbeat, 2, 0},
+                           {heartbeat, 0, 2},
+                           {heartbeat, 0, 1}}}),
             1'000U);
 }
 

@@ -60,9 +60,9 @@ failure_context::~failure_context() {
 std::string text_of(const packet& x) {
   std::ostringstream out;
   out << x.message.from << '>' << x.message.to << ' ';
-  if (x.beat)
-    out << "beat t" << x.beat->term << " leader " << x.beat->leader << " match "
-        << x.beat->match << " commit " << x.beat->commit;
+  if (x.heartbeat)
+    out << "beat t" << x.heartbeat->term << " leader " << x.heartbeat->leader
+        << " match " << x.heartbeat->match << " commit " << x.heartbeat->commit;
   else
     print(out, x.message);
   return out.str();

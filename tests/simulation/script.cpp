@@ -292,7 +292,7 @@ effects perform(node& who, const command& x, bool slow_disk,
   if (x.verb == "beat")
     for (const auto& to : who.everybody())
       if (to.id != who.id() && x.arg(1, to.id) == to.id)
-        res.send.push_back(who.beat(to.id));
+        res.send.push_back(who.heartbeat(to.id));
   return res;
 }
 

@@ -159,7 +159,7 @@ private:
       if (id == m.host.id())
         continue;
       core.credit(id, now_ >= m.to.at(id).blocked_until);
-      transmit(m, m.host.beat(id));
+      transmit(m, m.host.heartbeat(id));
     }
   }
 
@@ -176,7 +176,7 @@ private:
     if (verbose_)
       say(text_of(x.carries));
     seen_.arrives(m.host, x.carries);
-    if (const auto& row = x.carries.beat) {
+    if (const auto& row = x.carries.heartbeat) {
       auto from = x.carries.message.from;
       auto& link = m.to.at(from);
       if (row->leader == from)
@@ -214,7 +214,7 @@ private:
   void transmit(const machine& m, const packet& x) {
     auto to = x.message.to;
     const auto& link = m.to.at(to);
-    if (!x.beat && !m.broken && !machines_[to - 1].broken)
+    if (!x.heartbeat && !m.broken && !machines_[to - 1].broken)
       ++messages_;
     if (now_ < link.cut_until || chance_.percent(profile_.loss))
       return;
@@ -317,7 +317,7 @@ private:
                 .group = profile_.group};
     auto lasting = !unfounded(machines_[0]) && chance_.percent(50)
                    && std::none_of(nodes_.begin(), nodes_.end(),
-                                   [](auto x) { return x->guest(); });
+                                   [](auto x) { return x->learner(); });
     for (auto n = lasting ? (machines_.size() - 1) / 2 : 0; n > 0; --n)
       break_for_ever(anybody());
     pass(calm_from_ - now_);

@@ -137,7 +137,7 @@ inline read_port::behavior_type fake_applier(read_port::pointer,
 inline slot_map_ptr fake_slots(caf::actor_system& sys,
                                const script_ptr& script) {
   auto res = std::make_shared<slot_map>();
-  res->standing = std::make_shared<standing>();
+  res->cache_validity = std::make_shared<cache_validity>();
   for (slot_id s = 0; s < limits::slots; ++s)
     res->group_of[s] = initial_group_of(s, limits::data_groups);
   group_ports ports{sys.spawn(fake_host, script),

@@ -9,7 +9,7 @@
 
 namespace jindou::whole {
 
-using cluster::link::hub;
+using cluster::link::peer_transport;
 
 struct member::parts final : app::node_core {
   using node_core::online_;
@@ -30,7 +30,7 @@ struct member::parts final : app::node_core {
   process& life;
   defect broken;
   /// Null until the host can say what a greeting needs.
-  std::unique_ptr<hub> links;
+  std::unique_ptr<peer_transport> links;
   std::map<node_id, nanos> linked_since;
   std::uint64_t connections = 0;
 
@@ -74,7 +74,7 @@ void member::barrier(bool in_force, const reply_ptr<void>& passed) {
   });
 }
 
-void member::at_hub(const std::function<void(hub&)>& input) {
+void member::at_hub(const std::function<void(peer_transport&)>& input) {
   life.run([this, input] {
     auto& links = *parts_->links;
     input(links);
@@ -122,16 +122,17 @@ void member::start_hub(timeline& time, const member_options& options) {
   if (host->snapshot()->groups.empty())
     return life.after(1ms,
                       [this, &time, options] { start_hub(time, options); });
-  auto self = parts_->replicas_->first_hello();
+  auto self = parts_->replicas_->first_handshake();
   self.process = time.below(UINT64_MAX);
-  cluster::link::hub_options x;
+  cluster::link::transport_options x;
   x.self = id;
   x.members = peer::member_ids(options.config.cluster.members);
   x.greeting = [self, host](node_id to) {
     return up_to_date(self, *host->snapshot(), to);
   };
   x.wake = [this, &time] {
-    time.after(time.between(1us, 200us), [this] { at_hub([](hub&) {}); });
+    time.after(time.between(1us, 200us),
+               [this] { at_hub([](peer_transport&) {}); });
   };
   x.receivers = parts_->peers_->open(x.wake);
   x.write = options.write;
@@ -150,13 +151,13 @@ void member::start_hub(timeline& time, const member_options& options) {
     tell(state);
   };
   sabotage(options.broken, x);
-  parts_->links = std::make_unique<hub>(std::move(x));
+  parts_->links = std::make_unique<peer_transport>(std::move(x));
   tick_hub();
 }
 
 void member::tick_hub() {
   life.after(cluster::link::tick_interval, [this] {
-    at_hub(&hub::tick);
+    at_hub(&peer_transport::tick);
     tick_hub();
   });
 }

@@ -19,7 +19,7 @@ constexpr node_id node_count = 3;
 struct member_options {
   option_values config;
   defect broken = defect::none;
-  /// See `hub_options`.
+  /// See `transport_options`.
   std::function<void(cluster::link::connection, std::string frame)> write;
   std::function<void(cluster::link::connection)> close;
 };
@@ -38,7 +38,7 @@ public:
   void barrier(bool in_force, const reply_ptr<void>& passed);
 
   /// Gives the hub a turn.
-  void at_hub(const std::function<void(cluster::link::hub&)>& input);
+  void at_hub(const std::function<void(cluster::link::peer_transport&)>& input);
 
   /// Offers the lead of a group to another node.
   void transfer(group_id group, node_id to);

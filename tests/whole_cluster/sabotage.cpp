@@ -38,7 +38,7 @@ void sabotage(defect x, actors::user_services& users, process& in) {
   if (x == defect::trusts_for_ever)
     in.after_each = [slots = users.slots] {
       for (group_id g = 0; g < slots->groups.size(); ++g)
-        slots->standing->publish(g, standing::for_ever, false);
+        slots->cache_validity->publish(g, cache_validity::for_ever, false);
     };
 }
 
@@ -50,11 +50,12 @@ void sabotage(defect x, actors::channel_services& channels) {
     };
 }
 
-void sabotage(defect x, cluster::link::hub_options& hub) {
+void sabotage(defect x, cluster::link::transport_options& peer_transport) {
   auto& presence
-    = hub.receivers[static_cast<std::size_t>(peer::service::presence)];
+    = peer_transport
+        .receivers[static_cast<std::size_t>(peer::service::presence)];
   if (x == defect::hears_no_logins)
-    presence.take = [](const peer::parcel&) {};
+    presence.take = [](const peer::batch&) {};
   if (x == defect::misses_lost_links)
     presence.link = [tell = presence.link](const peer::link_state& state) {
       if (state.up)

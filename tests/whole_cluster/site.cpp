@@ -9,7 +9,7 @@
 
 namespace jindou::whole {
 
-using cluster::link::hub;
+using cluster::link::peer_transport;
 
 profile::profile(timeline& time)
     : latency(time.one_in(3) ? 30ms : 1ms),
@@ -110,13 +110,12 @@ void site::start(node_id id) {
     std::filesystem::copy(former, x.config.node.data_dir);
   x.write = [this, id](connection on, std::string frame) {
     carry(on, id,
-          [on, bytes = cluster::link::share(std::move(frame))](hub& to) {
-            to.received(on, bytes);
-          });
+          [on, bytes = cluster::link::share(std::move(frame))](
+            peer_transport& to) { to.received(on, bytes); });
   };
   x.close = [this, id](connection on) {
     streams_.at(on).given_up |= streams_.at(on).ends[0]->id == id;
-    carry(on, id, [on](hub& to) { to.closed(on, "closed"); });
+    carry(on, id, [on](peer_transport& to) { to.closed(on, "closed"); });
   };
   time_.note(fmt::format("node {} starts", id));
   nodes_[id] = &lives_.emplace_back(time_, drawn_.turns, x);
@@ -133,11 +132,12 @@ void site::dial(node_id from, node_id to) {
     return;
   auto on = way.latest = streams_.size() + 1;
   streams_[on].ends = {&node(from), &node(to)};
-  carry(on, from, [on](hub& x) { x.accepted(on); });
-  node(from).at_hub([on, to](hub& x) { x.dialled(on, to); });
+  carry(on, from, [on](peer_transport& x) { x.accepted(on); });
+  node(from).at_hub([on, to](peer_transport& x) { x.dialled(on, to); });
 }
 
-void site::carry(connection on, node_id from, std::function<void(hub&)> input) {
+void site::carry(connection on, node_id from,
+                 std::function<void(peer_transport&)> input) {
   auto& x = streams_.at(on);
   std::size_t side = x.ends[0]->id == from ? 0 : 1;
   auto* to = x.ends[1 - side];
@@ -159,7 +159,8 @@ void site::cut(node_id a, node_id b, nanos time) {
   x.cut = true;
   for (auto* end : x.ends)
     if (time_.one_in(2))
-      end->at_hub([on = way.latest](hub& to) { to.closed(on, "reset"); });
+      end->at_hub(
+        [on = way.latest](peer_transport& to) { to.closed(on, "reset"); });
 }
 
 void site::hang(node_id from, node_id to, nanos time) {

@@ -62,7 +62,7 @@ private:
   void start(node_id id);
   void dial(node_id from, node_id to);
   void carry(connection on, node_id from,
-             std::function<void(cluster::link::hub&)> input);
+             std::function<void(cluster::link::peer_transport&)> input);
   void cut(node_id a, node_id b, nanos time);
   void hang(node_id from, node_id to, nanos time);
   void kill(node_id id, nanos time);

@@ -30,7 +30,7 @@ cluster_figures figures_of(const raft_snapshot& x) {
       continue;
     res.led += group.role == "leader" ? 1U : 0U;
     res.leaderless += group.leader == 0 ? 1U : 0U;
-    res.untrusted += group.trusted ? 0U : 1U;
+    res.untrusted += group.has_read_lease ? 0U : 1U;
     res.waiting += group.waiting;
     // Who catches up knows no commit beyond the end of its own log.
     auto commit = group.commit;

@@ -125,7 +125,7 @@ table raft_table(const node_parts& of, const request& asked) {
     {"leader", "term", "voters", "last", "commit", "applied", "waiting"});
   for (auto& x : all->groups) {
     res.rows.push_back({std::to_string(x.id), std::string{x.role},
-                        x.trusted ? "yes" : "no", leader_cell(x)});
+                        x.has_read_lease ? "yes" : "no", leader_cell(x)});
     add_cells(
       res, {x.term, x.members.size(), x.last, x.commit, x.applied, x.waiting});
   }

@@ -57,7 +57,7 @@ void answer_slow(const node_parts& of, const request& x,
   auto now = clock_pair::read();
   auto seen = of.traces->look();
   auto since = std::max(seen.exact_since_us, now.steady_us - slow_us);
-  passages all{seen, since, [](auto&) { return true; }};
+  message_traces all{seen, since, [](auto&) { return true; }};
   auto res = slowest(all.all(), *rows, now);
   res.notes.push_back(since_in_words(seen, now, since));
   answer->answer(std::move(res));

@@ -49,7 +49,7 @@ void shell_relay::on_link(const peer::link_state& x) {
 }
 
 /// Keeps no credit: a slow command must not close a lane.
-void shell_relay::on_parcel(const peer::parcel& x) {
+void shell_relay::on_batch(const peer::batch& x) {
   std::lock_guard guard{mutex_};
   for (auto& one : x.records) {
     le_reader in{one.body.span()};

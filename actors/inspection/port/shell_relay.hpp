@@ -37,7 +37,7 @@ public:
   std::optional<std::string> take(std::uint64_t question);
 
   void on_link(const peer::link_state& x);
-  void on_parcel(const peer::parcel& x);
+  void on_batch(const peer::batch& x);
 
 private:
   /// Wire values. Both are the number u64 and a text.

@@ -169,10 +169,10 @@ void inquiry::take(const stored_message& x) {
 
 /// Looks for it in the traces; the last one counts.
 bool inquiry::find_way() {
-  passages all{traces_, 0, [this](const read_trace& x) {
-                 return x.channel_type == channel_.type
-                        && channel_of(x) == channel_;
-               }};
+  message_traces all{traces_, 0, [this](const read_trace& x) {
+                       return x.channel_type == channel_.type
+                              && channel_of(x) == channel_;
+                     }};
   auto number = std::string_view{message_}.substr(0, traced_name_bytes);
   for (auto& x : all.all()) {
     auto same

@@ -28,7 +28,7 @@ channel_key channel_of(const read_trace& x) {
 
 // -- one message --------------------------------------------------------------
 
-stage passage::reached() const {
+stage message_trace::reached() const {
   if (is_answered() && (verdict != errc::none || end_of(stage::write) != 0))
     return stage::count;
   auto last = std::find_if(ended_us.rbegin(), ended_us.rend(),
@@ -36,22 +36,22 @@ stage passage::reached() const {
   return static_cast<stage>(ended_us.rend() - last);
 }
 
-std::int64_t passage::took_us(stage x) const {
+std::int64_t message_trace::took_us(stage x) const {
   auto begin = began_us;
   for (std::size_t i = 0; i < static_cast<std::size_t>(x); ++i)
     begin = std::max(begin, ended_us[i]);
   return std::max<std::int64_t>(0, end_of(x) - begin);
 }
 
-std::int64_t passage::total_us() const {
+std::int64_t message_trace::total_us() const {
   return std::max(began_us, *std::max_element(ended_us.begin(), ended_us.end()))
          - began_us;
 }
 
 // -- all of them --------------------------------------------------------------
 
-passages::passages(const trace_memory::view& from, std::int64_t since_us,
-                   const wanted& which) {
+message_traces::message_traces(const trace_memory::view& from,
+                               std::int64_t since_us, const wanted& which) {
   auto each = [&](auto f) {
     from.for_each(
       [&](const trace& x) {
@@ -61,28 +61,28 @@ passages::passages(const trace_memory::view& from, std::int64_t since_us,
       since_us);
   };
   each([&](const trace& x) {
-    if (x.what == happening::read)
+    if (x.what == trace_event::read)
       begin(x, which);
   });
   each([&](const trace& x) { follow(x); });
   each([&](const trace& x) {
-    if (x.what != happening::late || !by_id_.contains(x.words[0]))
+    if (x.what != trace_event::late || !by_id_.contains(x.words[0]))
       return;
     auto i = by_id_.at(x.words[0]);
     by_id_[x.words[1]] = i;
     all_[i].told_id = std::exchange(all_[i].id, x.words[1]);
   });
   each([&](const trace& x) {
-    if (x.what == happening::pushed)
+    if (x.what == trace_event::pushed)
       push(x);
   });
 }
 
-void passages::begin(const trace& x, const wanted& which) {
+void message_traces::begin(const trace& x, const wanted& which) {
   read_trace in{x};
   if (!which(in))
     return;
-  passage p;
+  message_trace p;
   p.from_uid = in.from_uid;
   p.channel = channel_of(in);
   p.client_msg_no = in.client_msg_no;
@@ -96,11 +96,11 @@ void passages::begin(const trace& x, const wanted& which) {
 }
 
 /// A client may give a number twice: the last one read before counts.
-passage* passages::find(trip_id trip, std::int64_t at_us) {
+message_trace* message_traces::find(trip_id trip, std::int64_t at_us) {
   auto found = by_trip_.find(trip);
   if (found == by_trip_.end())
     return nullptr;
-  passage* best = nullptr;
+  message_trace* best = nullptr;
   for (auto i = found->second; i != nowhere; i = earlier_[i]) {
     auto read = all_[i].end_of(stage::read);
     if (read <= at_us && (!best || read > best->end_of(stage::read)))
@@ -109,29 +109,29 @@ passage* passages::find(trip_id trip, std::int64_t at_us) {
   return best;
 }
 
-void passages::end(std::span<const std::uint64_t> trips, stage which,
-                   std::int64_t at_us) {
+void message_traces::end(std::span<const std::uint64_t> trips, stage which,
+                         std::int64_t at_us) {
   for (auto trip : trips)
     if (auto* p = find(trip, at_us))
       p->end_of(which) = at_us;
 }
 
-void passages::follow(const trace& x) {
+void message_traces::follow(const trace& x) {
   switch (x.what) {
-  case happening::submitted:
+  case trace_event::submitted:
     end(x.words.subspan(1), stage::user_queue,
         x.at_us - static_cast<std::int64_t>(x.words[0]));
     end(x.words.subspan(1), stage::permission, x.at_us);
     break;
-  case happening::proposed:
+  case trace_event::proposed:
     end(x.words, stage::channel_queue, x.at_us);
     break;
-  case happening::answered:
+  case trace_event::answered:
     answer(x);
     break;
-  case happening::written:
-  case happening::too_slow:
-  case happening::closed:
+  case trace_event::written:
+  case trace_event::too_slow:
+  case trace_event::closed:
     written_[x.words[0]].push_back(x.at_us);
     break;
   default:
@@ -139,7 +139,7 @@ void passages::follow(const trace& x) {
   }
 }
 
-void passages::answer(const trace& x) {
+void message_traces::answer(const trace& x) {
   answers_trace all{x};
   for (auto& one : all.items) {
     auto* p = find(one.trip, x.at_us);
@@ -161,7 +161,7 @@ void passages::answer(const trace& x) {
 }
 
 /// The last of its receivers counts.
-void passages::push(const trace& x) {
+void message_traces::push(const trace& x) {
   push_trace in{x};
   auto last = in.since_us;
   for (auto& one : in.to) {

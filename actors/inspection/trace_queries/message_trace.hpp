@@ -31,7 +31,7 @@ std::string_view to_string(stage x);
 
 /// One message on its way, as far as it is remembered. Times by the steady
 /// clock; 0 = has not happened.
-struct passage {
+struct message_trace {
   std::string from_uid;
   channel_key channel; // the stored id
   std::string client_msg_no;
@@ -72,16 +72,16 @@ struct passage {
 };
 
 /// Puts the traces of messages together. Pure.
-class passages {
+class message_traces {
 public:
   using wanted = std::function<bool(const read_trace&)>;
 
   /// Of all messages of which `which` says so and that were read at or after
   /// `since_us`.
-  passages(const trace_memory::view& from, std::int64_t since_us,
-           const wanted& which);
+  message_traces(const trace_memory::view& from, std::int64_t since_us,
+                 const wanted& which);
 
-  const std::vector<passage>& all() const {
+  const std::vector<message_trace>& all() const {
     return all_;
   }
 
@@ -90,11 +90,11 @@ private:
   void follow(const trace& x);
   void answer(const trace& x);
   void push(const trace& x);
-  passage* find(trip_id trip, std::int64_t at_us);
+  message_trace* find(trip_id trip, std::int64_t at_us);
   void end(std::span<const std::uint64_t> trips, stage which,
            std::int64_t at_us);
 
-  std::vector<passage> all_;
+  std::vector<message_trace> all_;
   /// The last one with a trip; `earlier_` leads to those before it.
   std::unordered_map<trip_id, std::size_t> by_trip_;
   std::vector<std::size_t> earlier_;

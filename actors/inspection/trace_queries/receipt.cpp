@@ -26,7 +26,7 @@ receipt::receipt(const trace_memory::view& from, const receipt_question& what) {
   from.for_each([&](const trace& x) { read(x, what, user); });
   // Of a connection that wrote anything since: what came before is written.
   from.for_each([&](const trace& x) {
-    auto* link = x.what == happening::written ? find(x.words[0]) : nullptr;
+    auto* link = x.what == trace_event::written ? find(x.words[0]) : nullptr;
     if (link && link->pushed && x.at_us >= link->pushed_us)
       first(link->written_us, x.at_us);
   });
@@ -40,7 +40,7 @@ void receipt::find_links(const trace_memory::view& from,
   }
   auto uid = what.uid.substr(0, traced_name_bytes);
   from.for_each([&](const trace& x) {
-    if (x.what != happening::opened && x.what != happening::closed)
+    if (x.what != trace_event::opened && x.what != trace_event::closed)
       return;
     session_trace in{x};
     if (in.uid != uid)
@@ -50,7 +50,8 @@ void receipt::find_links(const trace_memory::view& from,
       link = &links.emplace_back();
       link->to = in.who;
     }
-    (x.what == happening::opened ? link->opened_us : link->closed_us) = x.at_us;
+    (x.what == trace_event::opened ? link->opened_us : link->closed_us)
+      = x.at_us;
   });
 }
 
@@ -63,18 +64,18 @@ handover* receipt::find(connection_id who) {
 void receipt::read(const trace& x, const receipt_question& what,
                    std::uint64_t user) {
   switch (x.what) {
-  case happening::pushed:
+  case trace_event::pushed:
     return read_push(x, what.id);
-  case happening::push_full:
+  case trace_event::push_full:
     push_full = push_full || holds(x.words, what.id);
     return;
-  case happening::acked:
-  case happening::resent:
-  case happening::too_slow:
+  case trace_event::acked:
+  case trace_event::resent:
+  case trace_event::too_slow:
     return read_link(x, what.id);
-  case happening::joined:
-  case happening::left:
-  case happening::left_all:
+  case trace_event::joined:
+  case trace_event::left:
+  case trace_event::left_all:
     return read_list(x, what, user);
   default:
     return;
@@ -99,9 +100,9 @@ void receipt::read_link(const trace& x, message_id id) {
   auto* link = find(x.words[0]);
   if (link == nullptr)
     return;
-  if (x.what == happening::too_slow) {
+  if (x.what == trace_event::too_slow) {
     link->too_slow = true;
-  } else if (x.what == happening::acked) {
+  } else if (x.what == trace_event::acked) {
     if (holds(x.words.subspan(1), id))
       first(link->acked_us, x.at_us);
   } else if (x.words[1] == id) {
@@ -115,9 +116,9 @@ void receipt::read_list(const trace& x, const receipt_question& what,
   if (x.words[0] != what.channel_hash || x.at_us < what.sent_us
       || (changed_us != 0 && changed_us <= x.at_us))
     return;
-  if (x.what != happening::left_all && !holds(x.words.subspan(1), user))
+  if (x.what != trace_event::left_all && !holds(x.words.subspan(1), user))
     return;
-  first_change = x.what == happening::joined ? change::joined : change::left;
+  first_change = x.what == trace_event::joined ? change::joined : change::left;
   changed_us = x.at_us;
 }
 

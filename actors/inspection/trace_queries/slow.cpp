@@ -15,7 +15,7 @@ clock_pair clock_pair::read() {
   return {actors::steady_us(), duration_cast<milliseconds>(wall).count()};
 }
 
-std::string state_of(const passage& x) {
+std::string state_of(const message_trace& x) {
   if (!x.is_answered())
     return "in " + std::string{to_string(x.reached())};
   if (x.verdict != errc::none)
@@ -30,13 +30,13 @@ std::string digits_of_us(std::int64_t us) {
 }
 
 /// Of those without an answer the stage in which they are goes on.
-passage as_of_now(passage x, std::int64_t now_us) {
+message_trace as_of_now(message_trace x, std::int64_t now_us) {
   if (!x.is_answered())
     x.end_of(x.reached()) = now_us;
   return x;
 }
 
-std::vector<std::string> row_of(const passage& x, const clock_pair& now) {
+std::vector<std::string> row_of(const message_trace& x, const clock_pair& now) {
   auto until_now = as_of_now(x, now.steady_us);
   std::vector<std::string> row{std::to_string(now.wall_ms_of(x.began_us)),
                                digits_of_us(until_now.total_us())};
@@ -51,7 +51,7 @@ std::vector<std::string> row_of(const passage& x, const clock_pair& now) {
 
 } // namespace
 
-table slowest(const std::vector<passage>& of, std::size_t limit,
+table slowest(const std::vector<message_trace>& of, std::size_t limit,
               const clock_pair& now) {
   table res;
   res.columns = {{"at", kind::time}, {"total", kind::duration}};
@@ -60,7 +60,7 @@ table slowest(const std::vector<passage>& of, std::size_t limit,
       {std::string{to_string(static_cast<stage>(i))}, kind::duration});
   res.columns.insert(res.columns.end(),
                      {{"channel"}, {"from"}, {"message_id"}, {"state"}});
-  std::vector<std::pair<std::int64_t, const passage*>> order;
+  std::vector<std::pair<std::int64_t, const message_trace*>> order;
   order.reserve(of.size());
   for (auto& x : of)
     order.emplace_back(

@@ -25,10 +25,10 @@ struct clock_pair {
 
 /// The slowest of these messages and how long each stage took; one that still
 /// waits counts up to now. Pure.
-table slowest(const std::vector<passage>& of, std::size_t limit,
+table slowest(const std::vector<message_trace>& of, std::size_t limit,
               const clock_pair& now);
 
 /// Where a message is: `done`, a refusal, or `in log`.
-std::string state_of(const passage& x);
+std::string state_of(const message_trace& x);
 
 } // namespace jindou::actors::inspection

@@ -13,10 +13,10 @@ namespace {
 /// A message may take so long until its last event.
 constexpr std::int64_t journey_us = 10'000'000;
 
-bool is_of_connection(happening x) {
-  return x == happening::acked || x == happening::resent
-         || x == happening::too_slow || x == happening::opened
-         || x == happening::closed;
+bool is_of_connection(trace_event x) {
+  return x == trace_event::acked || x == trace_event::resent
+         || x == trace_event::too_slow || x == trace_event::opened
+         || x == trace_event::closed;
 }
 
 std::string in_words(traces::push x) {
@@ -46,7 +46,7 @@ tapped::tapped(const trace_memory::view& from, const tap_question& what)
   from.for_each([this](const trace& x) { know_ids(x); }, since);
   from.for_each(
     [this](const trace& x) {
-      if (x.what == happening::late && ids_.contains(x.words[0]))
+      if (x.what == trace_event::late && ids_.contains(x.words[0]))
         ids_.insert(x.words[1]);
     },
     since);
@@ -69,10 +69,10 @@ bool tapped::is_mine(const read_trace& x) const {
 
 /// Learns which messages and connections are meant.
 void tapped::know(const trace& x) {
-  if (x.what == happening::read) {
+  if (x.what == trace_event::read) {
     if (read_trace in{x}; is_mine(in))
       trips_.insert(in.trip);
-  } else if (x.what == happening::opened || x.what == happening::closed) {
+  } else if (x.what == trace_event::opened || x.what == trace_event::closed) {
     auto* user = std::get_if<user_name>(&what_.of);
     if (session_trace in{x}; user && in.uid == user->uid)
       links_.insert(in.who);
@@ -80,7 +80,7 @@ void tapped::know(const trace& x) {
 }
 
 void tapped::know_ids(const trace& x) {
-  if (x.what != happening::answered)
+  if (x.what != trace_event::answered)
     return;
   for (auto& one : answers_trace{x}.items)
     if (trips_.contains(one.trip))
@@ -93,17 +93,17 @@ void tapped::note(const trace& x, std::string what, message_id id,
 }
 
 void tapped::read(const trace& x) {
-  if (x.what == happening::read)
+  if (x.what == trace_event::read)
     read_arrival(x);
-  else if (x.what == happening::submitted)
+  else if (x.what == trace_event::submitted)
     read_trips(x, 1, "submitted to the channel");
-  else if (x.what == happening::proposed)
+  else if (x.what == trace_event::proposed)
     read_trips(x, 0, "proposed to the log");
-  else if (x.what == happening::answered)
+  else if (x.what == trace_event::answered)
     read_answers(x);
-  else if (x.what == happening::pushed)
+  else if (x.what == trace_event::pushed)
     read_push(x);
-  else if (x.what == happening::push_full)
+  else if (x.what == trace_event::push_full)
     read_full_push(x);
   else if (is_of_connection(x.what))
     read_link(x);
@@ -157,16 +157,16 @@ void tapped::read_link(const trace& x) {
     if (mine || ids_.contains(id))
       note(x, what, id, who);
   };
-  if (x.what == happening::acked) {
+  if (x.what == trace_event::acked) {
     for (auto id : x.words.subspan(1))
       of_message("acknowledged", id);
-  } else if (x.what == happening::resent) {
+  } else if (x.what == trace_event::resent) {
     of_message("written again", x.words[1]);
   } else if (mine) {
     note(x,
-         x.what == happening::opened   ? "logged in"
-         : x.what == happening::closed ? "connection ended"
-                                       : "reads too slowly",
+         x.what == trace_event::opened   ? "logged in"
+         : x.what == trace_event::closed ? "connection ended"
+                                         : "reads too slowly",
          0, who);
   }
 }

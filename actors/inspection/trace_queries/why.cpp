@@ -35,7 +35,7 @@ std::string_view to_string(cause x) {
 namespace {
 
 /// Where a message without an answer is.
-cause queue_of(const passage& x) {
+cause queue_of(const message_trace& x) {
   switch (x.reached()) {
   case stage::log:
   case stage::apply:
@@ -98,7 +98,7 @@ std::optional<cause> cause_at(const handover& x, const why_facts& of) {
   return cause::not_acknowledged;
 }
 
-std::string reason_of(const passage& x, bool store_full) {
+std::string reason_of(const message_trace& x, bool store_full) {
   auto in_log = x.end_of(stage::channel_queue) != 0;
   auto in_channel = x.end_of(stage::permission) != 0;
   std::string where = in_log       ? "the log"

@@ -52,7 +52,7 @@ struct kept_message {
 /// Everything that is known of one message and one user.
 struct why_facts {
   /// What the traces have of its way into the channel.
-  std::optional<passage> way;
+  std::optional<message_trace> way;
   std::optional<kept_message> kept;
   /// Of the way out; only if the message was accepted.
   std::optional<receipt> at;
@@ -76,6 +76,6 @@ cause cause_of(const why_facts& x);
 
 /// Says in a sentence why a message was refused, and where.
 /// `store_full`: there is no space on the disk now.
-std::string reason_of(const passage& refused, bool store_full);
+std::string reason_of(const message_trace& refused, bool store_full);
 
 } // namespace jindou::actors::inspection

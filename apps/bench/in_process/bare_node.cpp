@@ -49,7 +49,7 @@ configs::options whole_node_options(const std::string& data_dir) {
 
 slot_map_ptr make_bare_slots(caf::actor_system& system) {
   auto x = std::make_shared<slot_map>();
-  x->standing = std::make_shared<standing>();
+  x->cache_validity = std::make_shared<cache_validity>();
   x->groups.push_back({{}, system.spawn(bare_applier, 0)}); // group 0 for all
   return x;
 }

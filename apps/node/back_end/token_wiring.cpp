@@ -10,9 +10,10 @@
 namespace jindou::app {
 
 std::shared_ptr<actors::named_tokens>
-follow_named_tokens(actors::news_router& news, const local_replicas& replicas) {
+follow_named_tokens(actors::change_router& news,
+                    const local_replicas& replicas) {
   auto tokens
-    = std::make_shared<actors::named_tokens>(replicas.slots()->standing);
+    = std::make_shared<actors::named_tokens>(replicas.slots()->cache_validity);
   news.watch([tokens](const command::any& x, bool) {
     if (const auto* put = std::get_if<command::control_put>(&x))
       tokens->follow(put->name, put->value);

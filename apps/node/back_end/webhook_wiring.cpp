@@ -31,8 +31,8 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.now_ms = of.now_ms;
   x.steady_ms = actors::steady_ms;
   // A leader that is cut off would take everybody elsewhere for off line.
-  x.leads = [known = of.slots->standing](group_id group) {
-    return known->leads(group) && known->trusted(group);
+  x.leads = [known = of.slots->cache_validity](group_id group) {
+    return known->leads(group) && known->has_read_lease(group);
   };
   x.read_log = [to = of.applier](log_page_request_ptr what) {
     caf::anon_send(to, std::move(what));
@@ -52,7 +52,7 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
                          std::move(key), command::list::subscriber,
                          std::move(after), limit, std::move(answer)}));
   };
-  x.version_of = [known = of.slots->standing](const channel_key& key) {
+  x.version_of = [known = of.slots->cache_validity](const channel_key& key) {
     return known->version_of(slot_of(hash_of_channel(key.type, key.id)));
   };
   x.has_master = [all = of.online](auto uid) { return all.has_master(uid); };

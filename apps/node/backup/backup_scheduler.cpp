@@ -11,8 +11,10 @@
 
 namespace jindou::app {
 
-store_upkeep::store_upkeep(shared_options config, storage::store_lineage store,
-                           backup_runner& backups, std::function<bool()> serves)
+backup_scheduler::backup_scheduler(shared_options config,
+                                   storage::store_lineage store,
+                                   backup_runner& backups,
+                                   std::function<bool()> serves)
     : config_(std::move(config)),
       backups_(backups),
       serves_(std::move(serves)),
@@ -27,18 +29,18 @@ store_upkeep::store_upkeep(shared_options config, storage::store_lineage store,
   }};
 }
 
-store_upkeep::~store_upkeep() {
+backup_scheduler::~backup_scheduler() {
   stop();
 }
 
-void store_upkeep::stop() {
+void backup_scheduler::stop() {
   if (!thread_.joinable())
     return;
   stop_.set_value();
   thread_.join();
 }
 
-void store_upkeep::look() {
+void backup_scheduler::look() {
   std::int64_t now = std::time(nullptr);
   if (!plan_ && !config_->backup.dir.empty()) {
     auto newest = series_.look(now);
@@ -63,7 +65,7 @@ void store_upkeep::look() {
   last_ = std::make_shared<const report>(std::move(next));
 }
 
-void store_upkeep::begin_backup(std::int64_t now) {
+void backup_scheduler::begin_backup(std::int64_t now) {
   prune(now); // what a crash has left may take the room
   auto ended = std::make_shared<std::promise<backup_state>>();
   auto outcome = ended->get_future();
@@ -86,7 +88,7 @@ void store_upkeep::begin_backup(std::int64_t now) {
     under_way_ = std::move(outcome);
 }
 
-void store_upkeep::end_backup(const backup_state& x, std::int64_t now) {
+void backup_scheduler::end_backup(const backup_state& x, std::int64_t now) {
   if (!foreign_.empty())
     spdlog::error(
       "[backup-foreign] {} is of another store, so backups of this "
@@ -103,13 +105,13 @@ void store_upkeep::end_backup(const backup_state& x, std::int64_t now) {
   prune(now);
 }
 
-void store_upkeep::prune(std::int64_t now) const {
+void backup_scheduler::prune(std::int64_t now) const {
   if (auto done = series_.prune(config_->backup.keep, now); !done)
     spdlog::warn("[backup-not-removed] an old backup stays: {}",
                  words_of(done.error()));
 }
 
-void store_upkeep::add_gauges(metrics& to) const {
+void backup_scheduler::add_gauges(metrics& to) const {
   using storage::store_size;
   for (auto kind : {std::pair{"used", &store_size::used},
                     {"reusable", &store_size::reusable},

@@ -20,7 +20,7 @@ namespace jindou::app {
 
 /// Makes the backups of `[backup]`, removes old ones, and measures the store.
 /// In a thread of its own, since all of it waits for disks.
-class store_upkeep {
+class backup_scheduler {
 public:
   /// As of some seconds ago.
   struct report {
@@ -32,9 +32,9 @@ public:
   };
 
   /// No backup begins unless the node `serves`: a member would be behind.
-  store_upkeep(shared_options config, storage::store_lineage store,
-               backup_runner& backups, std::function<bool()> serves);
-  ~store_upkeep();
+  backup_scheduler(shared_options config, storage::store_lineage store,
+                   backup_runner& backups, std::function<bool()> serves);
+  ~backup_scheduler();
 
   /// Before the runner ends. `last` goes on answering.
   void stop();

@@ -42,13 +42,13 @@ bool votes_alone(const raft_snapshot::group& x) {
 
 } // namespace
 
-cluster_member::cluster_member(shared_options config,
-                               const local_replicas& replicas,
-                               std::shared_ptr<cluster::link::hub_port> peers)
+cluster_member::cluster_member(
+  shared_options config, const local_replicas& replicas,
+  std::shared_ptr<cluster::link::transport_port> peers)
     : config_(std::move(config)),
       replicas_(replicas),
       peers_(std::move(peers)),
-      self_(replicas.first_hello()) {
+      self_(replicas.first_handshake()) {
   self_.process = std::random_device{}();
 }
 
@@ -60,7 +60,7 @@ result<void, start_error> cluster_member::open() {
   x.listener = peer_listener(*config_, x.members);
   x.port = peers_;
   x.greeting = [this](node_id to) { return greeting(to); };
-  x.met = [this](const cluster::link::hello& other) { met(other); };
+  x.met = [this](const cluster::link::handshake& other) { met(other); };
   x.tls = [this] { return tls_.load(); };
   x.rolled_back = end_rolled_back;
   x.fatal = host_failed;
@@ -96,7 +96,7 @@ result<void, start_error> cluster_member::read_certificates() {
   return {};
 }
 
-cluster::link::hello cluster_member::greeting(node_id to) const {
+cluster::link::handshake cluster_member::greeting(node_id to) const {
   auto x = up_to_date(self_, *replicas_.host()->snapshot(), to);
   x.hands_out_copies
     = x.hands_out_copies || replicas_.damaged_messages()->size() != 0;
@@ -105,7 +105,7 @@ cluster::link::hello cluster_member::greeting(node_id to) const {
 
 /// A guest notes its founder, in front of the first entry from there. The
 /// founder notes itself when a majority has accepted it.
-void cluster_member::met(const cluster::link::hello& other) {
+void cluster_member::met(const cluster::link::handshake& other) {
   if (!self_.founder_uuid.empty())
     return;
   greeted_by_.insert(other.node);

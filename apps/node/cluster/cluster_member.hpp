@@ -17,7 +17,7 @@ class cluster_member {
 public:
   /// `replicas` live until `close`.
   cluster_member(shared_options config, const local_replicas& replicas,
-                 std::shared_ptr<cluster::link::hub_port> peers);
+                 std::shared_ptr<cluster::link::transport_port> peers);
 
   /// Listens and dials. All services have subscribed.
   result<void, start_error> open();
@@ -34,16 +34,16 @@ public:
   void close();
 
 private:
-  cluster::link::hello greeting(node_id to) const;
-  void met(const cluster::link::hello& other);
+  cluster::link::handshake greeting(node_id to) const;
+  void met(const cluster::link::handshake& other);
   void wait_for_witness() const;
 
   shared_options config_;
   const local_replicas& replicas_;
   caf::actor_addr writer_ = replicas_.writer();
-  std::shared_ptr<cluster::link::hub_port> peers_;
+  std::shared_ptr<cluster::link::transport_port> peers_;
   /// These two belong to the thread of the network.
-  cluster::link::hello self_;
+  cluster::link::handshake self_;
   std::set<node_id> greeted_by_;
   std::atomic<actors::tls_context_ptr> tls_;
   std::unique_ptr<cluster::link::network> network_;

@@ -27,7 +27,7 @@ member_presence::member_presence(caf::actor_system& system,
   auto x = std::make_shared<actors::member_sessions>();
   x->presence = std::make_shared<actors::presence_service>(options);
   x->evicted = std::make_shared<actors::evictions>(
-    options.sessions, slots.standing, options.stats);
+    options.sessions, slots.cache_validity, options.stats);
   x->barrier = std::make_shared<actors::login_barrier>(
     [ask = slots.barrier](reply_ptr<void> answer) {
       auto all = std::make_shared<barrier>();
@@ -50,7 +50,7 @@ member_presence::~member_presence() {
 peer::receiver member_presence::receiver() const {
   auto to = parts_->presence;
   return {[to](const peer::link_state& x) { to->on_link(x); },
-          [to](const peer::parcel& x) { to->on_parcel(x); }};
+          [to](const peer::batch& x) { to->on_batch(x); }};
 }
 
 std::function<void(const command::any&, bool)>

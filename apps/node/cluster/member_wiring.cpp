@@ -10,7 +10,7 @@
 
 namespace jindou::app {
 
-using cluster::link::hello;
+using cluster::link::handshake;
 
 namespace {
 
@@ -29,14 +29,14 @@ bool is_unwitnessed(const storage::start_report& found) {
 } // namespace
 
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
-                  cluster::link::hub_port& peers,
+                  cluster::link::transport_port& peers,
                   const storage::start_report& found,
                   std::vector<node_id> members) {
   host.cluster.self = found.node_id;
   host.cluster.boot = found.boot_id;
   host.cluster.members = std::move(members);
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
-  host.cluster.standing = slots.standing;
+  host.cluster.cache_validity = slots.cache_validity;
   host.cluster.needs_witnesses = is_unwitnessed(found);
   host.send = peers.sender();
   host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {
@@ -49,13 +49,13 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
   auto port = host.port;
   peers.subscribe(peer::service::raft,
                   {[port](const peer::link_state& x) { port->link(x); },
-                   [port](peer::parcel x) { port->receive(std::move(x)); }});
+                   [port](peer::batch x) { port->receive(std::move(x)); }});
   slots.barrier = [port](barrier_ptr x) { port->await(std::move(x)); };
-  slots.standing->serve(false);
+  slots.cache_validity->serve(false);
 }
 
-hello hello_of(const storage::start_report& found) {
-  hello res;
+handshake handshake_of(const storage::start_report& found) {
+  handshake res;
   res.cluster_id = found.cluster_id;
   res.data_uuid = found.data_uuid;
   res.founder_uuid = found.founder_uuid;

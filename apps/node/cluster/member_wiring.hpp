@@ -17,12 +17,12 @@ namespace jindou::app {
 /// its barrier. The seed is left to the caller.
 /// Shape: `host` has its writer and appliers, `slots` its standing.
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
-                  cluster::link::hub_port& peers,
+                  cluster::link::transport_port& peers,
                   const storage::start_report& found,
                   std::vector<node_id> members);
 
 /// What a store says of itself when it starts; without process.
-cluster::link::hello hello_of(const storage::start_report& found);
+cluster::link::handshake handshake_of(const storage::start_report& found);
 
 /// Has the writer keep a row of this node. Whoever held the writer itself
 /// would keep its thread, and the node from ending.

@@ -100,10 +100,10 @@ void add_raft_gauges(metrics& to,
         &of::clock_ahead);
 }
 
-void add_member_gauges(metrics& to,
-                       const std::shared_ptr<cluster::host_port>& host,
-                       const std::shared_ptr<cluster::link::hub_port>& hub,
-                       const std::vector<node_id>& others) {
+void add_member_gauges(
+  metrics& to, const std::shared_ptr<cluster::host_port>& host,
+  const std::shared_ptr<cluster::link::transport_port>& peer_transport,
+  const std::vector<node_id>& others) {
   using group = raft_snapshot::group;
   auto first = host->snapshot();
   for (auto& one : first->groups) {
@@ -116,12 +116,15 @@ void add_member_gauges(metrics& to,
           &group::leader);
   }
   for (auto node : others)
-    add_link_gauges({to, fmt::format(R"(peer="{}")", node), [hub, node] {
-                       return element_of(hub->status().links,
-                                         &peer::link_status::node, node);
-                     }});
+    add_link_gauges(
+      {to, fmt::format(R"(peer="{}")", node), [peer_transport, node] {
+         return element_of(peer_transport->status().links,
+                           &peer::link_status::node, node);
+       }});
   to.gauge("jindou_links_refused_total", "Connections that became no link.", "",
-           [hub] { return static_cast<double>(hub->status().refused); });
+           [peer_transport] {
+             return static_cast<double>(peer_transport->status().refused);
+           });
 }
 
 } // namespace jindou::app

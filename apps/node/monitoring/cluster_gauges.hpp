@@ -14,9 +14,9 @@ void add_raft_gauges(metrics& to,
                      const std::shared_ptr<cluster::host_port>& host);
 
 /// By group, by other member and by lane.
-void add_member_gauges(metrics& to,
-                       const std::shared_ptr<cluster::host_port>& host,
-                       const std::shared_ptr<cluster::link::hub_port>& hub,
-                       const std::vector<node_id>& others);
+void add_member_gauges(
+  metrics& to, const std::shared_ptr<cluster::host_port>& host,
+  const std::shared_ptr<cluster::link::transport_port>& peer_transport,
+  const std::vector<node_id>& others);
 
 } // namespace jindou::app

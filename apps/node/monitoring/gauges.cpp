@@ -87,7 +87,7 @@ void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);
-  upkeep_->add_gauges(*stats_);
+  backup_scheduler_->add_gauges(*stats_);
   certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
   auto others = peer::member_ids(config_->cluster.members);

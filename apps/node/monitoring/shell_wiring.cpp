@@ -42,9 +42,9 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
   return res;
 }
 
-void add_cluster_parts(inspection::node_parts& to,
-                       const std::shared_ptr<cluster::host_port>& host,
-                       const std::shared_ptr<cluster::link::hub_port>& peers) {
+void add_cluster_parts(
+  inspection::node_parts& to, const std::shared_ptr<cluster::host_port>& host,
+  const std::shared_ptr<cluster::link::transport_port>& peers) {
   to.raft = [host] { return host->snapshot(); };
   to.transfer = [host](group_id group, node_id whom, reply_ptr<void> done) {
     host->transfer(group, whom, std::move(done));
@@ -90,7 +90,7 @@ inspection::node_parts node::impl::node_parts_of() {
     auto& health = replicas_->health();
     return inspection::store_state{health.free_bytes, health.no_space,
                                    replicas_->condition().damaged_groups(),
-                                   upkeep_->last().backup_age_s};
+                                   backup_scheduler_->last().backup_age_s};
   };
   x.quarantine = replicas_->quarantine_orders();
   x.watching = watch_;

@@ -40,8 +40,8 @@ void add_page_of_accounts(const std::shared_ptr<actors::system_accounts>& to,
 } // namespace
 
 std::function<void(const remote_push&)>
-link_pushes(cluster::link::hub_port& peers,
-            const std::shared_ptr<actors::news_router>& news,
+link_pushes(cluster::link::transport_port& peers,
+            const std::shared_ptr<actors::change_router>& news,
             const actors::online_users& online, metrics_ptr stats) {
   auto relay = std::make_shared<actors::push_relay>(actors::push_relay_options{
     peers.sender(),
@@ -50,13 +50,13 @@ link_pushes(cluster::link::hub_port& peers,
     std::move(stats)});
   peers.subscribe(peer::service::push,
                   {[relay](const peer::link_state& x) { relay->on_link(x); },
-                   [relay](const peer::parcel& x) { relay->on_parcel(x); }});
+                   [relay](const peer::batch& x) { relay->on_batch(x); }});
   return [relay](const remote_push& x) { relay->send(x); };
 }
 
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::news_router& news, const slot_map& slots) {
+                       actors::change_router& news, const slot_map& slots) {
   news.watch([accounts](const command::any& x, bool) { accounts->follow(x); });
   result<std::string> last = std::string{};
   do {

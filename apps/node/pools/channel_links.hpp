@@ -14,14 +14,14 @@ namespace jindou::app {
 
 /// Subscribes to the pushes of other nodes; returns `channel_services::relay`.
 std::function<void(const remote_push&)>
-link_pushes(cluster::link::hub_port& peers,
-            const std::shared_ptr<actors::news_router>& news,
+link_pushes(cluster::link::transport_port& peers,
+            const std::shared_ptr<actors::change_router>& news,
             const actors::online_users& online, metrics_ptr stats);
 
 /// Reads the system accounts as they are applied here, which needs no leader,
 /// and has them follow the applier. A group that cannot be read has none.
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::news_router& news, const slot_map& slots);
+                       actors::change_router& news, const slot_map& slots);
 
 } // namespace jindou::app

@@ -47,12 +47,12 @@ protected:
     = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
   std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
   /// Null on a node alone.
-  std::shared_ptr<cluster::link::hub_port> peers_
+  std::shared_ptr<cluster::link::transport_port> peers_
     = peer::member_ids(config_->cluster.members).empty()
         ? nullptr
-        : std::make_shared<cluster::link::hub_port>();
-  std::shared_ptr<actors::news_router> news_
-    = std::make_shared<actors::news_router>();
+        : std::make_shared<cluster::link::transport_port>();
+  std::shared_ptr<actors::change_router> news_
+    = std::make_shared<actors::change_router>();
   std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_

@@ -18,7 +18,7 @@ namespace jindou::app {
 /// What the hub says: of a link, or else a parcel.
 struct repair_input {
   std::optional<peer::link_state> link;
-  peer::parcel parcel;
+  peer::batch batch;
 };
 
 } // namespace jindou::app
@@ -47,7 +47,7 @@ repairing(caf::event_based_actor* self,
       if (x.link)
         repair->on_link(*x.link);
       else
-        check(repair->on_parcel(x.parcel));
+        check(repair->on_batch(x.batch));
     },
     [=](atom::tick) {
       check(repair->on_tick());
@@ -85,7 +85,7 @@ peer::receiver repair_receiver(const caf::actor& repairer) {
   return {[tell](const peer::link_state& x) {
             tell({x, {}});
           },
-          [tell](peer::parcel x) {
+          [tell](peer::batch x) {
             tell({std::nullopt, std::move(x)});
           }};
 }

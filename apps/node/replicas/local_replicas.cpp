@@ -52,7 +52,7 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
 result<std::unique_ptr<local_replicas>, start_error>
 local_replicas::open(caf::actor_system& system, const shared_options& config,
                      metrics_ptr stats,
-                     std::shared_ptr<cluster::link::hub_port> peers,
+                     std::shared_ptr<cluster::link::transport_port> peers,
                      std::shared_ptr<applied_listener> listener) {
   auto report = std::make_shared<storage::start_report>();
   auto store_options = store_options_of(config);
@@ -112,7 +112,7 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
     return store_fault(store_options.dir, done.error());
   auto found = std::exchange(report_, nullptr);
   founds_ = found->created && !found->replicas.front().members().all.empty();
-  first_hello_ = hello_of(*found);
+  first_handshake_ = handshake_of(*found);
   return peers_ ? result<void, start_error>{} : settle(system, config);
 }
 
@@ -157,7 +157,7 @@ result<void, start_error> local_replicas::settle(caf::actor_system& system,
 void local_replicas::introduce(caf::actor_system& system,
                                const shared_options& config,
                                metrics_ptr stats) {
-  auto versions = std::make_shared<standing>();
+  auto versions = std::make_shared<cache_validity>();
   auto options = applier_options_of(config, report_, versions, stats);
   options.groups = group_of_slot_;
   options.writer = writer_;
@@ -167,7 +167,7 @@ void local_replicas::introduce(caf::actor_system& system,
   applier_ = spawn_detached(system, storage::applier, std::move(options));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
-  map->standing = std::move(versions);
+  map->cache_validity = std::move(versions);
   auto hosting = host_options_of(config, *report_, health_, std::move(stats));
   hosting.writer = writer_;
   hosting.appliers.assign(report_->replicas.size(), applier_);

@@ -36,7 +36,7 @@ public:
   /// Opens the data directory and spawns all. A node alone settles, too.
   static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const shared_options& config,
-       metrics_ptr stats, std::shared_ptr<cluster::link::hub_port> peers,
+       metrics_ptr stats, std::shared_ptr<cluster::link::transport_port> peers,
        std::shared_ptr<applied_listener> listener = nullptr);
 
   /// Waits for what needs no other node, and gives a new cluster its slots.
@@ -53,8 +53,8 @@ public:
   }
 
   /// What the start found, as other members are told.
-  const cluster::link::hello& first_hello() const {
-    return first_hello_;
+  const cluster::link::handshake& first_handshake() const {
+    return first_handshake_;
   }
 
   const slot_map_ptr& slots() const {
@@ -141,10 +141,10 @@ private:
   std::shared_ptr<storage::damage_list> damage_;
   std::optional<replica_health> condition_;
   /// Null on a node alone.
-  std::shared_ptr<cluster::link::hub_port> peers_;
+  std::shared_ptr<cluster::link::transport_port> peers_;
   std::shared_ptr<applied_listener> listener_;
   std::shared_ptr<cluster::host_port> host_port_;
-  cluster::link::hello first_hello_;
+  cluster::link::handshake first_handshake_;
   /// The store is new, and no guest.
   bool founds_ = false;
   slot_map_ptr slots_;

@@ -90,13 +90,14 @@ groups_of_slots(std::uint32_t groups) {
 storage::applier_options
 applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
-                   std::shared_ptr<standing> versions, metrics_ptr stats) {
+                   std::shared_ptr<cache_validity> versions,
+                   metrics_ptr stats) {
   storage::applier_options x;
   x.config = config;
   x.state.path = config->node.data_dir + "/store.db";
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
-  x.standing = std::move(versions);
+  x.cache_validity = std::move(versions);
   x.counters = std::move(stats);
   x.fatal = store_failed;
   return x;

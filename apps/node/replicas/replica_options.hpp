@@ -44,7 +44,7 @@ std::shared_ptr<const storage::group_map> groups_of_slots(std::uint32_t groups);
 storage::applier_options
 applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
-                   std::shared_ptr<standing> versions, metrics_ptr stats);
+                   std::shared_ptr<cache_validity> versions, metrics_ptr stats);
 
 /// Returns the options of the Raft host, without the quarantined replicas. The
 /// caller adds the actor handles.

@@ -68,7 +68,7 @@ private:
     }
     for (std::size_t n = 0; n < groups_.size(); ++n) {
       auto& x = groups_[next_group_++ % groups_.size()];
-      if (x.work.busy() && options_.slots->standing->leads(x.id))
+      if (x.work.busy() && options_.slots->cache_validity->leads(x.id))
         return now
                + std::chrono::microseconds{step(x) * 1'000'000 / chosen.rate};
     }
@@ -78,7 +78,7 @@ private:
   void look(clock::time_point now) {
     std::size_t held = 0;
     for (auto& x : groups_) {
-      if (!options_.slots->standing->leads(x.id))
+      if (!options_.slots->cache_validity->leads(x.id))
         continue;
       auto due
         = !x.walked || now >= *x.walked + options_.config->retention.interval;

@@ -56,7 +56,8 @@ bool basp_reader::header_is_good() const {
          && header[3] == caf::io::basp::header::named_receiver_flag
          && big_endian_at(header, 8) == caf::make_message_id().integer_value()
          && big_endian_at(header, 16) == 0
-         && big_endian_at(header, 24) == static_cast<std::uint64_t>(hub_name);
+         && big_endian_at(header, 24)
+              == static_cast<std::uint64_t>(transport_name);
 }
 
 bool basp_reader::payload_is_good() const {

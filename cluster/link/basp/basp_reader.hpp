@@ -10,7 +10,7 @@
 namespace jindou::cluster::link {
 
 /// The name under which a HUB is known to its actor system.
-constexpr auto hub_name = caf::atom("hub");
+constexpr auto transport_name = caf::atom("hub");
 
 /// Cuts a stream into messages of BASP, and lets only those pass that a HUB
 /// sends: the handshake, then one string at a time, from nobody to the HUB. CAF

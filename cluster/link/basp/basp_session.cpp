@@ -45,7 +45,7 @@ void basp_session::send(std::string frame) {
   if (!other_)
     return early_.push_back(std::move(frame));
   basp_.dispatch(&owner_.backend(), nullptr, {}, other_,
-                 static_cast<std::uint64_t>(hub_name),
+                 static_cast<std::uint64_t>(transport_name),
                  basp::header::named_receiver_flag, caf::make_message_id(),
                  caf::make_message(std::move(frame)));
 }

@@ -44,7 +44,7 @@ struct network::inner {
 
   network_config config;
   caf::actor_system system;
-  caf::actor hub;
+  caf::actor peer_transport;
 };
 
 result<std::unique_ptr<network>, std::string>
@@ -58,8 +58,9 @@ network::open(network_options options) {
 network::network(network_options options, int listener)
     : inner_(std::make_unique<inner>(options)) {
   caf::actor_config where{&inner_->system.middleman().backend()};
-  inner_->hub = inner_->system.spawn_class<hub_actor, caf::no_spawn_options>(
-    where, std::move(options), listener);
+  inner_->peer_transport
+    = inner_->system.spawn_class<transport_actor, caf::no_spawn_options>(
+      where, std::move(options), listener);
 }
 
 network::~network() {
@@ -67,12 +68,12 @@ network::~network() {
 }
 
 void network::close() {
-  if (!inner_->hub)
+  if (!inner_->peer_transport)
     return;
   caf::scoped_actor self{inner_->system};
-  self->send_exit(inner_->hub, caf::exit_reason::user_shutdown);
-  self->wait_for(inner_->hub);
-  inner_->hub = nullptr;
+  self->send_exit(inner_->peer_transport, caf::exit_reason::user_shutdown);
+  self->wait_for(inner_->peer_transport);
+  inner_->peer_transport = nullptr;
 }
 
 } // namespace jindou::cluster::link

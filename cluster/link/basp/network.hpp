@@ -19,10 +19,10 @@ struct network_options {
   /// Names this node, too.
   peer::address listener;
   std::vector<peer::address> members;
-  std::shared_ptr<hub_port> port;
-  /// As in `hub_options`.
-  std::function<hello(node_id)> greeting;
-  std::function<void(const hello&)> met;
+  std::shared_ptr<transport_port> port;
+  /// As in `transport_options`.
+  std::function<handshake(node_id)> greeting;
+  std::function<void(const handshake&)> met;
   /// For a connection that begins now; null: without TLS.
   std::function<std::shared_ptr<SSL_CTX>()> tls;
   /// Both end the process: this founder was rolled back; the HUB has thrown.

@@ -42,13 +42,13 @@ std::string words_of_thrown(const std::exception_ptr& thrown) {
 
 } // namespace
 
-hub_actor::hub_actor(caf::actor_config& config, network_options options,
-                     int listener)
+transport_actor::transport_actor(caf::actor_config& config,
+                                 network_options options, int listener)
     : broker(config), options_(std::move(options)), listener_(listener) {
   // nop
 }
 
-caf::behavior hub_actor::make_behavior() {
+caf::behavior transport_actor::make_behavior() {
   set_exception_handler([this](caf::scheduled_actor*, std::exception_ptr& x) {
     options_.fatal("the hub has thrown: " + words_of_thrown(x));
     return caf::make_error(caf::sec::runtime_error);
@@ -69,8 +69,8 @@ caf::behavior hub_actor::make_behavior() {
   };
 }
 
-void hub_actor::start() {
-  hub_options x;
+void transport_actor::start() {
+  transport_options x;
   x.self = options_.listener.node;
   for (auto& member : options_.members) {
     x.members.push_back(member.node);
@@ -88,24 +88,24 @@ void hub_actor::start() {
   x.receivers = options_.port->open([self = caf::actor{this}] {
     caf::anon_send(self, caf::flush_atom::value);
   });
-  hub_.emplace(std::move(x));
-  system().registry().put(hub_name, caf::strong_actor_ptr{ctrl()});
+  transport_.emplace(std::move(x));
+  system().registry().put(transport_name, caf::strong_actor_ptr{ctrl()});
   add_doorman(listener_);
   on_tick();
 }
 
-void hub_actor::on_exit() {
+void transport_actor::on_exit() {
   options_.port->close();
-  system().registry().erase(hub_name);
+  system().registry().erase(transport_name);
   // CAF would wait for ever to write to who does not read.
   for (auto& [on, socket] : sockets_)
     socket.cut();
   sockets_.clear();
-  hub_.reset();
+  transport_.reset();
 }
 
-void hub_actor::enqueue(caf::mailbox_element_ptr what,
-                        caf::execution_unit* eu) {
+void transport_actor::enqueue(caf::mailbox_element_ptr what,
+                              caf::execution_unit* eu) {
   if (what->content().match_elements<std::string>())
     arrived_.push_back(
       std::move(what->content().get_mutable_as<std::string>(0)));
@@ -113,64 +113,65 @@ void hub_actor::enqueue(caf::mailbox_element_ptr what,
     broker::enqueue(std::move(what), eu);
 }
 
-connection hub_actor::adopt(caf::io::connection_handle handle,
-                            node_id dialled) {
+connection transport_actor::adopt(caf::io::connection_handle handle,
+                                  node_id dialled) {
   sockets_.try_emplace(++connections_, *this, handle, dialled,
                        options_.tls().get());
   return connections_;
 }
 
-hub_actor::socket_map::iterator
-hub_actor::socket_of(caf::io::connection_handle handle) {
+transport_actor::socket_map::iterator
+transport_actor::socket_of(caf::io::connection_handle handle) {
   return std::ranges::find(sockets_, handle,
                            [](auto& x) { return x.second.handle; });
 }
 
-void hub_actor::on_accepted(caf::io::connection_handle handle) {
-  hub_->accepted(adopt(handle, 0));
+void transport_actor::on_accepted(caf::io::connection_handle handle) {
+  transport_->accepted(adopt(handle, 0));
   auto left = sockets_.size();
   for (auto& [on, socket] : sockets_)
     if (left > peer_sockets_max && !socket.linked && socket.dialled_node == 0) {
       socket.cut();
-      hub_->closed(on, "too many connections wait for their greeting");
+      transport_->closed(on, "too many connections wait for their greeting");
       --left;
     }
   end_turn();
 }
 
-void hub_actor::on_dialled(node_id node, int fd, const std::string& why_not) {
+void transport_actor::on_dialled(node_id node, int fd,
+                                 const std::string& why_not) {
   if (fd >= 0) {
-    hub_->dialled(adopt(add_scribe(fd), node), node);
+    transport_->dialled(adopt(add_scribe(fd), node), node);
     return end_turn();
   }
   targets_[node].busy = false;
-  hub_->unreachable(node, why_not);
+  transport_->unreachable(node, why_not);
   // Nodes that are started together do not come in order.
   if (targets_[node].failures > slow_dial_ticks)
     log_.unreachable(node, why_not);
 }
 
-void hub_actor::on_bytes(const caf::io::new_data_msg& x) {
+void transport_actor::on_bytes(const caf::io::new_data_msg& x) {
   auto& [on, socket] = *socket_of(x.handle);
   auto fault = socket.receive({x.buf.data(), x.buf.size()});
   for (auto& bytes : arrived_)
-    hub_->received(on, share(std::move(bytes)));
+    transport_->received(on, share(std::move(bytes)));
   arrived_.clear();
   if (!fault.empty())
-    hub_->closed(on, fault);
+    transport_->closed(on, fault);
   end_turn();
 }
 
-void hub_actor::on_closed(caf::io::connection_handle handle) {
+void transport_actor::on_closed(caf::io::connection_handle handle) {
   auto at = socket_of(handle);
   at->second.cut();
-  hub_->closed(at->first, at->second.why_closed());
+  transport_->closed(at->first, at->second.why_closed());
   if (at->second.dialled_node != 0)
     targets_[at->second.dialled_node].busy = false;
   sockets_.erase(at);
 }
 
-void hub_actor::on_notice(const notice& x) {
+void transport_actor::on_notice(const notice& x) {
   auto& socket = sockets_.at(x.on);
   if (x.what == notice::kind::rolled_back)
     return options_.rolled_back(x.why);
@@ -178,12 +179,12 @@ void hub_actor::on_notice(const notice& x) {
   if (socket.linked && socket.dialled_node != 0)
     targets_[socket.dialled_node].failures = 0;
   log_.note(x, socket.ip);
-  options_.port->publish(hub_->status());
+  options_.port->publish(transport_->status());
 }
 
-void hub_actor::on_tick() {
+void transport_actor::on_tick() {
   delayed_anon_send(caf::actor{this}, tick_interval, caf::tick_atom::value);
-  hub_->tick();
+  transport_->tick();
   log_.tick();
   for (auto& [on, socket] : sockets_)
     socket.tick();
@@ -195,15 +196,15 @@ void hub_actor::on_tick() {
       system().spawn<caf::detached>(dialer, x.address, caf::actor{this});
     }
   end_turn();
-  options_.port->publish(hub_->status());
+  options_.port->publish(transport_->status());
 }
 
-void hub_actor::end_turn() {
-  hub_->send(options_.port->take());
-  hub_->flush();
+void transport_actor::end_turn() {
+  transport_->send(options_.port->take());
+  transport_->flush();
   for (auto& [on, socket] : sockets_)
     if (auto fault = socket.flush(); !fault.empty())
-      hub_->closed(on, fault);
+      transport_->closed(on, fault);
 }
 
 } // namespace jindou::cluster::link

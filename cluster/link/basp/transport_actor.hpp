@@ -17,10 +17,11 @@ namespace jindou::cluster::link {
 /// The HUB: the one actor of a node that talks to those of others. As a broker
 /// it runs in the thread of the sockets, so a parcel changes threads once on
 /// its way out and once on its way in.
-class hub_actor : public caf::io::broker {
+class transport_actor : public caf::io::broker {
 public:
   /// Takes over `listener`.
-  hub_actor(caf::actor_config& config, network_options options, int listener);
+  transport_actor(caf::actor_config& config, network_options options,
+                  int listener);
 
   using broker::enqueue;
 
@@ -55,7 +56,7 @@ private:
 
   network_options options_;
   int listener_;
-  std::optional<hub> hub_;
+  std::optional<peer_transport> transport_;
   socket_map sockets_;
   std::map<node_id, target> targets_;
   std::vector<std::string> arrived_;

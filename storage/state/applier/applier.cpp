@@ -10,7 +10,7 @@
 namespace jindou::storage {
 
 std::string validate(const applier_options& x) {
-  if (!x.report || !x.groups || !x.standing || !x.counters || !x.writer
+  if (!x.report || !x.groups || !x.cache_validity || !x.counters || !x.writer
       || !x.fatal)
     return "report, groups, versions, counters, writer and fatal are needed";
   if (x.readers.empty())

@@ -35,8 +35,8 @@ private:
   applier_options options_;
   served_replicas replicas_{options_,
                             [this](std::size_t i) { cuts_.set_aside(i); }};
-  applier_cuts cuts_{self_, options_, replicas_};
-  applier_orders orders_{self_, options_, replicas_, cuts_};
+  applier_checkpoints cuts_{self_, options_, replicas_};
+  applier_requests orders_{self_, options_, replicas_, cuts_};
   applier_reads reads_{self_, options_, replicas_, cuts_};
 };
 

@@ -22,22 +22,22 @@ constexpr std::size_t journal_bytes_due = 8 << 20;
 
 } // namespace
 
-void applier_cuts::start() {
+void applier_checkpoints::start() {
   const auto& chosen = options_.config->storage;
   cuts_ = cut_scheduler{replicas_.size(), chosen.cut_age};
   folds_ = fold_scheduler{replicas_.size(), chosen.fold_age};
   plan_tick();
 }
 
-void applier_cuts::changed(std::size_t i) {
+void applier_checkpoints::changed(std::size_t i) {
   cuts_.changed(i, self_->clock().now());
 }
 
-void applier_cuts::awaits_fold(std::size_t i) {
+void applier_checkpoints::awaits_fold(std::size_t i) {
   folds_.waits(i, {replicas_[i].fold().waiting(), false}, self_->clock().now());
 }
 
-bool applier_cuts::cut_if_due(std::size_t i) {
+bool applier_checkpoints::cut_if_due(std::size_t i) {
   auto& x = replicas_[i];
   auto rows = x.open_rows();
   auto messages = x.channels().open_messages();
@@ -49,14 +49,14 @@ bool applier_cuts::cut_if_due(std::size_t i) {
   return true;
 }
 
-void applier_cuts::cut_last(std::size_t i) {
+void applier_checkpoints::cut_last(std::size_t i) {
   if (has_no_cut_under_way(i) && replicas_[i].loaded()
       && replicas_[i].changed())
     cut(i, true);
 }
 
 /// `in_turn`: it was due by its age; else the others keep their time.
-void applier_cuts::cut(std::size_t i, bool in_turn) {
+void applier_checkpoints::cut(std::size_t i, bool in_turn) {
   hand_over(i, replicas_[i].seal());
   if (in_turn)
     cuts_.sealed(i, self_->clock().now());
@@ -64,7 +64,7 @@ void applier_cuts::cut(std::size_t i, bool in_turn) {
     cuts_.sealed_early(i);
 }
 
-void applier_cuts::fold(std::size_t i) {
+void applier_checkpoints::fold(std::size_t i) {
   auto& x = replicas_[i];
   if (!x.fold().active())
     x.begin_fold();
@@ -72,7 +72,7 @@ void applier_cuts::fold(std::size_t i) {
   fold_under_way_ = true;
 }
 
-void applier_cuts::hand_over(std::size_t i, state_change&& x) {
+void applier_checkpoints::hand_over(std::size_t i, state_change&& x) {
   auto work = std::make_shared<cut_work>();
   static_cast<state_change&>(*work) = std::move(x);
   work->number = next_number_++;
@@ -81,7 +81,8 @@ void applier_cuts::hand_over(std::size_t i, state_change&& x) {
   self_->send(options_.writer, cut_work_ptr{std::move(work)});
 }
 
-std::optional<std::size_t> applier_cuts::on_durable(const cut_work& work) {
+std::optional<std::size_t>
+applier_checkpoints::on_durable(const cut_work& work) {
   if (work.what == state_change::kind::aside) { // others may have found it
     auto i = replicas_.find(work.group);
     if (i && replicas_.take_out(*i))
@@ -110,7 +111,7 @@ std::optional<std::size_t> applier_cuts::on_durable(const cut_work& work) {
   return i;
 }
 
-void applier_cuts::on_tick() {
+void applier_checkpoints::on_tick() {
   if (replicas_.dead())
     return;
   auto now = self_->clock().now();
@@ -126,24 +127,24 @@ void applier_cuts::on_tick() {
 }
 
 /// A fold takes heads as of a durable cut, so it waits for one on its way.
-void applier_cuts::fold_if_due(clock_type::time_point now) {
+void applier_checkpoints::fold_if_due(clock_type::time_point now) {
   if (auto i = folds_.due(now);
       i && !fold_under_way_ && has_no_cut_under_way(*i))
     fold(*i);
 }
 
-bool applier_cuts::has_no_cut_under_way(std::size_t i) const {
+bool applier_checkpoints::has_no_cut_under_way(std::size_t i) const {
   return !replicas_.broken(i) && !replicas_[i].cut_under_way();
 }
 
 /// Loads one replica more; those that are asked first load themselves.
-void applier_cuts::load_next() {
+void applier_checkpoints::load_next() {
   auto i = next_to_load_++;
   if (replicas_.usable(i))
     awaits_fold(i);
 }
 
-void applier_cuts::plan_tick() {
+void applier_checkpoints::plan_tick() {
   auto now = self_->clock().now();
   // A fold that is due may wait for a cut; looking now and then is enough.
   auto soon = now + options_.config->storage.cut_age / 64;
@@ -161,7 +162,7 @@ void applier_cuts::plan_tick() {
                       atom::tick::value);
 }
 
-void applier_cuts::set_aside(std::size_t i) {
+void applier_checkpoints::set_aside(std::size_t i) {
   forget(i);
   auto work = std::make_shared<cut_work>();
   work->what = state_change::kind::aside;
@@ -170,7 +171,7 @@ void applier_cuts::set_aside(std::size_t i) {
   self_->send(options_.writer, cut_work_ptr{std::move(work)});
 }
 
-void applier_cuts::forget(std::size_t i) {
+void applier_checkpoints::forget(std::size_t i) {
   cuts_.sealed(i, self_->clock().now());
   folds_.forget(i);
 }

@@ -14,10 +14,10 @@ namespace jindou::storage {
 
 /// Has cuts and folds of the APPLIER sealed when they are due, and hands them
 /// to the log writer.
-class applier_cuts {
+class applier_checkpoints {
 public:
-  applier_cuts(applier_actor::pointer self, const applier_options& options,
-               served_replicas& replicas)
+  applier_checkpoints(applier_actor::pointer self,
+                      const applier_options& options, served_replicas& replicas)
       : self_(self), options_(options), replicas_(replicas) {
     // nop
   }

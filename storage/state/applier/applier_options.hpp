@@ -25,7 +25,7 @@ struct applier_options {
   /// What the start of the store found; only read when the applier starts.
   std::shared_ptr<const start_report> report;
   std::shared_ptr<const group_map> groups;
-  std::shared_ptr<jindou::standing> standing;
+  std::shared_ptr<jindou::cache_validity> cache_validity;
   metrics_ptr counters;
   log_writer_actor writer;
   std::vector<reader_actor> readers;

@@ -11,7 +11,7 @@ namespace jindou::storage {
 class applier_reads {
 public:
   applier_reads(applier_actor::pointer self, const applier_options& options,
-                served_replicas& replicas, applier_cuts& cuts)
+                served_replicas& replicas, applier_checkpoints& cuts)
       : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
     // nop
   }
@@ -39,7 +39,7 @@ private:
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
-  applier_cuts& cuts_;
+  applier_checkpoints& cuts_;
   std::size_t next_reader_ = 0;
 };
 

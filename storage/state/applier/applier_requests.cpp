@@ -14,9 +14,9 @@
 
 namespace jindou::storage {
 
-void applier_orders::start() {
+void applier_requests::start() {
   queues_.resize(replicas_.size());
-  teller_options x;
+  notifier_options x;
   x.listener = options_.listener;
   x.key_of = [this](auto group, auto no) { return key_of(group, no); };
   x.read = [this](const channel_key& key) { return lists_of(key); };
@@ -25,10 +25,10 @@ void applier_orders::start() {
       caf::anon_send(to, atom::tick::value);
   };
   x.first_fresh = options_.report->next_position;
-  teller_ = news_teller{std::move(x)};
+  notifier_ = change_notifier{std::move(x)};
 }
 
-void applier_orders::on_order(const apply_order_ptr& order) {
+void applier_requests::on_order(const apply_order_ptr& order) {
   using namespace std::chrono;
   if (replicas_.dead())
     return; // nothing may be answered any more
@@ -38,16 +38,16 @@ void applier_orders::on_order(const apply_order_ptr& order) {
   auto now
     = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
   queues_[*i].orders.push_back(
-    {order_progress{order, now.count()},
+    {apply_progress{order, now.count()},
      caf::actor_cast<raft_host_actor>(self_->current_sender())});
   carry_out(*i);
   cuts_.plan_tick();
 }
 
-void applier_orders::carry_out(std::size_t i) {
+void applier_requests::carry_out(std::size_t i) {
   auto& orders = queues_[i].orders;
   for (; !orders.empty(); orders.pop_front()) {
-    if (teller_.crowded() && !replicas_.broken(i)) {
+    if (notifier_.crowded() && !replicas_.broken(i)) {
       paused_at_ = paused_at_.value_or(i);
       return;
     }
@@ -65,20 +65,20 @@ void applier_orders::carry_out(std::size_t i) {
 }
 
 /// Begins behind the replica that had the last turn.
-void applier_orders::resume() {
+void applier_requests::resume() {
   auto last = std::exchange(paused_at_, std::nullopt);
   for (std::size_t n = 1; last && n <= queues_.size(); ++n)
     carry_out((*last + n) % queues_.size());
 }
 
 /// Returns false if the order has to wait.
-bool applier_orders::apply_items(std::size_t i, open_order& order) {
+bool applier_requests::apply_items(std::size_t i, open_order& order) {
   auto& x = order.progress;
   auto& to = replicas_[i];
   std::uint64_t stored = 0;
   auto before = x.next();
   while (!x.done() && cuts_.cut_if_due(i)) {
-    if (news_teller::due_before_next(x)) {
+    if (change_notifier::due_before_next(x)) {
       answer(order, queues_[i].parts);
       if (!replicas_.usable(i))
         return false;
@@ -91,10 +91,10 @@ bool applier_orders::apply_items(std::size_t i, open_order& order) {
       return false;
     }
     for (auto slot : changed_slots_)
-      options_.standing->raise(slot);
+      options_.cache_validity->raise(slot);
     stored += done->seq != 0 && !done->duplicate ? 1U : 0U;
     x.note(*done, to.mark().digest);
-    teller_.note(x);
+    notifier_.note(x);
   }
   options_.counters->add(counter::entries_applied, x.next() - before);
   options_.counters->add(counter::messages_stored, stored);
@@ -104,14 +104,14 @@ bool applier_orders::apply_items(std::size_t i, open_order& order) {
 }
 
 /// Channels and origins hear of what is applied so far.
-void applier_orders::answer(open_order& x, proposal_parts& parts) {
-  while (const auto* origin = teller_.tell(x.progress, x.told))
+void applier_requests::answer(open_order& x, proposal_parts& parts) {
+  while (const auto* origin = notifier_.tell(x.progress, x.told))
     if (auto batch = parts.add(x.progress, *origin); batch && origin->from)
       self_->send(origin->from, std::move(batch));
 }
 
-std::optional<channel_key> applier_orders::key_of(group_id group,
-                                                  std::uint32_t chan_no) {
+std::optional<channel_key> applier_requests::key_of(group_id group,
+                                                    std::uint32_t chan_no) {
   auto i = replicas_.of_group(group);
   if (!i)
     return {};
@@ -124,7 +124,7 @@ std::optional<channel_key> applier_orders::key_of(group_id group,
 }
 
 std::shared_ptr<const channel_view>
-applier_orders::lists_of(const channel_key& key) {
+applier_requests::lists_of(const channel_key& key) {
   auto i = replicas_.of_hash(hash_of_channel(key.type, key.id));
   if (!i)
     return nullptr;
@@ -135,8 +135,8 @@ applier_orders::lists_of(const channel_key& key) {
   return nullptr;
 }
 
-void applier_orders::refuse(const apply_order& x, errc why,
-                            std::size_t answered) {
+void applier_requests::refuse(const apply_order& x, errc why,
+                              std::size_t answered) {
   for (const auto& origin : std::span{x.origins}.subspan(answered)) {
     if (!origin.from || origin.behind != 0)
       continue;
@@ -147,13 +147,13 @@ void applier_orders::refuse(const apply_order& x, errc why,
   }
 }
 
-void applier_orders::refuse_all(std::size_t i) {
+void applier_requests::refuse_all(std::size_t i) {
   for (const auto& x : queues_[i].orders)
     refuse(*x.progress.order(), errc::unknown, x.told.origin);
   queues_[i] = {};
 }
 
-std::size_t applier_orders::waiting() const {
+std::size_t applier_requests::waiting() const {
   std::size_t res = 0;
   for (const auto& x : queues_)
     res += x.orders.size();

@@ -13,10 +13,10 @@
 namespace jindou::storage {
 
 /// Applies the orders of the raft host, and answers it and the proposers.
-class applier_orders {
+class applier_requests {
 public:
-  applier_orders(applier_actor::pointer self, const applier_options& options,
-                 served_replicas& replicas, applier_cuts& cuts)
+  applier_requests(applier_actor::pointer self, const applier_options& options,
+                   served_replicas& replicas, applier_checkpoints& cuts)
       : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
     // nop
   }
@@ -40,9 +40,9 @@ public:
 private:
   /// An order that has not been carried out to its end.
   struct open_order {
-    order_progress progress;
+    apply_progress progress;
     raft_host_actor host;
-    news_teller::cursor told = {};
+    change_notifier::cursor told = {};
   };
 
   /// What waits for one replica.
@@ -60,10 +60,10 @@ private:
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
-  applier_cuts& cuts_;
+  applier_checkpoints& cuts_;
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
-  news_teller teller_;
+  change_notifier notifier_;
   /// The replica that found the teller crowded first.
   std::optional<std::size_t> paused_at_;
 };

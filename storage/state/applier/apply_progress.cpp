@@ -7,14 +7,14 @@
 
 namespace jindou::storage {
 
-order_progress::order_progress(apply_order_ptr order, std::int64_t committed_us)
+apply_progress::apply_progress(apply_order_ptr order, std::int64_t committed_us)
     : order_(std::move(order)),
       committed_us_(committed_us),
       reached_{order_->group, order_->first - 1} {
   results_.reserve(order_->items.size());
 }
 
-void order_progress::note(const command::applied& x, std::uint64_t digest) {
+void apply_progress::note(const command::applied& x, std::uint64_t digest) {
   results_.push_back(x);
   if (++reached_.index % digest_interval != 0)
     return;
@@ -22,7 +22,7 @@ void order_progress::note(const command::applied& x, std::uint64_t digest) {
   reached_.digest = digest;
 }
 
-applied_batch order_progress::share_of(const apply_order::origin& x) const {
+applied_batch apply_progress::share_of(const apply_order::origin& x) const {
   auto first = results_.begin() + x.first;
   return {x.request,
           errc::none,
@@ -31,7 +31,7 @@ applied_batch order_progress::share_of(const apply_order::origin& x) const {
           {order_, order_->items.data() + x.first}};
 }
 
-applied_ptr proposal_parts::add(const order_progress& of,
+applied_ptr proposal_parts::add(const apply_progress& of,
                                 const apply_order::origin& x) {
   auto res = std::make_shared<applied_batch>(of.share_of(x));
   JINDOU_MUTANT_POINT("part-answers-all", return x.before == 0 ? res : nullptr);

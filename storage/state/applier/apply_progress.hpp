@@ -9,10 +9,10 @@
 namespace jindou::storage {
 
 /// An `apply_order` and what its items have come to so far.
-class order_progress {
+class apply_progress {
 public:
   /// Units: `committed_us` as in `applied_batch`.
-  explicit order_progress(apply_order_ptr order, std::int64_t committed_us = 0);
+  explicit apply_progress(apply_order_ptr order, std::int64_t committed_us = 0);
 
   const apply_order_ptr& order() const {
     return order_;
@@ -54,7 +54,7 @@ private:
 class proposal_parts {
 public:
   /// Returns the answer to the whole proposal; null while parts are to come.
-  applied_ptr add(const order_progress& of, const apply_order::origin& x);
+  applied_ptr add(const apply_progress& of, const apply_order::origin& x);
 
 private:
   std::uint64_t request_ = 0;

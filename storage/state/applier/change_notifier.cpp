@@ -91,18 +91,18 @@ news_kind news_kind_of(const apply_item& x, const command::applied& result,
 
 } // namespace
 
-news_teller::news_teller(teller_options options)
+change_notifier::change_notifier(notifier_options options)
     : options_(std::move(options)), load_(std::make_shared<load>()) {
   load_->wake = options_.wake;
 }
 
-bool news_teller::due_before_next(const order_progress& x) {
+bool change_notifier::due_before_next(const apply_progress& x) {
   auto& items = x.order()->items;
   return x.next() > 0 && changes_channel(op_in(items[x.next()]))
          && !changes_channel(op_in(items[x.next() - 1]));
 }
 
-void news_teller::note(const order_progress& x) const {
+void change_notifier::note(const apply_progress& x) const {
   auto& result = x.results().back();
   if (result.seq != 0 || result.error != errc::none || !options_.listener)
     return;
@@ -115,8 +115,8 @@ void news_teller::note(const order_progress& x) const {
     options_.listener->on_command(*what, item.pos < options_.first_fresh);
 }
 
-const apply_order::origin* news_teller::tell(const order_progress& x,
-                                             cursor& at) {
+const apply_order::origin* change_notifier::tell(const apply_progress& x,
+                                                 cursor& at) {
   auto& order = *x.order();
   if (at.origin == order.origins.size()) {
     tell_items(x, at, x.next(), nullptr);
@@ -136,8 +136,9 @@ const apply_order::origin* news_teller::tell(const order_progress& x,
 }
 
 /// Neighbours of one channel and kind are told together.
-void news_teller::tell_items(const order_progress& x, cursor& at,
-                             std::size_t end, const apply_order::origin* own) {
+void change_notifier::tell_items(const apply_progress& x, cursor& at,
+                                 std::size_t end,
+                                 const apply_order::origin* own) {
   auto* items = x.order()->items.data();
   auto* results = x.results().data();
   auto kind_at = [&](std::size_t i) {
@@ -164,7 +165,7 @@ void news_teller::tell_items(const order_progress& x, cursor& at,
   }
 }
 
-void news_teller::send(group_id group, channel_news x) {
+void change_notifier::send(group_id group, channel_news x) {
   auto key = options_.key_of(group, x.results.front().chan_no);
   if (!key)
     return;

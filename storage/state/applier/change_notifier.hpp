@@ -12,7 +12,7 @@
 
 namespace jindou::storage {
 
-struct teller_options {
+struct notifier_options {
   /// Null: nobody hears anything but answers.
   std::shared_ptr<applied_listener> listener;
   /// Names a channel of a group; nothing if that cannot be read.
@@ -29,7 +29,7 @@ struct teller_options {
 /// Tells what the applier has carried out, so that each CHANNEL hears of its
 /// entries once and in the order of the log: of a whole proposal of its own by
 /// the answer, of all else by news.
-class news_teller {
+class change_notifier {
 public:
   /// Of news that no channel has worked off yet. Each counts as 64 KiB more
   /// than it is, so that a node that catches up has fewer under way than the
@@ -43,19 +43,19 @@ public:
     std::size_t origin = 0;
   };
 
-  news_teller() = default;
-  explicit news_teller(teller_options options);
+  change_notifier() = default;
+  explicit change_notifier(notifier_options options);
 
   /// Whether what is applied must be told before the next item is: the lists
   /// that go along with messages are those of their time.
-  static bool due_before_next(const order_progress& x);
+  static bool due_before_next(const apply_progress& x);
 
   /// Passes the item that was applied last to `applied_listener::on_command`.
-  void note(const order_progress& x) const;
+  void note(const apply_progress& x) const;
 
   /// Tells what is applied, up to the end of the next origin. Returns that, to
   /// be answered before the next call; null: all is told.
-  const apply_order::origin* tell(const order_progress& x, cursor& at);
+  const apply_order::origin* tell(const apply_progress& x, cursor& at);
 
   /// Whether the applier is to begin no further order for now.
   bool crowded() const {
@@ -69,11 +69,11 @@ private:
   };
 
   /// Shape: `own` is null unless a CHANNEL of this node has proposed them.
-  void tell_items(const order_progress& x, cursor& at, std::size_t end,
+  void tell_items(const apply_progress& x, cursor& at, std::size_t end,
                   const apply_order::origin* own);
   void send(group_id group, channel_news x);
 
-  teller_options options_;
+  notifier_options options_;
   std::shared_ptr<load> load_;
 };
 

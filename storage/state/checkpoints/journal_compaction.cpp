@@ -8,7 +8,7 @@
 
 namespace jindou::storage {
 
-void journal_fold::await(cached_channel& x) {
+void journal_compaction::await(cached_channel& x) {
   if (x.awaits_fold)
     return;
   x.awaits_fold = true;
@@ -16,13 +16,13 @@ void journal_fold::await(cached_channel& x) {
   cache_.used(x);
 }
 
-std::size_t journal_fold::steps_left() const {
+std::size_t journal_compaction::steps_left() const {
   auto chans
     = fold_.active ? fold_.chans.size() - fold_.next : awaiting_.size();
   return (chans + left_.full_blocks + left_.senders) / fold_rows_max + 1;
 }
 
-void journal_fold::begin(std::uint64_t cut_no) {
+void journal_compaction::begin(std::uint64_t cut_no) {
   JINDOU_ASSERT(!fold_.active);
   fold_ = {};
   fold_.active = true;
@@ -33,7 +33,7 @@ void journal_fold::begin(std::uint64_t cut_no) {
   std::ranges::sort(fold_.chans);
 }
 
-state_change journal_fold::next_step() {
+state_change journal_compaction::next_step() {
   JINDOU_ASSERT(fold_.active && !fold_.under_way);
   state_change res;
   res.what = state_change::kind::fold;
@@ -57,7 +57,7 @@ state_change journal_fold::next_step() {
 /// Adds the rows of one channel as of the last cut, which is durable; newer
 /// ones would be counted twice by the tail. False = the step is full and the
 /// channel needs another one.
-bool journal_fold::fold_channel(chan_t chan_no, state_change& to) {
+bool journal_compaction::fold_channel(chan_t chan_no, state_change& to) {
   auto* c = cache_.find(chan_no);
   JINDOU_ASSERT(c != nullptr && c->awaits_fold);
   auto cut_block = c->cut_seq / position_block::capacity;
@@ -87,7 +87,8 @@ bool journal_fold::fold_channel(chan_t chan_no, state_change& to) {
 
 /// Adds who has sent to a channel, as far as there is space. Returns whether
 /// that was all.
-bool journal_fold::fold_senders(cached_channel& of, state_change& to) const {
+bool journal_compaction::fold_senders(cached_channel& of,
+                                      state_change& to) const {
   if (!of.senders)
     return true;
   auto key = chan_key(rep_, of.row.chan_no);
@@ -97,7 +98,7 @@ bool journal_fold::fold_senders(cached_channel& of, state_change& to) const {
                           });
 }
 
-byte_vector journal_fold::head_as_of_cut(const cached_channel& x) {
+byte_vector journal_compaction::head_as_of_cut(const cached_channel& x) {
   JINDOU_MUTANT_POINT("fold-too-new", return encode_head(x.head));
   auto block = x.cut_seq / position_block::capacity;
   auto n = static_cast<unsigned>(x.cut_seq % position_block::capacity);
@@ -106,7 +107,7 @@ byte_vector journal_fold::head_as_of_cut(const cached_channel& x) {
   return encode_head({x.cut_seq, x.head.first_seq, from.first(n)});
 }
 
-void journal_fold::done() {
+void journal_compaction::done() {
   JINDOU_ASSERT(fold_.active && fold_.under_way);
   fold_.under_way = false;
   for (auto& part : fold_.step) {
@@ -132,7 +133,7 @@ void journal_fold::done() {
   fold_ = {};
 }
 
-void journal_fold::senders_folded(cached_channel& of) {
+void journal_compaction::senders_folded(cached_channel& of) {
   if (!of.senders)
     return;
   left_.senders -= of.senders->size();

@@ -14,7 +14,7 @@ constexpr std::size_t fold_rows_max = 96;
 /// Moves the journal of one replica into heads and position blocks, a few rows
 /// at a time. Until the last step the journal says the same once more, so a
 /// fold may end anywhere.
-class journal_fold {
+class journal_compaction {
 public:
   /// What the channels have added and no fold has moved yet.
   struct backlog {
@@ -23,7 +23,8 @@ public:
     std::size_t senders = 0;
   };
 
-  journal_fold(channel_cache& cache, rep_t rep) : cache_(cache), rep_(rep) {
+  journal_compaction(channel_cache& cache, rep_t rep)
+      : cache_(cache), rep_(rep) {
     // nop
   }
 

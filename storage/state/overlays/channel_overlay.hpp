@@ -70,7 +70,7 @@ public:
     return cache_.size();
   }
 
-  journal_fold& fold() {
+  journal_compaction& fold() {
     return fold_;
   }
 
@@ -86,7 +86,7 @@ private:
   replica_context shared_;
   cut_row& mark_;
   channel_cache cache_;
-  journal_fold fold_;
+  journal_compaction fold_;
   std::vector<chan_t> touched_;        // rows open for the next cut
   std::vector<chan_t> sealed_;         // rows of the cut on its way
   std::vector<journal_entry> pending_; // since the last cut

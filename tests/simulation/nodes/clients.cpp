@@ -211,9 +211,10 @@ void clients::use_view(machine& at, group_id group) {
   if (view.index >= book.view_required())
     return;
   auto state = at.threads().state_of(group);
-  if (state == nullptr || !at.listens() || !at.standing().trusted(group))
+  if (state == nullptr || !at.listens()
+      || !at.cache_validity().has_read_lease(group))
     return;
-  auto version = at.standing().version_of(book.slot());
+  auto version = at.cache_validity().version_of(book.slot());
   if (view.version != version) {
     auto found = book.view_of(*state);
     if (!found)

@@ -133,7 +133,8 @@ private:
   void expect_service() {
     await(10'000, "L1: every node serves every group within 10 s", [this] {
       return everywhere([](machine& x, group_id g) {
-        return x.up() && (g != 0 || x.ready()) && x.standing().trusted(g);
+        return x.up() && (g != 0 || x.ready())
+               && x.cache_validity().has_read_lease(g);
       });
     });
   }

@@ -25,14 +25,14 @@ void log_checker::platter::execute(const log_job& job) {
     vote = *job.vote;
   }
   if (job.cut_from) {
-    require(*job.cut_from > founding, "I9: the founding entry is never cut");
+    require(*job.cut_from > bootstrap, "I9: the founding entry is never cut");
     log.resize(std::min(log.size(), *job.cut_from));
   }
   for (const auto& x : job.append) {
     require(x.index == log.size(), "H: entries follow the end of the log");
     log.push_back(crc_of(x));
     if (x.kind == raft::entry_kind::membership)
-      require(std::exchange(founding, x.index) == 0,
+      require(std::exchange(bootstrap, x.index) == 0,
               "I9: a group is founded once");
   }
 }

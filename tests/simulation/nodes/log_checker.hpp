@@ -45,7 +45,7 @@ public:
 
   /// Says whether the founding entry is on the disk of a node.
   bool founded(node_id node) const {
-    return replicas_[node].disk.founding != 0;
+    return replicas_[node].disk.bootstrap != 0;
   }
 
   std::uint64_t elections() const {
@@ -57,7 +57,7 @@ private:
   struct platter {
     raft::hard_state vote{1, 0};
     std::vector<std::uint32_t> log{0, 0}; // by index
-    log_index founding = 0;
+    log_index bootstrap = 0;
 
     void execute(const log_job& job);
     bool equals(const storage::replica_start& found) const;

@@ -46,7 +46,7 @@ std::int64_t machine::steady() const {
 }
 
 bool machine::ready() const {
-  return up() && !stopping_ && standing_->serves()
+  return up() && !stopping_ && validity_->serves()
          && host_->ready_groups() == env_.time.plan.groups
          && host_->snapshot().not_ready.empty();
 }
@@ -55,8 +55,9 @@ bool machine::ready() const {
 
 void machine::start() {
   env_.time.note(id_, "starts");
-  standing_ = std::make_shared<jindou::standing>([this] { return steady(); });
-  auto report = threads_.open(*standing_);
+  validity_
+    = std::make_shared<jindou::cache_validity>([this] { return steady(); });
+  auto report = threads_.open(*validity_);
   if (!report)
     return;
   start_host(*report);
@@ -87,11 +88,11 @@ void machine::start_host(const storage::start_report& report) {
                             .members = members_of(plan),
                             .groups = plan.groups,
                             .seed = env_.time.chance.between(0, never),
-                            .standing = standing_});
+                            .cache_validity = validity_});
 }
 
 void machine::start_hub(const storage::start_report& report) {
-  cluster::link::hello own;
+  cluster::link::handshake own;
   own.node = id_;
   own.cluster_id = report.cluster_id;
   own.data_uuid = report.data_uuid;
@@ -100,7 +101,7 @@ void machine::start_hub(const storage::start_report& report) {
   own.members = members_of(env_.time.plan);
   for (const auto& x : report.replicas)
     own.groups.push_back({.replica = x.row.replica_id, .last = UINT64_MAX});
-  cluster::link::hub_options x;
+  cluster::link::transport_options x;
   x.self = id_;
   x.members = own.members;
   x.bounds = env_.time.plan.link;
@@ -109,7 +110,7 @@ void machine::start_hub(const storage::start_report& report) {
   };
   x.receivers[static_cast<std::size_t>(peer::service::raft)]
     = {[this](const peer::link_state& state) { on_link(state); },
-       [this](peer::parcel parcel) { on_parcel(std::move(parcel)); }};
+       [this](peer::batch batch) { on_batch(std::move(batch)); }};
   x.write = [this](network::connection on, std::string frame) {
     env_.net.write(id_, on, std::move(frame));
   };
@@ -121,7 +122,7 @@ void machine::start_hub(const storage::start_report& report) {
     require(told.what != cluster::link::notice::kind::rolled_back,
             "I9: nobody is taken for a founder that was rolled back");
   };
-  hub_.emplace(std::move(x));
+  transport_.emplace(std::move(x));
   env_.net.listen(id_, hub_turn_);
   env_.time.within(0, hub_tick_);
 }
@@ -150,13 +151,13 @@ void machine::exit(millis down_for) {
 
 void machine::kill(millis until, bool power_lost) {
   env_.time.note(id_, "is down until #, power lost #", {until, power_lost});
-  if (standing_)
+  if (validity_)
     threads_.close(power_lost);
   env_.ended(id_);
   mailbox_.clear();
   host_.reset();
-  hub_.reset();
-  standing_.reset();
+  transport_.reset();
+  validity_.reset();
   exit_for_.reset();
   stopping_ = false;
   outbox_.clear();
@@ -236,21 +237,21 @@ void machine::dispatch(cluster::host_output out) {
 // -- the hub ------------------------------------------------------------------
 
 void machine::hub_tick() {
-  if (!hub_)
+  if (!transport_)
     return;
   env_.time.at(env_.time.now() + 5 * tick_us_ / 1000, hub_tick_);
-  hub_->tick();
-  env_.net.dial(id_, *hub_);
+  transport_->tick();
+  env_.net.dial(id_, *transport_);
   hub_turn();
 }
 
 void machine::hub_turn() {
-  if (!hub_)
+  if (!transport_)
     return;
-  env_.net.deliver(id_, *hub_);
+  env_.net.deliver(id_, *transport_);
   if (!outbox_.empty())
-    hub_->send(std::exchange(outbox_, {}));
-  hub_->flush();
+    transport_->send(std::exchange(outbox_, {}));
+  transport_->flush();
 }
 
 void machine::on_link(const peer::link_state& x) {
@@ -263,7 +264,7 @@ void machine::on_link(const peer::link_state& x) {
 }
 
 /// Counts for itself how long the host keeps a parcel, whatever the hub thinks.
-void machine::on_parcel(peer::parcel x) {
+void machine::on_batch(peer::batch x) {
   if (auto lane = static_cast<std::size_t>(x.records.front().lane); lane != 0) {
     std::size_t bytes = 0;
     for (const auto& r : x.records) {
@@ -277,7 +278,7 @@ void machine::on_parcel(peer::parcel x) {
     x.credit = std::shared_ptr<std::uint64_t>{
       &held, [bytes, kept = x.credit](std::uint64_t* sum) { *sum -= bytes; }};
   }
-  post([parcel = std::move(x)](cluster::host& to) { to.receive(parcel); });
+  post([batch = std::move(x)](cluster::host& to) { to.receive(batch); });
 }
 
 std::string machine::describe() const {
@@ -289,9 +290,10 @@ std::string machine::describe() const {
   out << ": " << all.not_ready << "; " << all.missing << '\n';
   for (const auto& x : all.groups)
     out << "    group " << x.id << ' ' << x.role << " term " << x.term
-        << " leader " << x.leader << " trusted " << x.trusted << " members "
-        << x.members.size() << " last " << x.last << " commit " << x.commit
-        << " applied " << x.applied << " waiting " << x.waiting << '\n';
+        << " leader " << x.leader << " trusted " << x.has_read_lease
+        << " members " << x.members.size() << " last " << x.last << " commit "
+        << x.commit << " applied " << x.applied << " waiting " << x.waiting
+        << '\n';
   return out.str();
 }
 

@@ -39,7 +39,8 @@ public:
 
   /// A member does at once, a node alone when it has elected itself.
   bool listens() const {
-    return up() && (hub_ || host_->ready_groups() == env_.time.plan.groups);
+    return up()
+           && (transport_ || host_->ready_groups() == env_.time.plan.groups);
   }
 
   bool stopping() const {
@@ -54,8 +55,8 @@ public:
     return *host_;
   }
 
-  const jindou::standing& standing() const {
-    return *standing_;
+  const jindou::cache_validity& cache_validity() const {
+    return *validity_;
   }
 
   store_threads& threads() {
@@ -82,7 +83,7 @@ private:
   void hub_tick();
   void hub_turn();
   void on_link(const peer::link_state& x);
-  void on_parcel(peer::parcel x);
+  void on_batch(peer::batch x);
   std::int64_t steady() const;
 
   environment& env_;
@@ -95,11 +96,11 @@ private:
   store_threads threads_;
   /// By peer: what the host has got and not worked off.
   std::array<cluster::link::lane_bytes, 6> held_{};
-  std::shared_ptr<jindou::standing> standing_;
-  std::optional<cluster::link::hub> hub_;
+  std::shared_ptr<jindou::cache_validity> validity_;
+  std::optional<cluster::link::peer_transport> transport_;
   std::optional<cluster::host> host_;
   std::vector<host_input> mailbox_;
-  std::vector<peer::parcel> outbox_;
+  std::vector<peer::batch> outbox_;
   std::size_t longest_record_ = 0;
   bool stopping_ = false;
 };

@@ -55,7 +55,8 @@ machine& nemesis::strike() {
   auto victim = &anybody();
   auto group = any_group();
   for (auto& x : machines_)
-    if (x.up() && x.standing().leads(group) && env_.time.chance.percent(40))
+    if (x.up() && x.cache_validity().leads(group)
+        && env_.time.chance.percent(40))
       victim = &x;
   strike(*victim);
   return *victim;

@@ -19,7 +19,8 @@ void network::leave(node_id node, bool power_lost) {
     cut_off(x.peer, node, power_lost ? never : 0);
 }
 
-void network::dial(node_id node, cluster::link::hub& hub) {
+void network::dial(node_id node,
+                   cluster::link::peer_transport& peer_transport) {
   auto& self = nodes_[node];
   for (node_id id = 1; id < node; ++id) {
     auto& other = nodes_[id];
@@ -32,11 +33,12 @@ void network::dial(node_id node, cluster::link::hub& hub) {
     self.sockets[on].peer = id;
     other.sockets[on].peer = node;
     post(id, on, {.kind = segment::what::open});
-    hub.dialled(on, id);
+    peer_transport.dialled(on, id);
   }
 }
 
-void network::deliver(node_id node, cluster::link::hub& hub) {
+void network::deliver(node_id node,
+                      cluster::link::peer_transport& peer_transport) {
   auto& self = nodes_[node];
   for (auto i = self.sockets.begin(); i != self.sockets.end();) {
     auto on = i->first;
@@ -52,11 +54,11 @@ void network::deliver(node_id node, cluster::link::hub& hub) {
     auto x = std::move(from.inbox.front());
     from.inbox.pop_front();
     if (x.kind == segment::what::open)
-      hub.accepted(on);
+      peer_transport.accepted(on);
     else if (x.kind == segment::what::frame)
-      hub.received(on, x.frame);
+      peer_transport.received(on, x.frame);
     else
-      hub.closed(on, "reset");
+      peer_transport.closed(on, "reset");
     i = self.sockets.lower_bound(on); // the hub may have closed any of them
   }
 }

@@ -30,9 +30,9 @@ public:
   void leave(node_id node, bool power_lost);
 
   /// Connects to the lower ids to which this node has no connection.
-  void dial(node_id node, cluster::link::hub& hub);
+  void dial(node_id node, cluster::link::peer_transport& peer_transport);
 
-  void deliver(node_id node, cluster::link::hub& hub);
+  void deliver(node_id node, cluster::link::peer_transport& peer_transport);
   void write(node_id node, connection on, std::string frame);
   void close(node_id node, connection on);
 

@@ -37,7 +37,8 @@ void store_threads::ruin() {
     format();
 }
 
-std::optional<storage::start_report> store_threads::open(standing& versions) {
+std::optional<storage::start_report>
+store_threads::open(cache_validity& versions) {
   auto res = store_->open();
   if (!res) {
     failed(res.error());
@@ -143,7 +144,7 @@ void store_threads::apply() {
   if (env_.time.now() < applier_hangs_until)
     return env_.time.at(applier_hangs_until, applier_);
   for (; versions_ != nullptr && !orders_.empty(); orders_.pop_front()) {
-    storage::order_progress x{orders_.front()};
+    storage::apply_progress x{orders_.front()};
     while (!x.done())
       if (!apply_next(x))
         return;
@@ -159,7 +160,7 @@ void store_threads::apply() {
   }
 }
 
-bool store_threads::apply_next(storage::order_progress& x) {
+bool store_threads::apply_next(storage::apply_progress& x) {
   auto group = x.order()->group;
   const auto& item = x.order()->items[x.next()];
   auto& state = store_->state_for(group, item);

@@ -33,7 +33,7 @@ public:
   store_threads(const store_threads&) = delete;
 
   /// Returns nothing if the disk has failed.
-  std::optional<storage::start_report> open(standing& versions);
+  std::optional<storage::start_report> open(cache_validity& versions);
   void close(bool power_lost);
 
   /// Takes what is for the store out of a host's output.
@@ -59,7 +59,7 @@ private:
   void write();
   bool follows(const log_batch& batch) const;
   void apply();
-  bool apply_next(storage::order_progress& x);
+  bool apply_next(storage::apply_progress& x);
   void fetch();
 
   environment& env_;
@@ -67,7 +67,7 @@ private:
   ports ports_;
   timeline::timer writer_, applier_, reader_;
   std::unique_ptr<node_store> store_;
-  standing* versions_ = nullptr; // null: closed or failed
+  cache_validity* versions_ = nullptr; // null: closed or failed
   std::deque<log_batch> batches_;
   std::deque<apply_order_ptr> orders_;
   std::deque<cluster::group_fetch> fetches_;

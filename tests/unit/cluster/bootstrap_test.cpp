@@ -9,7 +9,7 @@ namespace jindou::cluster {
 namespace {
 
 /// A founder that has served alone, and keeps no old entry in memory.
-class founding_test : public ::testing::Test {
+class bootstrap_test : public ::testing::Test {
 protected:
   static host_limits without_cache() {
     host_limits res;
@@ -17,7 +17,7 @@ protected:
     return res;
   }
 
-  founding_test() {
+  bootstrap_test() {
     world.start(1);
     world.propose(1, 1, {"a", "b"});
     world.run(100);
@@ -32,12 +32,12 @@ protected:
 
 } // namespace
 
-TEST_F(founding_test, serves_alone_while_nobody_comes) {
+TEST_F(bootstrap_test, serves_alone_while_nobody_comes) {
   auto change = world.await(1, {}, true);
   world.settle();
   EXPECT_EQ(*change, errc::none);
   EXPECT_EQ(world.history(1, 1), "ab");
-  EXPECT_TRUE(world[1].standing->serves());
+  EXPECT_TRUE(world[1].cache_validity->serves());
   auto x = world[1].host->snapshot();
   EXPECT_EQ(x.not_ready, "");
   EXPECT_EQ(x.missing, "node 2 is not linked, node 3 is not linked");
@@ -54,7 +54,7 @@ TEST(new_founder_test, takes_nothing_until_a_majority_has_been_linked) {
     world.settle();
     EXPECT_EQ(*write, outcome);
     EXPECT_EQ(*read, outcome);
-    EXPECT_EQ(world[1].standing->serves(), outcome == errc::none);
+    EXPECT_EQ(world[1].cache_validity->serves(), outcome == errc::none);
     EXPECT_EQ(world[1].host->snapshot().not_ready.empty(),
               outcome == errc::none);
   };
@@ -69,33 +69,33 @@ TEST(new_founder_test, takes_nothing_until_a_majority_has_been_linked) {
   expect(errc::none);
 }
 
-TEST_F(founding_test, keeps_one_that_has_caught_up_as_a_guest) {
+TEST_F(bootstrap_test, keeps_one_that_has_caught_up_as_a_guest) {
   world.start(2);
   world.run(2'000);
   EXPECT_EQ(world.history(2, 1), "ab");
   EXPECT_EQ(voters(1), 1U);
-  EXPECT_FALSE(world[2].standing->serves());
-  EXPECT_FALSE(world[2].standing->trusted(1));
+  EXPECT_FALSE(world[2].cache_validity->serves());
+  EXPECT_FALSE(world[2].cache_validity->has_read_lease(1));
   EXPECT_EQ(world[2].host->snapshot().not_ready,
             "not yet a member in 3 of 3 groups");
 }
 
-TEST_F(founding_test, makes_voters_of_both_and_is_trusted_all_the_while) {
+TEST_F(bootstrap_test, makes_voters_of_both_and_is_trusted_all_the_while) {
   world.start(2);
   world.start(3);
   for (int i = 0; i < 40; ++i) {
     world.run(50);
-    EXPECT_TRUE(world[1].standing->trusted(1));
+    EXPECT_TRUE(world[1].cache_validity->has_read_lease(1));
   }
   for (node_id id : {1U, 2U, 3U}) {
     EXPECT_EQ(voters(id), 3U);
     EXPECT_EQ(world.history(id, 1), "ab");
-    EXPECT_TRUE(world[id].standing->serves());
+    EXPECT_TRUE(world[id].cache_validity->serves());
     EXPECT_EQ(world[id].host->snapshot().missing, "");
   }
 }
 
-TEST_F(founding_test, is_alone_again_after_a_crash_that_loses_the_entry) {
+TEST_F(bootstrap_test, is_alone_again_after_a_crash_that_loses_the_entry) {
   world[1].disk_hangs = true;
   world.start(2);
   world.start(3);
@@ -108,7 +108,7 @@ TEST_F(founding_test, is_alone_again_after_a_crash_that_loses_the_entry) {
   world.found();
 }
 
-TEST_F(founding_test, needs_the_guests_after_a_crash_behind_the_entry) {
+TEST_F(bootstrap_test, needs_the_guests_after_a_crash_behind_the_entry) {
   world[1].disk_hangs = true;
   world.start(2);
   world.start(3);
@@ -125,7 +125,7 @@ TEST_F(founding_test, needs_the_guests_after_a_crash_behind_the_entry) {
   EXPECT_EQ(voters(2), 3U);
 }
 
-TEST_F(founding_test, lets_former_guests_lead_without_the_founder) {
+TEST_F(bootstrap_test, lets_former_guests_lead_without_the_founder) {
   world.start(2);
   world.start(3);
   while (voters(2) == 0)
@@ -136,7 +136,7 @@ TEST_F(founding_test, lets_former_guests_lead_without_the_founder) {
   EXPECT_EQ(world.history(2, 1), "abc");
 }
 
-TEST_F(founding_test, reads_no_old_entry_for_guests_with_a_copy) {
+TEST_F(bootstrap_test, reads_no_old_entry_for_guests_with_a_copy) {
   for (node_id id : {2U, 3U}) {
     for (group_id g = 0; g < 3; ++g) {
       const auto& from = world[1].disks[g];
@@ -149,7 +149,7 @@ TEST_F(founding_test, reads_no_old_entry_for_guests_with_a_copy) {
   EXPECT_EQ(world.history(3, 1), "ab");
 }
 
-TEST_F(founding_test, founds_nothing_while_its_log_cannot_be_read) {
+TEST_F(bootstrap_test, founds_nothing_while_its_log_cannot_be_read) {
   world[1].unreadable = true;
   world.start(2);
   world.start(3);
@@ -161,7 +161,7 @@ TEST_F(founding_test, founds_nothing_while_its_log_cannot_be_read) {
   world.found();
 }
 
-TEST_F(founding_test, later_leaves_old_entries_to_who_can_read_them) {
+TEST_F(bootstrap_test, later_leaves_old_entries_to_who_can_read_them) {
   world.found();
   world.kill(3);
   world.propose(1, 0, {"c", "d"});

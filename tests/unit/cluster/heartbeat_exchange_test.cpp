@@ -4,9 +4,9 @@
 
 namespace jindou::cluster {
 
-TEST(beat_exchange_test, has_one_question_under_way_at_a_time) {
-  beat_exchange x;
-  beat first{.number = 1};
+TEST(heartbeat_exchange_test, has_one_question_under_way_at_a_time) {
+  heartbeat_exchange x;
+  heartbeat first{.number = 1};
   x.ask();
   x.send(first, 0);
   EXPECT_TRUE(first.urgent);
@@ -16,9 +16,9 @@ TEST(beat_exchange_test, has_one_question_under_way_at_a_time) {
   EXPECT_TRUE(x.due());
 }
 
-TEST(beat_exchange_test, dates_an_answer_by_the_beat_that_it_echoes) {
-  beat_exchange x;
-  for (beat y{.number = 1}; y.number <= 3; ++y.number)
+TEST(heartbeat_exchange_test, dates_an_answer_by_the_beat_that_it_echoes) {
+  heartbeat_exchange x;
+  for (heartbeat y{.number = 1}; y.number <= 3; ++y.number)
     x.send(y, static_cast<std::int64_t>(y.number) * 100);
   EXPECT_TRUE(x.take({.echo = 2}));
   EXPECT_FALSE(x.take({.echo = 4}));
@@ -28,9 +28,9 @@ TEST(beat_exchange_test, dates_an_answer_by_the_beat_that_it_echoes) {
   EXPECT_EQ(x.echoed_at(), long_ago);
 }
 
-TEST(beat_exchange_test, misses_a_peer_that_speaks_and_does_not_hear) {
-  beat_exchange x;
-  beat first{.number = 1};
+TEST(heartbeat_exchange_test, misses_a_peer_that_speaks_and_does_not_hear) {
+  heartbeat_exchange x;
+  heartbeat first{.number = 1};
   x.send(first, 0);
   for (int i = 0; i <= 10; ++i, x.tick()) {
     x.take({.echo = 1});

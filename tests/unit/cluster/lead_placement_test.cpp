@@ -93,7 +93,7 @@ TEST_F(lead_placement_test, gives_nothing_back_to_a_node_that_stops) {
   world.hand_over(1);
   world.run(3'000);
   EXPECT_EQ(world.leaders(), "223");
-  EXPECT_TRUE(world[1].standing->serves());
+  EXPECT_TRUE(world[1].cache_validity->serves());
 }
 
 TEST_F(lead_placement_test, keeps_nobody_waiting_when_all_stop) {
@@ -120,10 +120,10 @@ TEST_F(lead_placement_test, kept_clients_on_the_only_full_disk_while_idle) {
   world.run(500);
   world[1].host->disk_space(false);
   world.run(5'500);
-  EXPECT_FALSE(world[1].standing->serves());
+  EXPECT_FALSE(world[1].cache_validity->serves());
   world[2].host->disk_space(false); // now no node is better
   world.run(3'000);
-  EXPECT_TRUE(world[1].standing->serves());
+  EXPECT_TRUE(world[1].cache_validity->serves());
 }
 
 TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {

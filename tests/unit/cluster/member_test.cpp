@@ -50,16 +50,16 @@ TEST_F(member_test, carries_out_what_any_node_proposes_without_a_tick) {
 }
 
 TEST_F(member_test, does_not_answer_the_word_of_a_commit) {
-  auto before = world[2].parcels;
+  auto before = world[2].batches;
   world.propose(1, 0, {"a"});
   world.settle();
-  EXPECT_EQ(world[2].parcels, before + 1);
+  EXPECT_EQ(world[2].batches, before + 1);
 }
 
 TEST_F(member_test, sends_only_beats_and_writes_nothing_while_idle) {
-  auto before = std::pair{world[1].parcels + 20, world[1].flushes};
+  auto before = std::pair{world[1].batches + 20, world[1].flushes};
   world.run(1'000);
-  EXPECT_EQ(std::pair(world[1].parcels, world[1].flushes), before);
+  EXPECT_EQ(std::pair(world[1].batches, world[1].flushes), before);
 }
 
 TEST_F(member_test, carries_out_once_wherever_the_leader_dies) {
@@ -98,14 +98,14 @@ TEST_F(member_test, gives_up_in_a_minority_and_comes_back) {
   auto late = world.propose(1, 0, {"lost"});
   auto read = world.await(1, {}, false);
   world.run(750);
-  EXPECT_FALSE(world[1].standing->trusted(0));
+  EXPECT_FALSE(world[1].cache_validity->has_read_lease(0));
   world.run(4'200);
   EXPECT_FALSE(*late);
-  EXPECT_TRUE(world[1].standing->serves());
+  EXPECT_TRUE(world[1].cache_validity->serves());
   world.run(1'000);
   EXPECT_EQ(*late, errc::unknown);
   EXPECT_EQ(*read, errc::unavailable);
-  EXPECT_FALSE(world[1].standing->serves());
+  EXPECT_FALSE(world[1].cache_validity->serves());
   EXPECT_EQ(world[1].host->snapshot().not_ready, "no leader in 3 of 3 groups");
   EXPECT_EQ(world[2].host->snapshot().not_ready, "");
   EXPECT_EQ(world[2].host->snapshot().missing, "node 1 is not linked");
@@ -113,7 +113,7 @@ TEST_F(member_test, gives_up_in_a_minority_and_comes_back) {
   isolate(1, false);
   world.run(500);
   EXPECT_EQ(*refused, errc::unavailable);
-  EXPECT_TRUE(world[1].standing->serves());
+  EXPECT_TRUE(world[1].cache_validity->serves());
   world.propose(1, 0, {"next"});
   world.settle();
   EXPECT_EQ(world.history(1, 0), "next");
@@ -273,7 +273,7 @@ TEST_F(member_test, waits_for_a_silent_node_only_while_it_may_have_trust) {
   world.propose(2, 0, {"ban"});
   world.settle();
   auto first = world.await(2, {0}, true);
-  while (world[3].standing->trusted(0))
+  while (world[3].cache_validity->has_read_lease(0))
     world.run(50);
   EXPECT_FALSE(*first);
   world.run(600);
@@ -302,8 +302,8 @@ TEST_F(member_test, sets_the_replica_aside_whose_digest_is_odd) {
   world.run(300);
   EXPECT_EQ(world[1].host->snapshot().groups[0].role, "aside");
   EXPECT_EQ(world[1].alarms.back().kind, host_alarm::what::digest_odd);
-  EXPECT_FALSE(world[1].standing->serves());
-  EXPECT_FALSE(world[1].standing->trusted(0));
+  EXPECT_FALSE(world[1].cache_validity->serves());
+  EXPECT_FALSE(world[1].cache_validity->has_read_lease(0));
   EXPECT_EQ(world[2].host->aside_groups(), 0U);
   EXPECT_EQ(world[2].alarms.size(), 1U);
   EXPECT_EQ(world.leaders(), "223");
@@ -338,7 +338,7 @@ TEST_F(member_test, takes_nothing_from_a_node_that_has_lost_its_disk) {
   auto late = world.propose(1, 0, {"a"});
   world.run(5'100);
   EXPECT_EQ(*late, errc::unknown);
-  EXPECT_FALSE(world[1].standing->trusted(0));
+  EXPECT_FALSE(world[1].cache_validity->has_read_lease(0));
 }
 
 } // namespace jindou::cluster

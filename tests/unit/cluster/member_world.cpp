@@ -50,11 +50,16 @@ void member_world::start(node_id id) {
   }
   x.marks.assign(groups_, {});
   x.carried_out.assign(groups_, {});
-  x.standing = std::make_shared<standing>([this] { return now_; });
-  x.host.emplace(
-    limits_, std::move(from), std::make_shared<id_generator>(id, 0),
-    cluster::member_options{
-      id, ++x.boot, {1, 2, 3}, groups_, id, x.standing, x.needs_witnesses});
+  x.cache_validity = std::make_shared<cache_validity>([this] { return now_; });
+  x.host.emplace(limits_, std::move(from),
+                 std::make_shared<id_generator>(id, 0),
+                 cluster::member_options{id,
+                                         ++x.boot,
+                                         {1, 2, 3},
+                                         groups_,
+                                         id,
+                                         x.cache_validity,
+                                         x.needs_witnesses});
   for (auto& [other, y] : nodes_)
     if (other != id && y.host)
       link(id, other, true);
@@ -106,10 +111,10 @@ bool member_world::turn(node_id id) {
   x.writes.insert(x.writes.end(), out.write.begin(), out.write.end());
   x.orders.insert(x.orders.end(), out.apply.begin(), out.apply.end());
   x.alarms.insert(x.alarms.end(), out.alarms.begin(), out.alarms.end());
-  x.parcels += out.send.size();
-  for (auto& parcel : out.send) {
-    parcel.credit = credit;
-    nodes_[std::exchange(parcel.node, id)].host->receive(parcel);
+  x.batches += out.send.size();
+  for (auto& batch : out.send) {
+    batch.credit = credit;
+    nodes_[std::exchange(batch.node, id)].host->receive(batch);
   }
   for (const auto& what : out.fetch)
     x.host->fetched(what, read_old(x, what));
@@ -218,7 +223,7 @@ std::string member_world::leaders() {
   std::string res(groups_, '-');
   for (auto& [id, x] : nodes_)
     for (group_id g = 0; g < groups_; ++g)
-      if (x.host && x.standing->leads(g))
+      if (x.host && x.cache_validity->leads(g))
         res[g] = static_cast<char>('0' + id);
   return res;
 }

@@ -18,7 +18,7 @@ namespace jindou::test {
 /// A host with a disk and an applier that work at once, unless told otherwise.
 struct model_member {
   std::optional<cluster::host> host;
-  std::shared_ptr<jindou::standing> standing;
+  std::shared_ptr<jindou::cache_validity> cache_validity;
   std::uint64_t boot = 0;
   std::vector<model_disk> disks; // by group; a start applies all again
   std::vector<std::map<raft::log_index, position>> places;
@@ -29,7 +29,7 @@ struct model_member {
   /// By group: the commands that were carried out.
   std::vector<std::vector<shared_bytes>> carried_out;
   std::vector<cluster::host_alarm> alarms;
-  std::size_t parcels = 0, flushes = 0, fetches = 0;
+  std::size_t batches = 0, flushes = 0, fetches = 0;
   std::uint64_t clock_lead = 0;
   std::uint64_t digest = 1;
   bool disk_hangs = false, disk_refuses = false, applier_hangs = false;

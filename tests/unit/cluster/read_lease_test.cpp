@@ -4,8 +4,8 @@
 
 namespace jindou::cluster {
 
-TEST(trust_test, runs_a_lease_from_the_beat_that_a_majority_has_answered) {
-  trust x{5, 0};
+TEST(read_lease_test, runs_a_lease_from_the_beat_that_a_majority_has_answered) {
+  read_lease x{5, 0};
   x.lead(2, 0);
   x.answered(1, 300);
   EXPECT_LT(x.lease(), 0);
@@ -16,8 +16,8 @@ TEST(trust_test, runs_a_lease_from_the_beat_that_a_majority_has_answered) {
   EXPECT_LT(x.lease(), 0) << "answers count in their term";
 }
 
-TEST(trust_test, begins_when_the_index_that_came_with_it_is_applied) {
-  trust x{3, 1};
+TEST(read_lease_test, begins_when_the_index_that_came_with_it_is_applied) {
+  read_lease x{3, 1};
   x.take({2, 7, 500}, 2, 100);
   x.take({2, 9, 500}, 2, 200);
   EXPECT_LT(x.until(), 0);
@@ -29,8 +29,8 @@ TEST(trust_test, begins_when_the_index_that_came_with_it_is_applied) {
   EXPECT_EQ(x.until(), 1'050) << "no leader has more to lend";
 }
 
-TEST(trust_test, gives_none_to_who_lags_and_then_stops_waiting_for_it) {
-  trust x{3, 0};
+TEST(read_lease_test, gives_none_to_who_lags_and_then_stops_waiting_for_it) {
+  read_lease x{3, 0};
   x.lead(2, 0);
   x.applied(0, 7);
   x.applied(1, 7);

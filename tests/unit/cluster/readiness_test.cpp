@@ -9,8 +9,8 @@ namespace {
 /// Two groups are well, and the third is as given.
 bool serves_with(readiness& x, const readiness::sample& third,
                  std::int64_t now) {
-  x.note(0, {.has_leader = true, .trusted = true}, now);
-  x.note(1, {.has_leader = true, .trusted = true}, now);
+  x.note(0, {.has_leader = true, .has_read_lease = true}, now);
+  x.note(1, {.has_leader = true, .has_read_lease = true}, now);
   x.note(2, third, now);
   x.judge(now);
   return x.serves();
@@ -33,7 +33,7 @@ TEST(readiness_test, stays_away_from_clients_until_it_has_caught_up) {
 
 TEST(readiness_test, bears_with_an_election_and_gives_up_a_dead_group) {
   readiness x{3};
-  serves_with(x, {.trusted = true}, 0);
+  serves_with(x, {.has_read_lease = true}, 0);
   serves_with(x, {}, 1'500);
   EXPECT_EQ(x.not_ready(), "");
   EXPECT_FALSE(x.given_up(2));
@@ -45,8 +45,8 @@ TEST(readiness_test, bears_with_an_election_and_gives_up_a_dead_group) {
 TEST(readiness_test, goes_on_without_a_replica_only_while_it_is_alone) {
   readiness x{3};
   EXPECT_FALSE(serves_with(x, {.aside = true}, 0));
-  x.note(0, {.sole_voter = true, .trusted = true}, 0);
-  x.note(1, {.sole_voter = true, .trusted = true}, 0);
+  x.note(0, {.sole_voter = true, .has_read_lease = true}, 0);
+  x.note(1, {.sole_voter = true, .has_read_lease = true}, 0);
   x.judge(0);
   EXPECT_TRUE(x.serves());
 }

@@ -115,7 +115,7 @@ void small_node::spawn_applier(const std::string& folder) {
   applying.report = report_;
   applying.groups = std::make_shared<storage::group_map>(
     cluster::slot_table::initial(data_groups).groups_of_slots());
-  applying.standing = std::make_shared<standing>();
+  applying.cache_validity = std::make_shared<cache_validity>();
   applying.counters = metrics_;
   applying.writer = writer_;
   applying.readers = readers_;

@@ -20,7 +20,7 @@ struct recording_listener : applied_listener {
   std::vector<std::pair<command::op, bool>> commands;
 };
 
-class applier_news_test : public test::applier_world {
+class applier_changes_test : public test::applier_world {
 protected:
   using names = std::vector<std::string>;
   static constexpr auto members = command::list::subscriber;
@@ -51,7 +51,7 @@ protected:
   channel_key g{2, "g"};
 };
 
-TEST_F(applier_news_test, says_nothing_but_the_answer_of_a_whole_proposal) {
+TEST_F(applier_changes_test, says_nothing_but_the_answer_of_a_whole_proposal) {
   listen();
   run({message("g", "1"), message("g", "2")});
   run({command::members_add{g, members, false, {"a"}}});
@@ -60,7 +60,7 @@ TEST_F(applier_news_test, says_nothing_but_the_answer_of_a_whole_proposal) {
   EXPECT_EQ(heard->commands.size(), 1u);
 }
 
-TEST_F(applier_news_test, tells_neighbours_together_and_no_duplicate) {
+TEST_F(applier_changes_test, tells_neighbours_together_and_no_duplicate) {
   listen();
   send(order_of({message("g", "1"), message("g", "2"), message("g", "1"),
                  message("h", "1")}));
@@ -71,7 +71,7 @@ TEST_F(applier_news_test, tells_neighbours_together_and_no_duplicate) {
   EXPECT_EQ(news[1].channel.id, "h");
 }
 
-TEST_F(applier_news_test, tells_a_message_before_its_lists_change) {
+TEST_F(applier_changes_test, tells_a_message_before_its_lists_change) {
   listen();
   send(order_of({command::members_add{g, members, false, {"a"}},
                  message("g", "1"), command::members_clear{g, members}}));
@@ -80,21 +80,21 @@ TEST_F(applier_news_test, tells_a_message_before_its_lists_change) {
   EXPECT_TRUE(news[2].changes);
 }
 
-TEST_F(applier_news_test, puts_an_answer_between_the_news_around_it) {
+TEST_F(applier_changes_test, puts_an_answer_between_the_news_around_it) {
   auto one = message("g", "");
-  order_progress x{order_of({one, one, one}, {{proposer, 1, 1, 1}})};
+  apply_progress x{order_of({one, one, one}, {{proposer, 1, 1, 1}})};
   for (message_seq seq = 1; seq <= 3; ++seq)
     x.note({.chan_no = 1, .seq = seq}, 0);
-  news_teller teller{{heard, [&](auto, auto) { return g; },
-                      [](auto&) { return nullptr; }, [] {}}};
-  news_teller::cursor at;
-  EXPECT_NE(teller.tell(x, at), nullptr);
+  change_notifier notifier{{heard, [&](auto, auto) { return g; },
+                            [](auto&) { return nullptr; }, [] {}}};
+  change_notifier::cursor at;
+  EXPECT_NE(notifier.tell(x, at), nullptr);
   EXPECT_EQ(news.size(), 1u);
-  EXPECT_EQ(teller.tell(x, at), nullptr);
+  EXPECT_EQ(notifier.tell(x, at), nullptr);
   EXPECT_EQ(news.at(1).results.at(0).seq, 3u);
 }
 
-TEST_F(applier_news_test, names_request_and_place_of_a_parted_proposal) {
+TEST_F(applier_changes_test, names_request_and_place_of_a_parted_proposal) {
   listen();
   send(order_of({message("g", "1")}, {{proposer, 9, 0, 1, 0, 1}}));
   send(order_of({message("g", "2"), message("g", "3")},
@@ -107,13 +107,14 @@ TEST_F(applier_news_test, names_request_and_place_of_a_parted_proposal) {
   EXPECT_EQ(answers.size(), 1u);
 }
 
-TEST_F(applier_news_test, has_no_message_pushed_that_is_not_for_subscribers) {
+TEST_F(applier_changes_test,
+       has_no_message_pushed_that_is_not_for_subscribers) {
   listen();
   send(order_of({flagged(command::append_flags::no_fan_out)}));
   EXPECT_FALSE(news.at(0).pushed);
 }
 
-TEST_F(applier_news_test, has_nothing_pushed_that_was_there_at_the_start) {
+TEST_F(applier_changes_test, has_nothing_pushed_that_was_there_at_the_start) {
   auto old = order_of({message("g", "1"), command::user_put{"a", ""}});
   driver.report.next_position = old->items.back().pos + 1;
   listen();
@@ -125,7 +126,7 @@ TEST_F(applier_news_test, has_nothing_pushed_that_was_there_at_the_start) {
   EXPECT_FALSE(heard->commands.at(1).second);
 }
 
-TEST_F(applier_news_test, tells_what_is_applied_before_it_waits_for_a_cut) {
+TEST_F(applier_changes_test, tells_what_is_applied_before_it_waits_for_a_cut) {
   listen();
   hold = true;
   std::vector<command::any> all{message("g", "1")};
@@ -137,10 +138,10 @@ TEST_F(applier_news_test, tells_what_is_applied_before_it_waits_for_a_cut) {
   EXPECT_EQ(news.size(), 1u);
 }
 
-TEST_F(applier_news_test, waits_until_channels_have_worked_off_their_news) {
+TEST_F(applier_changes_test, waits_until_channels_have_worked_off_their_news) {
   listen();
-  std::vector<command::any> all(news_teller::weight_max
-                                / news_teller::weight_of_one);
+  std::vector<command::any> all(change_notifier::weight_max
+                                / change_notifier::weight_of_one);
   for (std::size_t i = 0; i < all.size(); ++i)
     all[i] = message(i % 2 == 0 ? "g" : "h", "");
   send(order_of(all));
@@ -151,7 +152,7 @@ TEST_F(applier_news_test, waits_until_channels_have_worked_off_their_news) {
   EXPECT_EQ(progress.size(), 2u);
 }
 
-TEST_F(applier_news_test, says_who_has_no_conversation) {
+TEST_F(applier_changes_test, says_who_has_no_conversation) {
   listen();
   run({command::conversations_open{g, 0, 0, {"a"}}});
   EXPECT_EQ(*fetch<names>(fetch_unopened{g, {"a", "b"}, {}}), names{"b"});

@@ -53,7 +53,7 @@ protected:
     storage::group_map groups{};
     groups.fill(group);
     res.groups = std::make_shared<const storage::group_map>(groups);
-    res.standing = versions;
+    res.cache_validity = versions;
     res.counters = counters;
     res.writer = writer;
     res.readers = {reader};
@@ -156,7 +156,7 @@ protected:
 
   temp_folder folder;
   store_driver driver{folder.path()};
-  std::shared_ptr<standing> versions = std::make_shared<standing>();
+  std::shared_ptr<cache_validity> versions = std::make_shared<cache_validity>();
   metrics_ptr counters = std::make_shared<metrics>();
   applier_actor aut;
   log_writer_actor writer;

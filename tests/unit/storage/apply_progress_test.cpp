@@ -7,11 +7,11 @@ namespace jindou::storage {
 namespace {
 
 /// Seq, position and digest of each item are its index.
-order_progress applied_range(raft::log_index first, raft::log_index last) {
+apply_progress applied_range(raft::log_index first, raft::log_index last) {
   auto order = std::make_shared<apply_order>();
   order->first = first;
   order->items.resize(last - first + 1);
-  order_progress res{order};
+  apply_progress res{order};
   for (auto i = first; i <= last; ++i) {
     order->items[i - first].pos = i;
     res.note({.seq = i}, i);
@@ -21,7 +21,7 @@ order_progress applied_range(raft::log_index first, raft::log_index last) {
 
 } // namespace
 
-TEST(order_progress_test, reports_the_digest_at_the_last_full_interval) {
+TEST(apply_progress_test, reports_the_digest_at_the_last_full_interval) {
   auto x = applied_range(1'000, 2'050).reached();
   EXPECT_EQ(x.index, 2'050U);
   EXPECT_EQ(x.digest_index, 2'048U);
@@ -29,7 +29,7 @@ TEST(order_progress_test, reports_the_digest_at_the_last_full_interval) {
   EXPECT_EQ(applied_range(1'025, 2'047).reached().digest_index, 0U);
 }
 
-TEST(order_progress_test, answers_a_proposal_with_its_last_part) {
+TEST(apply_progress_test, answers_a_proposal_with_its_last_part) {
   proposal_parts parts;
   EXPECT_FALSE(parts.add(applied_range(2, 2), {{}, 7, 0, 1, 0, 1}))
     << "is given up";
@@ -44,7 +44,7 @@ TEST(order_progress_test, answers_a_proposal_with_its_last_part) {
   }
 }
 
-TEST(order_progress_test, never_answers_with_the_parts_of_another_proposal) {
+TEST(apply_progress_test, never_answers_with_the_parts_of_another_proposal) {
   proposal_parts parts;
   parts.add(applied_range(2, 2), {{}, 7, 0, 1, 0, 1});
   auto x = parts.add(applied_range(3, 3), {{}, 8, 0, 1, 1, 0});

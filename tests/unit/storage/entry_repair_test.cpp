@@ -36,7 +36,7 @@ protected:
   }
 
   repair_options options_of(node_id id) {
-    auto send = [this, id](std::vector<peer::parcel> xs) {
+    auto send = [this, id](std::vector<peer::batch> xs) {
       ++sent;
       auto to = std::exchange(xs.at(0).node, id);
       wire.emplace_back(to, xs[0]);
@@ -62,7 +62,7 @@ protected:
       EXPECT_TRUE(node(1).repair->on_tick());
       for (; !wire.empty(); wire.pop_front()) {
         auto& [to, x] = wire.front();
-        EXPECT_TRUE(to == silent || node(to).repair->on_parcel(x));
+        EXPECT_TRUE(to == silent || node(to).repair->on_batch(x));
       }
     }
   }
@@ -73,7 +73,7 @@ protected:
   }
 
   std::array<member, 3> nodes;
-  std::deque<std::pair<node_id, peer::parcel>> wire;
+  std::deque<std::pair<node_id, peer::batch>> wire;
   node_id silent = 0;
   int sent = 0;
   int written = 0;
@@ -148,7 +148,7 @@ TEST_F(entry_repair_test, writes_only_the_whole_entry_that_it_lacks_and_once) {
   tick(1);
   auto offer = [this](raft::log_index index, byte_span bytes) {
     auto x = encode_repair({repair_record::kind::found, {1, index}, bytes});
-    EXPECT_TRUE(node(1).repair->on_parcel({2, 1, peer::service::repair, {x}}));
+    EXPECT_TRUE(node(1).repair->on_batch({2, 1, peer::service::repair, {x}}));
   };
   auto right = *node(2).replica().channels().record_at(11);
   auto other = *node(2).replica().channels().record_at(12);

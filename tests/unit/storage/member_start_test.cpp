@@ -60,7 +60,7 @@ TEST_F(member_start_test, comes_back_as_another_replica_after_a_lost_disk) {
 TEST_F(member_start_test, knows_its_company_after_a_restart) {
   for (auto* x : {&founder, &guest}) {
     ASSERT_EQ(x->open(), "");
-    x->run(x->founding());
+    x->run(x->bootstrap());
     x->cut();
     ASSERT_EQ(x->open(), "");
     EXPECT_EQ(restored_of(x->start()).first_members.all.size(), 3U);
@@ -78,7 +78,7 @@ TEST_F(member_start_test, refuses_a_list_that_names_another_founder) {
 }
 
 TEST_F(member_start_test, refuses_other_members_once_the_founding_is_durable) {
-  founder.run(founder.founding());
+  founder.run(founder.bootstrap());
   EXPECT_TRUE(says(open_with(founder, ""), "--alone"));
   EXPECT_TRUE(
     says(open_with(founder, "1@127.0.0.1:1,2@127.0.0.1:2,4@127.0.0.1:3"),
@@ -129,13 +129,13 @@ TEST_F(member_start_test, refuses_a_copy_that_could_not_follow_or_would_vote) {
   EXPECT_TRUE(says(copy(guest, {2, "c", {3, 2, 1}}), "of node 1"));
   EXPECT_TRUE(says(copy(guest, {2, "c", {}, true}), "remove cluster.id"));
   EXPECT_TRUE(says(copy(guest, {2, "d", {1, 2, 3}, true}), "cluster.members"));
-  founder.run(founder.founding());
+  founder.run(founder.bootstrap());
   EXPECT_TRUE(says(copy(guest, as_guest), "no copy can take"));
   EXPECT_TRUE(says(copy(guest, {}), "no copy can take"));
 }
 
 TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
-  founder.run(founder.founding());
+  founder.run(founder.bootstrap());
   founder.run(founder.message("1"));
   for (auto schema : {state_by_log, state_by_copy}) { // in the tail, in the cut
     test::member_store alone{7, ""};

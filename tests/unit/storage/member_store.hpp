@@ -85,7 +85,7 @@ public:
   }
 
   /// Makes the next entry one that has nodes 1 to 3 vote, this one among them.
-  byte_vector founding() {
+  byte_vector bootstrap() {
     auto me = drv.report.node_id;
     raft::membership all{
       make.head().index + 1,

@@ -18,7 +18,7 @@ using import_outcome = std::vector<command::applied>;
 constexpr std::size_t overlaps_at_once = 16;
 
 waiting<result<void, bad_request>>
-drop_all_stored(http_call& call, std::span<moved_history> wave) {
+drop_all_stored(http_call& call, std::span<imported_history> wave) {
   std::vector<history_range> ranges;
   ranges.reserve(wave.size());
   for (const auto& x : wave)
@@ -37,7 +37,7 @@ drop_all_stored(http_call& call, std::span<moved_history> wave) {
 /// Looks at all channels first: a refused call changes nothing, and a repeated
 /// one does not lengthen the log.
 waiting<result<import_outcome, bad_request>>
-import_messages(http_call& call, std::vector<moved_history> all) {
+import_messages(http_call& call, std::vector<imported_history> all) {
   for (std::span left{all}; !left.empty();) {
     auto wave = left.first(std::min(overlaps_at_once, left.size()));
     left = left.subspan(wave.size());
@@ -84,11 +84,11 @@ std::string imported_json(const import_outcome& all) {
 std::span<const route> import_routes() {
   static constexpr route rows[]{
     {"POST", "/import/messages",
-     steps<parse_moved_histories, import_messages, imported_json>},
+     steps<parse_imported_histories, import_messages, imported_json>},
     {"POST", "/import/conversations",
-     steps<parse_moved_conversations, import_conversations, imported_json>},
+     steps<parse_imported_conversations, import_conversations, imported_json>},
     {"POST", "/import/events",
-     steps<parse_moved_streams, import_streams, imported_json>},
+     steps<parse_imported_streams, import_streams, imported_json>},
   };
   return rows;
 }

@@ -27,9 +27,9 @@ message_id read_moved_id(json_fields& x) {
   return static_cast<message_id>(id);
 }
 
-moved_message read_moved_message(json_fields& x) {
+imported_message read_moved_message(json_fields& x) {
   namespace bits = command::append_flags;
-  moved_message out;
+  imported_message out;
   auto& to = out.numbers;
   to.message_id = read_moved_id(x);
   to.moved_seq = read_u32(x, "message_seq");
@@ -63,8 +63,8 @@ bad_request gap_in(const channel_key& channel, message_seq before,
                   fmt::format("message {} does not follow {}", seq, before));
 }
 
-moved_history read_moved_history(json_fields& x) {
-  moved_history out{read_stored_channel(x), {}};
+imported_history read_moved_history(json_fields& x) {
+  imported_history out{read_stored_channel(x), {}};
   message_seq before = 0;
   for (auto& one : import_rows(x, "messages")) {
     auto seq
@@ -79,7 +79,7 @@ moved_history read_moved_history(json_fields& x) {
 } // namespace
 
 command::append_message
-moved_message::command_for(const channel_key& channel) const {
+imported_message::command_for(const channel_key& channel) const {
   auto out = numbers;
   out.channel_type = channel.type;
   out.channel_id = channel.id;
@@ -90,12 +90,12 @@ moved_message::command_for(const channel_key& channel) const {
   return out;
 }
 
-history_range moved_history::overlap() const {
+history_range imported_history::overlap() const {
   return {channel, messages.front().numbers.moved_seq - 1U,
           messages.back().numbers.moved_seq, limits::history_rows_max};
 }
 
-result<void, bad_request> moved_history::drop_stored(const history& stored) {
+result<void, bad_request> imported_history::drop_stored(const history& stored) {
   message_seq first = messages.front().numbers.moved_seq;
   if (first > stored.last_seq + 1)
     return gap_in(channel, stored.last_seq, first);
@@ -113,14 +113,14 @@ result<void, bad_request> moved_history::drop_stored(const history& stored) {
                       fmt::format("message {} is another one here, with id {}",
                                   x.seq, x.body.message_id));
   }
-  std::erase_if(messages, [&](const moved_message& x) {
+  std::erase_if(messages, [&](const imported_message& x) {
     return x.numbers.moved_seq <= stored.last_seq;
   });
   return {};
 }
 
-std::vector<moved_history> parse_moved_histories(json_fields& x) {
-  std::vector<moved_history> out;
+std::vector<imported_history> parse_imported_histories(json_fields& x) {
+  std::vector<imported_history> out;
   std::set<channel_key> seen;
   std::size_t messages = 0;
   for (auto& row : import_rows(x, "channels")) {
@@ -137,7 +137,7 @@ std::vector<moved_history> parse_moved_histories(json_fields& x) {
 }
 
 std::vector<command::conversation_put>
-parse_moved_conversations(json_fields& x) {
+parse_imported_conversations(json_fields& x) {
   std::vector<command::conversation_put> out;
   for (auto& row : import_rows(x, "conversations")) {
     auto& to = out.emplace_back();

@@ -11,7 +11,7 @@
 /// Messages and conversations that come from another server. Pure.
 namespace jindou::actors::http {
 
-struct moved_message {
+struct imported_message {
   /// Without its texts, which are views there.
   command::append_message numbers;
   std::uint64_t time = 0; // milliseconds since 1970
@@ -25,9 +25,9 @@ struct moved_message {
 };
 
 /// Shape: at least one message; seqs follow each other.
-struct moved_history {
+struct imported_history {
   channel_key channel;
-  std::vector<moved_message> messages;
+  std::vector<imported_message> messages;
 
   /// What is to be read for `drop_stored`: its seqs, and the one before.
   history_range overlap() const;
@@ -39,10 +39,10 @@ struct moved_history {
 };
 
 /// POST /import/messages.
-std::vector<moved_history> parse_moved_histories(json_fields& x);
+std::vector<imported_history> parse_imported_histories(json_fields& x);
 
 /// POST /import/conversations.
 std::vector<command::conversation_put>
-parse_moved_conversations(json_fields& x);
+parse_imported_conversations(json_fields& x);
 
 } // namespace jindou::actors::http

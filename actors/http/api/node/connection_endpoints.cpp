@@ -114,7 +114,7 @@ http_answer varz_setting(const http_call&) {
 
 /// Without a node the id is looked for here first, then on the others.
 waiting<result<void, bad_request>>
-end_connection(http_call& call, const connection_request& x, kick_order how) {
+end_connection(http_call& call, const connection_request& x, kick_request how) {
   if (!is_known_node(call.options, x.by_node))
     co_return bad_request{"op_node_id names no node"};
   const auto& node = call.options.node;

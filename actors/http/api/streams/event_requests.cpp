@@ -136,7 +136,7 @@ command::event_put parse_event(json_fields& x) {
   return out;
 }
 
-std::vector<command::event_put> parse_moved_streams(json_fields& x) {
+std::vector<command::event_put> parse_imported_streams(json_fields& x) {
   auto rows = import_rows(x, "events");
   std::vector<command::event_put> out;
   out.reserve(rows.size());

@@ -16,7 +16,7 @@ namespace jindou::actors::http {
 command::event_put parse_event(json_fields& x);
 
 /// POST /import/events.
-std::vector<command::event_put> parse_moved_streams(json_fields& x);
+std::vector<command::event_put> parse_imported_streams(json_fields& x);
 
 /// A type as it is handled: trimmed and in lower case.
 std::string plain_event_type(std::string_view written);

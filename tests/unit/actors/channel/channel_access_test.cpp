@@ -27,7 +27,7 @@ protected:
   /// What the lists of ben say of mal.
   void say_of_mal(const person_view& x) {
     script->persons[{"ben", "mal"}] = x;
-    slots->standing->raise(slot_of(hash_of_channel(1, "ben")));
+    slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
   }
 
   const channel_key feed{channel_type::data, "feed"};
@@ -99,7 +99,7 @@ TEST_F(channel_access_test, went_on_for_clients_under_the_name_of_commands) {
   for (auto [flag, error] : {std::pair{flags::ban, errc::banned},
                              std::pair{flags::disband, errc::disbanded}}) {
     script->channels[g].flags = flags::exists | flag;
-    slots->standing->raise(slot_of(hash_of_channel(g.type, g.id)));
+    slots->cache_validity->raise(slot_of(hash_of_channel(g.type, g.id)));
     EXPECT_EQ(verdict("m", commands), error);
     EXPECT_EQ(verdict("boss", commands, true), errc::none)
       << "commands of the back end";
@@ -145,7 +145,7 @@ TEST_F(channel_access_test, asks_the_lists_behind_a_data_channel_of_commands) {
   subscribe("mal", 7, commands);
   settle();
   script->channels[feed].allowed = {"ann"};
-  slots->standing->raise(slot_of(hash_of_channel(feed.type, feed.id)));
+  slots->cache_validity->raise(slot_of(hash_of_channel(feed.type, feed.id)));
   verdict("boss", commands, true);
   EXPECT_TRUE(pushed_uids().empty());
   auto again = subscribe("mal", 7, commands);

@@ -69,7 +69,7 @@ TEST_F(channel_lanes_test, a_command_channel_keeps_lanes_when_it_reads_anew) {
   auto before = lanes_of_send(commands);
   ASSERT_EQ(before.size(), 100u);
   group(g, some_uids(101));
-  slots->standing->raise(slot_of(hash_of_channel(g.type, g.id)));
+  slots->cache_validity->raise(slot_of(hash_of_channel(g.type, g.id)));
   auto after = lanes_of_send(commands);
   EXPECT_EQ(after.size(), 101u);
   after.erase("u100");

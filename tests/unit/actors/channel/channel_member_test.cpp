@@ -65,11 +65,11 @@ protected:
   }
 
   void raise(const channel_key& x) {
-    slots->standing->raise(slot_of(hash_of_channel(x.type, x.id)));
+    slots->cache_validity->raise(slot_of(hash_of_channel(x.type, x.id)));
   }
 
   void distrust(const channel_key& x) {
-    slots->standing->publish(
+    slots->cache_validity->publish(
       slots->group_of_hash(hash_of_channel(x.type, x.id)), 0, false);
   }
 
@@ -99,7 +99,7 @@ protected:
   }
 
   std::shared_ptr<session_table> sessions = std::make_shared<session_table>();
-  news_router router;
+  change_router router;
   std::vector<barrier_ptr> barriers;
   std::vector<remote_push> relayed;
   int lists_read = 0;

@@ -373,7 +373,7 @@ TEST_F(channel_test, asks_the_other_person_and_again_when_its_lists_change) {
   settle();
   EXPECT_EQ(first->items[0].verdict, errc::none);
   script->persons[{"b", "a"}].denied = true;
-  slots->standing->raise(slot_of(hash_of_channel(1, "b")));
+  slots->cache_validity->raise(slot_of(hash_of_channel(1, "b")));
   auto second = send("a", ab, {message("2")});
   settle();
   EXPECT_EQ(second->items[0].verdict, errc::denied);
@@ -514,7 +514,7 @@ TEST_F(channel_test, sends_commands_to_the_subscribers_of_the_channel_itself) {
   ASSERT_EQ(pushes.size(), 1u);
   EXPECT_EQ(pushes[0].receivers->size(), 2u);
   group(g, {"a", "b", "c"});
-  slots->standing->raise(slot_of(hash_of_channel(2, "g")));
+  slots->cache_validity->raise(slot_of(hash_of_channel(2, "g")));
   send("a", cmd, {message("2")}, true);
   settle();
   ASSERT_EQ(pushes.size(), 2u);

@@ -172,7 +172,7 @@ TEST_F(channel_types_test, person_channels_ask_the_lists_of_the_other) {
   EXPECT_EQ(verdict("a", ab), errc::none) << "nobody needs to be known";
   EXPECT_EQ(pushed_uids(), (uids{"a", "b"}));
   script->persons[{"b", "a"}].denied = true;
-  slots->standing->raise(slot_of(hash_of_channel(1, "b")));
+  slots->cache_validity->raise(slot_of(hash_of_channel(1, "b")));
   EXPECT_EQ(verdict("a", ab), errc::denied);
   EXPECT_EQ(verdict("b", ab), errc::none) << "it is no wall";
   EXPECT_EQ(verdict("a", ab, true), errc::none) << "over HTTP";
@@ -192,7 +192,7 @@ TEST_F(channel_types_test, person_channels_need_the_allow_list_when_it_is_on) {
   channel_key ab{channel_type::person, person_channel_id("a", "b")};
   EXPECT_EQ(verdict("a", ab), errc::not_allowed);
   script->persons[{"b", "a"}].allowed = true;
-  slots->standing->raise(slot_of(hash_of_channel(1, "b")));
+  slots->cache_validity->raise(slot_of(hash_of_channel(1, "b")));
   EXPECT_EQ(verdict("a", ab), errc::none);
   channel_key to_system{channel_type::person,
                         person_channel_id("a", "____system")};
@@ -298,7 +298,8 @@ TEST_F(channel_types_test, a_command_opens_conversations_of_newcomers_only) {
   EXPECT_EQ(conversations(command).size(), 3u);
   script->proposals.clear();
   script->channels[{channel_type::group, "c"}].subscribers.push_back("o");
-  slots->standing->raise(slot_of(hash_of_channel(channel_type::group, "c")));
+  slots->cache_validity->raise(
+    slot_of(hash_of_channel(channel_type::group, "c")));
   one("boss", cmd, true);
   EXPECT_EQ(conversations(command), std::multiset<std::string>{"o 2"})
     << "who has read what came before";

@@ -39,7 +39,7 @@ protected:
     res.reserve(sent.size());
     for (auto& one : sent) {
       res.push_back(one.node);
-      aut.on_parcel(one);
+      aut.on_batch(one);
     }
     return res;
   }
@@ -53,7 +53,7 @@ protected:
   }
 
   metrics_ptr stats = std::make_shared<metrics>();
-  std::vector<peer::parcel> sent;
+  std::vector<peer::batch> sent;
   std::vector<channel_delivery_ptr> delivered;
   push_relay aut{
     {[this](const auto& xs) { sent.push_back(xs.at(0)); },
@@ -116,7 +116,7 @@ TEST_F(push_relay_test, drops_a_push_that_is_cut_short_anywhere) {
   auto whole = sent.at(0).records.at(0).body;
   for (std::size_t n = 0; n < whole.size(); ++n) {
     sent[0].records[0].body = whole.window(0, n);
-    aut.on_parcel(sent[0]);
+    aut.on_batch(sent[0]);
   }
   EXPECT_EQ(dropped(), whole.size());
 }

@@ -89,11 +89,11 @@ protected:
   void carry(node_id from, shell_relay& to) {
     for (auto& x : std::exchange(sent, {})) {
       x.node = from;
-      to.on_parcel(x);
+      to.on_batch(x);
     }
   }
 
-  std::vector<peer::parcel> sent;
+  std::vector<peer::batch> sent;
   peer::sender send = [this](auto all) { sent.push_back(all.at(0)); };
   std::shared_ptr<shell_relay> asking = std::make_shared<shell_relay>(1, send);
   std::shared_ptr<shell_relay> asked = std::make_shared<shell_relay>(2, send);

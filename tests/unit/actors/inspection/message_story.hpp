@@ -13,7 +13,7 @@
 namespace jindou::test {
 
 using namespace actors::inspection;
-using actors::happening;
+using actors::trace_event;
 using actors::traces;
 
 /// Tells traces what the node would tell them of messages.

@@ -10,19 +10,19 @@
 namespace jindou::test {
 namespace {
 
-struct passage_test : testing::Test, message_story {
-  std::vector<passage> all() const {
-    return passages{to.look(), 0, [](auto&) { return true; }}.all();
+struct message_trace_test : testing::Test, message_story {
+  std::vector<message_trace> all() const {
+    return message_traces{to.look(), 0, [](auto&) { return true; }}.all();
   }
 
-  passage only() const {
+  message_trace only() const {
     auto found = all();
     EXPECT_EQ(found.size(), 1u);
-    return found.empty() ? passage{} : found.front();
+    return found.empty() ? message_trace{} : found.front();
   }
 };
 
-TEST_F(passage_test, names_the_stage_in_which_a_message_waits) {
+TEST_F(message_trace_test, names_the_stage_in_which_a_message_waits) {
   read(7, "n7");
   EXPECT_EQ(only().reached(), stage::user_queue);
   to.submitted(batch(7), actors::steady_us());
@@ -35,7 +35,7 @@ TEST_F(passage_test, names_the_stage_in_which_a_message_waits) {
   EXPECT_EQ(only().reached(), stage::count);
 }
 
-TEST_F(passage_test, knows_who_sent_what_where) {
+TEST_F(message_trace_test, knows_who_sent_what_where) {
   read(7, "n7");
   answer(7, 2'001);
   auto x = only();
@@ -46,13 +46,13 @@ TEST_F(passage_test, knows_who_sent_what_where) {
   EXPECT_EQ(x.seq, 1u);
 }
 
-TEST_F(passage_test, names_a_person_channel_by_its_stored_id) {
+TEST_F(message_trace_test, names_a_person_channel_by_its_stored_id) {
   read(1, "n", "u2", channel_type::person);
   EXPECT_EQ(only().channel.id, person_channel_id("u1", "u2"));
 }
 
-TEST_F(passage_test, gives_each_stage_its_time) {
-  passage x;
+TEST_F(message_trace_test, gives_each_stage_its_time) {
+  message_trace x;
   x.began_us = 100;
   x.ended_us = {110, 130, 160, 200, 0, 250, 0, 0};
   EXPECT_EQ(x.took_us(stage::read), 10);
@@ -65,7 +65,7 @@ TEST_F(passage_test, gives_each_stage_its_time) {
   EXPECT_EQ(x.total_us(), 150);
 }
 
-TEST_F(passage_test, ends_with_a_refusal) {
+TEST_F(message_trace_test, ends_with_a_refusal) {
   read(7, "n7");
   to.submitted(batch(7), actors::steady_us());
   answer(7, 2'001, errc::denied);
@@ -73,19 +73,20 @@ TEST_F(passage_test, ends_with_a_refusal) {
   EXPECT_EQ(only().verdict, errc::denied);
 }
 
-TEST_F(passage_test, waits_for_the_slowest_connection) {
+TEST_F(message_trace_test, waits_for_the_slowest_connection) {
   accept(7, "n7", 2'001);
   push(2'001, {{5}, {6}});
-  to.note(happening::written, 5);
+  to.note(trace_event::written, 5);
   auto first = only().end_of(stage::write);
   while (actors::steady_us() <= first + 1)
     continue;
-  to.note(happening::written, 6);
+  to.note(trace_event::written, 6);
   EXPECT_GT(only().end_of(stage::write), first);
   EXPECT_GT(only().took_us(stage::write), 0);
 }
 
-TEST_F(passage_test, tells_messages_apart_whose_client_repeats_its_numbers) {
+TEST_F(message_trace_test,
+       tells_messages_apart_whose_client_repeats_its_numbers) {
   accept(7, "first", 2'001);
   while (actors::steady_us() <= all().front().end_of(stage::apply))
     continue;
@@ -96,7 +97,7 @@ TEST_F(passage_test, tells_messages_apart_whose_client_repeats_its_numbers) {
   EXPECT_EQ(found[1].id, 2'002u);
 }
 
-TEST_F(passage_test, follows_a_message_over_http) {
+TEST_F(message_trace_test, follows_a_message_over_http) {
   auto x = batch(0);
   x.from = nullptr;
   x.items.front().client_msg_no = "http-1";
@@ -109,7 +110,7 @@ TEST_F(passage_test, follows_a_message_over_http) {
   EXPECT_TRUE(only().over_http);
 }
 
-TEST_F(passage_test, calls_a_full_queue_by_its_name_over_http) {
+TEST_F(message_trace_test, calls_a_full_queue_by_its_name_over_http) {
   auto x = batch(0);
   x.from = nullptr;
   x.items.front().client_msg_no = "http-1";
@@ -118,7 +119,7 @@ TEST_F(passage_test, calls_a_full_queue_by_its_name_over_http) {
   EXPECT_EQ(only().verdict, errc::busy);
 }
 
-TEST_F(passage_test, never_remembers_a_payload) {
+TEST_F(message_trace_test, never_remembers_a_payload) {
   accept(7, "n7", 2'001);
   push(2'001, {{5}});
   std::string memory;
@@ -130,7 +131,7 @@ TEST_F(passage_test, never_remembers_a_payload) {
   EXPECT_EQ(memory.find("secret"), std::string::npos);
 }
 
-TEST_F(passage_test, cuts_names_that_are_too_long) {
+TEST_F(message_trace_test, cuts_names_that_are_too_long) {
   std::string name(1'000, 'x');
   read(1, name, name);
   EXPECT_EQ(only().client_msg_no.size(), traced_name_bytes);

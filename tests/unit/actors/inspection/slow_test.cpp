@@ -5,8 +5,8 @@
 namespace jindou::actors::inspection {
 namespace {
 
-passage message(std::int64_t log_us, message_id id) {
-  passage x;
+message_trace message(std::int64_t log_us, message_id id) {
+  message_trace x;
   x.from_uid = "u1";
   x.channel = {2, "g1"};
   x.id = id;

@@ -36,7 +36,7 @@ TEST_F(tap_test, follows_a_channel) {
 }
 
 TEST_F(tap_test, follows_what_a_user_sends_and_gets) {
-  to.note(happening::opened, 5, "u2");
+  to.note(trace_event::opened, 5, "u2");
   accept(1, "n", 2'001);
   push(2'001, {{5}, {6}});
   message_id id = 2'001;

@@ -13,7 +13,7 @@ constexpr std::size_t chunk_bytes = sizeof(trace_memory::chunk);
 
 void put(trace_memory& to, std::int64_t at_us, std::uint64_t value,
          std::size_t size = 1) {
-  to.put(happening::written, at_us, size, [&](std::uint64_t* x) {
+  to.put(trace_event::written, at_us, size, [&](std::uint64_t* x) {
     for (std::size_t i = 0; i < size; ++i)
       x[i] = value;
   });
@@ -33,7 +33,7 @@ TEST(trace_memory_test, gives_back_what_was_written) {
   put(x, 1'234'567'890'125, 9, trace_memory::words_max);
   std::vector<std::size_t> sizes;
   x.look().for_each([&](const trace& t) {
-    EXPECT_EQ(t.what, happening::written);
+    EXPECT_EQ(t.what, trace_event::written);
     EXPECT_EQ(t.at_us,
               1'234'567'890'123 + static_cast<std::int64_t>(sizes.size()));
     sizes.push_back(t.words.size());

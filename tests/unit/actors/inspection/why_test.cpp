@@ -14,12 +14,12 @@ struct why_test : testing::Test, message_story {
   static constexpr message_id id = 2'001;
 
   why_test() {
-    to.note(happening::opened, 5, "u2");
+    to.note(trace_event::opened, 5, "u2");
   }
 
   why_facts facts() const {
     why_facts x;
-    passages found{to.look(), 0, [](auto&) { return true; }};
+    message_traces found{to.look(), 0, [](auto&) { return true; }};
     if (!found.all().empty())
       x.way = found.all().front();
     if (x.way && x.way->is_answered() && x.way->verdict == errc::none)
@@ -71,7 +71,8 @@ TEST_F(why_test, tells_a_refusal_from_what_was_set_aside) {
   read(2, "m");
   answer(2, id + 1, errc::quarantined);
   why_facts x;
-  x.way = passages{to.look(), 0, [](auto& r) { return r.client_msg_no == "m"; }}
+  x.way = message_traces{to.look(), 0,
+                         [](auto& r) { return r.client_msg_no == "m"; }}
             .all()
             .front();
   EXPECT_EQ(to_string(cause_of(x)), "set aside");
@@ -79,7 +80,7 @@ TEST_F(why_test, tells_a_refusal_from_what_was_set_aside) {
 
 TEST_F(why_test, knows_who_was_off_line) {
   open.clear();
-  to.note(happening::closed, 5, "u2");
+  to.note(trace_event::closed, 5, "u2");
   accept(1, "n", id);
   push(id, {});
   EXPECT_EQ(why(), "off line");
@@ -153,7 +154,7 @@ TEST_F(why_test, follows_a_message_to_its_recvack) {
   accept(1, "n", id);
   push(id, {{5}});
   EXPECT_EQ(why(), "slow reader") << "nothing is written yet";
-  to.note(happening::written, 5);
+  to.note(trace_event::written, 5);
   EXPECT_EQ(why(), "written and not acknowledged");
   auto one = id;
   to.acked(5, {&one, 1});
@@ -163,7 +164,7 @@ TEST_F(why_test, follows_a_message_to_its_recvack) {
 TEST_F(why_test, counts_the_tries) {
   accept(1, "n", id);
   push(id, {{5}});
-  to.note(happening::written, 5);
+  to.note(trace_event::written, 5);
   for (unsigned i = 1; i <= 5; ++i) {
     EXPECT_EQ(why(), "written and not acknowledged");
     to.resent(5, id, i);
@@ -176,10 +177,10 @@ TEST_F(why_test, counts_the_tries) {
 TEST_F(why_test, tells_a_lost_connection_from_a_slow_reader) {
   accept(1, "n", id);
   push(id, {{5}});
-  to.note(happening::written, 5);
-  to.note(happening::closed, 5, "u2");
+  to.note(trace_event::written, 5);
+  to.note(trace_event::closed, 5, "u2");
   EXPECT_EQ(why(), "connection lost");
-  to.note(happening::too_slow, 5);
+  to.note(trace_event::too_slow, 5);
   EXPECT_EQ(why(), "slow reader");
 }
 
@@ -202,16 +203,16 @@ TEST_F(why_test, waits_for_no_recvack_of_what_is_not_kept) {
   flags.no_persist = true;
   accept(1, "n", id);
   push(id, {{5}});
-  to.note(happening::written, 5);
+  to.note(trace_event::written, 5);
   EXPECT_EQ(why(), "written");
 }
 
 TEST_F(why_test, counts_the_connection_that_got_farthest) {
-  to.note(happening::opened, 6, "u2");
+  to.note(trace_event::opened, 6, "u2");
   accept(1, "n", id);
   push(id, {{5}, {6}});
-  to.note(happening::closed, 5, "u2");
-  to.note(happening::written, 6);
+  to.note(trace_event::closed, 5, "u2");
+  to.note(trace_event::written, 6);
   auto one = id;
   to.acked(6, {&one, 1});
   EXPECT_EQ(why(), "acknowledged");

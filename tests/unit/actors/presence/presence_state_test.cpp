@@ -48,7 +48,7 @@ protected:
   }
 
   presence_state one, two;
-  std::vector<kick_order> kicks;
+  std::vector<kick_request> kicks;
 };
 
 TEST_F(presence_state_test, has_one_update_under_way_and_gathers_the_rest) {

@@ -75,7 +75,7 @@ TEST_F(user_access_test, took_messages_of_the_banned_until_their_next_login) {
   know("u", "t");
   auto s = log_in("u", "t");
   script->users["u"].channel_flags = command::channel_flags::ban;
-  services->slots->standing->raise(slot_of(hash_of_channel(1, "u")));
+  services->slots->cache_validity->raise(slot_of(hash_of_channel(1, "u")));
   deliver("u", s, {plain_send("a", "1", 1)});
   settle();
   auto acks = s->all<wire::sendack_frame>();

@@ -18,14 +18,14 @@ protected:
 
   user_member_test() {
     edit(services->config)->auth.disable_encryption = true;
-    auto send = [this](const std::vector<peer::parcel>& x) {
+    auto send = [this](const std::vector<peer::batch>& x) {
       sent.push_back(x.at(0).records.at(0));
     };
     parts.presence = std::make_shared<presence_service>(
       presence_options{services->sessions, send, stats, services->now_ms,
                        services->steady_ms, senders});
     parts.evicted = std::make_shared<evictions>(
-      services->sessions, services->slots->standing, stats);
+      services->sessions, services->slots->cache_validity, stats);
     parts.barrier
       = std::make_shared<login_barrier>([this](const reply_ptr<void>& x) {
           hold_barriers ? barriers.push_back(x) : x->answer({});
@@ -45,7 +45,7 @@ protected:
             std::uint64_t epoch = 1) const {
     peer::record x{
       static_cast<std::uint8_t>(kind), {}, shared_bytes{std::move(body)}};
-    parts.presence->on_parcel({2, epoch, peer::service::presence, {x}});
+    parts.presence->on_batch({2, epoch, peer::service::presence, {x}});
   }
 
   void hear_login(std::uint8_t flag, std::uint64_t epoch = 1) const {
@@ -76,7 +76,7 @@ protected:
 
   void lose_trust() {
     auto group = services->slots->group_of_hash(hash_of_channel(1, "u"));
-    services->slots->standing->publish(group, 0, false);
+    services->slots->cache_validity->publish(group, 0, false);
   }
 
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
@@ -181,7 +181,7 @@ TEST_F(user_member_test, sends_clients_away_without_a_word_while_cut_off) {
   hold_barriers = true;
   know("v", "t");
   auto under_way = log_in("v", "t");
-  services->slots->standing->serve(false);
+  services->slots->cache_validity->serve(false);
   parts.evicted->on_tick(now);
   parts.evicted->on_tick(now + 100);
   EXPECT_EQ(s->closes, (closes{{0, ""}}));

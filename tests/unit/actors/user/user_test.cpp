@@ -241,7 +241,7 @@ TEST_F(user_test, answers_the_whole_turn_when_it_dies_in_front_of_its_view) {
   know("u", "t");
   auto s = log_in("u", "t");
   outcomes.clear();
-  services->slots->standing->raise(slot_of(hash_of_user("u")));
+  services->slots->cache_validity->raise(slot_of(hash_of_user("u")));
   deliver("u", s, {plain_send("a", "1", 1)});
   deliver("u", s, {plain_send("a", "2", 2)});
   sched.try_run_once(); // asks for its view
@@ -414,7 +414,7 @@ TEST_F(user_test, obeys_a_send_ban_as_soon_as_it_is_applied) {
   deliver("u", s, {plain_send("a", "1", 1)});
   settle();
   script->users["u"].channel_flags = flags::send_ban;
-  services->slots->standing->raise(slot_of(hash_of_channel(1, "u")));
+  services->slots->cache_validity->raise(slot_of(hash_of_channel(1, "u")));
   deliver("u", s, {plain_send("a", "2", 2)});
   settle();
   auto acks = s->all<wire::sendack_frame>();
@@ -428,7 +428,7 @@ TEST_F(user_test, answers_15_when_its_own_record_cannot_be_read) {
   know("u", "t");
   auto s = log_in("u", "t");
   script->read_error = errc::unavailable;
-  services->slots->standing->raise(slot_of(hash_of_user("u")));
+  services->slots->cache_validity->raise(slot_of(hash_of_user("u")));
   deliver("u", s, {plain_send("a", "1", 1)});
   settle();
   ASSERT_EQ(s->all<wire::sendack_frame>().size(), 1u);
@@ -441,7 +441,7 @@ TEST_F(user_test, answers_15_in_time_when_its_own_record_does_not_come) {
   auto s = log_in("u", "t");
   auto other = log_in("u", "t", "pad");
   script->hold_reads = true;
-  services->slots->standing->raise(slot_of(hash_of_user("u")));
+  services->slots->cache_validity->raise(slot_of(hash_of_user("u")));
   deliver("u", s, {plain_send("a", "1", 1)});
   deliver("u", other, {plain_send("a", "2", 2)}); // waits behind it
   settle();

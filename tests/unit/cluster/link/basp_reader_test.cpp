@@ -49,7 +49,7 @@ protected:
                                0,
                                caf::make_message_id().integer_value(),
                                0,
-                               static_cast<std::uint64_t>(hub_name)};
+                               static_cast<std::uint64_t>(transport_name)};
 };
 
 TEST_F(basp_reader_test, passes_frames_of_every_size_up_to_its_bound) {

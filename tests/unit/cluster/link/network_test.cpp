@@ -16,7 +16,7 @@ namespace {
 class network_test : public testing::Test {
 protected:
   struct end {
-    std::shared_ptr<hub_port> port = std::make_shared<hub_port>();
+    std::shared_ptr<transport_port> port = std::make_shared<transport_port>();
     peer::link_state state;
     std::vector<int> kinds;
     std::unique_ptr<network> net;
@@ -36,19 +36,19 @@ protected:
       x.state = now;
       changed.notify_all();
     };
-    auto on_parcel = [this, &x](const peer::parcel& got) {
+    auto on_batch = [this, &x](const peer::batch& got) {
       std::lock_guard guard{mutex};
       for (auto& one : got.records)
         x.kinds.push_back(one.body.size() == large.size() ? one.kind : -1);
       changed.notify_all();
     };
-    x.port->subscribe(peer::service::raft, {on_link, on_parcel});
+    x.port->subscribe(peer::service::raft, {on_link, on_batch});
     auto fail = [](const std::string& why) { FAIL() << why; };
     x.net = *network::open({at,
                             {first, second},
                             x.port,
-                            [](node_id) { return hello{}; },
-                            [](const hello&) {},
+                            [](node_id) { return handshake{}; },
+                            [](const handshake&) {},
                             [] { return nullptr; },
                             fail,
                             fail});
@@ -70,7 +70,7 @@ TEST_F(network_test, carries_more_than_a_socket_or_a_window_holds_in_order) {
   ASSERT_TRUE(comes_true([this] { return b.state.up; }));
   std::vector<int> sent;
   for (auto in : {peer::lane::control, peer::lane::bulk}) {
-    peer::parcel all{1, 1};
+    peer::batch all{1, 1};
     for (std::uint8_t i = 0; i < 12; ++i) {
       all.records.push_back({i, in, large});
       sent.push_back(i);

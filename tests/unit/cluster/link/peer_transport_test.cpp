@@ -44,8 +44,8 @@ struct side {
 
   std::vector<std::string> texts() const {
     std::vector<std::string> res;
-    for (auto& parcel : kept)
-      for (auto& x : parcel.records)
+    for (auto& batch : kept)
+      for (auto& x : batch.records)
         res.emplace_back(as_text(x.body.span()));
     return res;
   }
@@ -59,17 +59,17 @@ struct side {
   }
 
   int wakes = 0;
-  hello self;
-  hub_options options;
-  std::optional<hub> it;
+  handshake self;
+  transport_options options;
+  std::optional<peer_transport> it;
   std::map<connection, std::deque<std::string>> out;
   std::vector<connection> ended;
   std::vector<notice> notices;
   std::vector<peer::link_state> states;
-  std::vector<peer::parcel> kept;
+  std::vector<peer::batch> kept;
 };
 
-class hub_test : public testing::Test {
+class peer_transport_test : public testing::Test {
 protected:
   bool carry(side& from, side& to) const {
     from.it->flush();
@@ -130,7 +130,7 @@ protected:
   connection on = 0;
 };
 
-TEST_F(hub_test, tells_services_of_a_link_with_all_lanes_open) {
+TEST_F(peer_transport_test, tells_services_of_a_link_with_all_lanes_open) {
   dial();
   ASSERT_EQ(a.states.size(), 1u);
   EXPECT_EQ(a.states[0].node, 2u);
@@ -140,7 +140,8 @@ TEST_F(hub_test, tells_services_of_a_link_with_all_lanes_open) {
   EXPECT_TRUE(b.up());
 }
 
-TEST_F(hub_test, puts_one_turn_into_one_frame_and_one_parcel_for_each_lane) {
+TEST_F(peer_transport_test,
+       puts_one_turn_into_one_frame_and_one_parcel_for_each_lane) {
   dial();
   b.send(lane::append, "1");
   b.send(lane::control, "");
@@ -152,7 +153,8 @@ TEST_F(hub_test, puts_one_turn_into_one_frame_and_one_parcel_for_each_lane) {
   EXPECT_EQ(a.texts(), (std::vector<std::string>{"1", "2", ""}));
 }
 
-TEST_F(hub_test, gives_credit_for_what_is_worked_off_not_for_what_came) {
+TEST_F(peer_transport_test,
+       gives_credit_for_what_is_worked_off_not_for_what_came) {
   dial();
   fill(lane::append, 6);
   pass(3);
@@ -168,7 +170,7 @@ TEST_F(hub_test, gives_credit_for_what_is_worked_off_not_for_what_came) {
   EXPECT_TRUE(b.open(lane::append));
 }
 
-TEST_F(hub_test, counts_what_an_earlier_link_has_left) {
+TEST_F(peer_transport_test, counts_what_an_earlier_link_has_left) {
   dial();
   fill(lane::append, 3);
   cut();
@@ -177,7 +179,7 @@ TEST_F(hub_test, counts_what_an_earlier_link_has_left) {
   EXPECT_EQ(a.kept.size(), 4u);
 }
 
-TEST_F(hub_test, drops_what_was_meant_for_an_earlier_link) {
+TEST_F(peer_transport_test, drops_what_was_meant_for_an_earlier_link) {
   dial();
   fill(lane::bulk, 3);
   auto epoch = b.states.back().epoch;
@@ -189,7 +191,7 @@ TEST_F(hub_test, drops_what_was_meant_for_an_earlier_link) {
   EXPECT_TRUE(a.kept.empty());
 }
 
-TEST_F(hub_test, forgets_half_a_record_with_its_link) {
+TEST_F(peer_transport_test, forgets_half_a_record_with_its_link) {
   dial();
   b.send(lane::append, std::string(300, 'x'));
   b.it->flush();
@@ -201,7 +203,8 @@ TEST_F(hub_test, forgets_half_a_record_with_its_link) {
   EXPECT_EQ(a.texts(), std::vector<std::string>{"whole"});
 }
 
-TEST_F(hub_test, carries_records_of_any_size_in_order_within_the_window) {
+TEST_F(peer_transport_test,
+       carries_records_of_any_size_in_order_within_the_window) {
   dial();
   std::mt19937 random{22};
   std::vector<std::string> sent, got;
@@ -222,7 +225,7 @@ TEST_F(hub_test, carries_records_of_any_size_in_order_within_the_window) {
   EXPECT_TRUE(sent == got);
 }
 
-TEST_F(hub_test, closes_a_lane_of_which_nothing_is_worked_off) {
+TEST_F(peer_transport_test, closes_a_lane_of_which_nothing_is_worked_off) {
   dial();
   b.send(lane::request, "x");
   pass(8);
@@ -236,7 +239,7 @@ TEST_F(hub_test, closes_a_lane_of_which_nothing_is_worked_off) {
   EXPECT_TRUE(b.open(lane::request));
 }
 
-TEST_F(hub_test, keeps_an_idle_link_and_ends_a_silent_one) {
+TEST_F(peer_transport_test, keeps_an_idle_link_and_ends_a_silent_one) {
   dial();
   pass(100);
   EXPECT_EQ(a.states.size(), 1u);
@@ -248,7 +251,7 @@ TEST_F(hub_test, keeps_an_idle_link_and_ends_a_silent_one) {
   EXPECT_EQ(a.it->status().links[0].why, "it has fallen silent");
 }
 
-TEST_F(hub_test, gives_credit_for_a_service_that_it_does_not_know) {
+TEST_F(peer_transport_test, gives_credit_for_a_service_that_it_does_not_know) {
   dial();
   b.send(lane::bulk, std::string(500, 'x'), static_cast<peer::service>(200));
   settle();
@@ -256,7 +259,7 @@ TEST_F(hub_test, gives_credit_for_a_service_that_it_does_not_know) {
   EXPECT_TRUE(b.open(lane::bulk));
 }
 
-TEST_F(hub_test, ends_the_link_rather_than_queue_without_end) {
+TEST_F(peer_transport_test, ends_the_link_rather_than_queue_without_end) {
   dial();
   fill(lane::append, 24);
   EXPECT_TRUE(b.up());
@@ -267,7 +270,7 @@ TEST_F(hub_test, ends_the_link_rather_than_queue_without_end) {
   EXPECT_FALSE(a.up());
 }
 
-TEST_F(hub_test, ends_the_link_of_who_breaks_its_rules) {
+TEST_F(peer_transport_test, ends_the_link_of_who_breaks_its_rules) {
   auto of = [](std::size_t size) {
     return piece{{}, {0, lane::bulk, share(std::string(size, 'x'))}};
   };
@@ -287,7 +290,7 @@ TEST_F(hub_test, ends_the_link_of_who_breaks_its_rules) {
   EXPECT_EQ(a.notices.back().why, "a frame is out of turn");
 }
 
-TEST_F(hub_test, lets_the_same_process_replace_a_half_open_link) {
+TEST_F(peer_transport_test, lets_the_same_process_replace_a_half_open_link) {
   dial();
   b.it->closed(on, "cut");
   dial();
@@ -296,7 +299,8 @@ TEST_F(hub_test, lets_the_same_process_replace_a_half_open_link) {
   EXPECT_GT(a.states[2].epoch, a.states[0].epoch);
 }
 
-TEST_F(hub_test, refuses_other_settings_with_the_same_words_on_both_sides) {
+TEST_F(peer_transport_test,
+       refuses_other_settings_with_the_same_words_on_both_sides) {
   expect_refusal("node 2 looks for node 3 where node 1 listens", 3);
   b.self.groups.emplace_back();
   expect_refusal("node 1 has 1, node 2 has 2");
@@ -310,7 +314,7 @@ TEST_F(hub_test, refuses_other_settings_with_the_same_words_on_both_sides) {
   EXPECT_EQ(a.it->status().refused, 5u);
 }
 
-TEST_F(hub_test, refuses_its_own_id_and_one_that_is_not_listed) {
+TEST_F(peer_transport_test, refuses_its_own_id_and_one_that_is_not_listed) {
   side same{1}, stranger{9};
   caller = &same;
   expect_refusal("both have node.id 1", 2);
@@ -318,7 +322,7 @@ TEST_F(hub_test, refuses_its_own_id_and_one_that_is_not_listed) {
   expect_refusal("node 9 is no member");
 }
 
-TEST_F(hub_test, keeps_a_link_when_another_process_claims_its_id) {
+TEST_F(peer_transport_test, keeps_a_link_when_another_process_claims_its_id) {
   dial();
   side twin{2};
   caller = &twin;
@@ -330,7 +334,8 @@ TEST_F(hub_test, keeps_a_link_when_another_process_claims_its_id) {
   EXPECT_EQ(a.it->status().links[0].why, "");
 }
 
-TEST_F(hub_test, refuses_an_earlier_copy_however_often_it_is_started) {
+TEST_F(peer_transport_test,
+       refuses_an_earlier_copy_however_often_it_is_started) {
   dial();
   cut();
   b.self.process = 1;
@@ -344,7 +349,8 @@ TEST_F(hub_test, refuses_an_earlier_copy_however_often_it_is_started) {
   EXPECT_TRUE(a.up());
 }
 
-TEST_F(hub_test, takes_a_new_directory_of_a_guest_but_not_of_a_voter) {
+TEST_F(peer_transport_test,
+       takes_a_new_directory_of_a_guest_but_not_of_a_voter) {
   dial();
   cut();
   b.self.data_uuid = "new";
@@ -356,14 +362,15 @@ TEST_F(hub_test, takes_a_new_directory_of_a_guest_but_not_of_a_voter) {
   expect_refusal("node 2 has lost its data");
 }
 
-TEST_F(hub_test, keeps_a_guest_from_a_log_that_it_must_not_take) {
+TEST_F(peer_transport_test, keeps_a_guest_from_a_log_that_it_must_not_take) {
   a.self.hands_out_copies = b.self.blank = true;
   expect_refusal("give node 2 a copy first");
   b.self.founder_uuid = "gone";
   expect_refusal("node 2 has followed another directory");
 }
 
-TEST_F(hub_test, ends_a_founder_that_was_rolled_back_only_for_its_own_cluster) {
+TEST_F(peer_transport_test,
+       ends_a_founder_that_was_rolled_back_only_for_its_own_cluster) {
   a.self.groups[0].voters = 1;
   b.self.groups[0].voters = 3;
   expect_refusal("node 1 was rolled back");
