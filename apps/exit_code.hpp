@@ -1,6 +1,6 @@
 #pragma once
 
-/// How the programs end: scripts can rely on it.
+/// The exit codes of the command-line tools. Scripts can rely on these values.
 namespace jindou::exit_code {
 
 constexpr int ok = 0;

@@ -4,8 +4,9 @@
 
 #include <string_view>
 
-/// Everything that the program writes. What others chose (names, texts, words
-/// of the node) can do nothing to the terminal or to the line it stands in.
+/// All output of the client goes through these functions. They escape control
+/// characters, so that names, messages and error texts from other parties
+/// cannot control the terminal or break a line.
 namespace jindou::client {
 
 /// Writes a line to standard output.

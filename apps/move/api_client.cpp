@@ -12,8 +12,8 @@ namespace jindou::moving {
 
 namespace {
 
-/// v2 bounds no answer. This holds a list of 3,000,000 uids, or 120 of the
-/// largest messages.
+/// The maximum size of a response. v2 has no limit of its own. This size is
+/// enough for a list of 3,000,000 uids, or for 120 of the largest messages.
 constexpr std::size_t answer_bytes_max = 128 << 20;
 
 std::size_t take_bytes(char* bytes, std::size_t, std::size_t n, void* to) {
@@ -24,7 +24,9 @@ std::size_t take_bytes(char* bytes, std::size_t, std::size_t n, void* to) {
   return n;
 }
 
-/// Copying and writing JSON recurse, and snapshots of streams are anybody's.
+/// True if `x` is nested more than 200 levels deep. Copying and writing JSON is
+/// recursive, and a stream snapshot can hold any JSON, so deep nesting could
+/// overflow the stack.
 bool is_too_deep(const json& x, int depth = 0) {
   if (x.is_structured())
     for (auto& inner : x)
@@ -55,8 +57,10 @@ api_client::api_client(const api_access& to, std::chrono::seconds patience,
   auto* x = curl_.get();
   curl_easy_setopt(x, CURLOPT_HTTPHEADER, headers_.get());
   curl_easy_setopt(x, CURLOPT_PROTOCOLS_STR, "http,https");
-  curl_easy_setopt(x, CURLOPT_PROXY, ""); // answers have all tokens in them
-  curl_easy_setopt(x, CURLOPT_PATH_AS_IS, 1L); // ".." is a good name
+  // Never use a proxy, because the responses contain the tokens of all users.
+  curl_easy_setopt(x, CURLOPT_PROXY, "");
+  // Do not normalize the path, because ".." is a valid channel id.
+  curl_easy_setopt(x, CURLOPT_PATH_AS_IS, 1L);
   curl_easy_setopt(x, CURLOPT_NOSIGNAL, 1L);
   curl_easy_setopt(x, CURLOPT_CONNECTTIMEOUT, 10L);
   curl_easy_setopt(x, CURLOPT_TIMEOUT, 300L);

@@ -12,35 +12,38 @@ struct curl_slist;
 
 namespace jindou::moving {
 
-/// Why a call has no answer.
+/// The reason why an HTTP request failed.
 struct refusal {
   std::string text;
-  /// The answer would have been too long.
+  /// True if the response exceeded the size limit.
   bool too_large = false;
 };
 
 using answer = result<json, refusal>;
 
-/// The HTTP API of one side.
+/// The URL and the manager token of the HTTP API of v2 or of jindou.
 struct api_access {
   std::string url;
   std::string token;
 };
 
-/// Makes one call after the other over connections that it keeps. Every call of
-/// a move may be repeated, so it is while the server is away or busy, for
-/// `patience`. After that, and for a wrong token, the run is stopped.
+/// A blocking HTTP client that reuses its connections. Every request of an
+/// import is safe to retry, so the client retries for up to `patience` while
+/// the server is unreachable or busy. It stops the run when that time is over,
+/// or when the server rejects the token.
 class api_client {
 public:
   api_client(const api_access& to, std::chrono::seconds patience, report& log);
 
-  /// `node`: the URL of another node of the same cluster.
+  /// Sends a GET request. If `node` is not empty, the request goes to that URL,
+  /// which belongs to another node of the same cluster.
   answer get(const std::string& path, const std::string& node = {});
   answer post(const std::string& path, const json& body,
               const std::string& node = {});
 
 private:
-  /// Shape: status 0 and the reason as `body` if none came.
+  /// A raw HTTP response.
+  /// Shape: if no response arrived, `status` is 0 and `body` is the error text.
   struct response {
     long status = 0;
     std::string body;
@@ -57,8 +60,9 @@ private:
   std::unique_ptr<void, void (*)(void*)> curl_;
 };
 
-/// Refuses an answer that is neither an array nor null, as Go writes an empty
-/// one: it must not be taken for an empty list.
+/// Returns `x` if it is an array or null (Go writes an empty list as null).
+/// Returns an error for any other JSON, so that the caller does not mistake it
+/// for an empty list.
 answer as_list(answer x);
 
 } // namespace jindou::moving

@@ -8,7 +8,9 @@ namespace jindou::moving {
 
 namespace {
 
-/// A run behind the switch would bring back old tokens, lists and bans.
+/// Stops the run if the target is not jindou, or if clients are connected to
+/// it. A run after the clients have switched to jindou would restore outdated
+/// tokens, lists and bans.
 void check_node(worker& by) {
   auto can
     = by.node.post("/import/conversations", {{"conversations", json::array()}});
@@ -30,7 +32,8 @@ void check_still(worker& by, const old_nodes& nodes,
 } // namespace
 
 void copy_all(const move_options& options, report& log) {
-  auto at_once = options; // a wrong address is not waited for
+  // The first requests are not retried, so that a wrong address fails at once.
+  auto at_once = options;
   at_once.patience_s = 0;
   worker first{at_once, log};
   auto nodes = read_nodes(first);
@@ -45,7 +48,8 @@ void copy_all(const move_options& options, report& log) {
     copy_conversations(by, tables, used);
     log.note("v2 does not tell send_ban; set it again after the last run");
   }
-  nodes = read_nodes(by); // none has left meanwhile
+  // Check that no node of v2 went offline during the run.
+  nodes = read_nodes(by);
   if (options.last_run)
     check_still(by, nodes, used);
 }

@@ -13,17 +13,19 @@ namespace jindou::moving {
 
 namespace {
 
-/// So many of the longest names fit into one call.
+/// The number of uids per request. This many fit into one request even if all
+/// have the maximum length.
 constexpr std::size_t uids_per_call = 10'000;
 
-/// The calls of one kind of list.
+/// Describes the HTTP requests that read and change one kind of uid list.
 struct list_calls {
   subject counted;
   const char* name;
   const char* uids;
-  /// With `_add`, `_remove` or `_set` behind it.
+  /// The start of the route. The caller appends `_add`, `_remove` or `_set`.
   std::string_view path;
-  /// Set as a whole, since adding and removing would open conversations.
+  /// True if the list is replaced as a whole with `_set`. Adding or removing
+  /// single uids would create conversations.
   bool whole;
 };
 
@@ -43,7 +45,8 @@ uid_set without(const uid_set& all, const uid_set& some) {
   return res;
 }
 
-/// One list, which both sides show at the same path.
+/// Copies one uid list from v2 to jindou. Both servers return the list at the
+/// same path.
 struct list_copy {
   worker& by;
   const list_calls& calls;
@@ -60,7 +63,9 @@ struct list_copy {
     return calls.name + (key.id.empty() ? "" : " of " + name_of(key));
   }
 
-  /// `verb` is that of the first call, `further` that of all others.
+  /// Sends `uids` to jindou in batches, and returns false if a request fails.
+  /// `verb` is the route suffix of the first request, and `further` is the
+  /// suffix of all later requests.
   bool change(const uid_set& uids, const char* verb,
               const char* further) const {
     if (uids.empty() && !calls.whole)
@@ -98,7 +103,8 @@ struct list_copy {
                                  changed ? more.size() + fewer.size() : 0});
   }
 
-  /// `old_path`: where v2 shows it, if not as usual.
+  /// Reads the list from v2 and writes it to jindou. If `old_path` is not
+  /// empty, the list is read from that path instead of `path()`.
   void copy(const std::string& old_path = {}) const {
     auto x = as_list(by.old.get(old_path.empty() ? path() : old_path));
     if (by.got(x, name()))
@@ -106,7 +112,9 @@ struct list_copy {
   }
 };
 
-/// Those who got the last message, or else those who have the conversation.
+/// Returns the subscribers of a channel whose list cannot be read from v2
+/// directly. These are the recipients of the last message. If v2 does not know
+/// them, they are the users who have a conversation with the channel.
 uid_set subscribers_by_detour(worker& by, const channel_key& key,
                               const old_tables& from) {
   uid_set res;
@@ -123,7 +131,9 @@ uid_set subscribers_by_detour(worker& by, const channel_key& key,
   return res;
 }
 
-/// v2 has no path for the lists of an id with a slash.
+/// Copies the subscriber, deny and allow lists of one channel. The usual list
+/// routes of v2 do not work for a channel id that contains a slash, so such a
+/// channel needs workarounds.
 void copy_lists_of(worker& by, const channel_key& key, const old_tables& from) {
   auto slash = key.id.find('/') != std::string::npos;
   list_copy members{by, subscriber_calls, key};
@@ -148,9 +158,11 @@ void copy_lists(worker& by, const old_tables& from, const used_channels& used) {
   for (auto& [key, channel] : used)
     if (key.type != channel_type::person && !is_command_channel(key.id))
       keys.insert(key);
-  for (auto& x : from.users) // the lists of a person need no record
+  // A user can have deny and allow lists without having a channel record.
+  for (auto& x : from.users)
     keys.insert({channel_type::person, x.first});
-  // Its allow list means nothing in v2, and is the system accounts here.
+  // Skip the system user. Its allow list has no meaning in v2, but jindou
+  // stores the system accounts in it.
   keys.erase({channel_type::person, std::string{well_known::system_uid}});
   std::vector<channel_key> all{keys.begin(), keys.end()};
   by.in_parallel("lists", all.size(), [&](worker& one, std::size_t i) {

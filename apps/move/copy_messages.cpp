@@ -16,14 +16,16 @@ namespace jindou::moving {
 
 namespace {
 
-/// Of one call to v2, which takes a third of the time for 50 chats at once.
+/// The maximum number of channels in one request to v2. Reading 50 channels in
+/// one request takes a third of the time of separate requests.
 constexpr std::size_t channels_per_call = 50;
 constexpr message_seq messages_per_call = 500;
 
-/// Payloads of one call to the node: a quarter of what it takes.
+/// An import request is sent when its payloads reach this size, which is a
+/// quarter of the largest request that jindou accepts.
 constexpr std::size_t import_bytes_enough = 4 << 20;
 
-/// Takes the messages of one channel to the node, page by page.
+/// Copies the messages of one channel from v2 to jindou, page by page.
 class channel_copy {
 public:
   channel_copy(worker& by, const used_channels::value_type& of)
@@ -32,7 +34,8 @@ public:
     before_ = have_ = there.value_or(0);
     if (have_ > last_)
       stop_for_own_messages();
-    // The last run compares the newest message of every channel.
+    // The final run also reads channels that are complete, so that jindou
+    // compares the newest message of every channel.
     done_ = !there || (have_ == last_ && !by.options.last_run);
   }
 
@@ -44,8 +47,10 @@ public:
     return done_;
   }
 
-  /// Begins with the last message that is there: it loses its flags in place of
-  /// a new one, and the node compares it.
+  /// Returns this channel's part of the request for the next page. The page
+  /// starts with the last message that jindou already has, for two reasons. v2
+  /// omits the flags of the first message of a page, and jindou checks that
+  /// this message equals its own copy.
   json question() const {
     auto res = json_of(key_);
     res["last_msg_seq"] = std::max<message_seq>(have_, 1);
@@ -68,7 +73,8 @@ public:
     done_ = true;
   }
 
-  /// Reports what the node says that it has now.
+  /// Checks that jindou has all messages that were sent to it, and adds this
+  /// channel's totals to the report.
   void count() {
     auto there = have_ == before_ ? have_ : seq_at_node().value_or(0);
     if (there != have_)
@@ -111,8 +117,10 @@ private:
       send();
   }
 
-  /// In front of their message, behind which the next run goes on. False: that
-  /// has to wait.
+  /// Imports the streams of `message`. They must be imported before the
+  /// message, because the next run continues after the last imported message.
+  /// Returns false if a stream is still open, so that the message has to wait
+  /// for a later run.
   bool copy_streams(const json& message) {
     if (!by_.options.last_run && is_streaming(message)) {
       by_.log.note("a stream is open in " + name_of(key_)
@@ -154,8 +162,9 @@ private:
   std::size_t bytes_ = 0;
 };
 
-/// Channels of one leader that are asked for together: one long one, or short
-/// ones that fit into one call.
+/// Channels with the same leader in v2 that are read in one request. A batch is
+/// either one long channel, or several short channels that fit into one
+/// response.
 struct channel_batch {
   std::string leader;
   std::vector<const used_channels::value_type*> channels;
@@ -203,10 +212,13 @@ void copy_batch(worker& by, const channel_batch& batch) {
 void copy_messages(worker& by, const old_nodes& nodes,
                    const used_channels& used) {
   std::vector<channel_batch> all;
-  std::map<std::uint64_t, std::size_t> open; // by leader
+  // Maps the id of a leader to the index of its unfinished batch in `all`.
+  std::map<std::uint64_t, std::size_t> open;
   for (auto& x : used) {
     auto [last_seq, leader] = x.second;
-    // v2 takes a sender with an @. As a fault it would fail every run.
+    // v2 accepts a sender uid that contains "@", which makes the id of a
+    // one-to-one chat ambiguous. This is reported as a note, because an error
+    // would make every run fail.
     if (x.first.type == channel_type::person && !split_channel_id(x.first.id)) {
       by.log.note("messages of " + name_of(x.first)
                   + " stay behind: that id does not name two users");

@@ -6,19 +6,20 @@
 #include <algorithm>
 #include <vector>
 
-// Tokens, records and conversations. No call reads them back as they are, so
-// each run writes all, and counts those that the node has acknowledged.
+// Imports tokens, channel records and conversations. No route of jindou returns
+// them exactly as they are stored. Each run therefore writes all of them, and
+// counts those that jindou acknowledged.
 
 namespace jindou::moving {
 
 namespace {
 
-/// /conversation/sync of v2 shows no more.
+/// The maximum number of conversations that /conversation/sync of v2 returns.
 constexpr std::size_t synced_chats_max = 1'000;
 
 constexpr std::size_t conversations_per_call = 2'000;
 
-/// Calls `job(worker, key, value)` for each row of a map.
+/// Calls `job(worker, key, value)` for each entry of `rows`, in parallel.
 template <class Map, class Job>
 void for_each_row(worker& by, const char* title, Map& rows, const Job& job) {
   std::vector<decltype(&*rows.begin())> all;
@@ -38,7 +39,9 @@ answer put_token(worker& by, const std::string& uid, const json& device) {
   auto done = by.node.post("/user/token", device);
   if (!done || number_in(*done, "status") == 200)
     return done;
-  // Banned by an earlier run; the records come next, and ban again.
+  // jindou rejected the token, because an earlier run banned this user. Lift
+  // the ban and retry. The channel records are imported next and restore the
+  // ban.
   done = by.node.post("/channel/info", json_of({channel_type::person, uid}));
   return done ? by.node.post("/user/token", device) : done;
 }
@@ -64,8 +67,10 @@ void copy_record(worker& by, const channel_key& key, const old_record& x) {
                tally_of(by.got(done, "record of " + name_of(key))));
 }
 
-/// v2 does not tell up to where a chat was deleted, but shows no message up to
-/// there: fewer than were asked for, or the chat not at all.
+/// Returns, for each conversation in `shown`, the sequence number up to which
+/// the user deleted it. v2 does not report this number, but it hides the
+/// deleted messages. If a conversation has fewer than `asked` messages, the
+/// deleted part ends just before its oldest message.
 std::map<channel_key, message_seq>
 deleted_of_shown(const std::string& uid, const json& shown, std::size_t asked) {
   std::map<channel_key, message_seq> res;
@@ -73,7 +78,8 @@ deleted_of_shown(const std::string& uid, const json& shown, std::size_t asked) {
     auto key = channel_in(chat);
     if (key.type == channel_type::person)
       key.id = person_channel_id(uid, key.id);
-    auto& recents = field(chat, "recents"); // the newest first
+    // `recents` lists the newest message first.
+    auto& recents = field(chat, "recents");
     auto oldest = recents.empty() || recents.size() >= asked
                     ? 0
                     : number_in(recents.back(), "message_seq");
@@ -126,7 +132,8 @@ void copy_tokens_and_records(worker& by, const old_tables& from) {
 void copy_conversations(worker& by, old_tables& from,
                         const used_channels& used) {
   auto copy = [&](worker& one, const std::string& uid, old_conversations& all) {
-    // New chats wait in the memory of v2, which writes 100 a minute.
+    // v2 keeps new conversations in memory and stores only 100 per minute. This
+    // request also returns those that are not stored yet.
     auto known
       = as_list(one.old.post("/conversation/channels", {{"uid", uid}}));
     if (one.got(known, "chats of " + uid.substr(0, 200)))

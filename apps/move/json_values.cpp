@@ -27,7 +27,7 @@ uid_set uids_in(const json& xs) {
   uid_set res;
   for (auto& x : xs)
     res.insert(x.is_string() ? x.get<std::string>() : text_in(x, "uid"));
-  // v2 keeps blank ones, which a node leaves out.
+  // Drop blank uids. v2 stores them, but jindou ignores them.
   std::erase_if(res, [](const std::string& uid) {
     return uid.find_first_not_of(" \t\r\n\v\f") == std::string::npos;
   });

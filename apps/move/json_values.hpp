@@ -8,8 +8,9 @@
 #include <set>
 #include <string>
 
-/// Reads answers. v2 leaves out what is zero, so a field that is missing, or of
-/// another type, reads as null, 0 or "".
+/// Helpers that read JSON responses. v2 omits fields whose value is zero. A
+/// field that is missing or has the wrong type is therefore read as null, 0 or
+/// "".
 namespace jindou::moving {
 
 using json = nlohmann::json;
@@ -19,18 +20,21 @@ const json& field(const json& x, const char* name);
 std::string text_in(const json& x, const char* name);
 std::uint64_t number_in(const json& x, const char* name);
 
-/// The strings of an array, or the fields `uid` of its objects.
+/// Returns the uids in a JSON array, without blank ones. Each element is either
+/// a string or an object with the field `uid`.
 uid_set uids_in(const json& xs);
 
-/// From and to the fields `channel_id` and `channel_type`.
+/// These two functions convert between a channel key and a JSON object with the
+/// fields `channel_id` and `channel_type`.
 channel_key channel_in(const json& x);
 json json_of(const channel_key& x);
 
-/// The same as the query of a URL, and as the report names it.
+/// `query_of` formats a channel key as a URL query. `name_of` formats it for a
+/// line of the report.
 std::string query_of(const channel_key& x);
 std::string name_of(const channel_key& x);
 
-/// For a part of a URL.
+/// Returns `text` encoded for use in the path or the query of a URL.
 std::string percent_encoded(const std::string& text);
 
 } // namespace jindou::moving

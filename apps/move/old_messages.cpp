@@ -11,7 +11,9 @@ namespace jindou::moving {
 
 namespace {
 
-/// Names a channel as calls of users do: a chat by one uid, the other in `who`.
+/// Returns the JSON fields that identify `channel` in a request on behalf of a
+/// user. For a one-to-one chat, one uid goes into `channel_id` and the other
+/// into the field that `who` names.
 json asked_as_user(const channel_key& channel, const char* who) {
   auto res = json_of(channel);
   res[who] = "____mover";
@@ -23,7 +25,9 @@ json asked_as_user(const channel_key& channel, const char* who) {
   return res;
 }
 
-/// Adds what only /message/eventsync tells, as far as it does.
+/// Adds the id, type, visibility, time and sequence number of each stream's
+/// last event to `rows`. Only /message/eventsync of v2 returns them. If that
+/// request fails, the report gets a note.
 void add_last_events(worker& by, const channel_key& channel, json& rows) {
   auto question = asked_as_user(channel, "from_uid");
   question["client_msg_no"] = rows.front()["client_msg_no"];
@@ -47,13 +51,15 @@ json first_header(worker& by, const channel_key& channel, const json& message) {
   auto question = asked_as_user(channel, "login_uid");
   question["client_msg_nos"] = json::array({text_in(message, "client_msg_no")});
   if (auto found = by.old.post("/messages", question))
-    for (auto& x : field(*found, "messages")) // numbers may repeat
+    // Several messages can have the same `client_msg_no`, so compare the ids.
+    for (auto& x : field(*found, "messages"))
       if (field(x, "message_id") == field(message, "message_id"))
         return field(x, "header");
   return {{is_command_channel(channel.id) ? "sync_once" : "red_dot", 1}};
 }
 
-/// v2 forgets an open stream 10 minutes after its last event.
+/// A message that is older than one hour counts as finished, because v2 drops
+/// an open stream 10 minutes after its last event.
 bool is_streaming(const json& message) {
   using namespace std::chrono;
   auto long_ago = system_clock::to_time_t(system_clock::now() - hours{1});

@@ -2,17 +2,20 @@
 
 #include "apps/move/worker.hpp"
 
-/// What a page of v2's messages does not say of one of them.
+/// Reads the details of a message that are missing from a history page of v2.
 namespace jindou::moving {
 
-/// Returns the header of the first message of a channel: v2 shows the oldest of
-/// each page without its flags. Where it does not tell, the usual ones.
+/// Returns the header flags of the first message of a channel. They need an
+/// extra request, because v2 omits the flags of the oldest message of each
+/// page. Returns the usual flags if v2 does not find the message.
 json first_header(worker& by, const channel_key& channel, const json& message);
 
-/// Whether events may still come for a message. No run looks at it again.
+/// True if the message is a stream that can still get events. Such a message
+/// must not be imported yet, because later runs do not update imported
+/// messages.
 bool is_streaming(const json& message);
 
-/// Returns the streams of a message as rows of /import/events.
+/// Returns the streams of a message as rows for POST /import/events.
 json streams_of(worker& by, const channel_key& channel, const json& message);
 
 } // namespace jindou::moving

@@ -15,7 +15,8 @@ namespace {
 
 using row_fun = std::function<void(const json&)>;
 
-/// Returns null once the run is stopped.
+/// Reads one page of a list from v2. If that fails, it stops the run and
+/// returns null.
 json page_of(worker& by, const std::string& path) {
   auto page = by.old.get(path);
   if (page && page->contains("data"))
@@ -26,7 +27,9 @@ json page_of(worker& by, const std::string& path) {
   return {};
 }
 
-/// Pages overlap by their last time, which more rows may have.
+/// Calls `take` for each row of a list that v2 pages by creation time. Each
+/// page starts at the last timestamp of the previous page, because several rows
+/// can have that timestamp. `take` can therefore see a row twice.
 void walk_by_time(worker& by, const std::string& path, bool upwards,
                   const row_fun& take) {
   for (std::uint64_t at = 0;;) {
@@ -48,7 +51,9 @@ void walk_by_time(worker& by, const std::string& path, bool upwards,
   }
 }
 
-/// Pages go by position, so few large ones miss the least while v2 works.
+/// Reads all stored conversations from v2. v2 pages them by position, so rows
+/// can shift between pages while v2 is in use. Large pages reduce the number of
+/// rows that are missed.
 void read_conversations(worker& by, old_tables& to) {
   json before;
   for (unsigned n = 1;; ++n) {
@@ -58,7 +63,8 @@ void read_conversations(worker& by, old_tables& to) {
       return;
     for (auto& row : field(page, "data")) {
       auto& x = to.users[text_in(row, "uid")][channel_in(row)];
-      // setUnread on an empty channel has v2 store 2^64 - 1.
+      // Ignore impossible values. v2 stores 2^64 - 1 after setUnread on an
+      // empty channel.
       if (auto seq = number_in(row, "readed_to_msg_seq"); seq <= UINT32_MAX)
         x.read_to = std::max(x.read_to, seq);
       x.listed = true;
@@ -67,7 +73,9 @@ void read_conversations(worker& by, old_tables& to) {
   }
 }
 
-/// Both servers make them with the first message only, and v2 loses some.
+/// Adds a conversation for both users of every one-to-one chat that has
+/// messages. Both servers create these conversations only for the first
+/// message, and v2 loses some of them.
 void add_chats_of_two(const used_channels& used, old_tables& to) {
   for (auto& [key, channel] : used) {
     auto ends = split_channel_id(without_command_suffix(key.id));
@@ -92,7 +100,8 @@ old_nodes read_nodes(worker& by) {
   auto& all = field(page, "data");
   for (auto& x : all) {
     auto id = number_in(x, "id");
-    // What a node in a container says of itself seldom holds outside.
+    // Use the `--from` address for a single node. The address that a node in a
+    // container reports is rarely reachable from outside.
     res[id]
       = all.size() == 1 ? by.options.from.url : text_in(x, "api_server_addr");
     if (by.options.from_nodes.contains(id))
@@ -114,7 +123,9 @@ used_channels read_used_channels(worker& by, const old_nodes& nodes) {
     if (last > 0 && last > res[channel_in(row)].last_seq)
       res[channel_in(row)] = {last, number_in(row, "leader_id")};
   };
-  for (auto& node : nodes) // upwards v2 drops two rows of each page
+  // Read from newest to oldest. In the other direction, v2 drops two rows of
+  // each page.
+  for (auto& node : nodes)
     walk_by_time(by, fmt::format("/cluster/nodes/{}/channels", node.first),
                  false, take);
   return res;

@@ -7,16 +7,19 @@
 #include <string>
 #include <utility>
 
-/// What v2 lists. A list that cannot be read to its end stops the run.
+/// Reads the lists of nodes, channels, users, devices and conversations from
+/// v2. The run stops if a list cannot be read completely.
 namespace jindou::moving {
 
-/// URLs of the nodes of v2, by their ids.
+/// Maps the id of each node of v2 to the URL of its HTTP API.
 using old_nodes = std::map<std::uint64_t, std::string>;
 
-/// A channel that has been written to.
+/// A channel of v2 that has at least one message.
 struct used_channel {
   message_seq last_seq = 0;
-  /// Other nodes answer from their own copies, and may lack messages.
+  /// The id of the v2 node that leads the channel. Messages must be read from
+  /// this node, because other nodes use their own copies, which can lack
+  /// messages.
   std::uint64_t leader = 0;
 };
 using used_channels = std::map<channel_key, used_channel>;
@@ -34,23 +37,26 @@ struct old_record {
 struct old_conversation {
   message_seq read_to = 0;
   message_seq deleted_at = 0;
-  /// False: v2 has lost it, or has not made it yet.
+  /// True if v2 lists this conversation. False if v2 has lost it or has not
+  /// created it yet.
   bool listed = false;
 };
 using old_conversations = std::map<channel_key, old_conversation>;
 
-/// All but messages and lists.
+/// All data that is read from v2, except messages and uid lists.
 struct old_tables {
-  /// By uid and device flag.
+  /// The devices, keyed by uid and device flag.
   std::map<std::pair<std::string, std::uint64_t>, old_device> devices;
   std::map<channel_key, old_record> records;
-  /// Everybody who is named anywhere: without `tokenAuthOn` many have no
-  /// record.
+  /// The conversations of every user that appears anywhere in v2. The user list
+  /// alone is not enough, because many users have no record if `tokenAuthOn` is
+  /// off.
   std::map<std::string, old_conversations> users;
 };
 
-/// Stops the run unless all are well: v2 leaves out what a missing node keeps,
-/// and answers 200.
+/// Returns the nodes of v2. Stops the run unless all of them are online and
+/// healthy, because v2 silently omits the data of a missing node and still
+/// responds with status 200.
 old_nodes read_nodes(worker& by);
 
 used_channels read_used_channels(worker& by, const old_nodes& nodes);

@@ -28,7 +28,9 @@ void report::note(const std::string& text) {
 
 void report::fault(const std::string& text) {
   std::lock_guard guard{mx_};
-  if (!stopped()) // else it only follows from that
+  // An error after the stop is only a result of the stop, so it is not
+  // reported.
+  if (!stopped())
     faults_.add(text);
 }
 

@@ -9,7 +9,7 @@
 
 namespace jindou::moving {
 
-/// What is counted, in the order of the report.
+/// The kinds of data that the report counts, in the order of its rows.
 enum class subject : std::uint8_t {
   channels,
   messages,
@@ -22,26 +22,30 @@ enum class subject : std::uint8_t {
   conversations,
 };
 
-/// How many of something each side has, and how many this run has written.
+/// One row of the report: the number of items in v2 (`old`), the number in
+/// jindou (`here`), and the number that this run has written.
 struct tally {
   std::uint64_t old = 0;
   std::uint64_t here = 0;
   std::uint64_t written = 0;
 };
 
-/// What became of one run. Any thread.
+/// Collects the totals, notes and errors of one run. It is thread-safe.
 class report {
 public:
   void count(subject what, const tally& x);
   tally counted(subject what) const;
 
-  /// Something that v2 does not tell, or that a later run will take.
+  /// Records a `note:` line about data that v2 does not expose, or that a later
+  /// run will import. A note does not make the run fail.
   void note(const std::string& text);
 
-  /// Something was not moved; the run goes on, and ends as a failure.
+  /// Records a `fault:` line about data that was not imported. The run
+  /// continues, but it ends with exit code 1.
   void fault(const std::string& text);
 
-  /// Nothing more is to be tried. The first reason counts.
+  /// Stops the run, so that no further request is sent. Only the exit code and
+  /// the reason of the first call are kept.
   void stop(int exit_code, const std::string& why);
 
   bool stopped() const {
@@ -50,11 +54,12 @@ public:
 
   int exit_code() const;
 
-  /// The table, and a line for each note and fault.
+  /// Returns the report: a table of totals, and a line for each note and error.
+  /// For a stopped run, it returns the errors and the reason for the stop.
   std::string text() const;
 
 private:
-  /// The first lines of a kind, and the number of all.
+  /// The first 1,000 notes or errors, and their total number.
   struct lines {
     std::vector<std::string> first;
     std::uint64_t count = 0;

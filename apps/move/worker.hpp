@@ -10,7 +10,7 @@
 
 namespace jindou::moving {
 
-/// What the command line says; `jindou-move --help` explains it.
+/// The command-line options. `jindou-move --help` describes each of them.
 struct move_options {
   api_access from;
   api_access to;
@@ -22,7 +22,8 @@ struct move_options {
   unsigned patience_s = 60;
 };
 
-/// One thread's ways to both sides.
+/// The state of one worker thread. It has one HTTP client for v2 (`old`) and
+/// one for jindou (`node`).
 struct worker {
   worker(const move_options& chosen, report& to)
       : options(chosen),
@@ -32,11 +33,13 @@ struct worker {
     // nop
   }
 
-  /// Says whether there is an answer; else `what` is a fault of the report.
+  /// True if the request succeeded. Otherwise adds an error about `what` to the
+  /// report and returns false.
   bool got(const answer& x, const std::string& what);
 
-  /// Has `options.connections` workers do jobs 0 to `count` - 1 until the run
-  /// is stopped, and tells on standard error how far they are.
+  /// Runs `job` for each index from 0 to `count` - 1 on `options.connections`
+  /// threads, and prints the progress to standard error. It returns early if
+  /// the run is stopped.
   void in_parallel(const char* title, std::size_t count,
                    const std::function<void(worker&, std::size_t)>& job);
 
