@@ -42,8 +42,10 @@ void warn(const std::string& text) {
   std::fprintf(stderr, "warning: %s\n", visible(text).c_str());
 }
 
-/// systemd shows credentials to the start of a unit: neither a check before the
-/// first restart nor that of a reload can read them.
+/// True if one of `files` is a systemd credential that cannot be read now.
+/// Prints a warning in that case. systemd provides credentials only when it
+/// starts the unit, so a configuration check before a restart or during a
+/// reload cannot read them.
 bool has_unseen_credential(std::initializer_list<std::string> files) {
   auto* found = std::ranges::find_if(files, [](const std::string& x) {
     return x.starts_with("/run/credentials/") && access(x.c_str(), R_OK) != 0;
@@ -77,11 +79,12 @@ check_certificates(const configs::options& x) {
   return {};
 }
 
-/// Checks what only the room that uses an option can check: addresses of
-/// proxies and of the back end and, where nothing is to be run, certificate and
-/// key: a start reads these itself, and what is wrong with them may be over at
-/// the next one. Then it also writes to standard error what is doubtful.
-/// Errors: names option and fault; the loader adds file and line.
+/// Validates the options that only the module that uses them can check: the
+/// proxy addresses and the webhook URLs. If `only_checked` is true, the node
+/// will not start, and this also checks the TLS files and prints warnings to
+/// standard error. A real start loads the TLS files itself, because a problem
+/// with them can be temporary.
+/// Errors: name the option and the problem. The loader adds the file and line.
 result<void, configs::config_error> check_further(const configs::options& x,
                                                   bool only_checked) {
   auto& gateway = x.gateway;
@@ -92,7 +95,8 @@ result<void, configs::config_error> check_further(const configs::options& x,
   if (!required)
     return about("gateway.proxy-header-required", required.error());
   if (auto hooks = actors::webhooks::destinations::of(x); !hooks) {
-    auto& text = hooks.error(); // begins with the option
+    // The error text starts with the name of the option.
+    auto& text = hooks.error();
     return configs::config_error{
       .key = text.substr(0, text.find_first_of(" :")), .text = text};
   }
@@ -103,7 +107,7 @@ result<void, configs::config_error> check_further(const configs::options& x,
   return check_certificates(x);
 }
 
-/// Those that end the process.
+/// Returns the signals that stop the node: SIGTERM and SIGINT.
 sigset_t end_signals() {
   sigset_t set;
   sigemptyset(&set);
@@ -112,7 +116,8 @@ sigset_t end_signals() {
   return set;
 }
 
-/// Blocks all that are waited for in all threads that come later.
+/// Blocks SIGTERM, SIGINT and SIGHUP in this thread and in all threads that it
+/// starts later, so that the main thread can wait for them. Returns that set.
 sigset_t block_signals() {
   auto set = end_signals();
   sigaddset(&set, SIGHUP);
@@ -128,7 +133,8 @@ timespec timespec_of(std::chrono::nanoseconds x) {
 
 using reload_fun = std::function<void()>;
 
-/// Goes on in a new file if somebody has moved that of the log away.
+/// Reopens the log file, so that logging continues in a new file after log
+/// rotation.
 void reopen_log(const configs::options& chosen) {
   if (auto ok = configs::reopen_log(chosen.log); !ok)
     spdlog::error("[log-not-reopened] node writes on into the file that is "
@@ -136,7 +142,8 @@ void reopen_log(const configs::options& chosen) {
                   ok.error().text);
 }
 
-/// Reads arguments and file again; what is wrong changes nothing.
+/// Parses the command line and the configuration file again, and applies the
+/// result. If they are invalid, the node keeps its current configuration.
 void reload(int argc, char** argv, node& running) {
   auto parsed = configs::parse(argc, argv, check_further);
   if (auto* fresh = std::get_if<configs::options>(&parsed))
@@ -147,8 +154,9 @@ void reload(int argc, char** argv, node& running) {
   spdlog::error("[node-reload-failed] node keeps its options: {}", text);
 }
 
-/// Waits for SIGTERM or SIGINT; SIGHUP makes the node read its files again.
-/// Meanwhile tells a service manager whether it is ready, and whether it lives.
+/// Blocks until SIGTERM or SIGINT arrives, and calls `on_hangup` for each
+/// SIGHUP. While it waits, it sends the readiness status and watchdog
+/// notifications to systemd.
 void wait_for_end(const sigset_t& set, node& running,
                   const configs::options& chosen, const reload_fun& on_hangup) {
   using clock = std::chrono::steady_clock;
@@ -173,10 +181,12 @@ void wait_for_end(const sigset_t& set, node& running,
   }
 }
 
-/// SIGTERM and SIGINT end the process at once until it has started: nobody has
-/// been promised anything.
+/// Starts a thread that lets SIGTERM and SIGINT end the process immediately,
+/// until `started` is ready. That is safe, because the node has not
+/// acknowledged anything yet.
 std::thread watch_start(std::future<void> started) {
-  // By default the first process of a container ignores them.
+  // Install handlers, because process 1 of a container ignores these signals by
+  // default.
   for (auto s : {SIGTERM, SIGINT})
     std::signal(s, [](int got) { std::_Exit(128 + got); });
   return std::thread{[started = std::move(started)] {
@@ -186,15 +196,17 @@ std::thread watch_start(std::future<void> started) {
   }};
 }
 
-/// A second signal, or a stop that takes too long, ends the process at once:
-/// what was acknowledged is on disk already. Terminals that close and logs that
-/// are rotated do not.
+/// Starts a thread that ends the process immediately if a second SIGTERM or
+/// SIGINT arrives, or if the shutdown exceeds `budget`. That is safe, because
+/// acknowledged data is already on disk. SIGHUP, for example from a closed
+/// terminal or from log rotation, does not end the process.
 void watch_stop(std::chrono::nanoseconds budget) {
   std::thread{[set = end_signals(), budget] {
     using clock = std::chrono::steady_clock;
     auto end = clock::now() + budget + std::chrono::seconds{1};
     int got = -1;
-    // A debugger that attaches, or SIGCONT, interrupts the wait.
+    // Wait in a loop, because SIGCONT or an attaching debugger interrupts the
+    // wait.
     while (got < 0 && clock::now() < end) {
       timespec limit{1, 0};
       got = sigtimedwait(&set, nullptr, &limit);
@@ -203,7 +215,9 @@ void watch_stop(std::chrono::nanoseconds budget) {
   }}.detach();
 }
 
-/// Does what is asked for in place of serving; returns its exit code.
+/// Runs the maintenance command that the options select, such as a backup or an
+/// export, and returns its exit code. Returns nothing if the node should start
+/// normally.
 std::optional<int> maintain(const configs::options& chosen) {
   if (!chosen.maintenance.backup_to.empty())
     return backup_to(chosen);
@@ -221,7 +235,8 @@ std::optional<int> maintain(const configs::options& chosen) {
 } // namespace
 
 int run_program(int argc, char** argv) {
-  umask(077); // messages and tokens are nobody else's
+  // Other users must not be able to read the stored messages and tokens.
+  umask(077);
   auto parsed = configs::parse(argc, argv, check_further);
   if (auto* end = std::get_if<configs::ending>(&parsed))
     return configs::finish(*end);

@@ -2,8 +2,8 @@
 
 namespace jindou::app {
 
-/// All of `jindou-node`: arguments, signals, start and stop. Returns the exit
-/// code.
+/// The main function of `jindou-node`. It parses the arguments, handles
+/// signals, and starts and stops the node. Returns the exit code.
 int run_program(int argc, char** argv);
 
 } // namespace jindou::app

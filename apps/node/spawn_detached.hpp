@@ -7,12 +7,14 @@
 
 namespace jindou::app {
 
-/// False where the scheduler is to decide every turn, as in a simulation.
+/// True if actors may have their own threads. False in a simulation, where the
+/// test scheduler must control every scheduler run.
 inline bool allows_threads(caf::actor_system& system) {
   return system.scheduler().detaches_utility_actors();
 }
 
-/// Gives an actor a thread of its own, if that is allowed.
+/// Spawns an actor in its own thread if `allows_threads` is true, and on the
+/// normal scheduler otherwise.
 template <class Fun, class... Args>
 auto spawn_detached(caf::actor_system& system, Fun fun, Args&&... args) {
   if (!allows_threads(system))

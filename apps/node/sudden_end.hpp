@@ -4,12 +4,14 @@
 
 #include <string>
 
-/// How a node ends that must not answer anything any more.
+/// Ends the process immediately after a fatal error, so that the node sends no
+/// further responses.
 namespace jindou::app {
 
 [[noreturn]] void end_at_once(int code);
 
-/// After a failed write what is in memory is more than what is on disk.
+/// Logs a store failure and ends the process. The node cannot continue, because
+/// after a failed write its memory holds data that is not on disk.
 void store_failed(const storage::error& e);
 
 void host_failed(const std::string& why);

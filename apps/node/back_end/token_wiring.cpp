@@ -19,7 +19,8 @@ follow_named_tokens(actors::change_router& news,
       tokens->follow(put->name, put->value);
   });
   auto read = await_reply<void>([&](const reply_ptr<void>& done) {
-    // In the thread of the applier, so that no change comes between.
+    // This callback runs in the applier's thread, so no token can change
+    // between the read and the update of `tokens`.
     auto take = [tokens, done](const result<control_values>& all) {
       if (!all)
         return done->answer(all.error());

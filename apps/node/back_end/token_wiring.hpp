@@ -8,8 +8,9 @@
 
 namespace jindou::app {
 
-/// Reads the named tokens as they are applied here, which needs no leader, and
-/// has them follow the applier. A control group that cannot be read has none.
+/// Loads the named API tokens from this node's applied state, and keeps them up
+/// to date as the applier applies changes. This needs no leader. If the control
+/// group cannot be read, it logs a warning and starts with no named tokens.
 std::shared_ptr<actors::named_tokens>
 follow_named_tokens(actors::change_router& news,
                     const local_replicas& replicas);

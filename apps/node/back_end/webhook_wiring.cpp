@@ -20,7 +20,8 @@ namespace {
 namespace webhooks = actors::webhooks;
 using webhooks::hook;
 
-/// A back end that hangs keeps no node from starting or stopping.
+/// The longest wait for webhooks during start and stop. A back end that hangs
+/// must not keep the node from starting or stopping.
 constexpr std::chrono::seconds back_end_wait{2};
 
 webhooks::feed_services feed_services_of(const back_end::parts& of) {
@@ -30,7 +31,8 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.node = static_cast<node_id>(of.config->node.id);
   x.now_ms = of.now_ms;
   x.steady_ms = actors::steady_ms;
-  // A leader that is cut off would take everybody elsewhere for off line.
+  // Also require the read lease. A leader that is partitioned from the other
+  // nodes would treat all of their users as offline.
   x.leads = [known = of.slots->cache_validity](group_id group) {
     return known->leads(group) && known->has_read_lease(group);
   };
@@ -59,7 +61,9 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   return x;
 }
 
-/// Of the hooks that are on, and of those that have left a position behind.
+/// Reads the saved log positions at which the webhooks continue. The result
+/// covers the enabled webhooks, and disabled webhooks that still have a saved
+/// position.
 result<webhooks::start_positions>
 hook_positions_of(const back_end::parts& of,
                   const webhooks::destinations& all) {
@@ -82,7 +86,8 @@ hook_positions_of(const back_end::parts& of,
   return res;
 }
 
-/// `of` holds the metrics.
+/// Registers the backlog gauges of the webhooks. `of` is a weak pointer because
+/// `hook_health` holds the metrics, so a shared pointer would form a cycle.
 void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
@@ -128,7 +133,8 @@ result<void, start_error> back_end::open(const parts& of) {
                                                    *positions, health_);
   auto started = await_reply<void>(
     [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
-  if (started && all->empty()) // it had only positions to remove
+  // No webhook is enabled. The reporter only had to remove old saved positions.
+  if (started && all->empty())
     close();
   return {};
 }

@@ -19,8 +19,9 @@ struct destinations;
 
 namespace jindou::app {
 
-/// Webhooks, veto and data source of a node. With none of them it has no
-/// thread, and users and channels call nobody.
+/// Owns everything that calls the back end: the webhooks, the `msg.veto` check
+/// and the data source. If none of them is configured, it runs no thread, and
+/// the user and channel actors make no calls to the back end.
 class back_end {
 public:
   struct parts {
@@ -36,18 +37,21 @@ public:
   back_end();
   ~back_end();
 
-  /// Before the node takes a message, so that none lies in front of the first
-  /// position.
-  /// Errors: a wrong address, secret or CA file.
+  /// Starts the HTTP client and the webhook reporter. Call it before the node
+  /// accepts messages. Otherwise a message could be stored before the first log
+  /// position of a webhook, and would never be reported.
+  /// Errors: an invalid URL, secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
-  /// Before their chains are built.
+  /// Adds the back-end callbacks to the services of the user actors and channel
+  /// actors, and the webhook states to the alerts. Call the first two overloads
+  /// before `build_chains`.
   void attach(actors::user_services& to) const;
   void attach(actors::channel_services& to) const;
   void attach(actors::inspection::watch& to) const;
 
-  /// Waits a little for requests in flight and saves the positions, so that an
-  /// ordered stop repeats nothing.
+  /// Waits up to 2 seconds for requests in flight and saves the log positions,
+  /// so that no event is sent twice after a graceful shutdown.
   void drain(std::chrono::steady_clock::time_point deadline) const;
 
   void close();

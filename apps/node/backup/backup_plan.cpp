@@ -9,7 +9,8 @@ namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
 
-/// The longest day, and hours for a large copy.
+/// A good backup is overdue at this age. It allows for the longest day (25
+/// hours) and for several hours to copy a large store.
 constexpr std::int64_t backup_late_hours = 30;
 
 } // namespace
@@ -24,7 +25,8 @@ backup_plan::backup_plan(configs::time_of_day at, std::int64_t whole,
 }
 
 bool backup_plan::due(std::int64_t now) const {
-  // Unequal, not later: a clock that was years ahead must not end backups.
+  // Compare with != instead of >. Otherwise a backup that was made while the
+  // clock was years ahead would prevent all later backups.
   return at_.last_before(now) != at_.last_before(whole_)
          && std::abs(now - failed_) >= backup_retry_s;
 }

@@ -7,28 +7,34 @@
 
 namespace jindou::app {
 
-/// When a node makes a backup by itself, and when that needs an operator. One
-/// that was missed is made up for at once. Units: s since 1970; 0: never.
+/// Decides when the daily backup is due, and when the backups need an
+/// operator's attention. A missed backup is due immediately.
+/// Units: all times are seconds since 1970, and 0 means never.
 class backup_plan {
 public:
-  /// `whole` and `good`: when the last such ones began.
+  /// `whole` is the start time of the last complete backup. `good` is the start
+  /// time of the last complete backup that is not suspect.
   backup_plan(configs::time_of_day at, std::int64_t whole, std::int64_t good,
               std::int64_t now);
 
   bool due(std::int64_t now) const;
 
-  /// One is whole; `doubt` says what is wrong with it, if anything.
+  /// Records a complete backup that started at `begun`. `warning` says why the
+  /// backup is suspect, and is empty for a good backup.
   void made(std::int64_t begun, std::string doubt);
 
   void failed(std::int64_t now, std::string why);
 
-  /// Returns what is wrong, in words; empty: nothing.
+  /// Returns a description of the current backup problem, or "" if there is
+  /// none.
   std::string fault(std::int64_t now) const;
 
 private:
   configs::time_of_day at_;
   std::int64_t whole_;
-  std::int64_t good_; // or the start, if there is none
+  // The start time of the last good backup. If there is none, the time at which
+  // this plan was created.
+  std::int64_t good_;
   std::int64_t failed_ = 0;
   std::string fault_;
 };

@@ -66,10 +66,13 @@ void backup_scheduler::look() {
 }
 
 void backup_scheduler::begin_backup(std::int64_t now) {
-  prune(now); // what a crash has left may take the room
+  // Remove unfinished backups first. After a crash they can fill the disk space
+  // that the new backup needs.
+  prune(now);
   auto ended = std::make_shared<std::promise<backup_state>>();
   auto outcome = ended->get_future();
-  // Marked by the runner, which ends after this thread.
+  // The backup runner's thread marks a suspect backup, because that thread
+  // still runs after the scheduler's thread has stopped.
   auto then = [ended](const backup_state& x) {
     if (x.at == backup_state::step::done && !x.good())
       if (auto done = storage::backup_series::doubt(x.dir); !done)
@@ -79,11 +82,13 @@ void backup_scheduler::begin_backup(std::int64_t now) {
     ended->set_value(x);
   };
   begun_ = now;
-  // Who restores the newest good one must not get a store that began empty.
+  // If the newest good backup belongs to another store, mark the new backup as
+  // suspect. The node may have started with an empty data directory, and an
+  // operator who restores the newest good backup must not get that store.
   foreign_ = series_.look(now).foreign;
   auto path = series_.path_at(now, !foreign_.empty());
-  // Refused while one runs that was asked for: it is due again at the next
-  // look.
+  // The runner rejects the start while a manual backup is running. The daily
+  // backup then stays due and is tried again at the next check.
   if (backups_.start(path, config_->backup.free_bytes_min, then).empty())
     under_way_ = std::move(outcome);
 }

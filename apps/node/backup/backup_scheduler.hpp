@@ -18,28 +18,32 @@
 
 namespace jindou::app {
 
-/// Makes the backups of `[backup]`, removes old ones, and measures the store.
-/// In a thread of its own, since all of it waits for disks.
+/// Makes the daily backups that the `[backup]` options configure, removes old
+/// backups, and measures the size of the store. It has its own thread, because
+/// all of this work blocks on disk I/O.
 class backup_scheduler {
 public:
-  /// As of some seconds ago.
+  /// The store size and backup status. They can be up to 10 seconds old.
   struct report {
     storage::store_size size;
-    /// Of the last good backup, also one that was asked for; -1: none is known.
+    /// The age of the last good backup, daily or manual. -1 if none is known.
     std::int64_t backup_age_s = -1;
-    /// What is wrong with those of `[backup]`; empty: nothing.
+    /// A description of the problem with the daily backups, or "" if there is
+    /// none.
     std::string backup_fault;
   };
 
-  /// No backup begins unless the node `serves`: a member would be behind.
+  /// A backup starts only while `serves` returns true. A cluster member that is
+  /// not serving may lag, so its backup could lack messages.
   backup_scheduler(shared_options config, storage::store_lineage store,
                    backup_runner& backups, std::function<bool()> serves);
   ~backup_scheduler();
 
-  /// Before the runner ends. `last` goes on answering.
+  /// Stops the thread. Call it before the backup runner is destroyed. `last`
+  /// still works afterwards.
   void stop();
 
-  /// Any thread.
+  /// Returns the latest report. Any thread may call it.
   report last() const {
     return *last_.load();
   }
@@ -59,7 +63,8 @@ private:
   std::optional<backup_plan> plan_;
   std::future<backup_state> under_way_;
   std::int64_t begun_ = 0;
-  /// The backup of another store that makes the one under way doubtful.
+  /// The path of a backup of another store, which makes the running backup
+  /// suspect. Empty if there is no such backup.
   std::string foreign_;
   std::int64_t good_before_start_ = 0;
   std::atomic<std::shared_ptr<const report>> last_{

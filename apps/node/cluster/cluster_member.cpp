@@ -56,7 +56,8 @@ result<void, start_error> cluster_member::open() {
   if (auto ok = read_certificates(); !ok)
     return ok;
   cluster::link::network_options x;
-  x.members = *peer::parse_members(config_->cluster.members); // checked
+  // This cannot fail, because the option was validated when it was loaded.
+  x.members = *peer::parse_members(config_->cluster.members);
   x.listener = peer_listener(*config_, x.members);
   x.port = peers_;
   x.greeting = [this](node_id to) { return greeting(to); };
@@ -74,8 +75,11 @@ result<void, start_error> cluster_member::open() {
   return {};
 }
 
-/// A founder cannot tell its directory from a copy of before the founding, and
-/// would acknowledge messages alone. Members that live dial once a second.
+/// On a bootstrap node that is still the only voter of a group, waits up to 1.5
+/// seconds for a link to another member. The data directory could be an old
+/// copy from before the bootstrap, and the node would then acknowledge messages
+/// without the other members. Only a handshake can reveal that. Running members
+/// reconnect once per second.
 void cluster_member::wait_for_witness() const {
   if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
     return;
@@ -103,8 +107,10 @@ cluster::link::handshake cluster_member::greeting(node_id to) const {
   return x;
 }
 
-/// A guest notes its founder, in front of the first entry from there. The
-/// founder notes itself when a majority has accepted it.
+/// Handles an accepted handshake by storing the data UUID of the bootstrap
+/// node, if it is not stored yet. A learner stores it before it gets the first
+/// log entry from that node. The bootstrap node stores its own UUID when a
+/// majority of the members has accepted it.
 void cluster_member::met(const cluster::link::handshake& other) {
   if (!self_.founder_uuid.empty())
     return;

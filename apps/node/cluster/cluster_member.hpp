@@ -12,23 +12,28 @@
 
 namespace jindou::app {
 
-/// What a node has beyond a node alone: its links to the other members.
+/// The part of a node that exists only in a cluster: the network links to the
+/// other members.
 class cluster_member {
 public:
-  /// `replicas` live until `close`.
+  /// `replicas` must stay alive until `close` is called.
   cluster_member(shared_options config, const local_replicas& replicas,
                  std::shared_ptr<cluster::link::transport_port> peers);
 
-  /// Listens and dials. All services have subscribed.
+  /// Opens the cluster port and starts connecting to the other members. All
+  /// services must have subscribed to the peer transport before this call.
   result<void, start_error> open();
 
-  /// Reads the certificates again, for links to come.
+  /// Loads or reloads the cluster's TLS certificates. Only new links use them.
   result<void, start_error> read_certificates();
 
-  /// Adds to `text` why links are down. Any thread.
+  /// Returns `text`, followed by the reason for each link that is down. Any
+  /// thread may call it.
   std::string with_reasons(std::string text) const;
 
-  /// Returns when others lead its groups, or cannot.
+  /// Transfers the leadership of this node's groups to other members. Blocks
+  /// until that is done or has failed, for at most a quarter of
+  /// `node.shutdown-time`.
   void hand_over() const;
 
   void close();
@@ -42,7 +47,8 @@ private:
   const local_replicas& replicas_;
   caf::actor_addr writer_ = replicas_.writer();
   std::shared_ptr<cluster::link::transport_port> peers_;
-  /// These two belong to the thread of the network.
+  /// This node's own handshake data, and the members whose handshake it has
+  /// accepted. Only the network thread uses these two fields.
   cluster::link::handshake self_;
   std::set<node_id> greeted_by_;
   std::atomic<actors::tls_context_ptr> tls_;

@@ -11,8 +11,9 @@
 
 namespace jindou::app {
 
-/// Ties the sessions of a member of a cluster to its links, its log and its
-/// clock. Ends before the actor system.
+/// Shares online status between the members of a cluster. It connects the
+/// presence service and the session evictions to the peer links, to the applied
+/// log entries and to a timer. It must be destroyed before the actor system.
 class member_presence {
 public:
   member_presence(caf::actor_system& system, const slot_map& slots,
@@ -21,15 +22,18 @@ public:
   member_presence& operator=(const member_presence&) = delete;
   ~member_presence();
 
-  /// For users.
+  /// Returns the presence service, the evictions and the login barrier, which
+  /// the user actors need.
   const std::shared_ptr<const actors::member_sessions>& parts() const {
     return parts_;
   }
 
-  /// For the hub.
+  /// Returns the callbacks through which the peer transport delivers link
+  /// changes and presence batches.
   peer::receiver receiver() const;
 
-  /// For who hears what the applier has carried out.
+  /// Returns the callback that the change router must call for each applied
+  /// command.
   std::function<void(const command::any&, bool replayed)> watcher() const;
 
 private:

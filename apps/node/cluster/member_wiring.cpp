@@ -14,8 +14,9 @@ using cluster::link::handshake;
 
 namespace {
 
-/// Says whether a store was made to found a cluster, and has met no majority
-/// yet. One that was made for a node alone has no offset in its replica ids.
+/// True if the store was created to bootstrap a cluster, and no majority of the
+/// members has accepted it yet. A store that was created for a single node does
+/// not match, because its replica ids have no offset.
 bool is_unwitnessed(const storage::start_report& found) {
   auto offset = storage::replica_offset_of(found.data_uuid);
   return found.founder_uuid.empty() && found.restored_at == 0
@@ -62,7 +63,8 @@ handshake handshake_of(const storage::start_report& found) {
   res.boot = found.boot_id;
   res.groups.resize(found.replicas.size());
   for (auto& x : found.replicas) {
-    // Of one that is set aside nobody knows how far its log goes.
+    // Start with the maximum as the last log index. A quarantined replica keeps
+    // this value, because the length of its log is unknown.
     if (x.row.group < res.groups.size())
       res.groups[x.row.group]
         = {.replica = x.row.replica_id, .last = UINT64_MAX};

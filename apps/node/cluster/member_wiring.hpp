@@ -9,23 +9,27 @@
 
 #include <vector>
 
-/// How store, RAFT HOST and HUB of a member are introduced to each other. No
-/// socket, clock or chance, so that simulated nodes are put together alike.
+/// Connects the store, the Raft host and the peer transport of a cluster
+/// member. This code uses no sockets, clocks or random numbers, so that
+/// simulated nodes can use the same wiring.
 namespace jindou::app {
 
-/// Makes a host that is yet to be spawned one of `members`, and gives `slots`
-/// its barrier. The seed is left to the caller.
-/// Shape: `host` has its writer and appliers, `slots` its standing.
+/// Configures a Raft host, before it is spawned, as one of `members`. Also sets
+/// the read barrier of `slots`. The caller sets the random seed.
+/// Shape: `host.writer`, `host.appliers` and `slots.cache_validity` must be
+/// set.
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
                   cluster::link::transport_port& peers,
                   const storage::start_report& found,
                   std::vector<node_id> members);
 
-/// What a store says of itself when it starts; without process.
+/// Returns the handshake that describes the store as the node found it at
+/// startup. The caller sets the field `process`.
 cluster::link::handshake handshake_of(const storage::start_report& found);
 
-/// Has the writer keep a row of this node. Whoever held the writer itself
-/// would keep its thread, and the node from ending.
+/// Asks the log writer to store a row that belongs to this node only. `writer`
+/// is a weak address, because a strong handle would keep the writer's thread
+/// alive and block the shutdown of the node.
 void keep_note(const caf::actor_addr& writer, storage::row_put row);
 
 } // namespace jindou::app

@@ -27,7 +27,8 @@ std::string doubt_of_certificate(SSL_CTX* context) {
     return {};
   STACK_OF(X509)* chain = nullptr;
   SSL_CTX_get0_chain_certs(context, static_cast<void*>(&chain));
-  // A node dials some members and is dialled by others.
+  // Check the certificate for both purposes, because a node is the TLS client
+  // on some links and the TLS server on others.
   for (auto purpose : {X509_PURPOSE_SSL_SERVER, X509_PURPOSE_SSL_CLIENT}) {
     std::unique_ptr<X509_STORE_CTX, void (*)(X509_STORE_CTX*)> check{
       X509_STORE_CTX_new(), X509_STORE_CTX_free};

@@ -8,12 +8,13 @@
 
 namespace jindou::app {
 
-/// Reads the three files of `[cluster]`; null if none is named.
+/// Loads the certificate, key and CA files of the `[cluster]` options. Returns
+/// null if no certificate file is configured.
 result<actors::tls_context_ptr, configs::config_error>
 load_peer_tls(const option_values& x);
 
-/// Returns why a node with the same CA would refuse this one; or "", as for
-/// null.
+/// Returns the reason why a member with the same CA would reject this node's
+/// certificate. Returns "" if the certificate is valid or `context` is null.
 std::string doubt_of_certificate(SSL_CTX* context);
 
 } // namespace jindou::app

@@ -24,7 +24,8 @@ namespace jindou::app {
 
 namespace {
 
-/// Prints and counts damage.
+/// A callback that prints a `damaged:` line for each corruption that is found,
+/// and counts these lines.
 struct damage_lines {
   void operator()(const std::string& what) {
     ++count;
@@ -45,7 +46,8 @@ int give_up(const std::string& dir, const storage::error& why) {
   return store_fault(dir, why).code;
 }
 
-/// A directory in which no node has run is taken for one.
+/// True if `dir` is a backup. A directory that has a store in which no node has
+/// ever run also counts as a backup.
 bool is_backup(const std::string& dir) {
   std::error_code code;
   auto has
@@ -63,9 +65,10 @@ void tell_checksum(const storage::result<storage::copy_manifest>& x,
               storage::date_of(*x).c_str());
 }
 
-/// Brings a file into the kernel's cache, as much as half of the memory holds.
-/// SQLite checks single pages from the end backwards, at a fraction of what a
-/// disk gives to long reads. Errors are left to it.
+/// Reads a file into the kernel's page cache, up to half the size of the
+/// physical memory. SQLite checks single pages from the end of the file
+/// backwards, which is much slower than sequential reads. Read errors are
+/// ignored here, because SQLite reports them.
 void read_ahead(storage::plain_file& file) {
   auto left
     = std::int64_t{::sysconf(_SC_PHYS_PAGES)} / 2 * ::sysconf(_SC_PAGESIZE);
@@ -90,7 +93,8 @@ void print_census(const storage::start_report& found,
   std::fputs(text.c_str(), stdout);
 }
 
-/// The two uids of a person channel may be given in either order.
+/// Returns the channel key in its stored form. This lets the operator give the
+/// two uids of a one-to-one chat in either order.
 channel_key as_stored(channel_key x) {
   auto ends = split_channel_id(x.id);
   if (x.type == channel_type::person && ends && !is_command_channel(x.id))
@@ -103,16 +107,19 @@ channel_key as_stored(channel_key x) {
 int check_store(const configs::options& chosen) {
   const auto& dir = chosen.maintenance.check_store;
   damage_lines damage{stdout};
-  // Outlives the connections, whose locks its end would drop.
+  // This file must outlive the SQLite connections, because closing it would
+  // release their file locks.
   auto file = storage::plain_file::open(storage::copy_store_path(dir),
                                         storage::plain_file::mode::read);
   auto store
     = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
-  // Not earlier: the single pages of opening would wait behind long reads.
+  // Start the sequential reads only after the store is open. Otherwise the
+  // single-page reads of the open would have to wait for them.
   std::optional<storage::result<storage::copy_manifest>> sum;
   auto checking = std::async([&] {
     if (is_backup(dir))
-      sum = storage::verify_copy(dir); // which reads ahead, too
+      // Verifying the checksum also loads the file into the page cache.
+      sum = storage::verify_copy(dir);
     else if (file && store)
       read_ahead(*file);
     return storage::check_pages(dir);

@@ -4,12 +4,12 @@
 
 namespace jindou::app {
 
-/// Lists the damage of a data directory or backup (`--check-store`). Returns
-/// the exit code.
+/// Runs `--check-store`, which lists all corruption in a data directory or a
+/// backup. Returns the exit code.
 int check_store(const configs::options& chosen);
 
-/// Prints the messages of one as JSON lines (`--export`). Returns the exit
-/// code.
+/// Runs `--export`, which prints the messages of a data directory or a backup
+/// as JSON lines. Returns the exit code.
 int export_store(const configs::options& chosen);
 
 } // namespace jindou::app

@@ -16,7 +16,8 @@ namespace jindou::app {
 
 namespace {
 
-/// Some milliseconds of work, beside which a new thread costs little.
+/// The size of one batch. Printing it takes several milliseconds, so the cost
+/// of starting a thread for each batch is small in comparison.
 constexpr std::size_t export_batch_bytes = 4 << 20;
 constexpr std::size_t export_write_bytes = 256 << 10;
 

@@ -9,14 +9,16 @@
 
 namespace jindou::app {
 
-/// Prints messages as JSON lines on standard output. That is half of the work
-/// of an export, so another thread prints one batch while the next is read.
+/// Prints messages as JSON lines to standard output. Printing is half of the
+/// work of an export, so a second thread prints one batch while the caller
+/// reads the next.
 class export_printer {
 public:
-  /// Errors: those of writing earlier messages.
+  /// Adds a message to the current batch.
+  /// Errors: a failure to write an earlier batch.
   storage::result<void> print(const storage::exported_message& x);
 
-  /// Returns when all are written.
+  /// Prints the last batch, and blocks until all messages are written.
   storage::result<void> finish();
 
 private:
@@ -28,7 +30,8 @@ private:
     };
 
     std::vector<item> items;
-    /// Channel id and record of each.
+    /// The channel id and then the record of each item, in the order of
+    /// `items`.
     byte_vector bytes;
   };
 

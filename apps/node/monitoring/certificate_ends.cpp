@@ -12,7 +12,8 @@ namespace jindou::app {
 
 namespace {
 
-/// Options and their files; empty: not in use.
+/// Returns the name of each option that names a certificate file, with the path
+/// of that file. The path is empty if the file is not in use.
 std::array<std::pair<std::string, std::string>, 5>
 certificate_files(const option_values& x) {
   auto listens = !x.gateway.tls_addr.empty() || !x.gateway.wss_addr.empty();
@@ -23,7 +24,9 @@ certificate_files(const option_values& x) {
            {"inspection.ca-file", x.inspection.ca_file}}};
 }
 
-/// Returns the earliest end in a file, or 0. Units: s since 1970.
+/// Returns the earliest expiry time of the certificates in a PEM file, or 0 if
+/// no certificate can be read.
+/// Units: seconds since 1970.
 std::int64_t earliest_end(const std::string& path) {
   std::unique_ptr<BIO, int (*)(BIO*)> file{BIO_new_file(path.c_str(), "r"),
                                            BIO_free};
@@ -37,7 +40,8 @@ std::int64_t earliest_end(const std::string& path) {
     std::int64_t end = ::timegm(&parts);
     res = res == 0 ? end : std::min(res, end);
   }
-  ERR_clear_error(); // the end of the file is one
+  // OpenSSL records the end of the file as an error, so clear it.
+  ERR_clear_error();
   return res;
 }
 

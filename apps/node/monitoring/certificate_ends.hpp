@@ -11,9 +11,9 @@
 
 namespace jindou::app {
 
-/// When the certificates end that the node works with. A file is read when the
-/// node takes it, not at a scrape: a renewal without a reload must not look
-/// done.
+/// Tracks the expiry times of the certificates that the node uses. It reads a
+/// file when the node loads it, not when the metrics are scraped. Otherwise a
+/// renewed file would hide that the node still uses the old certificate.
 class certificate_ends {
 public:
   explicit certificate_ends(shared_options config)
@@ -21,10 +21,11 @@ public:
     // nop
   }
 
-  /// Reads all files, and adds a gauge for each.
+  /// Reads all certificate files, and registers one gauge for each.
   void add_gauges(metrics& to);
 
-  /// The node has taken the files of this section of the options anew.
+  /// Reads the certificate files of one option section, such as "gateway",
+  /// again. Call it after the node has reloaded these files.
   void read(std::string_view section);
 
 private:

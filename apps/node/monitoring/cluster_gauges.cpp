@@ -16,7 +16,8 @@ namespace {
 using actors::inspection::cluster_figures;
 using actors::inspection::figures_of;
 
-/// Gauges that are read off one kind of value, under the same labels.
+/// Registers several gauges that have the same labels and read their values
+/// from the same kind of snapshot.
 template <class T>
 struct gauge_source {
   metrics& to;
@@ -31,7 +32,8 @@ struct gauge_source {
   }
 };
 
-/// Returns the element whose `key` is `wanted`, or an empty one.
+/// Returns the element of `all` whose member `key` equals `wanted`, or a
+/// default-constructed element if there is none.
 template <class T>
 T element_of(const std::vector<T>& all, std::uint32_t T::*key,
              std::uint32_t wanted) {

@@ -9,11 +9,13 @@
 
 namespace jindou::app {
 
-/// Sums over all groups; a node alone has them, too.
+/// Registers the Raft metrics that are totals over all groups. A single node
+/// has them too.
 void add_raft_gauges(metrics& to,
                      const std::shared_ptr<cluster::host_port>& host);
 
-/// By group, by other member and by lane.
+/// Registers the metrics that only a cluster member has: those per Raft group,
+/// per other member, and per lane of a link.
 void add_member_gauges(
   metrics& to, const std::shared_ptr<cluster::host_port>& host,
   const std::shared_ptr<cluster::link::transport_port>& peer_transport,

@@ -1,4 +1,4 @@
-// What a node shows Prometheus beside its counters.
+// Registers the gauges that a node exposes to Prometheus.
 
 #include "actors/inspection/alerts/queue_loads.hpp"
 #include "actors/session/recv_memory.hpp"
@@ -17,8 +17,8 @@ namespace {
 
 namespace inspection = actors::inspection;
 
-/// The queues at one moment, for all gauges of one scrape: each look takes its
-/// time while many actors live.
+/// Caches the queue sizes of the pools for 500 ms, so that all gauges of one
+/// scrape share one measurement. Measuring is slow when there are many actors.
 class recent_loads {
 public:
   explicit recent_loads(std::function<inspection::pool_loads()> look)
@@ -50,7 +50,8 @@ void add_version_gauge(metrics& to) {
 
 } // namespace
 
-/// Scraped by the HTTP thread alone.
+/// Registers the gauges of the actor pools. Their cache needs no lock, because
+/// only the HTTP thread reads the gauges.
 void node::impl::add_pool_gauges() {
   auto loads = std::make_shared<recent_loads>(
     [this] { return inspection::loads_of(*users_, *channels_, *pushers_); });
@@ -71,7 +72,8 @@ void node::impl::add_pool_gauges() {
       &pool_load::limit);
 }
 
-/// What dashboards of WuKongIM v2 ask for, under its names.
+/// Registers gauges under the names that WuKongIM v2 uses, so that existing
+/// dashboards keep working.
 void node::impl::add_known_gauges() {
   auto add
     = [this](const char* name, const std::function<std::size_t()>& read) {

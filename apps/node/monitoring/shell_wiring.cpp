@@ -1,4 +1,5 @@
-// The port for shells: what they may ask of, and who may.
+// Sets up the inspection port for `jindou-shell`: the parts of the node that
+// shell commands can inspect, and the secrets that grant access.
 
 #include "apps/node/node_impl.hpp"
 #include "configs/option_table.hpp"
@@ -12,7 +13,7 @@
 
 namespace jindou::app {
 
-/// Asks `whom` what it is.
+/// A request for the status text of the actor `whom`.
 struct status_question {
   status_actor whom;
   reply_ptr<std::string> answer;
@@ -110,7 +111,8 @@ inspection::node_parts node::impl::node_parts_of() {
   return x;
 }
 
-/// What keeps it closed keeps no message from anybody: the node goes on.
+/// Opens the inspection port. If that fails, the node logs a warning and keeps
+/// running, because messages do not depend on this port.
 void node::impl::open_shell_port() {
   if (config_->inspection.addr.empty() && !member_)
     return;
@@ -137,7 +139,8 @@ void node::impl::open_shell_port() {
     answer_members(commands, secrets->look);
 }
 
-/// Shells at other members may look, also where this one has no port for them.
+/// Serves read-only commands that other members relay from their shells. This
+/// works even if this node has no inspection port.
 void node::impl::answer_members(const inspection::dispatcher& commands,
                                 const std::string& secret) {
   if (!shells_)

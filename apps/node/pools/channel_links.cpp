@@ -14,8 +14,10 @@ namespace jindou::app {
 
 namespace {
 
-/// Answers with the last uid of the page; empty: there are no more. They are
-/// added in the thread of the applier, so that no change comes between.
+/// Reads the page of system accounts that follows the uid `after`, and adds it
+/// to `to`. Replies with the last uid of the page, or with "" if there are no
+/// more. The uids are added in the applier's thread, so the list cannot change
+/// between the read and the update.
 void add_page_of_accounts(const std::shared_ptr<actors::system_accounts>& to,
                           const slot_map& slots, const std::string& after,
                           const reply_ptr<std::string>& done) {

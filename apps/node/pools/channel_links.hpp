@@ -9,17 +9,21 @@
 #include <functional>
 #include <memory>
 
-/// How channels hear of what is written elsewhere.
+/// Connects the channel actors to data that comes from outside the channel:
+/// pushes from other nodes, and the list of system accounts.
 namespace jindou::app {
 
-/// Subscribes to the pushes of other nodes; returns `channel_services::relay`.
+/// Subscribes to pushes from other nodes. Returns the function that sends
+/// pushes to other nodes, for use as `channel_services::relay`.
 std::function<void(const remote_push&)>
 link_pushes(cluster::link::transport_port& peers,
             const std::shared_ptr<actors::change_router>& news,
             const actors::online_users& online, metrics_ptr stats);
 
-/// Reads the system accounts as they are applied here, which needs no leader,
-/// and has them follow the applier. A group that cannot be read has none.
+/// Loads the system accounts from this node's applied state, and keeps them up
+/// to date as the applier applies changes. This needs no leader. If their group
+/// cannot be read, it logs a warning and the node starts without them.
+/// Errors: a timeout of the store.
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
                        actors::change_router& news, const slot_map& slots);

@@ -20,9 +20,9 @@
 
 namespace jindou::app {
 
-/// The actors of a node and how they know each other, without any socket: the
-/// same in the program and in a simulated cluster. Who derives from it opens
-/// the replicas, then builds the rest.
+/// Creates the actors of a node and connects them to each other. It opens no
+/// sockets, so `jindou-node` and the simulated cluster share this code. A
+/// derived class first opens `replicas_` and then calls `build_pools`.
 class node_core {
 public:
   explicit node_core(const option_values& chosen) : config_(chosen) {
@@ -36,7 +36,8 @@ public:
   void deliver(const channel_delivery_ptr& d);
 
 protected:
-  /// For a member of a cluster, in front of all that copies `online_`.
+  /// Starts sharing online status with the other members of a cluster. It
+  /// replaces `online_`, so call it before any code copies `online_`.
   void share_presence(caf::actor_system& system);
   void build_pools(caf::actor_system& system);
 
@@ -45,8 +46,9 @@ protected:
   metrics_ptr stats_ = std::make_shared<metrics>();
   actors::traces_ptr traces_
     = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
-  std::shared_ptr<actors::inspection::watch> watch_; // once there is a store
-  /// Null on a node alone.
+  // Raises the alerts. Null until the store is open.
+  std::shared_ptr<actors::inspection::watch> watch_;
+  /// Access to the peer transport. Null on a single node.
   std::shared_ptr<cluster::link::transport_port> peers_
     = peer::member_ids(config_->cluster.members).empty()
         ? nullptr
@@ -57,13 +59,15 @@ protected:
   std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_
     = std::make_shared<actors::session_table>();
-  /// Knows the other nodes before the pools are built.
+  /// Looks up which users are online. In a cluster, `share_presence` extends it
+  /// to the other nodes before the pools are built.
   actors::online_users online_{sessions_};
-  /// Null on a node alone.
+  /// Shares online status with the other members. Null on a single node.
   std::unique_ptr<member_presence> presence_;
   std::shared_ptr<actors::light_senders> senders_
     = std::make_shared<actors::light_senders>();
-  /// Shared with channels, which may still run when this lets go.
+  /// The channel actors share ownership of the pusher pool, because they can
+  /// still be running when the node releases it.
   std::shared_ptr<actors::pusher_pool> pushers_;
   std::shared_ptr<actors::system_accounts> accounts_
     = std::make_shared<actors::system_accounts>();
@@ -74,7 +78,8 @@ protected:
   sweeper_actor sweeper_;
 
 private:
-  /// Add what leads out of the node.
+  /// The derived class adds the services that call out of the node, such as
+  /// webhooks.
   virtual void complete(actors::user_services& x) = 0;
   virtual void complete(actors::channel_services& x) = 0;
 
@@ -82,12 +87,13 @@ private:
   actors::channel_services channel_services_of();
 };
 
-/// Names the groups from `first` to before `end`: one without a leader must be
-/// waited for, too. Empty on a node alone.
+/// Returns a function that runs a read barrier on the groups from `first` to
+/// `end` - 1. It lists the groups explicitly, so that the barrier also waits
+/// for a group that has no leader. The function is empty on a single node.
 std::function<void(bool in_force, reply_ptr<void>)>
 barrier_on(const slot_map& slots, group_id first, std::size_t end);
 
-/// Wall clock, milliseconds since 1970.
+/// Returns the wall-clock time in milliseconds since 1970.
 std::int64_t wall_clock_ms();
 
 } // namespace jindou::app

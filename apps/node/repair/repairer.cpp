@@ -15,7 +15,8 @@
 
 namespace jindou::app {
 
-/// What the hub says: of a link, or else a parcel.
+/// A message from the peer transport to the repairer. It is a change of a
+/// link's state if `link` is set, and a peer batch otherwise.
 struct repair_input {
   std::optional<peer::link_state> link;
   peer::batch batch;
@@ -64,7 +65,8 @@ storage::result<caf::actor> start_repairer(caf::actor_system& system,
     {.path = options.path, .read_only = true, .cache_kib = 512});
   if (!db)
     return db.error();
-  // Whoever holds an actor itself keeps its thread, and the node from ending.
+  // Capture only the log writer's address. A strong handle would keep the
+  // writer's thread alive and block the shutdown of the node.
   auto write = [to = options.writer.address()](storage::state_change x) {
     caf::anon_send(caf::actor_cast<log_writer_actor>(to),
                    std::make_shared<const storage::cut_work>(

@@ -16,22 +16,25 @@
 namespace jindou::app {
 
 struct repairer_options {
-  /// The file of the store.
+  /// The path of `store.db`.
   std::string path;
   std::shared_ptr<storage::damage_list> damage;
   metrics_ptr counters;
   peer::sender send;
   log_writer_actor writer;
-  /// Called when the disk failed; the node ends the process in it.
+  /// Called after a disk failure. The node's callback ends the process.
   std::function<void(const storage::error&)> fatal;
 };
 
-/// Starts the REPAIRER of a member: `storage::entry_repair` in a thread of its
-/// own. It ends by an exit message only.
+/// Starts the repairer of a cluster member, which replaces corrupt log entries
+/// with copies from other members. It is an actor that runs
+/// `storage::entry_repair` in its own thread. It stops only when it gets an
+/// exit message.
 storage::result<caf::actor> start_repairer(caf::actor_system& system,
                                            repairer_options options);
 
-/// Returns the way to it from the hub.
+/// Returns the callbacks through which the peer transport delivers link changes
+/// and peer batches to `repairer`.
 peer::receiver repair_receiver(const caf::actor& repairer);
 
 } // namespace jindou::app

@@ -71,7 +71,7 @@ std::int64_t newest_log_time(const storage::start_report& report) {
 
 std::uint32_t data_groups_of(const storage::start_report& report,
                              const shared_options& config) {
-  std::uint32_t groups = 0; // the control group
+  std::uint32_t groups = 0; // group 0 is the control group and is not counted
   for (auto& x : report.replicas)
     groups = std::max<std::uint32_t>(groups, x.row.group);
   if (groups != config->cluster.groups)

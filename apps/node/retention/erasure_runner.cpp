@@ -11,10 +11,12 @@ namespace jindou::app {
 
 namespace {
 
-/// Four pages add some 0.2 ms to the flush that SENDs share.
+/// The number of bytes that one erasure step rewrites. These four pages add
+/// about 0.2 ms to a disk flush that SENDs also wait for.
 constexpr std::size_t erasure_step_bytes = 32 << 10;
 
-/// What one row of `retention.rate` may rewrite.
+/// Converts the option `retention.rate` (rows per second) to bytes per second.
+/// One row allows the eraser to rewrite this many bytes.
 constexpr std::size_t erasure_bytes_per_row = 512;
 
 } // namespace
@@ -32,14 +34,16 @@ erasure_runner::clock::time_point erasure_runner::turn() {
   return due_;
 }
 
-/// Returns how long to wait.
+/// Runs one erasure step, and returns the time to wait before the next step.
 erasure_runner::clock::duration erasure_runner::step() {
   if (begun_.count() == 0) {
     begun_ = std::chrono::system_clock::now().time_since_epoch();
     cuts_wait_ = options_.health->lacks.load() != nullptr;
     eraser_.begin();
   } else if (!eraser_.busy()) {
-    // What was applied just before the sweep may have missed its cut.
+    // The sweep is complete. It may have missed removals from just before its
+    // start, which were not in a state checkpoint yet. So report a time that is
+    // two checkpoint intervals earlier.
     auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
     if (!cuts_wait_)
       options_.health->erased_to_ms = whole_ms(to);

@@ -9,17 +9,20 @@
 
 namespace jindou::app {
 
-/// Hands the steps of a `storage::eraser` to the log writer, one at a time and
-/// at the pace of the options. Every node erases for itself.
+/// Erases the data of removed messages from this node's store. It sends the
+/// steps of a `storage::eraser` to the log writer, one at a time, at the speed
+/// that `retention.rate` allows. Erasure is not replicated: every node runs its
+/// own.
 class erasure_runner {
 public:
   using clock = std::chrono::steady_clock;
 
-  /// `pause` lies between two sweeps.
+  /// `pause` is the time between the end of one sweep over the store and the
+  /// start of the next.
   erasure_runner(storage::connection& db, const retention_options& options,
                  clock::duration pause);
 
-  /// Does what is due, and returns when more is.
+  /// Runs the next step if it is due. Returns the time at which to call again.
   clock::time_point turn();
 
 private:
@@ -29,11 +32,14 @@ private:
   storage::eraser eraser_;
   clock::duration pause_;
   clock::time_point due_ = clock::now() + pause_;
-  /// Since when a sweep is under way; zero if none is.
+  /// The wall-clock time at which the current sweep started. Zero between
+  /// sweeps.
   std::chrono::system_clock::duration begun_{};
-  /// The store refused writes then, so the sweep may lack rows of any age.
+  /// True if the store was rejecting writes when the sweep started. State
+  /// checkpoints are delayed then, so the sweep can miss removals of any age.
   bool cuts_wait_ = false;
-  /// The writer lets go of it when it is durable.
+  /// The step that is being written. The pointer expires when the log writer
+  /// has made the step durable.
   std::weak_ptr<storage::cut_work> writing_;
 };
 

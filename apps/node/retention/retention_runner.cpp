@@ -19,7 +19,7 @@ namespace jindou::app {
 
 namespace {
 
-/// Between two looks for purged and expired messages, at most.
+/// The longest interval between two checks for purged and expired messages.
 constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
 
 class retention_runner {
@@ -58,7 +58,8 @@ private:
     return std::min(options_.config->retention.interval, retention_look_max);
   }
 
-  /// Returns when the next one is due.
+  /// Checks for new work if that is due, and runs one retention step of the
+  /// next busy group. Returns the time at which to call again.
   clock::time_point turn() {
     auto now = clock::now();
     const auto& chosen = options_.config->retention;
@@ -90,7 +91,8 @@ private:
     options_.health->retention_held = held;
   }
 
-  /// Returns the work in rows.
+  /// Runs one retention step of a group. Returns the amount of work in rows,
+  /// from which the caller computes the pause before the next step.
   std::size_t step(group& x) {
     auto next = x.work.step(store_, terms_of(x.id));
     if (!next)
@@ -135,7 +137,8 @@ private:
   http_proposer proposer_;
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
-  /// Not while the groups start.
+  /// The time of the next check. The first check is delayed by one interval, so
+  /// that it does not run while the groups are starting.
   clock::time_point next_look_ = clock::now() + look_interval();
 };
 

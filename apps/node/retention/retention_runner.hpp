@@ -22,20 +22,23 @@ struct retention_options {
   shared_options config;
   slot_map_ptr slots;
   metrics_ptr counters;
-  /// Null on a node alone.
+  /// Access to the state of the Raft groups. Null on a single node.
   std::shared_ptr<cluster::host_port> cluster;
   std::shared_ptr<storage::store_health> health;
   std::shared_ptr<storage::damage_list> damage;
   caf::actor_addr writer;
-  /// Called when the disk failed; the node ends the process in it.
+  /// Called after a disk failure. The node's callback ends the process.
   std::function<void(const storage::error&)> fatal;
 };
 
-/// Returns up to where all members have applied a group; 0 while one is away.
+/// Returns the highest log index of `group` that all members have stored and
+/// applied. Returns 0 while a member is missing or the cluster is not
+/// bootstrapped.
 raft::log_index held_by_all(const raft_snapshot& cluster, group_id group);
 
-/// Runs `storage::group_retention` for the groups that this node leads, and the
-/// eraser, at the pace of the options, until the thread is told to stop.
+/// Starts the retention thread, which runs until it is asked to stop. The
+/// thread runs `storage::group_retention` for the groups that this node leads,
+/// and erases removed data. The option `retention.rate` limits its speed.
 storage::result<std::jthread> start_retention(caf::actor_system& system,
                                               retention_options options);
 

@@ -23,7 +23,7 @@ std::string about(const secret_file& x, const std::string& why) {
   return x.name + " " + x.path + ": " + why;
 }
 
-/// What the system says of its last call.
+/// Returns a start error that describes the current `errno`.
 start_error system_fault(const secret_file& x) {
   return {1, about(x, std::generic_category().message(errno))};
 }
@@ -32,7 +32,7 @@ start_error content_fault(const secret_file& x, const std::string& why) {
   return {78, about(x, why)};
 }
 
-/// Returns nothing if there is no randomness to be had.
+/// Returns 24 random bytes as hex, or "" if the random number generator fails.
 std::string random_secret() {
   std::array<unsigned char, 24> raw{};
   if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
@@ -40,7 +40,8 @@ std::string random_secret() {
   return hex_of(std::as_bytes(std::span{raw}));
 }
 
-/// Writes a whole file or none.
+/// Writes `text` to a file that only its owner can access, and flushes it to
+/// disk. Returns false if any step fails, and preserves `errno`.
 bool write_file(const std::string& path, const std::string& text) {
   auto fd = open(path.c_str(), O_CREAT | O_TRUNC | O_WRONLY | O_CLOEXEC, 0600);
   if (fd < 0)
@@ -81,7 +82,8 @@ result<std::string, start_error> secret_of(const secret_file& x) {
   auto secret = random_secret();
   if (secret.empty())
     return start_error{1, about(x, "there is no randomness")};
-  // A power cut leaves the whole file or none: under its name it is complete.
+  // Write a temporary file and rename it. After a power failure, the secret
+  // file is then either complete or missing.
   auto draft = x.path + ".new";
   auto made = write_file(draft, secret + "\n")
               && rename(draft.c_str(), x.path.c_str()) == 0;

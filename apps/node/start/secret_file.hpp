@@ -7,20 +7,20 @@
 
 namespace jindou::app {
 
-/// A secret that a node keeps in a file of its own.
+/// The location of a secret that the node keeps in a separate file.
 struct secret_file {
-  /// What it is, for people: `manager token`.
+  /// The name of the secret in error messages, for example "manager token".
   std::string name;
   std::string path;
 };
 
-/// Reads the secret; the first start writes a random one there that only its
-/// owner can read.
-/// Errors: in words; code 78 for what is in the file, 1 for what the system
-/// refuses.
+/// Returns the secret from its file. If the file does not exist, creates it
+/// with a random secret, readable only by its owner.
+/// Errors: exit code 78 if the content is invalid or other users can access the
+/// file, and exit code 1 if a system call fails.
 result<std::string, start_error> secret_of(const secret_file& x);
 
-/// Reads it where it must be there already.
+/// Returns the secret from an existing file. It never creates the file.
 result<std::string, start_error> read_secret(const secret_file& x);
 
 } // namespace jindou::app

@@ -16,7 +16,8 @@ std::string errno_words(int error) {
   return std::generic_category().message(error);
 }
 
-/// The option whose listener could not be opened.
+/// Returns the name of the option whose address appears in the "cannot listen"
+/// error `why`, or "" for any other error.
 std::string listener_in(const std::string& why, const configs::options& x) {
   for (auto [key, address] : configs::addresses_to_listen_at(x))
     if (!address.empty()
@@ -39,7 +40,8 @@ std::string cure_of_listener(const std::string& why) {
 constexpr auto readable = "it must be a file that the user who runs the node "
                           "can read";
 
-/// Key and cure of a reason.
+/// Returns the option that caused the start error `why`, and advice on how to
+/// fix it. Either one is empty if it is not known.
 std::pair<std::string, std::string> advice_for(const std::string& why,
                                                const configs::options& x) {
   if (auto key = listener_in(why, x); !key.empty())

@@ -5,17 +5,20 @@
 #include <string>
 #include <vector>
 
-/// Words for operators about options that do not fit the machine. Pure.
+/// Builds advice for operators about options that do not work on this machine
+/// or are risky. Pure.
 namespace jindou::app {
 
-/// Adds to the reason of a failed start which option is behind it and what to
-/// do.
-/// Shape: `key` is empty and the text the same if no option is.
+/// Extends the start error `why` with the option that caused it and with advice
+/// on how to fix it.
+/// Shape: if no option caused the error, `key` is empty and `text` equals
+/// `why`.
 configs::config_error explained(const std::string& why,
                                 const configs::options& x);
 
-/// What may be meant but mostly is not, like an API that is open to all. One
-/// sentence each, which names the option.
+/// Returns a warning for each setting that is valid but is probably a mistake,
+/// such as an HTTP API without a token on a public address. Each warning names
+/// the option.
 std::vector<std::string> doubts(const configs::options& x);
 
 } // namespace jindou::app

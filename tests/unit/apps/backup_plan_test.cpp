@@ -11,7 +11,8 @@ protected:
   static constexpr std::int64_t hour = 3'600;
 
   configs::time_of_day at = *configs::time_of_day::parse("3:30");
-  /// In mid January, when no zone changes its time.
+  /// A day in mid January, when no time zone changes to or from daylight saving
+  /// time.
   std::int64_t today = at.last_before(1'800'000'000);
   backup_plan plan{at, today, today, today};
 };

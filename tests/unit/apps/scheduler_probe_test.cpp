@@ -7,8 +7,8 @@ namespace jindou::app {
 
 namespace {
 
-/// A scheduler_probe in a scheduler that stands still unless the test lets it
-/// go on.
+/// Provides a `scheduler_probe` on a scheduler that runs only when the test
+/// calls `settle`.
 class scheduler_probe_test : public test::actor_fixture {
 protected:
   ~scheduler_probe_test() override {

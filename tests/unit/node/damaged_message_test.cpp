@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-// A damaged message costs itself: its channel, its group and the next start go
-// on.
+// Tests that a corrupt message affects only that message. Its channel and its
+// Raft group keep working, and the node can still start.
 
 namespace jindou {
 
@@ -25,7 +25,8 @@ using seqs = std::vector<message_seq>;
 
 class damaged_message_test : public testing::Test {
 protected:
-  /// Sends texts with these numbers. Returns what became of the last one.
+  /// Sends one message for each number from `first` to `last`. Returns the
+  /// result of the last message.
   command::applied send(int first, int last) {
     command::applied res;
     for (auto i = first; i <= last; ++i) {
@@ -45,7 +46,7 @@ protected:
     ASSERT_EQ(node->failure(), "");
   }
 
-  /// Changes the closed store behind its back.
+  /// Runs SQL directly on the store. The node must be stopped.
   void run(const std::string& sql) {
     auto db = storage::connection::open({.path = folder / "store.db"});
     ASSERT_TRUE(db);
@@ -53,7 +54,8 @@ protected:
     ASSERT_TRUE(done) << done.error().context;
   }
 
-  /// Damages the record of a message: its payload, or all of it.
+  /// Corrupts the stored record of message `number` by replacing it with the
+  /// SQL expression `record`.
   void spoil(int number, const std::string& record) {
     auto id = 100 + number;
     run("UPDATE log SET rec = " + record + " WHERE instr(rec, x'"
@@ -82,7 +84,8 @@ protected:
   std::optional<small_node> node;
 };
 
-/// A record whose last byte is another one, and one of which nothing is left.
+/// SQL expressions for two kinds of corruption. `changed` replaces the last
+/// byte of a record, and `zeroed` overwrites the whole record with zeros.
 constexpr auto changed
   = "CAST(substr(rec, 1, length(rec) - 1) || x'55' AS BLOB)";
 constexpr auto zeroed = "zeroblob(length(rec))";
@@ -129,7 +132,8 @@ TEST_F(damaged_message_test, kept_a_group_out_that_has_lost_no_more) {
   send(1, 5);
   node.reset();
   spoil(2, changed);
-  run("UPDATE replica SET state = 4"); // what an earlier version did
+  // Quarantine the replicas, as an earlier version did for a corrupt message.
+  run("UPDATE replica SET state = 4");
   open();
   expect_history({1, 3, 4, 5}, {2});
   EXPECT_EQ(send(6, 6).seq, 6U);
@@ -160,12 +164,14 @@ TEST_F(damaged_message_test, brings_back_what_waited_behind_the_cut) {
   send(6, 9);
   node->kill();
   node.reset();
-  // The clean position went on without the group.
+  // Simulate a group that was quarantined while the store's clean position
+  // moved past its log entries.
   run("UPDATE replica SET state = 4; UPDATE store_meta SET value = "
       "(SELECT max(pos) FROM log) WHERE name = 'clean_pos'");
   open();
   expect_history({1, 2, 3, 4, 5, 6, 7, 8, 9}, {});
-  node->kill(); // before a cut has moved the clean position
+  // Kill the node before a state checkpoint has moved the clean position.
+  node->kill();
   node.reset();
   open();
   expect_history({1, 2, 3, 4, 5, 6, 7, 8, 9}, {});
