@@ -27,7 +27,9 @@ std::vector<group_id> untrusted_of(const slot_map& slots,
   return res;
 }
 
-/// Shape: `keys` are the hashes of the one or two keys that are read.
+/// Sends the read request `x` to the applier. If this node holds no read lease
+/// for a Raft group that `x` reads, the request first waits for a read barrier.
+/// Shape: `keys` are the hashes of the one or two keys that `x` reads.
 template <class Question>
 void ask_behind_barrier(const slot_map& slots, const Question& x,
                         std::initializer_list<std::uint64_t> keys) {
@@ -45,7 +47,8 @@ void ask_behind_barrier(const slot_map& slots, const Question& x,
     barrier{std::move(groups), false, std::move(passed)}));
 }
 
-/// Untyped, so that it need not know the questions that it only passes on.
+/// The actor that `add_barrier_port` starts. It is dynamically typed, so that
+/// it can forward all other read requests without listing their types.
 caf::behavior barrier_port(caf::event_based_actor* self,
                            const slot_map_ptr& direct) {
   auto applier = caf::actor_cast<caf::actor>(direct->groups.front().applier);

@@ -13,17 +13,20 @@
 
 namespace jindou::actors {
 
-/// Names the group that keeps a user.
+/// Returns the Raft group that stores the data of a user.
 using group_of_user = std::function<group_id(std::string_view uid)>;
 
-/// Makes commands for many users: each as `what` says, but with `uids`, split
-/// so that it names users of one group and no more of them than it may. Pure.
+/// Returns copies of the command `what` that together name all `uids`, each
+/// copy with its Raft group. A copy names only users of that group, and at most
+/// `limits::uids_per_command_max` of them. Pure.
 template <class Command>
 std::vector<std::pair<group_id, Command>>
 by_group(const Command& what, std::span<const std::string> uids,
          const group_of_user& group_of) {
   std::vector<std::pair<group_id, Command>> res;
-  std::map<group_id, std::size_t> open; // the command that is not full
+  // For each Raft group, the index in `res` of the command that is being
+  // filled.
+  std::map<group_id, std::size_t> open;
   for (const auto& uid : uids) {
     auto group = group_of(uid);
     auto [i, fresh] = open.try_emplace(group, res.size());

@@ -46,7 +46,8 @@ bool named_tokens::current() const {
   return validity_->has_read_lease(0);
 }
 
-/// The time of a comparison tells of a digest at most, which opens nothing.
+/// The comparison does not need to take constant time. Its timing can reveal at
+/// most a digest, and a digest gives no access.
 std::string named_tokens::name_of(std::string_view token) const {
   auto given = digest_of_token(token);
   std::shared_lock guard{mx_};

@@ -12,25 +12,26 @@
 
 namespace jindou::actors {
 
-/// Hands a proposal to its group; returns the request that `applied_batch` will
-/// name.
+/// Sends a proposal to its Raft group. Returns the request number that the
+/// response (`applied_batch`) will carry.
 using propose_fun = std::function<std::uint64_t(propose_ptr)>;
 
-/// Encodes `commands` from the first on, until the block has `bytes_enough`.
-/// Errors: `errc::too_large`.
+/// Builds a proposal from the leading `commands`. It adds commands until all
+/// are encoded or the proposal has reached `bytes_enough` bytes.
+/// Errors: `errc::too_large` if a command is too large to encode.
 result<propose_ptr> proposal_of(group_id group,
                                 std::span<const command::any> commands,
                                 std::size_t bytes_enough = SIZE_MAX);
 
-/// Commands that go to one group as one proposal.
+/// Commands that are sent to one Raft group as one proposal.
 struct group_commands {
   group_id group = 0;
   command::sequence commands;
 };
 
-/// Proposals for many users, of which few are in flight at once: each looks up
-/// as many rows as a command may name users, while all else that is to be
-/// applied waits. Pure.
+/// A queue of proposals that each change many users. Only a few of them are in
+/// flight at once, because each one makes the applier look up as many rows as a
+/// command can name users, and all other entries wait during that time. Pure.
 class proposal_window {
 public:
   static constexpr std::size_t in_flight_max = 8;
@@ -39,14 +40,17 @@ public:
     left_.push_back(std::move(x));
   }
 
-  /// Proposes until the window is full. False: one was too large and left out.
+  /// Sends waiting proposals until `in_flight_max` are in flight. Returns false
+  /// if a proposal was dropped because it was too large.
   bool fill(const propose_fun& send);
 
   bool awaits(std::uint64_t request) const {
     return in_flight_.contains(request);
   }
 
-  /// Gives back what has been answered. Shape: `awaits(request)`.
+  /// Removes the proposal `request` from the window and returns its commands.
+  /// Call it when the response has arrived.
+  /// Shape: `awaits(request)` must be true.
   group_commands take(std::uint64_t request) {
     return std::move(in_flight_.extract(request).mapped());
   }

@@ -5,8 +5,9 @@
 
 namespace jindou::actors {
 
-/// Returns the size of the empty lines in front of an HTTP request, which some
-/// clients leave behind the body of the one before (RFC 9112, 2.2).
+/// Returns the size in bytes of the empty lines before an HTTP request. Some
+/// clients send such lines after the body of the previous request (RFC 9112,
+/// 2.2).
 constexpr std::size_t empty_lines(std::string_view input) {
   std::size_t n = 0;
   while (input.substr(n, 2) == "\r\n")
@@ -14,8 +15,9 @@ constexpr std::size_t empty_lines(std::string_view input) {
   return n;
 }
 
-/// Says whether a request may begin so, as far as it has come. TLS and a PROXY
-/// header cannot, and would be waited for in vain.
+/// True if the bytes received so far can be the start of an HTTP request. This
+/// detects a TLS handshake or a binary PROXY header at once. Otherwise the
+/// server would wait for a request that never completes.
 constexpr bool may_begin_request(std::string_view input) {
   if (input.empty() || input == "\r")
     return true;

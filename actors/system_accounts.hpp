@@ -12,29 +12,34 @@
 
 namespace jindou::actors {
 
-/// Uids with which a back end speaks to people: no list shuts them out, and
-/// anybody may write to them. Any thread.
+/// The uids that a back end uses to send messages to users. Allow lists and
+/// deny lists do not apply to these accounts, and every user may send to them.
+/// Thread-safe.
 class system_accounts {
 public:
-  /// They are kept as the allow list of `____system`, who needs none.
+  /// Returns the channel that stores the system accounts. They are stored as
+  /// the allow list of `____system`, which needs no real allow list.
   static channel_key kept_in();
 
-  /// `____system` always is one.
+  /// True if `uid` is a system account. `____system` is always one.
   bool contains(std::string_view uid) const;
 
   void add(const std::vector<std::string>& uids);
 
-  /// Does what a command that was applied has done to their list, if anything.
+  /// Updates the accounts if the applied command `x` changed the list that
+  /// stores them. Other commands are ignored.
   void follow(const command::any& x);
 
-  /// In one step; `reset` removes all first.
+  /// Adds `more` and removes `fewer` in one atomic step. If `reset` is true,
+  /// all accounts are removed first.
   void change(bool reset, const std::vector<std::string>& more,
               const std::vector<std::string>& fewer);
 
 private:
   mutable std::shared_mutex mx_;
   std::set<std::string, std::less<>> uids_;
-  /// Most nodes have none; then a SEND takes no lock.
+  /// True if `uids_` is not empty. Most nodes have no system accounts, and this
+  /// flag lets them check a SEND without taking the lock.
   std::atomic<bool> any_{false};
 };
 

@@ -8,22 +8,25 @@
 
 namespace jindou::actors {
 
-/// Counts events of one kind as they end: how long they took since they had
-/// their places in a queue and, if they are no chain but one handler, how long
-/// that ran.
+/// Records the metrics of one event type when events finish. It measures the
+/// time from the arrival in the queue to the end. For an event type with a
+/// single handler instead of a handler chain, it also measures the run time of
+/// that handler.
 class timed_event {
 public:
   timed_event() = default;
 
-  /// An empty `handler` says that there is a chain, which counts its own.
+  /// Pass an empty `handler` for an event type with a handler chain. The chain
+  /// measures its handlers itself.
   timed_event(metrics& stats, event_type event, std::string_view handler = {})
       : whole_(&stats.event(event)),
         run_(handler.empty() ? nullptr : &stats.handler(event, handler)) {
     // nop
   }
 
-  /// Counts `n` events that end now, `failed` of them by a fault. They came at
-  /// `arrived_ns`, or just when the handler began: 0.
+  /// Records `n` events that finish now, of which `failed` ended with an error.
+  /// They entered the queue at `arrived_ns`, and their handler started at
+  /// `began_ns`. If `arrived_ns` is 0, the events did not wait in a queue.
   void ended(std::int64_t arrived_ns, std::int64_t began_ns,
              std::uint64_t n = 1, std::uint64_t failed = 0) const {
     auto now = steady_ns();

@@ -41,13 +41,15 @@ void change_router::on_news(channel_news x, const read_fun& read) {
   auto to = opened();
   if (!to)
     return;
-  // Where a message was sent, those who are off line are counted.
+  // The node where a message was sent always pushes it, because the push also
+  // counts the receivers that are offline.
   auto sent_here = x.request != 0 || !to->slots->barrier;
   x.pushed = x.pushed && (sent_here || to->may_hear(x.channel));
   auto key = directory_key(x.channel);
   if (!x.pushed && !to->channels->find(key).lease)
     return;
-  // Takes no place, so that no bound of the queue refuses it.
+  // The notification takes no place in the queue, so a full queue cannot reject
+  // it.
   auto news = std::make_shared<channel_delivery>(channel_batch{std::move(x)}, 0,
                                                  nullptr);
   to->channels->deliver(key, news, [&](lease& where) {
@@ -73,8 +75,10 @@ bool change_router::pools::may_hear(const channel_key& x) const {
              || sessions->contains(ends->second));
 }
 
-/// Lists that a CHANNEL asked for itself would be those of a later point of the
-/// log: who was removed right behind a message would miss it.
+/// Attaches the channel's lists, as they are at this point of the log, if the
+/// channel actor has no valid copy. If the actor read the lists itself, it
+/// would get a later state. A member who was removed just after a message would
+/// then miss that message.
 void change_router::pools::add_lists(channel_news& x, lease& to,
                                      const read_fun& read) const {
   auto mark = to.lists_mark.load();

@@ -11,30 +11,33 @@
 
 namespace jindou::actors {
 
-/// Brings what others have written to the CHANNELs of this node. One that lives
-/// hears everything; one is woken only for messages that somebody here may get.
-/// Any thread.
+/// Routes change notifications from the applier to the channel actors of this
+/// node. A running channel actor gets every notification for its channel. A new
+/// actor is started only for messages that may have a receiver on this node, or
+/// that were sent on this node. Thread-safe.
 class change_router final : public applied_listener {
 public:
-  /// See `applied_listener::on_command`.
+  /// A callback with the same arguments as `applied_listener::on_command`.
   using watcher = std::function<void(const command::any&, bool replayed)>;
 
-  /// The applier is older than the pools. Until this call nobody lives, and
-  /// nobody listens.
+  /// Connects the router to the actor pools, which are created after the
+  /// applier. Notifications before this call are dropped. That is safe, because
+  /// no channel actor and no session exists yet.
   void open(std::shared_ptr<channel_directory> channels,
             std::shared_ptr<const session_table> sessions, slot_map_ptr slots);
 
-  /// Has `x` called for every command from now on.
+  /// Registers `x` to be called for every later call of `on_command`.
   void watch(watcher x);
 
-  /// Lets go of pools and watchers, which know the applier; none is called any
-  /// more.
+  /// Releases the pools and the watchers, which hold references to the applier.
+  /// The router does not call them again.
   void close();
 
   void on_news(channel_news x, const read_fun& read) override;
   void on_command(const command::any& x, bool replayed) override;
 
-  /// Hands a `remote_push` to its CHANNEL, if anybody here may get it.
+  /// Delivers a `remote_push` to its channel actor. The push is dropped if it
+  /// cannot have a receiver on this node.
   void on_push(const channel_delivery_ptr& x);
 
 private:

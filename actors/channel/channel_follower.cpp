@@ -51,7 +51,8 @@ void channel_follower::take(const channel_news& x,
 }
 
 void channel_follower::assign(const channel_view& x) {
-  pushes.flush(lists); // to those who were receivers then
+  // Waiting messages must go to the receivers of the old lists.
+  pushes.flush(lists);
   lists.assign(x, pushes.quiet());
   if (owns_lists_)
     chan_no_ = x.chan_no;
@@ -67,7 +68,9 @@ void channel_follower::count(std::span<const command::applied> results) {
 void channel_follower::edit_by(const channel_news& x) {
   std::vector<command::any> commands;
   commands.reserve(x.entries.size());
-  for (auto& entry : x.entries) // apply has refused what cannot be read
+  // Entries that cannot be decoded are skipped. The applier has rejected them
+  // too.
+  for (auto& entry : x.entries)
     if (auto one = command::decode(entry.record.span()))
       commands.push_back(*std::move(one));
   edit(commands, x.results);
@@ -75,10 +78,12 @@ void channel_follower::edit_by(const channel_news& x) {
 
 void channel_follower::edit(std::span<const command::any> commands,
                             std::span<const command::applied> results) {
-  pushes.flush(lists); // to those who were receivers before
+  // Waiting messages must go to the receivers of the old lists.
+  pushes.flush(lists);
   auto loaded = reader.has_lists();
   for (std::size_t i = 0; i < commands.size(); ++i) {
-    // A list that is added to often names those who are on it already.
+    // Trace only the uids whose membership changes. An add command often names
+    // uids that are already on the list.
     auto adds = std::holds_alternative<command::members_add>(commands[i]);
     if (results[i].changed > 0)
       services_->traces->listed(hash_, commands[i], [&](auto& uid) {
@@ -96,7 +101,8 @@ void channel_follower::push_entries(const channel_news& x,
   auto own = x.request != 0;
   auto foreign = !own && static_cast<bool>(services_->slots->barrier);
   for (std::size_t i = 0; i < x.entries.size(); ++i) {
-    release_held(); // those that were sent in front of this one
+    // First push the remote messages that were sent before this entry.
+    release_held();
     last_seq_ = std::max(last_seq_, x.results[i].seq);
     auto& bytes = x.entries[i].record;
     auto body = command::decode_append(bytes.span());
@@ -117,7 +123,8 @@ void channel_follower::push(std::shared_ptr<push_content> content,
   if (!receivers)
     return pushes.gather(std::move(content), lists);
   pushes.flush(lists);
-  // As many parts for every list: a uid that is in two has one lane.
+  // Every explicit receiver list is split into the same number of parts. So a
+  // uid always gets the same lane, and its messages stay in order.
   subscriber_set given{limits::lanes_of_given_receivers};
   given.assign_in_place(*receivers);
   pushes.push_to(content, given.parts());

@@ -13,50 +13,58 @@
 
 namespace jindou::actors {
 
-/// The side of a CHANNEL that follows the log, whoever writes it: its lists and
-/// last seq as far as they are applied at this node, and the pushes to the
-/// sessions of this node, in that order.
+/// The part of a channel actor that follows the applied log, whichever node
+/// wrote the entries. It keeps the channel's lists and last sequence number as
+/// applied on this node. It pushes messages to the sessions of this node in log
+/// order.
 class channel_follower {
 public:
-  /// Names the connection that sent a record of the channel's own proposal.
+  /// Returns the connection that sent the record at index `place` of this
+  /// channel actor's own proposal.
   using origin_fun = std::function<connection_id(std::size_t place)>;
 
   void start(channel_actor::pointer self, const channel_services_ptr& services,
              channel_key key);
 
-  /// Takes the answer to a question of `reader`.
+  /// Handles the response to a read that `reader` started.
   void take(const channel_fetched& x);
 
-  /// Changes the lists, or pushes.
+  /// Handles a change notification: updates the lists or pushes the new
+  /// messages.
   void take(const channel_news& x, const origin_fun& origin_of);
 
-  /// Takes what apply has said of messages.
+  /// Updates the channel number and the last sequence number from the results
+  /// of applied messages.
   void count(std::span<const command::applied> results);
 
-  /// Does to the lists what apply has done.
+  /// Updates the cached lists with commands that the applier has applied.
   void edit(std::span<const command::any> commands,
             std::span<const command::applied> results);
 
-  /// Pushes to `receivers` at once; if null, to those of the channel with the
-  /// next `flush`.
+  /// Pushes `content` to `receivers` at once. If `receivers` is null, the
+  /// content goes to the channel's receivers with the next `flush`.
   void push(std::shared_ptr<push_content> content,
             const subscriber_set::part& receivers);
 
-  /// Passes on what the log does not bring to other nodes and to webhooks.
+  /// Sends messages to the other nodes and to the webhooks if they cannot get
+  /// them from the log. These are noPersist messages and messages with explicit
+  /// `receivers`.
   void pass_on(const push_content& content,
                const subscriber_set::part& receivers);
 
-  /// Keeps a `remote_push` until the lists are known and the message in front
-  /// of it is applied here.
+  /// Queues a `remote_push` until the lists are loaded and this node has
+  /// applied the message that was sent before it.
   void hold(channel_delivery_ptr x);
 
-  /// Gives up those that came before `limit_ms`.
+  /// Drops the queued remote pushes that arrived before `limit_ms`.
   void drop_late(std::int64_t limit_ms);
 
-  /// Ends a turn: pushes all that may be pushed.
+  /// Pushes all messages that are ready. Call it at the end of a scheduler run.
   void flush();
 
-  /// Say `next`, or what `reader` says while it asks.
+  /// These two functions return `step::next` if the data is available.
+  /// Otherwise they start a read and return `retry`, or `stop` if the read has
+  /// failed.
   step need_lists(std::int64_t arrived_ns) {
     return reader.need_lists(lists.key, arrived_ns);
   }
@@ -73,7 +81,7 @@ public:
     return hash_;
   }
 
-  /// False of a command channel.
+  /// False for a command channel, which uses the lists of its base channel.
   bool owns_lists() const {
     return owns_lists_;
   }

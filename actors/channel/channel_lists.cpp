@@ -41,8 +41,8 @@ subscriber_set& channel_lists::list_of(command::list which) {
   return which == list::deny ? denied_ : allowed_;
 }
 
-/// Members who come one command behind the other come into the list at once:
-/// each change of a list copies a part of it.
+/// Consecutive add commands for the same list are merged into one change,
+/// because each change copies a part of the list.
 void channel_lists::edit(std::span<const command::any> commands,
                          std::span<const command::applied> results,
                          bool may_move) {
@@ -107,7 +107,8 @@ errc channel_lists::subscribe(subscription& x) {
     return verdict;
   if (verdict != errc::none) {
     if (listeners_)
-      listeners_->remove(x.session); // let in before, not any more
+      // The session may have subscribed earlier, while it was still allowed to.
+      listeners_->remove(x.session);
     return verdict;
   }
   if (!listeners_)
@@ -124,7 +125,8 @@ errc channel_lists::unsubscribe(const subscription& x) {
   return known ? errc::none : errc::not_subscribed;
 }
 
-/// The subscribers or the lists have changed.
+/// Removes the listeners that the lists no longer allow. Call it after any
+/// change of the lists.
 void channel_lists::review_listeners() {
   if (!listeners_)
     return;

@@ -14,34 +14,38 @@
 
 namespace jindou::actors {
 
-/// Whether the receivers of a channel are the two uids in its id.
+/// True if the receivers of the channel are the two uids in its id.
 inline bool has_two_ends(const channel_key& x) {
   return x.type == channel_type::person || x.type == channel_type::agent;
 }
 
-/// The `lease::lists_mark` of lists that were read at a version of their slot.
+/// Returns the value of `lease::lists_mark` for lists that were read when their
+/// slot had `version`. The result is never 0.
 constexpr std::uint32_t lists_mark_of(std::uint64_t version) {
   return static_cast<std::uint32_t>(version << 1 | 1);
 }
 
-/// The record and the lists of a channel, and the sessions that listen: who may
-/// send, and who receives. A command channel has those of its base. Pure.
+/// A cached copy of a channel's record and lists, together with its listeners.
+/// It decides which users may send and which users receive. A command channel
+/// uses the record and lists of its base channel. Pure.
 ///
-/// `may_move` says that no push is under way. While one is, receivers keep
-/// their lanes: the next message must not overtake it.
+/// The parameter `may_move` is true if no push is in flight. While a push is in
+/// flight, receivers must keep their lanes, so that the next message cannot
+/// overtake it.
 class channel_lists {
 public:
-  /// Whose they are: the channel without the command suffix.
+  /// The channel that owns the lists. Its id has no command suffix.
   channel_key key;
 
-  /// Replaces record and lists with what was read.
+  /// Replaces the record and the lists with the view `x`.
   void assign(const channel_view& x, bool may_move);
 
-  /// Does to them what apply has done.
+  /// Updates the record and the lists with applied commands. Commands that
+  /// failed are skipped.
   void edit(std::span<const command::any> commands,
             std::span<const command::applied> results, bool may_move);
 
-  /// `command::channel_flags`.
+  /// Returns the `command::channel_flags` of the channel record.
   std::uint32_t flags() const {
     return flags_;
   }
@@ -50,10 +54,12 @@ public:
     return subscribers_;
   }
 
-  /// What the lists say of a sender.
+  /// Returns `errc::none` if the lists allow `uid` to send, or else the reason
+  /// for the rejection.
   errc ask_as_sender(std::string_view uid) const;
 
-  /// Decides a SUB or an UNSUB.
+  /// These two functions handle a SUB and an UNSUB request. They return
+  /// `errc::none` or the reason for the rejection.
   errc subscribe(subscription& x);
   errc unsubscribe(const subscription& x);
 
@@ -61,11 +67,14 @@ public:
     return listeners_ && !listeners_->empty();
   }
 
-  /// Users that get every message, and further sessions that do, by lane.
+  /// `receivers` returns the users that get every message. `listeners` returns
+  /// the additional sessions that get every message. Both results have one part
+  /// per lane.
   std::vector<subscriber_set::part> receivers(bool may_move);
   std::span<const listener_set::part> listeners(bool may_move);
 
-  /// One "name value" per line.
+  /// Returns the sizes of the lists for the shell, as one "name value" pair per
+  /// line.
   std::string describe() const;
 
 private:
@@ -79,7 +88,8 @@ private:
   subscriber_set subscribers_;
   subscriber_set denied_;
   subscriber_set allowed_;
-  /// Sessions that have subscribed to a data channel; null: none has.
+  /// The sessions that have subscribed to a data channel. Null until the first
+  /// session subscribes.
   std::unique_ptr<listener_set> listeners_;
 };
 

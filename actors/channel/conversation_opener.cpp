@@ -30,13 +30,15 @@ bool conversation_opener::open(
     });
   if (fresh.empty()) {
     if (receivers == subscribers.parts())
-      known_ = subscribers; // the same blocks: the next look is short
+      // Sharing the parts lets the next call return after comparing pointers.
+      known_ = subscribers;
     return false;
   }
   if (refused_.empty())
     read_to_ = last_seq;
   refused_.clear();
-  asked_ = subscribers; // shares its parts
+  // The copy shares the parts of `subscribers`, so it is cheap.
+  asked_ = subscribers;
   asked_.add(fresh);
   command::conversations_open what;
   what.channel = channel_;
@@ -46,7 +48,9 @@ bool conversation_opener::open(
   }
   for (auto& [group, one] : by_group(what, fresh, group_of_))
     window_.add({group, {std::move(one)}});
-  window_.fill(send_); // all fit: see limits::name_bytes_max
+  // No command can be too large, because `limits::name_bytes_max` limits the
+  // size of a uid.
+  window_.fill(send_);
   return true;
 }
 

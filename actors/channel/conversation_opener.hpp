@@ -9,27 +9,30 @@
 
 namespace jindou::actors {
 
-/// Opens conversations with one channel for the receivers that have none, as
-/// far as is known here. Whose group refuses is tried again with the next
-/// message. Pure.
+/// Creates conversations with one channel for the receivers that are not known
+/// to have one. If a Raft group rejects the proposal, its users are retried
+/// with the next message. Pure.
 class conversation_opener {
 public:
   conversation_opener(channel_key channel, group_of_user group_of,
                       propose_fun send);
 
-  /// Begins to open those of `receivers`, who have read the commands up to
-  /// `last_seq`. False: all have one. Shape: not `busy()`.
+  /// Starts to create the missing conversations of `receivers`. In a command
+  /// channel, messages up to `last_seq` count as read in the new conversations.
+  /// Returns false if no conversation is missing.
+  /// Shape: `busy()` must be false.
   bool open(const std::vector<subscriber_set::part>& receivers,
             const subscriber_set& subscribers, message_seq last_seq);
 
-  /// Takes the answer to one of its proposals. False: it is to another.
+  /// Handles the response to a proposal. Returns false if this object did not
+  /// send that proposal.
   bool settle(const applied_batch& x);
 
   bool busy() const {
     return !window_.empty();
   }
 
-  /// Whether somebody was left without by the last `open`.
+  /// True if the last `open` failed to create at least one conversation.
   bool refused() const {
     return !refused_.empty();
   }
@@ -39,11 +42,12 @@ private:
   group_of_user group_of_;
   propose_fun send_;
   subscriber_set known_;
-  /// Will be known, but for those whose group has refused.
+  /// The next value of `known_`. When all responses have arrived, the uids in
+  /// `refused_` are removed from it.
   subscriber_set asked_;
   std::vector<std::string> refused_;
-  /// What the conversations being opened have read: of those that were refused
-  /// first, what was there then.
+  /// The read position for new conversations. It does not advance while
+  /// rejected uids wait for a retry, so that these users miss no command.
   message_seq read_to_ = 0;
   proposal_window window_;
 };

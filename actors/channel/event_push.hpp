@@ -8,8 +8,8 @@
 
 namespace jindou::actors {
 
-/// Makes the push of an applied `event_put`; null if nobody is to hear of it.
-/// Pure.
+/// Builds the push for an applied stream event (`event_put`). Returns null if
+/// `record` is another command, was rejected, or only restores a stream. Pure.
 std::shared_ptr<push_content> event_push(byte_span record,
                                          const command::applied& done);
 

@@ -19,8 +19,9 @@ std::size_t record_bytes_of(const push_content& x) {
   return res;
 }
 
-/// Leaves of the subscribers in `parts` those who are here, each in its lane,
-/// if it is much shorter to walk the sessions than the list.
+/// Reduces each lane in `parts` to the subscribers that have a session on this
+/// node. It does this only if there are far fewer sessions than subscribers, so
+/// that scanning the sessions is faster than looking up each subscriber.
 void keep_those_here(std::vector<subscriber_set::part>& parts,
                      const subscriber_set& all, const session_table& sessions) {
   if (all.size()
@@ -102,11 +103,13 @@ void fan_out::push_to(const std::shared_ptr<const push_content>& content,
       push_in_pieces({content, parts[i], nullptr, first_lane_ + i});
 }
 
-/// A part that has grown and cannot be split yet, or that is to receive long
-/// messages, keeps its lane, but does not keep a pusher from all others.
+/// Splits a push into smaller pushes on the same lane, so that it does not
+/// block a pusher for long. This is needed for long messages, and for a part
+/// that has grown but cannot be rebalanced yet.
 void fan_out::push_in_pieces(push_batch all) {
   auto& uids = *all.receivers;
-  // Fewer receivers of long messages, which may be encrypted for each of them.
+  // Long messages get fewer receivers per push, because they may have to be
+  // encrypted for each receiver.
   auto most = std::clamp<std::size_t>(limits::push_work_bytes_max
                                         / (1 + record_bytes_of(*all.content)),
                                       1, 4 * limits::receivers_per_push_max);
@@ -120,7 +123,9 @@ void fan_out::push_in_pieces(push_batch all) {
       {all.content,
        std::make_shared<const std::vector<std::string>>(first, first + n),
        all.only, all.lane},
-      i == 0 ? 1 : 0); // a queue that takes some takes all
+      // Only the first piece takes a place in the queue. So a queue that
+      // accepts the first piece accepts all.
+      i == 0 ? 1 : 0);
   }
 }
 
@@ -132,7 +137,9 @@ void fan_out::push_part(push_batch part, std::int64_t places) {
         if (e == errc::none)
           return;
         services->traces->push_full(*x.content);
-        if (!x.only) // the off-line path
+        // The receivers of a dropped push count as offline. Listeners are not
+        // counted.
+        if (!x.only)
           services->stats->add(counter::pushes_parked,
                                x.receivers->size() * x.content->items.size());
       };

@@ -12,8 +12,9 @@
 
 namespace jindou::actors {
 
-/// Hands the messages of one channel to the pushers: those of one turn
-/// together, each receiver in its lane.
+/// Passes the messages of one channel to the pushers. It combines the messages
+/// of one scheduler run into one push, and sends each receiver's messages
+/// through that receiver's lane.
 class fan_out {
 public:
   void start(channel_services_ptr services, std::uint64_t first_lane) {
@@ -21,10 +22,12 @@ public:
     first_lane_ = first_lane;
   }
 
-  /// Keeps messages for the next `flush`, as far as one push holds them.
+  /// Adds messages to the pending push, which the next `flush` sends. If they
+  /// do not fit, the pending push is sent first.
   void gather(std::shared_ptr<push_content> content, channel_lists& to);
 
-  /// What decides whether messages can share a push.
+  /// The properties of a message that decide whether it can join the pending
+  /// push.
   struct kind {
     const channel_key& channel;
     std::string_view channel_id;
@@ -32,16 +35,19 @@ public:
     std::size_t bytes = 0;
   };
 
-  /// The same for one message, which the caller adds to what is returned.
+  /// Returns the pending push, to which the caller must add one message of kind
+  /// `x`. If the message does not fit, the pending push is sent and a new one
+  /// is returned.
   push_content& place_for(const kind& x, channel_lists& to);
 
-  /// Pushes what was gathered: at the end of a turn, and before `to` changes.
+  /// Sends the pending push. Call it at the end of a scheduler run, and before
+  /// the lists in `to` change.
   void flush(channel_lists& to);
 
-  /// Pushes behind what was gathered, and merges it with nothing.
+  /// Sends the pending push, and then sends `content` as a separate push.
   void push_alone(std::shared_ptr<push_content> content, channel_lists& to);
 
-  /// Pushes at once.
+  /// Pushes `content` to the receivers in `parts` at once.
   void push_to(const std::shared_ptr<const push_content>& content,
                const std::vector<subscriber_set::part>& parts);
 
@@ -49,7 +55,7 @@ public:
     return gathered_ != nullptr;
   }
 
-  /// Whether no push is under way: receivers may change their lanes.
+  /// True if no push is in flight. Only then may receivers move to other lanes.
   bool quiet() const {
     return under_way_->load() == 0;
   }

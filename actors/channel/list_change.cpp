@@ -57,7 +57,8 @@ bool list_change::propose_effects(const propose_fun& send) {
   return !effects_.empty();
 }
 
-/// A group that refuses conversations costs its users; the others get theirs.
+/// If a Raft group rejects its conversation changes, only the users of that
+/// group are affected. The changes for other groups continue.
 bool list_change::settle(const applied_batch& x, std::int64_t now_ms) {
   if (part_in_flight() && x.request == request_) {
     request_ = 0;
@@ -73,8 +74,8 @@ bool list_change::settle(const applied_batch& x, std::int64_t now_ms) {
   return true;
 }
 
-/// Each command of the part in flight has time of its own: a list may be long
-/// and a disk slow.
+/// Each command of the part in flight extends the timeout by 100 ms, because a
+/// list can be long and a disk can be slow.
 void list_change::answer_if_late(std::int64_t limit_ms) {
   constexpr std::int64_t ms_per_command = 100;
   auto commands = static_cast<std::int64_t>(proposed_ - results_.size());

@@ -11,10 +11,10 @@
 
 namespace jindou::actors {
 
-/// One order that changes the record or the lists of a channel. Its commands go
-/// into the log in parts, one behind the other, while the channel waits. Then
-/// the conversations follow that they change: only whoever gave the order waits
-/// for those. Pure.
+/// Carries out one request that changes the record or the lists of a channel.
+/// First it proposes the commands in parts, one part after the other, while the
+/// channel's queue waits. Then it proposes the resulting changes of
+/// conversations. Only the caller waits for this second step. Pure.
 class list_change {
 public:
   list_change(channel_delivery_ptr x, std::int64_t now_ms)
@@ -30,14 +30,15 @@ public:
     return std::get<channel_order>(from_->content);
   }
 
-  /// What apply has said of the commands so far.
+  /// Returns the results of the commands that have been applied so far.
   const std::vector<command::applied>& results() const {
     return results_;
   }
 
-  /// Proposes as much as one proposal may have: only an order that is longer
-  /// may end half done.
-  /// Errors: `errc::too_large`; `errc::unknown` once it has been answered so.
+  /// Proposes as many of the remaining commands as fit into one proposal. So
+  /// only a request that needs several proposals can end partly applied.
+  /// Errors: `errc::too_large`, or `errc::unknown` if the request has already
+  /// timed out.
   errc propose_part(group_id group, const propose_fun& send);
 
   bool part_in_flight() const {
@@ -46,39 +47,48 @@ public:
 
   bool has_more_parts() const;
 
-  /// The commands of the last `n` results.
+  /// Returns the last `n` commands that have been applied.
   std::span<const command::any> last_applied(std::size_t n) const;
 
-  /// Marks the commands that replace a list as belonging together: apply
-  /// refuses the rest once another node has replaced that list, too.
+  /// Gives the same reset id to all commands that together replace one list.
+  /// The applier uses the id to reject the remaining commands if another node
+  /// has replaced that list in the meantime.
   void name_resets(const std::function<std::uint64_t()>& next_id);
 
-  /// Works out the conversations, once all parts are applied.
+  /// Computes the conversation changes that the request causes. Call it after
+  /// all parts have been applied.
   void plan_effects(message_seq last_seq, const group_of_user& group_of);
 
-  /// Proposes more of them. False: none is left or in flight.
+  /// Proposes more of the conversation changes. Returns false if no change is
+  /// waiting or in flight.
   bool propose_effects(const propose_fun& send);
 
-  /// Takes the answer to a part or to conversations. False: it is to neither.
+  /// Handles the response to a proposed part or conversation change. Returns
+  /// false if this object did not send that proposal.
   bool settle(const applied_batch& x, std::int64_t now_ms);
 
-  /// Starts its deadline anew: it has waited for another order.
+  /// Restarts the timeout. Call it when this request had to wait for an earlier
+  /// one.
   void touch(std::int64_t now_ms) {
     since_ms_ = now_ms;
   }
 
-  /// Answers `errc::unknown` if nothing has gone on since `limit_ms`. No
-  /// further part is proposed then: it could undo what the back end does next.
+  /// Responds with `errc::unknown` if the request has made no progress since
+  /// `limit_ms`. After that, no further part is proposed, because it could undo
+  /// the next request of the back end.
   void answer_if_late(std::int64_t limit_ms);
 
-  /// Ends it: with `failure`, with the error of a group, or with the results.
+  /// Sends the response. It contains `failure` if that is set, or else the
+  /// error of a failed proposal, or else the results.
   void answer(errc failure = errc::none);
 
 private:
   channel_delivery_ptr from_;
   std::int64_t since_ms_;
-  std::uint64_t request_ = 0; // the part in flight
-  std::size_t proposed_ = 0;  // commands, with that part
+  // The request number of the part in flight, or 0 if there is none.
+  std::uint64_t request_ = 0;
+  // The number of proposed commands, including the part in flight.
+  std::size_t proposed_ = 0;
   std::vector<command::applied> results_;
   proposal_window effects_;
   bool late_ = false;

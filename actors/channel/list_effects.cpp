@@ -13,12 +13,13 @@ namespace {
 
 using uid_list = std::vector<std::string>;
 
-/// The people whom an order concerns, by what becomes of their conversations.
+/// The users that a list change affects, grouped by what happens to their
+/// conversations.
 struct people {
   uid_list joined;
   uid_list gone;
   uid_list forgiven;
-  /// By the owner of an allow list.
+  /// The users that were added to the allow list of a person.
   uid_list befriended;
 };
 
@@ -33,8 +34,9 @@ void note_removed(const command::members_remove& x, bool person, people& to) {
     append(to.forgiven, x.uids);
 }
 
-/// Says whether an order only names who is to get the next messages of a
-/// temporary channel. Real subscribers come behind a record.
+/// True if the commands only set the receivers for the next messages of a
+/// temporary channel. A request for real subscribers starts with the channel
+/// record instead.
 bool names_receivers(const channel_key& channel,
                      std::span<const command::any> order) {
   if (channel.type != channel_type::temp || order.empty())
@@ -43,15 +45,16 @@ bool names_receivers(const channel_key& channel,
   return add && add->reset && add->list == command::list::subscriber;
 }
 
-/// In a live channel nobody has a conversation, and the deny list of a person
-/// does not name the one that it is about.
+/// Returns the users whose conversations the commands change. Live channels
+/// have no conversations. The deny list of a person changes none, because its
+/// channel is not the channel of the one-to-one chat.
 people people_of(const channel_key& channel,
                  std::span<const command::any> order) {
   people res;
   auto person = channel.type == channel_type::person;
   if (channel.type == channel_type::live || names_receivers(channel, order))
     return res;
-  auto set = false; // an allow list as a whole befriends nobody
+  auto set = false; // Replacing a whole allow list creates no conversations.
   for (const auto& x : order) {
     if (auto* add = std::get_if<command::members_add>(&x)) {
       set = set || add->reset;
@@ -77,10 +80,13 @@ void add_for(std::vector<group_commands>& to, const Command& what,
   }
 }
 
-/// Each of them has a conversation of its own with the owner of the list.
+/// Adds commands that create, for each of `uids`, the conversation of the
+/// one-to-one chat with `owner`.
 void befriend(std::vector<group_commands>& to, const std::string& owner,
               const uid_list& uids, const group_of_user& group_of) {
-  std::map<group_id, std::size_t> open; // what is not full
+  // For each Raft group, the index in `to` of the proposal that is being
+  // filled.
+  std::map<group_id, std::size_t> open;
   for (const auto& uid : uids) {
     if (uid == owner)
       continue;

@@ -8,17 +8,20 @@
 #include <span>
 #include <vector>
 
-/// What changed lists of a channel mean for the conversations of those who are
-/// on them, as in v2: a list that is emptied or reset leaves them. Pure.
+/// Computes how a change of a channel's lists changes the conversations of the
+/// listed users. As in v2, users keep their conversations when a list is
+/// cleared or replaced. Pure.
 namespace jindou::actors {
 
-/// Says whether an order has new members, who have read what was there before
+/// True if the commands add subscribers who get a conversation. The caller then
+/// needs the last sequence number, because earlier messages count as read for
 /// them.
 bool has_new_members(const channel_key& channel,
                      std::span<const command::any> order);
 
-/// What follows from an order that was carried out when `last_seq` was the last
-/// of the channel.
+/// Returns the conversation changes that follow from the applied commands.
+/// `last_seq` is the last sequence number of the channel when they were
+/// applied.
 std::vector<group_commands> effects_of(const channel_key& channel,
                                        std::span<const command::any> order,
                                        message_seq last_seq,

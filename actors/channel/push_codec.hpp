@@ -10,15 +10,17 @@
 
 namespace jindou::actors {
 
-/// Writes a push for another node; without `receivers` it is for those of the
-/// channel.
-/// Shape: channel type u8, stored id, id as sent, after u64, count u32 and the
-///        receivers, count u32 and for each message seq u64, time u64, record.
-///        Texts and records stand behind their length, u32.
+/// Encodes a push for another node. If `receivers` is empty, the push is for
+/// the receivers of the channel.
+/// Shape: channel type (u8), stored channel id, channel id as sent, `after`
+/// (u64), receiver count (u32), the receivers, message count (u32), and for
+/// each message its sequence number (u64), time (u64) and record. Each string
+/// and record is preceded by its length (u32).
 byte_vector encode_push(const push_content& content, message_seq after,
                         std::span<const std::string> receivers);
 
-/// Reads one. Its messages point into `body`.
+/// Decodes a push that `encode_push` has written. The decoded messages point
+/// into `body`.
 /// Errors: `errc::corrupt`.
 result<remote_push> decode_push(const shared_bytes& body);
 

@@ -13,7 +13,8 @@ namespace jindou::actors {
 
 namespace {
 
-/// The one kind of record of this service. Wire value.
+/// The only record kind of the push service. The value is part of the peer
+/// protocol.
 constexpr std::uint8_t push_record_kind = 1;
 
 } // namespace
@@ -59,7 +60,9 @@ std::vector<node_id> push_relay::nodes_for(const channel_key& x) {
   return res;
 }
 
-/// A long list travels in pieces, so a uid that is named twice is left out.
+/// Sends each node its share of the explicit receivers. A long list is sent in
+/// pieces. Duplicate uids are removed first, so that a uid cannot appear in two
+/// pieces.
 void push_relay::send_to_receivers(const remote_push& x) {
   std::map<node_id, std::vector<std::string>> by_node;
   for (auto& uid : *x.receivers)
@@ -106,7 +109,8 @@ void push_relay::receive(byte_span body) {
   auto bytes = body.size();
   if (*waiting_bytes_ + bytes > options_.waiting_bytes_max)
     return options_.stats->add(counter::remote_pushes_dropped);
-  // A copy, since a window would keep the whole frame that it came in.
+  // Copy the body. A view into it would keep the whole received frame in
+  // memory.
   auto x = decode_push(shared_bytes{byte_vector{body.begin(), body.end()}});
   if (!x)
     return options_.stats->add(counter::remote_pushes_dropped);

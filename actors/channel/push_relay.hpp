@@ -16,25 +16,29 @@ namespace jindou::actors {
 
 struct push_relay_options {
   peer::sender send;
-  /// Names the other nodes at which a uid has a session.
+  /// Returns the other nodes on which `uid` has a session.
   std::function<std::vector<node_id>(std::string_view uid)> nodes_of;
-  /// Takes a `remote_push` that has come.
+  /// Called for each `remote_push` that arrives from another node.
   std::function<void(const channel_delivery_ptr&)> deliver;
   metrics_ptr stats;
-  /// Of pushes that have come and wait for their channels. They keep no credit
-  /// of the link: proposals would wait with them.
+  /// The maximum total size of received pushes that wait for their channel
+  /// actors. They need their own limit because they hold no credit of the link.
+  /// Holding credit would also block proposals.
   std::size_t waiting_bytes_max = 32 << 20;
 };
 
-/// Takes what the log does not bring there to the other nodes, and theirs to
-/// the channels here. Best effort: what finds no credit or no place is dropped
-/// and counted. Any thread.
+/// Exchanges the pushes that the log does not replicate: noPersist messages and
+/// messages with explicit receivers. It sends local pushes to other nodes and
+/// passes received pushes to the channel actors. Delivery is best effort. A
+/// push is dropped and counted if the link has no credit or a queue is full.
+/// Thread-safe.
 class push_relay {
 public:
   explicit push_relay(push_relay_options options);
 
-  /// Sends to the nodes of the receivers, or to all where only the CHANNEL
-  /// there knows who listens.
+  /// Sends a push to the nodes on which its receivers have sessions. If only
+  /// the channel actor on each node can know the receivers, the push goes to
+  /// all nodes.
   void send(const remote_push& x);
 
   void on_link(const peer::link_state& x);

@@ -21,7 +21,9 @@ void propose_unopened(const group_ports& ports, const propose_ptr& x) {
       if (found && !found->empty()) {
         rest.uids = *std::move(found);
         x->block->clear();
-        static_cast<void>(command::encode(rest, *x->block)); // all did fit
+        // Encoding cannot fail, because the command with all uids fitted
+        // before.
+        static_cast<void>(command::encode(rest, *x->block));
         x->ends = {static_cast<std::uint32_t>(x->block->size())};
         return caf::anon_send(host, x);
       }

@@ -4,9 +4,11 @@
 
 namespace jindou::actors {
 
-/// Proposes to open conversations only for those who have none: a read costs
-/// this node alone, an entry every node and its disk. The proposer is answered
-/// in any case. Shape: `x` is one `conversations_open`.
+/// Removes the users that already have the conversation from proposal `x`, and
+/// proposes the rest. The check is a local read, while a log entry costs work
+/// and a disk write on every node. The proposer gets a response even if nothing
+/// is left to propose.
+/// Shape: `x` contains exactly one `conversations_open` command.
 void propose_unopened(const group_ports& ports, const propose_ptr& x);
 
 } // namespace jindou::actors

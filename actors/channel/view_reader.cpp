@@ -18,9 +18,10 @@ bool view_reader::holds(std::uint64_t hash, asked as_of,
              && version_of(hash) == as_of.version);
 }
 
-/// Own lists are read once. A change of them may still lie in the mailbox,
-/// though, if the event came while this node was behind: the answer to any
-/// question stands behind that.
+/// A channel reads its own lists only once, and change notifications keep them
+/// up to date. In a cluster, a notification can still be in the mailbox if the
+/// event arrived while this node lagged. In that case a small read is enough,
+/// because its response arrives after the notification.
 step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
   auto told = loaded_ && own_;
   if (told && !slots_->barrier)
@@ -48,12 +49,15 @@ bool view_reader::knows_accounts(std::int64_t arrived_ns) const {
          || person(well_known::system_uid, {}, arrived_ns) != nullptr;
 }
 
-/// They follow the applier, so any read of the channel that keeps them will do.
+/// The applier updates the system accounts directly. So any completed read of
+/// the channel that stores them proves that they are up to date.
 step view_reader::ask_accounts(std::int64_t arrived_ns) {
   return ask_person(well_known::system_uid, {}, arrived_ns);
 }
 
-/// Says `next` if the question is to be sent.
+/// Returns `next` if the caller may send its read request now. Returns `retry`
+/// if another read is in flight, and `stop` if this read has failed since the
+/// event arrived.
 step view_reader::begin_read(std::uint64_t hash, std::int64_t arrived_ns) {
   if (failed_.hash == hash && arrived_ns < failed_.at_ns)
     return step::stop(errc::unavailable);
@@ -119,12 +123,13 @@ void view_reader::settle(const channel_fetched& x) {
 }
 
 void view_reader::settle(const person_fetched& x) {
-  constexpr std::size_t persons_max = 1'000; // of a customer service channel
+  // A customer service channel can have very many senders.
+  constexpr std::size_t persons_max = 1'000;
   auto as_of = end_read(x.version, x.error);
   if (x.error != errc::none)
     return;
   if (persons_.size() >= persons_max)
-    persons_.clear(); // they are asked again
+    persons_.clear(); // Entries are read again when they are needed.
   persons_[x.sender] = {as_of, x.view};
 }
 

@@ -10,42 +10,51 @@
 
 namespace jindou::actors {
 
-/// Reads the applied state for one channel, one read at a time, and knows
-/// whether what it has read may be used for an event that came at `arrived_ns`:
-/// if it was asked for later than that, or if its group is trusted and the
-/// version of its slot has not moved. To ask returns what a handler says
-/// meanwhile: `retry`, or `stop` if that read has failed since the event came.
+/// Reads views of the applied state for one channel actor, one read at a time,
+/// and checks their cache validity. A view is valid for an event that arrived
+/// at `arrived_ns` in two cases. Either the view was requested after that time,
+/// or this node holds the read lease of its Raft group and the version of its
+/// slot is unchanged.
+///
+/// The `ask_` functions return the result for the calling handler. It is
+/// `retry` while a read is in flight, or `stop` if that read has failed since
+/// the event arrived.
 class view_reader {
 public:
-  /// The answers go to `asker`, which brings them to `settle`. It is told every
-  /// change of its `own` lists, and none of those of its base.
+  /// Responses are sent to `asker`, which must pass them to `settle`. `own` is
+  /// false for a command channel. Such an actor uses the lists of its base
+  /// channel and gets no change notifications for them.
   void start(channel_actor::pointer asker, const slot_map& slots, bool own) {
     asker_ = asker;
     slots_ = &slots;
     own_ = own;
   }
 
-  /// Says `next` if record and lists of `key` may be used, or asks.
+  /// Returns `next` if the cached record and lists of `key` are valid.
+  /// Otherwise it starts a read.
   step need_lists(const channel_key& key, std::int64_t arrived_ns);
 
   step ask_last_seq(const channel_key& key, std::int64_t arrived_ns) {
     return ask_channel(key, true, arrived_ns);
   }
 
-  /// What the lists of `owner` say of `sender`; null: they must be asked.
+  /// Returns the cached view of `sender` in the allow list and deny list of
+  /// `owner`. Returns null if there is no valid view. Then call `ask_person`.
   const person_view* person(std::string_view owner, std::string_view sender,
                             std::int64_t arrived_ns) const;
   step ask_person(std::string_view owner, std::string_view sender,
                   std::int64_t arrived_ns);
 
-  /// Whether the system accounts that this node knows from now on are in force.
+  /// True if this node's copy of the system accounts is up to date for an event
+  /// that arrived at `arrived_ns`. If not, call `ask_accounts`.
   bool knows_accounts(std::int64_t arrived_ns) const;
   step ask_accounts(std::int64_t arrived_ns);
 
   void settle(const channel_fetched& x);
   void settle(const person_fetched& x);
 
-  /// The lists have come without a question.
+  /// Records that the lists arrived with a change notification, so no read is
+  /// needed.
   void given_lists(std::uint64_t version) {
     loaded_ = true;
     lists_.version = version;
@@ -60,7 +69,8 @@ public:
   }
 
 private:
-  /// When a view was asked for, and the version of its slot before that.
+  /// The time at which a view was requested, and the version of its slot just
+  /// before that.
   struct asked {
     std::uint64_t version = 0;
     std::int64_t at_ns = 0;
@@ -71,7 +81,8 @@ private:
     person_view view;
   };
 
-  /// A read, by the hash of its channel.
+  /// Identifies a read by the hash of its channel, with the time at which it
+  /// started or failed.
   struct read {
     std::uint64_t hash = 0;
     std::int64_t at_ns = 0;
@@ -95,7 +106,8 @@ private:
   asked lists_;
   read begun_;
   read failed_;
-  /// What the person in the id says, by sender.
+  /// The cached views of the lists of the person that the channel id names. The
+  /// key is the uid of the sender.
   std::map<std::string, cached_person, std::less<>> persons_;
 };
 

@@ -25,7 +25,8 @@ client_handshake::client_handshake(io_loop& loop, client_link& link,
 
 client_handshake::step client_handshake::start() {
   if (link_.counted)
-    return begin_stream(); // through no proxy
+    // The peer is not a trusted proxy, so no PROXY header is expected.
+    return begin_stream();
   enter(stage::proxy_header, loop_.config().first_frame_time);
   return {};
 }
@@ -44,7 +45,8 @@ void client_handshake::enter(stage next, std::chrono::nanoseconds time) {
   deadline_ms_ = steady_ms() + whole_ms(time);
 }
 
-/// Bytes that are no such header belong to the client.
+/// Parses the PROXY header. If the input does not start with one and the header
+/// is optional, the input is treated as data from the client.
 client_handshake::step client_handshake::on_proxy_header() {
   using header = proxy_header::verdict;
   auto& state = loop_.state();
@@ -58,7 +60,8 @@ client_handshake::step client_handshake::on_proxy_header() {
   boost::system::error_code ec;
   if (auto who = asio::ip::make_address(x.address, ec); !ec)
     come_from(who, x.port);
-  // The request of a WebSocket may still say who is behind a proxy.
+  // For WebSocket, the upgrade request can still name the real client behind a
+  // trusted proxy.
   auto known = !kind_.websocket || !state.proxies.contains(address_);
   if (known && !count())
     return {step::action::close};
@@ -71,7 +74,8 @@ client_handshake::step client_handshake::begin_stream() {
   if (!kind_.tls)
     return begin_frames();
   enter(stage::tls, loop_.config().tls_handshake_time);
-  // A copy: the stream would keep the capacity of the header for good.
+  // Pass a copy. If the buffer were moved, the stream would keep its whole
+  // capacity until the connection ends.
   link_.stream.secure(loop_.state().tls(), pending_);
   pending_.clear();
   return shake_hands();
@@ -114,8 +118,9 @@ client_handshake::step client_handshake::on_upgrade() {
     res.reaction.violation
       = violation_at_start(request, "no WebSocket request");
   } else {
-    // The CONNECT has its time from here, since the upgrade took its own on a
-    // slow way, but both together no more than a login may take.
+    // The timeout for the CONNECT starts now, because the upgrade can take long
+    // on a slow network. The upgrade and the CONNECT together must not exceed
+    // the login timeout.
     auto& chosen = loop_.config();
     auto latest = deadline_ms_
                   + whole_ms(chosen.connect_timeout - chosen.first_frame_time);
@@ -131,7 +136,8 @@ client_handshake::step client_handshake::on_upgrade() {
   return res;
 }
 
-/// Any violation before the CONNECT closes the connection without a word.
+/// Parses the CONNECT. A protocol violation before the CONNECT closes the
+/// connection without a response.
 client_handshake::step
 client_handshake::on_connect(std::span<std::byte> bytes) {
   auto& options = loop_.options();
@@ -154,15 +160,18 @@ client_handshake::step client_handshake::break_off(std::string_view violation) {
 
 // -- who it is ----------------------------------------------------------------
 
-/// A proxy says, in the request of a WebSocket, who is behind it. False: that
-/// address has too many connections.
+/// Takes the client address from the `X-Forwarded-For` header of the upgrade
+/// request and counts the connection for it. Returns false if that address has
+/// too many connections.
 bool client_handshake::count_forwarded(std::string_view forwarded,
                                        std::uint16_t port) {
   using heard = forwarded_client::verdict;
   auto x = read_forwarded(forwarded, loop_.state().proxies);
   if (x.what == heard::unreadable) {
     loop_.note_unreadable(link_.transport.remote_address, x.element);
-    return true; // counts for no address: all behind the proxy would be one
+    // Count the connection for no address. Otherwise all clients of this proxy
+    // would share one limit.
+    return true;
   }
   if (x.what == heard::found)
     come_from(x.address, x.port != 0 ? x.port : port);
@@ -176,8 +185,8 @@ void client_handshake::come_from(const asio::ip::address& who,
     = address_.to_string() + ':' + std::to_string(port);
 }
 
-/// Counts the connection for the address that is known by now. False: that one
-/// has too many.
+/// Counts the connection toward the limit of `address_`. Returns false if that
+/// address has too many connections.
 bool client_handshake::count() {
   if (loop_.state().gate.move(link_.counted, address_)) {
     link_.counted = address_;

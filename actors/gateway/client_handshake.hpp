@@ -13,46 +13,51 @@
 
 namespace jindou::actors {
 
-/// What a handshake sets up and its session goes on with.
+/// The parts of a connection that the handshake sets up and that the session
+/// uses afterwards.
 struct client_link {
   byte_stream stream;
   client_input input;
   session_transport transport;
-  connection_gate::origin counted; // by the gate
+  // The address for which the connection gate counts this connection.
+  connection_gate::origin counted;
 };
 
-/// The way of a connection to its login: PROXY header, TLS, WebSocket upgrade
-/// and CONNECT, as far as its listener speaks them, each within its time.
-/// Counts and logs why one fails. Io thread.
+/// Takes a connection through the stages before its login: PROXY header, TLS,
+/// WebSocket upgrade and CONNECT. The listener decides which stages apply, and
+/// each stage has a timeout. Failures are counted and logged with their cause.
+/// Use it only on the I/O thread of the connection.
 class client_handshake {
 public:
   enum class stage : std::uint8_t { proxy_header, tls, upgrade, connect };
 
-  /// What the session does next.
+  /// The next action that the session must take.
   struct step {
     enum class action : std::uint8_t { read, write, close, log_in };
 
     action next = action::read;
     client_input::reaction reaction = {};
-    client_input::greeting greeting = {}; // for `log_in`
+    // The parsed CONNECT. It is set if `next` is `log_in`.
+    client_input::greeting greeting = {};
   };
 
   client_handshake(io_loop& loop, client_link& link,
                    const boost::asio::ip::tcp::endpoint& peer,
                    listener_kind kind);
 
-  /// Takes the first step.
+  /// Starts the first stage of the handshake.
   step start();
 
-  /// Goes on with what was read; in `stage::tls`, which reads by itself, with
-  /// nothing.
+  /// Continues the handshake with bytes from the socket. In `stage::tls`, pass
+  /// no bytes, because TLS reads from the socket itself.
   step take(std::span<std::byte> bytes);
 
   stage reached() const {
     return stage_;
   }
 
-  /// Of the stage. Steady clock.
+  /// Returns the time at which the current stage times out.
+  /// Units: milliseconds of the steady clock.
   std::int64_t deadline_ms() const {
     return deadline_ms_;
   }
@@ -72,12 +77,15 @@ private:
 
   io_loop& loop_;
   client_link& link_;
-  boost::asio::ip::address address_; // the client, or its proxy until we hear
-  byte_vector pending_;              // of the PROXY header or the upgrade
+  // The client's address. It is the proxy's address until the proxy has named
+  // the client.
+  boost::asio::ip::address address_;
+  // The bytes of the PROXY header or the upgrade request received so far.
+  byte_vector pending_;
   std::int64_t deadline_ms_ = 0;
   stage stage_ = stage::proxy_header;
   const listener_kind kind_;
-  bool is_demo_ = false; // opened by the demo page
+  bool is_demo_ = false; // True if the demo page opened this connection.
 };
 
 } // namespace jindou::actors

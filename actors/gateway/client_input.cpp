@@ -10,18 +10,19 @@ namespace jindou::actors {
 
 namespace {
 
-/// Bytes that may wait before a CONNECT is complete.
+/// The maximum number of bytes that are buffered for an incomplete CONNECT.
 constexpr std::size_t greeting_bytes_max = 64 << 10;
 
-/// White space that may come before it; every read looks at all of it.
+/// The maximum amount of white space before the CONNECT. The limit is small
+/// because every read scans all of it again.
 constexpr std::size_t blanks_max = 1 << 10;
 
-/// More at once, and not for one message, is a backlog: some thirty SENDs of
-/// the usual size.
+/// A read of more bytes than this marks a high-rate sender, unless it holds a
+/// single message. The value equals about 30 SENDs of typical size.
 constexpr std::size_t bulk_bytes = 8 << 10;
 
-/// Texts without sense in a row: what sends more is no client, and each of them
-/// costs more than it does the sender.
+/// The maximum number of consecutive invalid JSON-RPC texts. A real client
+/// never sends more, and each one costs the server more work than the sender.
 constexpr std::size_t refused_in_a_row_max = 100;
 
 constexpr std::string_view idle_flood = "PINGs without end";
@@ -44,8 +45,9 @@ client_input::reaction client_input::add(std::span<std::byte> bytes,
   return res;
 }
 
-/// Leaves of `bytes` what their messages hold. Of the pings of one read the
-/// last is answered, which RFC 6455 allows.
+/// Removes the WebSocket framing in place, so that `bytes` holds only the
+/// payload. If one read contains several pings, only the last one gets a pong,
+/// as RFC 6455 allows.
 client_input::reaction client_input::unwrap(std::span<std::byte>& bytes,
                                             std::int64_t now_ms) {
   using event = websocket::reader::event;
@@ -130,7 +132,8 @@ bool client_input::is_backlog(std::uint8_t version) const {
   return long_read_ && (json_ || !inbox_.holds_one(version));
 }
 
-/// Counts frames that ask for nothing. True: more than any client sends.
+/// Counts `n` frames that request no work, such as PINGs. Returns true if their
+/// number in this second exceeds `limits::idle_frames_max`.
 bool client_input::is_idle_flood(std::size_t n, std::int64_t now_ms) {
   return n > 0 && idle_frames_.add(n, now_ms) > limits::idle_frames_max;
 }

@@ -13,19 +13,21 @@
 
 namespace jindou::actors {
 
-/// Makes requests of what one client sends: frames or JSON-RPC, bare or in
-/// WebSocket messages. Pure. A `violation` is a literal that says what was
-/// against the protocol, empty if nothing.
+/// Parses the bytes of one client into requests. The input is binary frames or
+/// JSON-RPC, with or without WebSocket framing. In all results, `violation` is
+/// a string literal that describes a protocol error, or is empty if there was
+/// none. Pure.
 class client_input {
 public:
-  /// What is answered below the frames.
+  /// The response at the WebSocket level, such as a pong or a close frame.
   struct reaction {
     byte_vector reply;
-    bool closes = false; // nothing may follow the reply
+    bool closes = false; // True if the connection must close after `reply`.
     std::string_view violation;
   };
 
-  /// Neither CONNECT nor violation: more bytes are needed.
+  /// The result of parsing the CONNECT. If it has neither a CONNECT nor a
+  /// violation, more bytes are needed.
   struct greeting : json_inbox::first_request {
     bool json_rpc = false;
     std::string_view violation;
@@ -35,7 +37,7 @@ public:
     std::string_view violation;
   };
 
-  /// Expects WebSocket messages from now on.
+  /// Treats all further input as WebSocket messages.
   void upgrade() {
     websocket_ = std::make_unique<websocket::reader>();
   }
@@ -44,20 +46,24 @@ public:
     return websocket_ != nullptr;
   }
 
-  /// Adds what was read, and may overwrite it.
+  /// Appends bytes that were read from the socket. The function may overwrite
+  /// `bytes`.
   reaction add(std::span<std::byte> bytes, std::int64_t now_ms);
 
-  /// Cuts the CONNECT, whose first byte says what the client speaks.
+  /// Parses the CONNECT. Its first byte decides whether the client uses binary
+  /// frames or JSON-RPC.
   greeting cut_connect(bool may_be_json);
 
-  /// Cuts as `inbox::cut` or `json_inbox::cut` does.
+  /// Parses the next batch of requests. `inbox::cut` and `json_inbox::cut`
+  /// describe the limits.
   batch cut(std::uint8_t version, std::size_t sends_max, std::size_t others_max,
             std::int64_t now_ms);
 
-  /// Whether the last read says that the client sends faster than it is served.
+  /// True if the last read was so large that the client evidently sends faster
+  /// than it is served.
   bool is_backlog(std::uint8_t version) const;
 
-  /// Bytes that wait.
+  /// Returns the number of buffered bytes that are not parsed yet.
   std::size_t size() const {
     return inbox_.size();
   }
@@ -74,8 +80,9 @@ private:
   bool long_read_ = false;
 };
 
-/// Says what is wrong with the first bytes of a client: `usual`, or that they
-/// come from a balancer that nobody has told us of.
+/// Returns the log text for invalid first bytes of a connection. The text is
+/// `usual`, unless the bytes are a PROXY header from a proxy that is not
+/// configured as trusted.
 std::string_view violation_at_start(byte_span bytes, std::string_view usual);
 
 } // namespace jindou::actors

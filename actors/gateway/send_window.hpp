@@ -7,31 +7,38 @@
 
 namespace jindou::actors {
 
-/// The SENDs and SUBs of one session that have no answer yet. Its io thread
-/// adds and waits, any thread answers.
+/// Counts the SENDs and SUBs of one session that have no response yet. Only the
+/// session's I/O thread adds requests and waits. Any thread can report
+/// responses.
 class send_window {
 public:
   std::size_t size() const {
     return unanswered_;
   }
 
-  /// Notes SENDs before they are handed over, so that nobody can answer yet.
+  /// Adds `n` requests. Call it before passing them on, so that no response can
+  /// arrive first. `in_bulk` is true if they also count in the shared window of
+  /// high-rate senders.
   void add(std::size_t n, bool in_bulk) {
     unanswered_ += n;
     if (in_bulk)
       in_bulk_ += n;
   }
 
-  /// Returns how many of the `n` counted in the bulk line.
+  /// Removes `n` requests that got their response. Returns how many of them
+  /// counted in the shared window of high-rate senders (`bulk_line`).
   std::size_t answer(std::size_t n) {
     take(unanswered_, n);
     return take(in_bulk_, n);
   }
 
-  /// Waits until so few are left. False: there is no need to.
+  /// Marks the session as waiting until at most `size_max` requests are left.
+  /// It does not block. Returns false if that is already the case.
   bool wait_for(std::size_t size_max) {
     goal_ = static_cast<std::int64_t>(size_max);
-    if (!has_waited_enough()) // looked at last: answers come meanwhile
+    // Check after setting the goal, because other threads can report responses
+    // at any time.
+    if (!has_waited_enough())
       return true;
     stop_waiting();
     return false;

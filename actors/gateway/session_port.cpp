@@ -12,10 +12,12 @@ namespace jindou::actors {
 
 namespace {
 
-/// Bytes that may wait for a client that has not logged in.
+/// The maximum number of bytes that can be queued for a client that has not
+/// logged in.
 constexpr std::size_t stranger_bytes_max = 16 << 10;
 
-/// The answer to a SEND that reached nobody.
+/// Returns the SENDACK for a SEND that could not be delivered to the user
+/// actor.
 wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
                                wire::reason why) {
   wire::sendack_frame ack;
@@ -66,7 +68,7 @@ void session_port::welcome(shared_bytes connack) {
 void session_port::refuse(errc why, shared_bytes connack) {
   std::unique_lock guard{mx_};
   if (has_identity_)
-    return; // it was accepted, which stands
+    return; // The login was already accepted, and that decision is final.
   wishes_.refused = why;
   say_last(std::move(guard), std::move(connack), std::chrono::milliseconds{0});
 }
@@ -80,7 +82,8 @@ session::pushed session_port::append(shared_bytes frames) {
   std::unique_lock guard{mx_};
   if (ending_)
     return pushed::closed;
-  // Who misses something is closed: it comes back and reads the history.
+  // If the frames do not fit, the connection is closed. The client then
+  // reconnects and reads the missed messages from the history.
   auto crowded = loop_->state().crowded();
   auto most
     = crowded ? limits::crowded_outbox_bytes : loop_->config().outbox_bytes_max;
@@ -95,7 +98,9 @@ session::pushed session_port::append(shared_bytes frames) {
   case outbox::verdict::full:
     break;
   }
-  if (!said_last_) // else it must get to know that it is kicked
+  // If a DISCONNECT is queued, keep the outbox, so that the client still
+  // receives it.
+  if (!said_last_)
     overflow(std::move(guard));
   return pushed::full;
 }
@@ -155,7 +160,9 @@ std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
   if (loop_->state().crowded())
     loop_->stats().add(counter::recvs_forgotten,
                        unacked_.forget_beyond(limits::crowded_outbox_bytes));
-  if (outbox_.weight() > 0) // it may still wait there: it would come twice
+  // A due RECV may still be in the outbox. Sending it again would deliver it
+  // twice.
+  if (outbox_.weight() > 0)
     return {};
   return unacked_.take_due(before_ms, now_ms, attempts_max);
 }
@@ -165,7 +172,8 @@ session_load session_port::load() const {
   return {outbox_.weight(), unacked_.size(), window_.size()};
 }
 
-/// Has the io thread look at what was asked for.
+/// Releases the lock and wakes the I/O thread, unless a wake-up is already
+/// pending.
 void session_port::tell(guard_type guard) {
   auto news = outbox_.mark();
   guard.unlock();
@@ -173,22 +181,25 @@ void session_port::tell(guard_type guard) {
     loop_->wake({shared_from_this()});
 }
 
-/// More waits than the bound allows: the client reads too slowly, or not at
-/// all.
+/// Requests the close of a connection whose outbox is over its limit. The
+/// client reads too slowly or not at all.
 void session_port::overflow(guard_type guard) {
   ending_ = true;
   wishes_.overflow = true;
   tell(std::move(guard));
 }
 
-/// Appends the last words, beyond any bound, and asks for the end. Who is
-/// logged in is served until it comes; asked again, it comes earlier at most.
+/// Queues the final frames, ignoring the outbox limit, and requests the close.
+/// A logged-in client is served until `linger` expires. A second call can only
+/// shorten that time.
 void session_port::say_last(guard_type guard, shared_bytes frames,
                             std::chrono::milliseconds linger) {
   if (ending_)
     return;
   ending_ = !has_identity_ || linger.count() == 0;
-  if (!has_identity_) { // nothing may come before a CONNACK
+  // The client is not logged in, so drop the queued frames. No frame may be
+  // sent before a CONNACK.
+  if (!has_identity_) {
     outbox_.drop_waiting();
     outbox_.open({});
   }
@@ -204,11 +215,14 @@ session_port::wishes session_port::take(std::vector<shared_bytes>& to) {
   std::unique_lock guard{mx_};
   outbox_.take(to);
   auto res = std::exchange(wishes_, {});
-  // Who is kicked while its CONNACK waits for other nodes gets both in order.
+  // If a session is kicked while its CONNACK waits for other nodes, postpone
+  // the close. The client then gets the CONNACK first and the DISCONNECT
+  // second.
   if (!outbox_.is_open() && !ending_)
     wishes_.close_after = std::exchange(res.close_after, std::nullopt);
   if (res.overflow)
-    outbox_.drop_waiting(); // what was to follow a CONNACK
+    // Drop the frames that were waiting for the CONNACK.
+    outbox_.drop_waiting();
   guard.unlock();
   if (res.refused != errc::none)
     loop_->complain(transport().remote_address, "its login", res.refused, uid_);
@@ -230,9 +244,12 @@ bool session_port::bypass(const shared_bytes& block) {
     most = std::min(most, stranger_bytes_max);
   auto too_much = outbox_.weight() + block.size() > most;
   if (too_much && said_last_)
-    return false; // it must get to know that it is kicked
+    // A DISCONNECT is queued. Drop this block instead of the outbox, so that
+    // the client still receives the DISCONNECT.
+    return false;
   outbox_.bypass(block);
-  if (too_much && !ending_) // it pings and never reads
+  // For example, the client sends pings but never reads the pongs.
+  if (too_much && !ending_)
     overflow(std::move(guard));
   return true;
 }
@@ -305,7 +322,8 @@ void session_port::hand_over(client_input::batch x, std::int64_t read_us) {
 void session_port::deliver(user_batch x, std::int64_t read_us) {
   auto events = static_cast<std::int64_t>(x.events.size());
   auto answer = [](user_batch& batch, errc outcome) {
-    if (outcome != errc::none) // else the user answers
+    // On success, the user actor sends the responses.
+    if (outcome != errc::none)
       static_cast<session_port&>(*batch.from).on_failure(batch, outcome);
   };
   loop_->options().traces->read(id_, x, read_us);
@@ -317,7 +335,9 @@ void session_port::report_closed() {
   deliver({uid_, shared_from_this(), {}, {session_closed{}}});
 }
 
-/// Nobody has taken the batch: answers for the user. Any thread.
+/// Handles a batch that the user actor did not process. Requests get an error
+/// response, and a close notification is retried later. It can run on any
+/// thread.
 void session_port::on_failure(const user_batch& x, errc outcome) {
   auto& first = x.events.front();
   if (std::holds_alternative<session_closed>(first))

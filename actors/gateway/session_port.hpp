@@ -19,10 +19,12 @@
 
 namespace jindou::actors {
 
-/// What passes between a connection and other threads; it knows no socket and
-/// alone holds the lock. Users and pushers leave frames and wishes, which the
-/// io thread takes; requests go to the user, and are answered here if nobody
-/// takes them. A base of `client_session`, so that both are one allocation.
+/// The part of a connection that other threads can access. It owns the
+/// connection's only lock and does not use the socket. User actors and pushers
+/// queue frames and actions here, and the I/O thread takes them. Client
+/// requests go to the user actor. If they cannot be delivered, this class sends
+/// the error responses. It is a base class of `client_session`, so that both
+/// need only one allocation.
 class session_port : public session,
                      public std::enable_shared_from_this<session_port> {
 public:
@@ -54,16 +56,18 @@ public:
 
   session_load load() const override;
 
-  /// Tells the user that the socket is gone.
+  /// Notifies the user actor that the connection is closed.
   void report_closed();
 
 protected:
-  /// What was asked for since the io thread last looked.
+  /// The actions that other threads have requested since the I/O thread last
+  /// called `take`.
   struct wishes {
     bool established = false;
     bool overflow = false;
-    errc refused = errc::none;   // the login
-    errc complaint = errc::none; // about a SEND
+    errc refused = errc::none; // The reason why the login was rejected.
+    // The reason why a SEND was rejected, for the log.
+    errc complaint = errc::none;
     std::optional<std::chrono::milliseconds> close_after;
   };
 
@@ -71,36 +75,45 @@ protected:
 
   // -- io thread: to the user -------------------------------------------------
 
-  /// Has the CONNECT judged. False: it is not worth an answer.
+  /// Checks the CONNECT and passes it to the user actor, or rejects it. Returns
+  /// false if the connection must be closed without a response.
   bool ask_login(client_input::greeting x);
 
-  /// Answers the CONNECT for a user that has not.
+  /// Rejects the CONNECT when no response comes from the user actor.
   void refuse_login(errc why);
 
-  /// How many more JSON-RPC requests without a number may be open.
+  /// Returns how many more JSON-RPC requests other than SEND and SUB can wait
+  /// for a response.
   std::size_t requests_left() const;
 
-  /// Passes on what was read at `read_us`.
+  /// Handles the RECVACKs in `x` and passes the other requests to the user
+  /// actor. `read_us` is the time at which they were read.
   void hand_over(client_input::batch x, std::int64_t read_us);
 
   // -- io thread: to the client -----------------------------------------------
 
-  /// Moves the frames that wait to the end of `to`; logs what was refused.
+  /// Appends the queued frames to `to` and returns the requested actions. It
+  /// also logs rejected logins and SENDs.
   wishes take(std::vector<shared_bytes>& to);
 
-  /// The same for the last frames; wishes stay.
+  /// Appends the queued frames to `to` and accepts no further frames. The
+  /// requested actions stay pending.
   void take_last(std::vector<shared_bytes>& to);
 
-  /// Weighs a block of the io thread itself. False: it is not to be written.
+  /// Counts a block that the I/O thread writes directly, such as a pong, toward
+  /// the outbox limit. Returns false if the block must be dropped.
   bool bypass(const shared_bytes& block);
 
-  /// See `outbox::written`.
+  /// Reports data that has left the write queue. See `outbox::written`.
   void written(std::size_t bytes, std::size_t blocks);
 
-  /// Takes no more frames, unless it is to `serve_on` and its backlog stays.
+  /// Starts the close. Further frames are accepted only if `serve_on` is true
+  /// and the outbox has not overflowed. `drop_waiting` discards the queued
+  /// frames.
   void begin_end(bool serve_on, bool drop_waiting);
 
-  /// The socket is gone: lets go of all frames and tells who must know.
+  /// Call it when the socket is closed. It frees all frames, records a trace
+  /// event and notifies the user actor.
   void on_closed();
 
   const std::shared_ptr<io_loop> loop_;
@@ -119,20 +132,25 @@ private:
 
   const connection_id id_;
 
-  // set once
-  std::string uid_; // of the CONNECT
+  // The members up to `identity_` are set only once.
+  std::string uid_; // The uid from the CONNECT.
   std::uint8_t client_version_ = 0;
-  bool asked_user_ = false; // who hears of the end, then
+  // True if the CONNECT went to the user actor. That actor must then be
+  // notified of the close.
+  bool asked_user_ = false;
   std::atomic<bool> has_identity_{false};
   std::shared_ptr<const session_identity> identity_;
 
   mutable std::mutex mx_;
-  std::unique_ptr<open_requests> requests_; // from a CONNECT in JSON-RPC on
+  // The open JSON-RPC requests. Null unless the client connected with JSON-RPC.
+  std::unique_ptr<open_requests> requests_;
   outbox outbox_;
   unacked unacked_;
   wishes wishes_;
-  bool ending_ = false;    // takes no more frames
-  bool said_last_ = false; // but serves until the end if that is to come later
+  bool ending_ = false; // True if no further frames are accepted.
+  // True if the final frames are queued. The client can still be served until
+  // its linger time ends.
+  bool said_last_ = false;
 };
 
 } // namespace jindou::actors

@@ -12,10 +12,11 @@ namespace jindou::actors {
 
 namespace {
 
-/// Blocks of one gather write.
+/// The maximum number of blocks in one gather write.
 constexpr std::size_t gather_max = 64;
 
-/// Written blocks in front of a backlog that are worth moving it for.
+/// The minimum number of written blocks that justifies removing them from the
+/// queue while other blocks still wait. The removal moves the waiting blocks.
 constexpr std::size_t written_blocks_max = 64;
 
 bool socket_would_block() {
@@ -69,7 +70,8 @@ byte_span byte_stream::unwritten(std::size_t block) const {
   return queue_[block].span().subspan(block == first_ ? offset_ : 0);
 }
 
-/// A short write says that the socket is full.
+/// Writes several blocks with one system call. A partial write means that the
+/// socket buffer is full.
 tls_stream::outcome byte_stream::write_gathered() const {
   std::array<iovec, gather_max> parts;
   msghdr all{};
@@ -88,8 +90,9 @@ tls_stream::outcome byte_stream::write_gathered() const {
   return {sent < wanted ? verdict::again_write : verdict::done, sent};
 }
 
-/// Makes a record of what waits, or more for a client that asked for small
-/// ones. Bytes count as written once they are in it: it cannot be taken back.
+/// Writes the next queued bytes as one TLS record, or as several if the client
+/// has asked for small records. Bytes count as written once they are in a
+/// record, because a record cannot be taken back.
 tls_stream::outcome byte_stream::write_record() {
   if (tls_->blocked())
     return {tls_->flush(), 0};

@@ -10,41 +10,45 @@
 
 namespace jindou::actors {
 
-/// The bytes of one socket, in clear or over TLS, with the blocks that wait to
-/// be written. It never waits; the socket stays its owner's.
+/// A non-blocking byte stream on one socket, with or without TLS, and its queue
+/// of blocks to write. It does not own the socket.
 class byte_stream {
 public:
   using verdict = tls_stream::verdict;
 
-  /// What has left the queue.
+  /// Reports the data that one call has removed from the write queue.
   struct progress {
     verdict what = verdict::done;
     std::size_t bytes = 0;
-    std::size_t blocks = 0; // those whose last byte is among them
-    std::size_t writes = 0; // to the socket
+    // The number of blocks that have left the queue completely.
+    std::size_t blocks = 0;
+    std::size_t writes = 0; // The number of writes to the socket.
   };
 
   explicit byte_stream(int socket) : socket_(socket) {
     // nop
   }
 
-  /// Speaks TLS from now on. `early` was read in clear, but belongs to it.
+  /// Switches the stream to TLS. `early` holds bytes of the TLS handshake that
+  /// were already read from the socket.
   void secure(const tls_context_ptr& context, byte_vector early);
 
-  /// Null in clear.
+  /// Returns the TLS layer, or null if the stream is not encrypted.
   tls_stream* tls() const {
     return tls_.get();
   }
 
-  /// Reads what the peer has sent, as much as fits.
+  /// Reads as many of the available bytes as fit into `to`.
   tls_stream::outcome read(std::span<std::byte> to) const {
     return tls_ ? tls_->read(to) : read_raw(to);
   }
 
-  /// Reads past TLS: enough to see the end.
+  /// Reads from the socket without decrypting. This is enough to detect that
+  /// the peer has closed the connection.
   tls_stream::outcome read_raw(std::span<std::byte> to) const;
 
-  /// Where blocks are appended, none of them empty.
+  /// Returns the write queue, to which the caller appends blocks. A block must
+  /// not be empty.
   std::vector<shared_bytes>& queue() {
     return queue_;
   }
@@ -53,13 +57,14 @@ public:
     return first_ < queue_.size() || (tls_ && tls_->blocked());
   }
 
-  /// Writes until the queue is empty, or the socket full or broken.
+  /// Writes until the queue is empty, the socket buffer is full, or an error
+  /// occurs.
   progress write();
 
-  /// Drops all blocks but one that is half on the wire.
+  /// Drops all unwritten blocks, except a block that is already partly written.
   progress drop_unwritten();
 
-  /// Says that nothing more comes.
+  /// Shuts down the sending side of the connection.
   void end();
 
 private:
@@ -72,8 +77,10 @@ private:
   int socket_;
   std::unique_ptr<tls_stream> tls_;
   std::vector<shared_bytes> queue_;
-  std::size_t first_ = 0;  // block that is not on the wire
-  std::size_t offset_ = 0; // bytes of it that are
+  // The index of the first block that is not completely written.
+  std::size_t first_ = 0;
+  // The number of bytes of block `first_` that are already written.
+  std::size_t offset_ = 0;
 };
 
 } // namespace jindou::actors

@@ -8,8 +8,9 @@ namespace jindou::actors {
 
 namespace {
 
-/// Takes the port off e.g. "1.2.3.4:5" and "[::1]:5", and the brackets. What is
-/// left is to be an address; empty: it is none.
+/// Returns the address part of a text such as "1.2.3.4:5" or "[::1]:5", without
+/// brackets. Sets `port` to the rest, including its colon. Returns an empty
+/// string if the closing bracket is missing.
 std::string_view without_port(std::string_view text, std::string_view& port) {
   auto colon = text.find(':');
   if (text.starts_with('[')) {
@@ -20,12 +21,14 @@ std::string_view without_port(std::string_view text, std::string_view& port) {
     return text.substr(1, end - 1);
   }
   if (colon == std::string_view::npos || colon != text.rfind(':'))
-    return text; // several are IPv6 without port
+    // A text with several colons is an IPv6 address without a port.
+    return text;
   port = text.substr(colon);
   return text.substr(0, colon);
 }
 
-/// Reads e.g. ":4711".
+/// Parses a port suffix such as ":4711". An empty text is valid and leaves `to`
+/// unchanged.
 bool read_port(std::string_view text, std::uint16_t& to) {
   if (text.empty())
     return true;
@@ -53,7 +56,8 @@ forwarded_client read_forwarded(std::string_view list,
     return {};
   for (;;) {
     auto comma = list.rfind(',');
-    auto res = read_element(trimmed(list.substr(comma + 1))); // npos + 1 is 0
+    // Without a comma, `npos + 1` wraps to 0 and selects the whole list.
+    auto res = read_element(trimmed(list.substr(comma + 1)));
     if (comma == std::string_view::npos
         || res.what != forwarded_client::verdict::found
         || !proxies.contains(res.address))

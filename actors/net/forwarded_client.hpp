@@ -9,12 +9,12 @@
 
 namespace jindou::actors {
 
-/// Who a row of HTTP proxies says is the client; pure.
+/// The client address that a chain of HTTP proxies reports. Pure.
 struct forwarded_client {
   enum class verdict : std::uint8_t {
-    none,       ///< the list is empty
-    found,      ///< `address`, and `port` if it is said
-    unreadable, ///< `element` is no address
+    none,       ///< The list is empty.
+    found,      ///< `address` is set, and `port` if the list has one.
+    unreadable, ///< `element` is not a valid address.
   };
 
   verdict what = verdict::none;
@@ -23,11 +23,12 @@ struct forwarded_client {
   std::string_view element;
 };
 
-/// Reads a list as `X-Forwarded-For` has it, to which each proxy adds whom it
-/// was called by: the right-most address that is no trusted proxy is the
-/// client, since what stands before it is only what the client says. If all are
-/// trusted it is the first.
-/// Shape: addresses with or without port; those of IPv6 may be in brackets.
+/// Finds the client in an `X-Forwarded-For` list, to which each proxy appends
+/// the address of its caller. The client is the rightmost address that is not a
+/// trusted proxy. Entries further left are ignored, because the client could
+/// have forged them. If all addresses are trusted proxies, the result is the
+/// first one.
+/// Shape: each address may have a port. IPv6 addresses may be in brackets.
 forwarded_client read_forwarded(std::string_view list,
                                 const address_list& proxies);
 

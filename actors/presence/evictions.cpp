@@ -14,7 +14,8 @@ namespace jindou::actors {
 
 namespace {
 
-/// Who was closed has left the table by then.
+/// The pause after closing all sessions. It gives them time to leave the
+/// session table, so that they are not closed and counted again.
 constexpr std::int64_t eviction_interval_ms = 3'000;
 
 std::optional<kick_request> kick_for_command(const command::any& x) {
@@ -53,8 +54,8 @@ std::uint32_t evictions::count_of(std::string_view uid) const {
   return counts_[hash_of_user(uid) % counts_.size()];
 }
 
-/// No DISCONNECT: clients take that for final, but come back after a plain
-/// close.
+/// Sessions are closed without a DISCONNECT. Clients treat a DISCONNECT as
+/// final, but they reconnect after a plain close.
 void evictions::on_tick(std::int64_t steady_ms) {
   if (validity_->serves() || steady_ms < next_walk_ms_)
     return;

@@ -7,14 +7,15 @@
 #include <cstdint>
 #include <string>
 
-/// How sessions end, on whichever node the cause arises. The words and the
-/// times are v2's.
+/// The rules for kicking sessions, used on every node of a cluster. The texts
+/// and the delays are the same as in v2.
 namespace jindou::actors {
 
-/// So long is served who is told to leave.
+/// How long a kicked client is still served before its connection is closed.
 constexpr std::chrono::seconds kick_linger{2};
 
-/// Of a connection that cannot stay beside a later log-in.
+/// Returns the kick for the connection `old`, which conflicts with a later
+/// login.
 inline kick_request kick_for_login(const std::string& uid, connection_id old,
                                    device_policy::fate fate) {
   if (fate == device_policy::fate::replace)
@@ -24,7 +25,8 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
     kick_linger};
 }
 
-/// Of a master device that has a new token: another device takes over.
+/// Returns the kick for the sessions of a master device whose token was
+/// replaced. A new token means that the user logs in on another device.
 inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
   return {.uid = uid,
           .flag = flag,

@@ -9,15 +9,18 @@
 
 namespace jindou::actors {
 
-/// Lets CONNECTs wait until this node has applied what was committed when they
-/// came, so that nobody is pushed what is long past. One barrier is under way
-/// at a time, for all who came before it. Any thread.
+/// Delays each CONNECT until this node has applied everything that was
+/// committed when the CONNECT arrived. This keeps a lagging node from pushing
+/// old messages to a new session. Only one read barrier runs at a time, and it
+/// serves all CONNECTs that arrived before it started. Thread-safe.
 class login_barrier : public std::enable_shared_from_this<login_barrier> {
 public:
-  /// `ask` begins a barrier on all groups.
+  /// `ask` must start a read barrier on all Raft groups.
   explicit login_barrier(std::function<void(reply_ptr<void>)> ask);
 
-  /// Errors: those of the barrier.
+  /// Completes `passed` when a read barrier that started after this call has
+  /// finished.
+  /// Errors: any error of the read barrier.
   void wait(reply_ptr<void> passed);
 
 private:
@@ -27,7 +30,8 @@ private:
 
   std::function<void(reply_ptr<void>)> ask_;
   std::mutex mx_;
-  /// A user has one log-in under way, so the connections bound them.
+  /// The logins that wait for the next barrier. Each user has at most one login
+  /// in progress, so the connection limit also limits this list.
   std::vector<reply_ptr<void>> waiting_;
   bool under_way_ = false;
 };

@@ -8,7 +8,8 @@
 
 namespace jindou::actors {
 
-/// What users need on a member of a cluster, and not on a node alone.
+/// The services that user actors need in a cluster. A single node does not
+/// create them.
 struct member_sessions {
   std::shared_ptr<presence_service> presence;
   std::shared_ptr<login_barrier> barrier;

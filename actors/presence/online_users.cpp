@@ -9,7 +9,7 @@ namespace jindou::actors {
 
 namespace {
 
-/// Shape: who is in the table has an identity.
+/// Shape: `x` must have an identity, as every session in the session table has.
 online_device online_device_of(const session& x) {
   auto who = x.identity();
   return {x.id(), who->device_flag, who->level};

@@ -21,7 +21,7 @@ namespace jindou::actors {
 
 class session_table;
 
-/// One established session, on whatever node.
+/// One logged-in session on any node.
 struct online_device {
   connection_id connection = 0;
   std::uint8_t flag = 0;
@@ -39,23 +39,25 @@ struct online_session {
   online_device device;
 };
 
-/// A session of this node has logged in or is gone.
+/// Reports that a session of this node has logged in or has ended.
 struct online_change {
   std::string_view uid;
   online_device device;
   bool online = false;
-  /// Sessions of the user on all linked nodes after the change: with the same
-  /// flag, and all.
+  /// The number of the user's sessions on this node and all linked nodes after
+  /// the change. `of_flag` counts those with the same device flag, and `total`
+  /// counts all.
   std::size_t of_flag = 0;
   std::size_t total = 0;
 };
 
-/// Which sessions of a user are to end, and how; see `session::close`.
+/// A request to close some sessions of a user. `session::close` explains `why`,
+/// `text` and `linger`.
 struct kick_request {
   std::string uid;
-  /// 0: any.
+  /// The connection to close. 0 matches every connection.
   connection_id connection = 0;
-  /// Nothing: any.
+  /// The device flag of the sessions to close. No value matches every flag.
   std::optional<std::uint8_t> flag = {};
   wire::reason why = wire::reason::connect_kick;
   std::string text = {};
@@ -66,13 +68,15 @@ struct kick_request {
            && (!flag || *flag == x.flag);
   }
 
-  /// Closes an established session of that user if it is named.
+  /// Closes the session `x` if it matches this request. `x` must be a logged-in
+  /// session of `uid`.
   void apply_to(session& x) const;
 
   bool operator==(const kick_request&) const = default;
 };
 
-/// The sessions of the other linked nodes. Any thread; does not block.
+/// Gives access to the sessions of the other nodes to which this node has a
+/// link. It is thread-safe and does not block.
 class remote_sessions {
 public:
   virtual ~remote_sessions() = default;
@@ -80,41 +84,47 @@ public:
   virtual void append_devices(std::string_view uid,
                               std::vector<online_device>& out) const = 0;
 
-  /// Returns at most `limit` behind `after`, by uid and connection.
+  /// Returns at most `limit` sessions that follow `after`, sorted by uid and
+  /// connection.
   virtual std::vector<online_session> page(const online_session& after,
                                            std::size_t limit) const = 0;
 
-  /// Answers when all have carried it out, or have had their time for it.
+  /// Sends the kick to all linked nodes. Completes `done` when all of them have
+  /// confirmed it, or after a timeout.
   virtual void kick(kick_request x, reply_ptr<void> done) = 0;
 };
 
-/// Who is on line, here or on a linked node. Cheap to copy; any thread.
+/// Looks up which users are online on this node or on a linked node. It is
+/// thread-safe and cheap to copy.
 class online_users {
 public:
-  /// Nobody is.
+  /// Creates an instance in which no user is online.
   online_users();
 
-  /// Shape: a node alone has no `others`.
+  /// Shape: `others` is null on a single node.
   explicit online_users(std::shared_ptr<const session_table> own,
                         std::shared_ptr<remote_sessions> others = nullptr);
 
-  /// Returns the sessions of this node first.
+  /// Returns all sessions of `uid`. The sessions of this node come first.
   std::vector<online_device> devices(std::string_view uid) const;
 
-  /// Who has no master device on line is off line.
+  /// True if `uid` has a master device online. A user without one counts as
+  /// offline.
   bool has_master(std::string_view uid) const;
 
-  /// Returns the other nodes on which `uid` has a session, each once.
+  /// Returns the other nodes on which `uid` has a session, without duplicates.
   std::vector<node_id> other_nodes(std::string_view uid) const;
 
-  /// Walks the sessions of the other nodes; see `remote_sessions::page`.
+  /// Returns one page of the sessions of other nodes. See
+  /// `remote_sessions::page`.
   std::vector<online_session> page_of_others(const online_session& after,
                                              std::size_t limit) const;
 
-  /// Ends sessions wherever they are; that there are none is no error.
+  /// Closes the matching sessions on this node and on all linked nodes. It is
+  /// not an error if no session matches.
   void kick(kick_request x, reply_ptr<void> done) const;
 
-  /// Ends those of this node.
+  /// Closes the matching sessions on this node only.
   void kick_here(const kick_request& x) const;
 
 private:

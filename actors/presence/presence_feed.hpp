@@ -11,16 +11,18 @@
 
 namespace jindou::actors {
 
-/// What one link has still to be told: the list of all sessions, and changes.
-/// One update is under way at a time, so a storm of log-ins travels in batches
-/// and needs no credit. Pure.
+/// The presence data that this node still has to send over one link: first the
+/// list of all its sessions, and then each change. Only one update is in flight
+/// at a time. So a burst of logins is sent in batches and needs no flow control
+/// by credit. Pure.
 class presence_feed {
 public:
-  /// Beyond so many waiting changes a new list takes their place.
+  /// The maximum number of waiting changes. If more arrive, the waiting changes
+  /// are dropped and the full list of sessions is sent again.
   static constexpr std::size_t waiting_max = 100'000;
 
-  /// Changes are counted; `changes` came before this link, and do not wait for
-  /// it.
+  /// `changes` is the number of changes that this node made before the link
+  /// came up. They count as confirmed for this link.
   explicit presence_feed(std::uint64_t changes)
       : taken_(changes), confirmed_(changes) {
     // nop
@@ -28,18 +30,21 @@ public:
 
   void push(presence_change x);
 
-  /// Returns what is to be sent now. `own`: the sessions that live.
+  /// Returns the next update to send. Returns nothing if an update is in flight
+  /// or there is nothing to send. `own` holds the current sessions of this
+  /// node.
   std::optional<presence_update> take(const by_session<presence_row>& own);
 
-  /// The other node has carried out what was taken.
+  /// Records that the peer has applied the last update from `take`.
   void confirm();
 
-  /// The other node knows the changes up to this one.
+  /// Returns the number of the last change that the peer has confirmed.
   std::uint64_t confirmed() const {
     return confirmed_;
   }
 
-  /// All that decides what it does next.
+  /// Returns the complete state, so that simulation tests can compare
+  /// instances.
   auto state() const {
     return std::tie(waiting_, listed_to_, begins_, skipped_, under_way_, taken_,
                     confirmed_);
@@ -47,10 +52,12 @@ public:
 
 private:
   std::list<presence_change> waiting_;
-  /// Nothing: the list has ended.
+  /// The session at which the full list continues. It has no value when the
+  /// whole list has been sent.
   std::optional<session_key> listed_to_ = session_key{};
   bool begins_ = true;
-  /// Changes were dropped for the list, and are known only at its end.
+  /// True if changes were dropped in favor of a new full list. They count as
+  /// confirmed only when the end of that list is confirmed.
   bool skipped_ = false;
   bool under_way_ = false;
   std::uint64_t taken_;

@@ -10,10 +10,12 @@ namespace jindou::actors {
 
 namespace {
 
-/// A millisecond under the lock; a million dead rows are freed in 20 s.
+/// The number of rows that one tick checks for removal. This holds the lock for
+/// about 1 ms and frees a million dead rows in 20 s.
 constexpr std::size_t rows_swept_per_tick = 5'000;
 
-/// Well within the second for which the gateway protects a light sender.
+/// The minimum time between two `light_sender` records. It is well below the
+/// one second for which the gateway gives low-rate senders priority.
 constexpr std::int64_t light_sender_interval_ms = 250;
 
 } // namespace
@@ -107,13 +109,15 @@ void presence_service::stop() {
   flush(std::move(guard));
 }
 
-/// Confirms what is malformed, too: the sender would say nothing more.
+/// Applies an update from a peer and confirms it. A malformed update is
+/// confirmed too, because the peer would otherwise never send another one.
 void presence_service::on_update(node_id from, byte_span body,
                                  guard_type& guard) {
   auto update = decode_presence(body);
   auto heard
     = update ? state_.hear(from, *update) : presence_state::outcome{{}, 1};
-  guard.unlock(); // sessions have locks of their own
+  // Do not hold this lock while closing sessions, which take their own locks.
+  guard.unlock();
   options_.stats->add(counter::presence_dropped, heard.dropped);
   online_users here{options_.sessions};
   for (auto& x : heard.kicks)
@@ -137,7 +141,8 @@ void presence_service::send(node_id to, presence_kind kind, byte_vector body) {
     {peer::batch{to, link->second, peer::service::presence, {std::move(x)}}});
 }
 
-/// Sends what may leave, and answers who has waited enough.
+/// Sends the pending updates. Then completes the logins and kicks that all
+/// linked nodes have confirmed or that have timed out.
 void presence_service::flush(guard_type guard) {
   for (auto& [node, epoch] : epochs_)
     if (auto update = state_.take(node))

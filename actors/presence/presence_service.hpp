@@ -21,25 +21,30 @@ struct presence_options {
   std::shared_ptr<const session_table> sessions;
   peer::sender send;
   metrics_ptr stats;
-  /// See `user_services`.
+  /// The wall clock and the steady clock, in milliseconds, as in
+  /// `user_services`.
   std::function<std::int64_t()> now_ms, steady_ms;
-  /// Shared with the gateway.
+  /// The times at which low-rate senders last sent. The gateway uses the same
+  /// object.
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
 };
 
-/// `presence_state` between the users of this node and its links. Any thread:
-/// look-ups need a lock anyway, so a log-in costs no message to an actor.
+/// Connects `presence_state` to the user actors of this node and to the peer
+/// transport. Thread-safe. It is not an actor, because lookups need a lock
+/// anyway, and this way a login needs no extra actor message.
 class presence_service : public remote_sessions {
 public:
   static constexpr std::chrono::milliseconds tick_interval{100};
 
-  /// A node that hangs holds up a CONNACK for no longer.
+  /// The longest time for which an unresponsive peer can delay a CONNACK.
   static constexpr std::chrono::milliseconds confirm_time{500};
 
   explicit presence_service(presence_options options);
 
-  /// Takes a session that is in the table. Answers when every linked node knows
-  /// it, so that the next log-in anywhere is the later one.
+  /// Announces a session that is already in the session table. Completes
+  /// `known` when every linked node has confirmed it, or after `confirm_time`.
+  /// After the confirmation, any new login on any node is ordered after this
+  /// one.
   void log_in(const session& x, reply_ptr<void> known);
   void log_out(const session& x);
 
@@ -49,14 +54,17 @@ public:
                                    std::size_t limit) const override;
   void kick(kick_request x, reply_ptr<void> done) override;
 
-  /// From the hub.
+  /// The peer transport calls these two functions when a link changes and when
+  /// a peer batch arrives.
   void on_link(const peer::link_state& x);
   void on_batch(const peer::batch& x);
 
-  /// Once in `tick_interval`.
+  /// Frees dead rows, handles timeouts and reports low-rate senders to the
+  /// peers. Call it every `tick_interval`.
   void on_tick();
 
-  /// Lets go of the hub, and of all who wait.
+  /// Disconnects from the peer transport and completes all waiting logins and
+  /// kicks.
   void stop();
 
 private:
@@ -76,7 +84,7 @@ private:
   presence_options options_;
   mutable std::mutex mx_;
   presence_state state_;
-  /// Of the links that are up.
+  /// The epoch of each link that is up, by node.
   std::map<node_id, std::uint64_t> epochs_;
   std::deque<waiter> waiters_;
   std::int64_t sender_told_ms_ = light_senders::never;

@@ -12,10 +12,12 @@ namespace jindou::actors {
 
 namespace {
 
-/// Stamps stay near the clock up to a million log-ins a second.
+/// With this resolution, stamps stay close to the wall clock at up to one
+/// million logins per second.
 constexpr std::uint64_t stamps_per_ms = 1'000;
 
-/// Whatever a clock or a peer says leaves room to count on.
+/// The highest stamp that is accepted from the clock or from a peer. The limit
+/// keeps a wrong value from making later stamps overflow.
 constexpr std::uint64_t stamp_heard_max = UINT64_MAX / 2;
 
 std::vector<const presence_row*>

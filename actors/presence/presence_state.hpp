@@ -13,48 +13,56 @@
 
 namespace jindou::actors {
 
-/// The log-ins of all nodes as one node knows them. Pure.
+/// One node's knowledge of the sessions on all nodes. Pure.
 ///
-/// Each node is the truth for its own sessions, and ends those that cannot stay
-/// beside one with a higher stamp. So all come to the same without an arbiter,
-/// also when a partition heals. A new session needs no such look: its stamp is
-/// above all that are known.
+/// Each login gets a stamp, which is a logical timestamp. Each node is the
+/// authority for its own sessions, and closes those that conflict with a
+/// session that has a higher stamp. So all nodes reach the same result without
+/// a coordinator, even after a network partition. A new local session is not
+/// checked against remote ones, because its stamp is higher than all known
+/// stamps.
 class presence_state {
 public:
-  /// What an update means for this node.
+  /// The result of applying an update from a peer.
   struct outcome {
-    /// Each names one of its connections.
+    /// The sessions of this node that must be closed. Each request names one
+    /// connection.
     std::vector<kick_request> kicks;
-    /// Changes beyond the bound, or of sessions that are not the sender's.
+    /// The number of ignored changes. A change is ignored if the row limit is
+    /// reached, or if its session does not belong to the sending node.
     std::size_t dropped = 0;
   };
 
-  /// Stamps a session of this node. Returns a number for `confirmed`.
-  /// Units: `wall_ms` orders log-ins only where nodes have not heard each
-  /// other.
+  /// Stamps a new session of this node and queues it for all linked nodes.
+  /// Returns the number of this change, to be compared with `confirmed`. The
+  /// wall clock `wall_ms` decides the order of two logins only if their nodes
+  /// have not exchanged updates in between.
   std::uint64_t log_in(presence_row x, std::int64_t wall_ms);
 
   void log_out(const presence_gone& x);
 
-  /// Has the linked nodes end sessions. Returns a number for `confirmed`.
+  /// Queues a kick for all linked nodes. Returns the number of this change, to
+  /// be compared with `confirmed`.
   std::uint64_t kick(kick_request x, std::int64_t wall_ms);
 
   void link_up(node_id node, std::uint64_t boot);
   void link_down(node_id node, std::int64_t now_ms);
 
-  /// Returns what is to be sent to a node now.
+  /// Returns the next update for node `to`, if one can be sent now.
   std::optional<presence_update> take(node_id to);
 
-  /// Carries out an update of a linked node, which is to be told so.
+  /// Applies an update from the linked node `from`. The caller must then send a
+  /// confirmation to that node.
   outcome hear(node_id from, const presence_update& x);
 
-  /// A node has carried out the last update.
+  /// Records that node `by` has applied the last update that was sent to it.
   void confirm(node_id by);
 
-  /// Every linked node knows the changes up to this number.
+  /// Returns the number of the last change that all linked nodes have
+  /// confirmed.
   std::uint64_t confirmed() const;
 
-  /// See `remote_rows::sweep`.
+  /// Expires and frees rows of other nodes. See `remote_rows::sweep`.
   void sweep(std::int64_t now_ms, std::size_t rows) {
     others_.sweep(now_ms, rows);
   }
@@ -63,7 +71,8 @@ public:
     return others_;
   }
 
-  /// All that decides what it does next.
+  /// Returns the complete state, so that simulation tests can compare
+  /// instances.
   auto state() const {
     return std::tie(own_, others_, feeds_, stamp_, changes_);
   }
@@ -77,9 +86,9 @@ private:
 
   by_session<presence_row> own_;
   remote_rows others_;
-  /// One for each linked node.
+  /// The outgoing feed of each linked node.
   std::map<node_id, presence_feed> feeds_;
-  /// The highest that was given or heard.
+  /// The highest stamp that this node has assigned or received.
   std::uint64_t stamp_ = 0;
   std::uint64_t changes_ = 0;
 };

@@ -11,7 +11,7 @@ namespace jindou::actors {
 
 namespace {
 
-/// In place of a device flag.
+/// The encoded device flag of a kick that matches every flag.
 constexpr std::uint16_t any_device_flag = 256;
 
 struct change_writer {

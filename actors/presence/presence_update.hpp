@@ -11,16 +11,19 @@
 #include <variant>
 #include <vector>
 
-/// What a node tells another of its sessions, and its bytes. Each `state` is
-/// what tells values apart in a search of all orders of events.
+/// The presence updates that nodes send to each other, and their encoding. The
+/// `state` functions let the simulation tests compare values while they explore
+/// all orders of events.
 namespace jindou::actors {
 
-/// Kinds of the records of `peer::service::presence`. Wire values.
+/// The record kinds of `peer::service::presence`. The values are part of the
+/// peer protocol.
 enum class presence_kind : std::uint8_t {
   update = 1,
-  /// The last update is carried out. No body.
+  /// Confirms that the last update was applied. The record has no body.
   confirmed = 2,
-  /// Somebody has sent whom floods give way to. No body.
+  /// Reports that a low-rate sender is active, so that high-rate senders must
+  /// be slowed down. The record has no body.
   light_sender = 3,
 };
 
@@ -28,9 +31,10 @@ enum class presence_kind : std::uint8_t {
 struct presence_row {
   std::string uid;
   online_device device;
-  /// Of the device id.
+  /// The hash of the device id.
   std::uint64_t device_hash = 0;
-  /// Above that of every log-in which its node had heard of.
+  /// The logical time of the login. It is higher than the stamp of every login
+  /// that the session's node knew at that time.
   std::uint64_t stamp = 0;
 
   auto state() const {
@@ -53,7 +57,8 @@ struct presence_gone {
   bool operator==(const presence_gone&) const = default;
 };
 
-/// Spares who has logged in since `stamp`, unless it names the connection.
+/// A kick for the sessions on other nodes. It does not affect sessions that
+/// logged in after `stamp`, unless it names their connection.
 struct presence_kick {
   kick_request order;
   std::uint64_t stamp = 0;
@@ -65,20 +70,23 @@ struct presence_kick {
   bool operator==(const presence_kick&) const = default;
 };
 
-/// The index is a wire value.
+/// One change of presence. The index of each alternative is part of the peer
+/// protocol, so their order must not change.
 using presence_change
   = std::variant<presence_row, presence_gone, presence_kick>;
 
-/// Changes in their order. From an update that begins a list to the one that
-/// ends it, every living session is named.
+/// A batch of changes, in the order in which they happened. The updates from
+/// one with `begins_list` to one with `ends_list` together name all current
+/// sessions of the sending node.
 struct presence_update {
-  /// An update takes no more changes once it has so many bytes: some 500
-  /// log-ins, a millisecond of work for the thread of the hub.
+  /// No more changes are added to an update that has reached this size. It
+  /// holds about 500 logins, which is about 1 ms of work for the thread of the
+  /// peer transport.
   static constexpr std::size_t full_bytes = 24 << 10;
 
   bool begins_list = false;
   bool ends_list = false;
-  /// The highest that the sender has heard of.
+  /// The highest stamp that the sending node knows.
   std::uint64_t stamp = 0;
   std::vector<presence_change> changes = {};
 
@@ -89,14 +97,15 @@ struct presence_update {
   bool operator==(const presence_update&) const = default;
 };
 
-/// Returns no less than the bytes of a change.
+/// Returns an upper limit for the encoded size of a change, in bytes.
 std::size_t encoded_size_of(const presence_change& x);
 
-/// Shape: names and words are cut at `limits::name_bytes_max`, a linger at 65
-/// s.
+/// Encodes an update. Uids and kick texts are truncated to
+/// `limits::name_bytes_max` bytes, and a linger time is limited to about 65 s.
 byte_vector encode_presence(const presence_update& x);
 
-/// Nothing: malformed, or longer than any that a node makes.
+/// Decodes an update. Returns nothing if it is malformed or larger than any
+/// update that a node can produce.
 std::optional<presence_update> decode_presence(byte_span bytes);
 
 } // namespace jindou::actors

@@ -12,17 +12,20 @@
 
 namespace jindou::actors {
 
-/// What this node knows of the sessions of the others. Pure.
+/// The sessions of the other nodes as this node knows them, with one row per
+/// session. Pure.
 ///
-/// The rows of a node without a link are *away*: they count for nothing, and
-/// are kept to stand in from the next link until its list has ended. Rows die
-/// all at once, by the number of the list that named them last, and are freed
-/// little by little.
+/// While the link to a node is down, its rows are *away*: lookups ignore them,
+/// but they are kept. If the link comes back in time, they are used again until
+/// the node has sent its new full list. Each row stores the number of the last
+/// list that contained it. So all rows of older lists can be marked as *dead*
+/// in one step. Their memory is freed gradually.
 class remote_rows {
 public:
   static constexpr std::int64_t away_ms_max = 30'000;
 
-  /// The default is 2.5 million sessions on each of four others, 1 GB.
+  /// The default limit allows 2.5 million sessions on each of four other nodes,
+  /// which needs about 1 GB.
   explicit remote_rows(std::size_t rows_max = 10'000'000)
       : rows_max_(rows_max) {
     // nop
@@ -32,28 +35,33 @@ public:
   void link_down(node_id node, std::int64_t now_ms);
   void begin_list(node_id node);
 
-  /// Rows die that were not named since `begin_list`.
+  /// Marks the rows of `node` as dead if they were not added again since
+  /// `begin_list`.
   void end_list(node_id node);
 
-  /// False: there are too many.
+  /// Adds or updates a row. Returns false if the row is new and the limit is
+  /// reached.
   bool add(std::string_view uid, online_device x);
   void remove(std::string_view uid, connection_id connection);
 
-  /// Ends what was away for too long, and frees the dead among the next `rows`.
+  /// Marks rows as dead if they have been away for `away_ms_max`. Then checks
+  /// the next `rows` rows and frees the dead ones.
   void sweep(std::int64_t now_ms, std::size_t rows);
 
-  /// See `remote_sessions`.
+  /// These two functions implement the lookups of `remote_sessions`.
   void append_devices(std::string_view uid,
                       std::vector<online_device>& out) const;
   std::vector<online_session> page(const online_session& after,
                                    std::size_t limit) const;
 
-  /// Rows in memory, also those that are away or dead.
+  /// Returns the number of rows in memory, including those that are away or
+  /// dead.
   std::size_t size() const {
     return rows_.size();
   }
 
-  /// All that decides what it does next.
+  /// Returns the complete state, so that simulation tests can compare
+  /// instances.
   auto state() const {
     return std::tie(rows_, sources_, swept_to_, has_dead_);
   }
@@ -72,7 +80,8 @@ private:
   struct source {
     bool linked = false;
     std::uint64_t boot = 0;
-    /// The number of its latest list, and of the oldest whose rows live.
+    /// `list` is the number of the node's latest full list. Rows of lists
+    /// before `oldest` are dead.
     std::uint32_t list = 0, oldest = 0;
     std::int64_t away_until_ms = INT64_MAX;
 
@@ -91,9 +100,10 @@ private:
   std::size_t rows_max_;
   by_session<row> rows_;
   std::map<node_id, source> sources_;
-  /// Where the walk that frees goes on; no connection: none is under way.
+  /// The row at which `sweep` continues. Connection 0 means that no pass is in
+  /// progress.
   session_key swept_to_;
-  /// Rows have died since the last walk began.
+  /// True if rows were marked as dead since the last pass of `sweep` began.
   bool has_dead_ = false;
 };
 

@@ -9,7 +9,7 @@
 
 namespace jindou::actors {
 
-/// A uid and one of its connections.
+/// Identifies a session by its uid and its connection.
 using session_key = std::pair<std::string, connection_id>;
 using session_key_view = std::pair<std::string_view, connection_id>;
 
@@ -21,8 +21,9 @@ struct session_key_order {
   }
 };
 
-/// A tree: it can be walked in parts while it changes, and never stops to
-/// rehash a million rows under a lock.
+/// A map with sessions as keys. It is a tree, because a tree can be scanned in
+/// parts while it changes. A hash table could also stall while it rehashes a
+/// million rows under a lock.
 template <class T>
 using by_session = std::map<session_key, T, session_key_order>;
 

@@ -9,8 +9,9 @@ namespace jindou::actors {
 
 namespace {
 
-/// Nobody misses what he has sent himself; listeners and agents are not waited
-/// for.
+/// Returns how many messages of `x` count as missed if `uid` is offline. The
+/// user's own messages do not count. Nothing counts for listeners, in agent
+/// channels, or for messages that were sent on another node.
 std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
   if (x.only || x.content->foreign
       || x.content->channel.type == channel_type::agent)
@@ -39,8 +40,8 @@ void presence::look(const session_table& logins, const push_batch& x) {
       master = master || who->level == device_level::master;
       on_line.push_back({std::move(to), std::move(who)});
     }
-    // As in v2: whoever has no master device on line is off line, too, so that
-    // the back end can wake the device in the pocket.
+    // As in v2, a user without a master device online also counts as offline.
+    // So the back end can still send a notification to the user's phone.
     if (!master)
       off_line += missed_by(uid, x);
   }

@@ -10,24 +10,28 @@ namespace jindou::actors {
 
 class session_table;
 
-/// Who of the receivers of a push is on line, and who is off line. The one
-/// place that decides it: by the log-ins, whatever becomes of the push.
+/// Decides which receivers of a push are online and which are offline. The
+/// decision depends only on the logged-in sessions, not on whether the push
+/// succeeds.
 struct presence {
   struct device {
     session_ptr to;
     std::shared_ptr<const session_identity> who;
   };
 
-  /// Looks at each receiver once, in place of the last look.
+  /// Looks up each receiver of `x` once, and replaces the results of the
+  /// previous call.
   void look(const session_table& logins, const push_batch& x);
 
   /// The sessions to push to, in the order of the receivers.
   std::vector<device> on_line;
-  /// Messages times receivers that are to be told in another way.
+  /// The number of messages for offline receivers, counted once per receiver.
+  /// These users must be notified in another way.
   std::uint64_t off_line = 0;
 
 private:
-  std::vector<session_ptr> found_; // kept for its memory
+  // A scratch buffer. It is a member so that its memory is reused.
+  std::vector<session_ptr> found_;
 };
 
 } // namespace jindou::actors

@@ -6,9 +6,10 @@
 
 namespace jindou::actors {
 
-/// When somebody last sent who does so now and then. Floods give way to such
-/// senders on any node, since all write to the same logs.
-/// Units: steady clock.
+/// The times at which a low-rate sender last sent a message, on this node and
+/// on other nodes. High-rate senders are slowed down for a low-rate sender on
+/// any node, because all nodes write to the same logs.
+/// Units: milliseconds of the steady clock.
 struct light_senders {
   static constexpr std::int64_t never = INT64_MIN / 2;
 

@@ -9,8 +9,8 @@ namespace jindou::actors {
 struct kick_request;
 struct user_services;
 
-/// The established sessions of one user, and what ends them. One that is closed
-/// stays until it is removed.
+/// The logged-in sessions of one user on this node. A closed session stays in
+/// the list until `remove` is called.
 class device_sessions {
 public:
   void add(const session_ptr& x) {
@@ -25,13 +25,13 @@ public:
     return all_.empty();
   }
 
-  /// Closes those that cannot stay beside a new login.
+  /// Closes the sessions that conflict with the new login `fresh`.
   void make_way_for(const session_identity& fresh);
 
-  /// Closes those that are named.
+  /// Closes the sessions that match `which`.
   void end(const kick_request& which);
 
-  /// Writes the RECVs once more whose RECVACK is overdue.
+  /// Sends each RECV again whose RECVACK is overdue.
   void push_again(const user_services& services);
 
 private:

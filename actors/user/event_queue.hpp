@@ -10,15 +10,17 @@
 
 namespace jindou::actors {
 
-/// The batches that wait at one user, read event by event. Pure.
+/// The queue of one user actor. Events arrive in batches and are taken one by
+/// one. Pure.
 class event_queue {
 public:
-  /// A CONNECT is a batch of its own.
+  /// True if the batch is a CONNECT. A CONNECT is always alone in its batch.
   static bool is_login(const user_delivery& x) {
     return begins_with<connect_request>(x);
   }
 
-  /// False: a CONNECT, and too many of them wait.
+  /// Appends a batch. Returns false if the batch is a CONNECT and too many
+  /// CONNECTs are already waiting.
   bool push(const user_delivery_ptr& x) {
     auto connects = is_login(*x);
     if (connects && logins_ >= limits::logins_waiting_max)
@@ -28,7 +30,8 @@ public:
     return true;
   }
 
-  /// The next event, or null. Answers the batches that have none left.
+  /// Returns the next event without removing it, or null if the queue is empty.
+  /// It also completes the deliveries whose events have all been taken.
   const user_event* peek() {
     for (;; next_batch()) {
       if (current() && next_ < current()->content.events.size())
@@ -40,14 +43,15 @@ public:
     }
   }
 
-  /// Takes what `peek` has shown.
+  /// Removes and returns the event that `peek` has returned.
   const user_event& take() {
     auto& res = current()->content.events[next_++];
     logins_ -= std::holds_alternative<connect_request>(res) ? 1 : 0;
     return res;
   }
 
-  /// Takes the next event of the current batch if it is a `Frame`.
+  /// Removes and returns the next event of the current batch if it is a
+  /// `Frame`. Returns null otherwise.
   template <class Frame>
   const Frame* take_if() {
     auto& events = current()->content.events;
@@ -57,8 +61,9 @@ public:
     return res;
   }
 
-  /// Turns to the next batch if the current one is used up and SENDs of the
-  /// same session follow. The one left behind is the caller's to answer.
+  /// Moves to the next batch if the current one is finished and the next one
+  /// starts with a SEND of the same session. Returns true if it has moved. The
+  /// caller must then complete the delivery of the finished batch.
   bool turn_to_more_sends() {
     if (next_ < current()->content.events.size() || waiting_.empty()
         || waiting_.front().x->content.from != current()->content.from
@@ -72,12 +77,14 @@ public:
     return current_.x;
   }
 
-  /// Batches behind the current one.
+  /// Returns the number of batches that wait after the current one.
   std::size_t size() const {
     return waiting_.size();
   }
 
-  /// Notes that all batches wait for an operator who holds the user.
+  /// Records that an operator has paused this actor with the shell's `hold`
+  /// command. Each queued batch keeps the first time at which this was
+  /// recorded.
   void note_held(std::int64_t now_ms) {
     auto note
       = [=](entry& x) { x.held_ms = x.held_ms == 0 ? now_ms : x.held_ms; };
@@ -86,7 +93,8 @@ public:
       note(x);
   }
 
-  /// When that was first noted of the current batch; 0: never.
+  /// Returns the time at which `note_held` first saw the current batch, or 0 if
+  /// it never did.
   std::int64_t held_since_ms() const {
     return current_.held_ms;
   }

@@ -8,8 +8,8 @@
 
 namespace jindou::actors {
 
-/// The two slots that the view of a user is read from: of its devices, and of
-/// its channel record.
+/// The two slots that hold the data of a user's view. One stores the user's
+/// devices, and the other stores the user's channel record.
 class user_slots {
 public:
   user_slots(const slot_map& map, std::string_view uid)
@@ -24,8 +24,9 @@ public:
            + map_->cache_validity->version_of(record_);
   }
 
-  /// Whether the flags of the record are still those read at `read_version`.
-  /// An election in the group of the devices holds up no SEND.
+  /// True if the flags of the channel record, as read at `read_version`, are
+  /// still valid. This needs only the read lease for the record, so an election
+  /// in the Raft group of the devices does not delay a SEND.
   bool has_same_flags(std::uint64_t read_version) const {
     return map_->cache_validity->has_read_lease(map_->group_of[record_])
            && version() == read_version;

@@ -1,4 +1,5 @@
-// The handler of the OnSend chain that asks the back end.
+// The handler of the OnSend chain that asks the back end whether messages may
+// be sent.
 
 #include "actors/steady_ms.hpp"
 #include "actors/user/user.hpp"
@@ -20,7 +21,9 @@ std::vector<veto_question> questions_of(const sending& x,
   return res;
 }
 
-/// What was in question and has no verdict is refused.
+/// Assigns the results from the back end, in order, to the messages that were
+/// not rejected earlier. A message without a result is rejected with
+/// `errc::unavailable`.
 step pass_verdicts(sending& x, const std::vector<errc>& verdicts) {
   auto next = verdicts.begin();
   for (auto& item : x.items)
@@ -31,14 +34,16 @@ step pass_verdicts(sending& x, const std::vector<errc>& verdicts) {
 
 } // namespace
 
-/// The queue of the user stands until the answer comes, as for a view.
+/// The user's queue waits until the back end responds, as it does when a view
+/// is read.
 step user_state::ask_back_end(sending& x) {
   if (x.verdicts)
     return pass_verdicts(x, *x.verdicts);
   auto& self = *x.self;
   auto questions = questions_of(x, self.uid_);
-  // The times of slow answers add up in a queue. What has waited too long is
-  // refused, not let through: that would reward a flood.
+  // Slow responses add up for the messages in the queue. A message that has
+  // waited too long is rejected. Accepting it would let a high-rate sender
+  // bypass the check.
   std::chrono::nanoseconds waited{steady_ns() - x.from->arrived_ns()};
   if (questions.empty() || waited > limits::request_deadline)
     return pass_verdicts(x, {});

@@ -9,16 +9,17 @@
 
 namespace jindou::actors {
 
-/// A SEND that is put before the back end. Its views last for the call.
+/// One SEND that the back end must allow or reject. The views and the pointer
+/// are valid only during the call of `veto_fun`.
 struct veto_question {
-  /// As the sender named it.
+  /// The channel as the sender named it, not its stored id.
   channel_key channel;
   std::string_view from_uid;
   const submit_item* item = nullptr;
 };
 
-/// Asks whether messages may be sent. Does not block, and answers in time with
-/// one verdict for each.
+/// Asks the back end whether messages may be sent. The function must not block.
+/// It must reply within a limited time, with one result for each message.
 using veto_fun = std::function<void(const std::vector<veto_question>&,
                                     reply_ptr<std::vector<errc>>)>;
 

@@ -6,27 +6,31 @@
 
 namespace jindou {
 
-/// How much an actor does. Written by its turns, read by anybody.
+/// Counters that show how busy an actor is. The actor writes them during its
+/// scheduler runs, and any thread can read them.
 class activity {
 public:
-  /// Events handled, exceptions caught, time spent in `resume`, last activity
-  /// that was more than a tick (steady clock, nanoseconds).
+  /// The number of handled events, the number of caught exceptions, the time
+  /// spent in `resume`, and the time of the last work other than a tick.
+  /// Units: times are nanoseconds of the steady clock.
   std::atomic<std::uint64_t> handled{0};
   std::atomic<std::uint64_t> faults{0};
   std::atomic<std::uint64_t> busy_ns{0};
   std::atomic<std::int64_t> last_active_ns{0};
-  /// Begin of the turn that runs now; 0 between turns.
+  /// The start time of the current scheduler run, or 0 if the actor is not
+  /// running.
   std::atomic<std::int64_t> running_since_ns{0};
 
-  /// What it did in one second.
+  /// The average work of the actor per second.
   struct pace {
     double events = 0;
-    /// Share of the time, 0 to 1.
+    /// The fraction of the time in which the actor was running, from 0 to 1.
     double busy = 0;
   };
 
-  /// Says that a turn begins. What was done a second ago and more becomes the
-  /// past: so nobody has to count along to know the rate.
+  /// Records the start of a scheduler run. If the current measuring interval is
+  /// at least one second old, this saves its rates and starts a new interval.
+  /// So no other thread has to sample the counters to compute rates.
   void begin_turn(std::int64_t now_ns) {
     running_since_ns.store(now_ns, std::memory_order_relaxed);
     if (now_ns - since_ns_.load(std::memory_order_relaxed) < second_ns)
@@ -41,7 +45,9 @@ public:
     since_ns_.store(now_ns, std::memory_order_relaxed);
   }
 
-  /// Returns the pace of the last second, or of the last two.
+  /// Returns the actor's recent rates. They come from the current measuring
+  /// interval if it is at least half a second old, and otherwise from the
+  /// previous interval.
   pace recent(std::int64_t now_ns) const {
     if (now_ns - since_ns_.load(std::memory_order_relaxed) >= second_ns / 2)
       return since_last_look(now_ns);
@@ -58,7 +64,7 @@ private:
                 - handled_before_.load(std::memory_order_relaxed);
     auto busy = busy_ns.load(std::memory_order_relaxed)
                 - busy_before_.load(std::memory_order_relaxed);
-    // The turn that runs now is not in the sum yet.
+    // `busy_ns` does not include the current scheduler run yet.
     auto runs = running_since_ns.load(std::memory_order_relaxed);
     if (runs != 0 && runs < now_ns)
       busy += static_cast<std::uint64_t>(now_ns - runs);

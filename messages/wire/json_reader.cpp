@@ -20,7 +20,8 @@ std::uint8_t code_of(char c) {
   return static_cast<std::uint8_t>(c);
 }
 
-/// Characters that stand for themselves in a text and are one byte long.
+/// True for each byte that can be copied from a JSON string without decoding:
+/// ASCII except control characters, the quote and the backslash.
 constexpr auto plain = [] {
   std::array<bool, 256> res{};
   for (std::size_t c = 0x20; c < 0x80; ++c)
@@ -32,7 +33,8 @@ bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-/// The value of four hex digits that `text` begins with.
+/// Parses the four hex digits at the start of `text`. Returns nothing if there
+/// are not four.
 std::optional<unsigned> hex4(std::string_view text) {
   if (text.size() < 4)
     return std::nullopt;
@@ -105,7 +107,8 @@ private:
     return more || fail(verdict::stopped);
   }
 
-  /// Goes on inside of an object or array.
+  /// Parses the next element of the innermost object or array, or its closing
+  /// bracket.
   bool next() {
     blanks();
     auto object = objects_[depth_ - 1];
@@ -167,7 +170,9 @@ private:
 
   bool word(std::string_view x) {
     auto found = text_.substr(at_, x.size());
-    if (x.starts_with(found)) // also where the text breaks off
+    // Also advance over a truncated word, so that the error is reported at the
+    // end of the input.
+    if (x.starts_with(found))
       at_ += found.size();
     return found == x;
   }
@@ -195,8 +200,8 @@ private:
     return heard(to_.number(text_.substr(begin, at_ - begin)));
   }
 
-  /// A text whose first quote is taken. One that stands for itself is not
-  /// copied.
+  /// Parses a string whose opening quote has been consumed. A string of plain
+  /// ASCII without escapes is not copied.
   std::optional<std::string_view> rest_of_text() {
     auto begin = at_;
     skip_plain();
@@ -219,7 +224,9 @@ private:
   }
 
   bool character() {
-    if (code_of(here()) < 0x20) // also the end
+    // A control character is invalid. The end of the input reads as 0, so it
+    // fails here too.
+    if (code_of(here()) < 0x20)
       return false;
     auto size = utf8_size(text_.substr(at_));
     copy_ += size == 0 ? replacement : text_.substr(at_, size);
@@ -241,7 +248,8 @@ private:
     return true;
   }
 
-  /// The digits behind `\u`, with those of a second half if there is one.
+  /// Parses the hex digits after `\u`. For a surrogate pair, it also parses the
+  /// second escape.
   bool code() {
     auto first = hex4(text_.substr(at_));
     if (!first)
@@ -266,10 +274,13 @@ private:
   json_listener& to_;
   std::size_t at_ = 0;
   std::size_t depth_ = 0;
-  std::bitset<json_depth_max> objects_; // by depth; else it is an array
-  bool fresh_ = false;                  // nothing stands in the innermost yet
+  // For each nesting level, true for an object and false for an array.
+  std::bitset<json_depth_max> objects_;
+  // True if the innermost object or array has no element yet.
+  bool fresh_ = false;
   verdict wrong_ = verdict::malformed;
-  std::string copy_; // of a text that does not stand for itself
+  // The decoded content of the current string, if it needed decoding.
+  std::string copy_;
 };
 
 } // namespace

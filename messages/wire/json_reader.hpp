@@ -3,32 +3,34 @@
 #include <cstddef>
 #include <string_view>
 
-/// The one reader of JSON that others write: bodies of HTTP requests and texts
-/// of JSON-RPC. Takes what Go takes, which the clients of v2 are used to: half
-/// a surrogate pair and bytes that are no UTF-8 become U+FFFD, and a number may
-/// be of any size. Whether a value fits is asked by whoever needs it.
+/// The parser for JSON from clients and back ends: HTTP request bodies and
+/// JSON-RPC texts. It accepts the same input as Go's parser, which the clients
+/// of v2 rely on. Unpaired surrogates and invalid UTF-8 become U+FFFD. A number
+/// can have any size, so the code that uses a value must check its range.
 namespace jindou::wire {
 
-/// Hears what a text says, in its order. Texts are good until the call returns;
-/// false ends the reading.
+/// Receives the parts of a JSON value in the order of the input. A string
+/// argument is valid only until the callback returns. A callback returns false
+/// to stop the parser.
 class json_listener {
 public:
   virtual ~json_listener() = default;
 
   virtual bool null() = 0;
   virtual bool truth(bool x) = 0;
-  /// `digits`: as it is written.
+  /// `digits` is the number exactly as it is written in the input.
   virtual bool number(std::string_view digits) = 0;
   virtual bool text(std::string_view x) = 0;
   virtual bool begin_object() = 0;
-  /// Of a member, in front of its value.
+  /// Receives the name of an object member, before its value.
   virtual bool name(std::string_view x) = 0;
   virtual bool begin_array() = 0;
-  /// The innermost object or array.
+  /// Called at the end of the innermost object or array.
   virtual bool end() = 0;
 };
 
-/// Deepest nesting, as in Go. Each level costs a bit.
+/// The maximum nesting depth, which is the same as in Go. The parser needs one
+/// bit of memory per level.
 constexpr std::size_t json_depth_max = 10'000;
 
 struct json_extent {
@@ -36,15 +38,16 @@ struct json_extent {
     good,
     malformed,
     too_deep,
-    /// The listener did not want to hear more.
+    /// A callback of the listener returned false.
     stopped,
   };
   json_extent::verdict is = verdict::malformed;
-  /// Where the value ends, or what is wrong stands.
+  /// The offset of the end of the value, or the offset of the error.
   std::size_t at = 0;
 };
 
-/// Reads the first value of `text`; what comes behind it is not looked at.
+/// Parses the first JSON value of `text` and passes its parts to the listener.
+/// Any input after that value is ignored.
 json_extent read_json(std::string_view text, json_listener& to);
 
 } // namespace jindou::wire

@@ -1,5 +1,6 @@
-// Doors that a channel keeps shut: the lists of a person hold whatever type a
-// message is sent with, and data channels can be closed.
+// Tests of access control in channels. A user's allow list and deny list apply
+// to every channel type that addresses the user, and data channels can be
+// restricted.
 
 #include "messages/basics/hash.hpp"
 #include "tests/support/edit_options.hpp"
@@ -24,14 +25,15 @@ protected:
     return settled(send(from, to, {message("x")}, over_http))->items[0].verdict;
   }
 
-  /// What the lists of ben say of mal.
+  /// Sets whether mal is on the allow list and deny list of ben, and
+  /// invalidates cached views.
   void say_of_mal(const person_view& x) {
     script->persons[{"ben", "mal"}] = x;
     slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
   }
 
   const channel_key feed{channel_type::data, "feed"};
-  /// All channels that reach ben because of his name, as mal's client has them.
+  /// All channels whose id addresses ben, for messages from mal's client.
   const std::vector<channel_key> ways_to_ben{
     {channel_type::person, person_channel_id("mal", "ben")},
     {channel_type::agent, "mal@ben"},

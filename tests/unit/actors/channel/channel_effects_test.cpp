@@ -1,4 +1,5 @@
-// Conversations that follow from changed lists are part of the change.
+// Tests that a list change is complete only when the resulting conversation
+// changes are applied.
 
 #include "messages/basics/hash.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
@@ -20,12 +21,13 @@ protected:
     return {{2, "g"}, list::subscriber, false, std::move(uids)};
   }
 
-  /// Who got a conversation by what was proposed so far, and where it begins.
+  /// Returns the users for whom a conversation has been proposed so far, each
+  /// with the read position of that conversation.
   std::map<std::string, message_seq> opened() {
     std::map<std::string, message_seq> res;
     for (auto& x : script->proposals) {
       auto cmd = command::decode(*x->block);
-      if (!cmd) // several
+      if (!cmd) // The proposal contains several commands.
         continue;
       if (auto* open = std::get_if<command::conversations_open>(&*cmd))
         for (auto& uid : open->uids) {
@@ -59,7 +61,7 @@ TEST_F(channel_effects_test, messages_do_not_wait_for_the_chats_of_a_join) {
   settled(send("x", g, {message("1")}));
   script->hold = true;
   auto join = settled(order(g, joining({"a"})));
-  release(*script); // the list stands
+  release(*script); // The list change is applied now.
   settle();
   auto sent = settled(send("x", g, {message("2")}));
   ASSERT_EQ(script->held.size(), 2u) << "the conversation and the message";
@@ -144,7 +146,7 @@ TEST_F(channel_effects_test, changes_follow_each_other) {
   auto leave
     = settled(order(g, command::members_remove{g, list::subscriber, {"a"}}));
   release(*script);
-  settle(); // the first list stands, the second is proposed
+  settle(); // Now the first list change is applied and the second is proposed.
   while (script->held.size() > 1) {
     apply_proposal(*script, *script->held.back());
     script->held.pop_back();

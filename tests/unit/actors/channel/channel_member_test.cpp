@@ -9,7 +9,7 @@
 namespace jindou::actors {
 namespace {
 
-/// Channels of a node that is one of several.
+/// Tests of channel actors on a member of a cluster.
 class channel_member_test : public test::channel_fixture {
 protected:
   using texts = std::vector<std::string>;
@@ -79,7 +79,8 @@ protected:
     settle();
   }
 
-  /// A message that is not stored comes from another node.
+  /// Delivers a noPersist message from another node that was sent after message
+  /// `after`.
   std::shared_ptr<errc> push_behind(message_seq after, std::string_view text) {
     auto content = std::make_shared<push_content>();
     content->items.push_back({{{}, from_a(text)}});
@@ -226,7 +227,9 @@ TEST_F(channel_member_test, waits_for_one_barrier_while_it_has_no_trust) {
   settled(send("a", g, {message("1")}));
   EXPECT_TRUE(barriers.empty());
   distrust(g);
-  group(g, {}); // would show if the lists were read again
+  // Empty the stored list. If the channel read its lists again, b would be
+  // rejected.
+  group(g, {});
   auto removed = send("a", g, {message("2")});
   auto other = settled(send("b", g, {message("3")}));
   auto later = settled(send("b", g, {message("4")}));

@@ -8,7 +8,8 @@ namespace {
 
 class list_change_test : public testing::Test {
 protected:
-  /// An order of `n` commands whose first part is proposed at time 0.
+  /// Returns a request of `n` add commands whose first part was proposed at
+  /// time 0.
   list_change adding(std::vector<std::string> uids, std::size_t n = 1) {
     command::members_add add;
     add.channel = {2, "g"};

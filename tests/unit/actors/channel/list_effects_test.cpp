@@ -21,7 +21,7 @@ group_id group_of(std::string_view uid) {
   return uid.size() % 2 == 0 ? 1 : 2;
 }
 
-/// What follows from one command, in words.
+/// Returns the conversation changes that the commands cause, as text.
 std::vector<std::string> effects(const channel_key& channel,
                                  std::vector<command::any> order) {
   std::vector<std::string> out;

@@ -9,7 +9,7 @@
 
 namespace jindou::test {
 
-/// Writes down what a pure class proposes; requests count from 1.
+/// Records the proposals of the class under test. Request numbers start at 1.
 struct proposal_log {
   std::vector<propose_ptr> all;
   actors::propose_fun send = [this](propose_ptr x) {
@@ -17,7 +17,8 @@ struct proposal_log {
     return all.size();
   };
 
-  /// What the log would answer.
+  /// Returns a response to the proposal `request`, as the applier would send
+  /// it.
   applied_batch answer(std::uint64_t request, errc error = errc::none) const {
     applied_batch res;
     res.request = request;
@@ -27,14 +28,15 @@ struct proposal_log {
     return res;
   }
 
-  /// The one command of a proposal that opens conversations.
+  /// Returns the `conversations_open` command of the proposal `request`, which
+  /// must be its only command.
   command::conversations_open opening(std::uint64_t request) const {
     return std::get<command::conversations_open>(
       *command::decode(*all.at(request - 1)->block));
   }
 };
 
-/// Gives each first letter a group of its own.
+/// Assigns a uid to a Raft group by its first letter.
 inline group_id group_by_letter(std::string_view uid) {
   return static_cast<group_id>(uid.front());
 }

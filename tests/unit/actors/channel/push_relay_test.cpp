@@ -8,7 +8,8 @@
 namespace jindou::actors {
 namespace {
 
-/// A relay that gets back what it sends. Uids begin with their node.
+/// A relay that receives its own pushes. In these tests, the first character of
+/// a uid is the node on which the user is online.
 class push_relay_test : public testing::Test {
 protected:
   using names = std::vector<std::string>;
@@ -19,7 +20,7 @@ protected:
       aut.on_link({node, 5, true, 1, {}, {true, true, true, true}});
   }
 
-  /// Returns the nodes to which something went.
+  /// Sends a push and returns the nodes to which the relay sent a record.
   nodes send(const channel_key& to, const names& receivers = {},
              const std::string& payload = "hello") {
     command::append_message message;

@@ -27,7 +27,9 @@ TEST_F(late_connack_test, comes_in_front_of_a_kick_that_has_overtaken_it) {
     to = batches.empty() ? nullptr : batches.front()->content.from;
     return to != nullptr;
   });
-  for (auto* uid : {"a", "b"}) // by now its io thread has seen the kick
+  // Two more logins make sure that the session's I/O thread has processed the
+  // kick.
+  for (auto* uid : {"a", "b"})
     test_client{server->tcp_address()}.login(uid);
   to->welcome(
     actors::encoded_frame(*to->identity(), false, wire::connack_frame{}));

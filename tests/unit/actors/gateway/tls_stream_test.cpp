@@ -1,4 +1,4 @@
-// One TLS stream on a pair of sockets, both ends in one thread.
+// Tests of one TLS stream on a socket pair. Both ends run in the same thread.
 
 #include "actors/net/tls_stream.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -34,7 +34,7 @@ protected:
     ::close(ends[1]);
   }
 
-  /// Brings both ends through the handshake.
+  /// Completes the TLS handshake on both ends.
   void connect(int version) {
     auto context = actors::load_tls(folder / "cert.pem", folder / "key.pem");
     ASSERT_TRUE(context) << context.error();

@@ -17,7 +17,7 @@ presence_row phone_at(node_id node, std::uint64_t number,
           number};
 }
 
-/// Node 1 tells, node 2 hears.
+/// In these tests, node 1 sends presence updates and node 2 receives them.
 class presence_state_test : public testing::Test {
 protected:
   void link(std::uint64_t boot = 1) {
@@ -30,7 +30,8 @@ protected:
     two.link_down(1, 0);
   }
 
-  /// Returns how many updates there were.
+  /// Passes at most `most` updates from node 1 to node 2, and returns their
+  /// number.
   int pass(int most = 1'000) {
     for (auto n = 0;; ++n) {
       auto x = n < most ? one.take(2) : std::nullopt;

@@ -7,7 +7,8 @@
 namespace jindou::actors {
 namespace {
 
-/// Ann has a master device on line, Bob another one, Cat none.
+/// Ann has a master device online, Bob has a slave device online, and Cat has
+/// no session.
 class presence_test : public testing::Test {
 protected:
   presence_test() {

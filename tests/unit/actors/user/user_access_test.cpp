@@ -1,5 +1,5 @@
-// Doors that a user keeps shut: visitors with a token, and ends that hold for
-// the sessions that are there.
+// Tests of access control in the user actor: visitors that have a token, and
+// kicks and bans of existing sessions.
 
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
@@ -9,7 +9,8 @@ using namespace jindou::actors;
 
 class user_access_test : public test::user_fixture {
 protected:
-  /// Answers of an order to end sessions, which must be one.
+  /// Requests to close sessions of `uid` and returns the number of responses,
+  /// which should be 1.
   int end(const std::string& uid, std::optional<std::uint8_t> flag,
           wire::reason why = wire::reason::connect_kick) {
     auto answers = 0;
@@ -52,7 +53,7 @@ TEST_F(user_access_test, asks_visitors_like_others_if_there_are_to_be_none) {
 
 TEST_F(user_access_test, ends_the_sessions_of_one_flag_or_all) {
   know("u", "t");
-  auto s = log_in("u", "t"); // at flag 0
+  auto s = log_in("u", "t"); // The session has device flag 0.
   EXPECT_EQ(end("u", 1), 1);
   EXPECT_TRUE(s->closes.empty());
   EXPECT_EQ(end("u", 0), 1);

@@ -11,7 +11,8 @@
 namespace jindou::test {
 namespace {
 
-/// Users on node 1 of a cluster; the test plays node 2 and the raft host.
+/// Tests of user actors on node 1 of a cluster. The test simulates node 2 and
+/// the Raft host.
 class user_member_test : public user_fixture {
 protected:
   using closes = std::vector<std::pair<int, std::string>>;
@@ -225,7 +226,7 @@ TEST_F(user_member_test, asks_for_each_send_while_it_has_no_trust) {
   deliver("u", s, {plain_send("a", "1", 1)});
   settle();
   deliver("u", s, {plain_send("a", "2", 2)});
-  now += 4'000; // two elections
+  now += 4'000; // This is enough time for two elections.
   self->send(users->find("u").handle, atom::tick::value);
   answer_view(0);
   script->users["u"].channel_flags = command::channel_flags::ban;

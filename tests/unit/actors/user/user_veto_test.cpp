@@ -23,7 +23,7 @@ protected:
     settle();
   }
 
-  /// By client seq.
+  /// Returns the reason code of each SENDACK, by client sequence number.
   std::map<std::uint32_t, int> reasons() const {
     std::map<std::uint32_t, int> res;
     for (auto& x : line->all<wire::sendack_frame>())
