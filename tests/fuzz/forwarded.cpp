@@ -1,8 +1,9 @@
 #include "actors/net/forwarded_client.hpp"
 #include "tests/fuzz/target.hpp"
 
-// X-Forwarded-For: whoever is taken for the client stands in the list, and no
-// trusted proxy is, unless all are.
+// Fuzzes the parser of the X-Forwarded-For header. The client address must be
+// an element of the list. It must not be a trusted proxy, unless all elements
+// are trusted proxies.
 
 namespace jindou::fuzz {
 

@@ -4,8 +4,10 @@
 
 #include <utility>
 
-// What a peer may send to a hub, with a good crc: as its greeting, or twice
-// behind one. Services get nothing without a link, nor more than credit allows.
+// Fuzzes the peer transport with frames that have a valid CRC. Each frame is
+// sent twice, either in place of the handshake or after a valid one. Services
+// must get no data while the link is down, and no more than flow control
+// allows.
 
 namespace jindou::fuzz {
 

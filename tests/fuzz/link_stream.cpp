@@ -6,8 +6,9 @@
 #include <caf/message_id.hpp>
 #include <caf/node_id.hpp>
 
-// Bytes at the port for members: what reaches CAF does not depend on how they
-// are cut, and is a handshake or a string.
+// Fuzzes the reader of the cluster port. Each message that reaches CAF must be
+// a handshake or a string. The result must not depend on how the bytes are
+// split into reads.
 
 namespace jindou::fuzz {
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-// What another node says of its sessions: an update has one form, and changes
-// nothing of a third node.
+// Fuzzes the presence updates that another node sends. A decoded update must
+// encode to the same bytes, and must not change the sessions of a third node.
 
 namespace jindou::fuzz {
 

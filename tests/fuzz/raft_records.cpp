@@ -8,8 +8,9 @@
 #include <memory>
 #include <utility>
 
-// What hosts say to each other. Bytes that decode are written again as they
-// were, and nothing that peers say, in any order, breaks a check of a host.
+// Fuzzes the records that Raft hosts exchange. A decoded record must encode to
+// the same bytes. No sequence of records from peers may make an assertion in
+// the host fail.
 
 namespace jindou::fuzz {
 
@@ -19,7 +20,7 @@ using cluster::raft_record;
 
 const std::vector<raft::member> three{{1, 1}, {2, 2}, {3, 3}};
 
-/// A record with a good crc, which chance would never make.
+/// Returns a log record with a valid CRC. Random input would never have one.
 shared_bytes record_with(const record::head& h) {
   byte_vector res(record::head_bytes);
   if (h.kind == record::kind::membership)
@@ -28,8 +29,10 @@ shared_bytes record_with(const record::head& h) {
   return shared_bytes{std::move(res)};
 }
 
-/// Node 1 as guest, founder or voter, and peers that say what the input tells
-/// them: small numbers near its own, so that most of it is nearly right.
+/// Runs the Raft host of node 1 as a learner, the bootstrap node or a voter,
+/// and sends it peer messages that are built from the fuzzer's input. Their
+/// terms and indexes are close to the host's own, so that most messages are
+/// almost valid.
 class hostile_peers {
 public:
   hostile_peers(unsigned voters, byte_span input)
@@ -49,7 +52,7 @@ public:
     }
   }
 
-  /// Returns the next record of that kind.
+  /// Builds an encoded record of this kind from the next bytes of the input.
   byte_vector record_of(raft_record kind, node_id from) {
     byte_vector res;
     if (kind == raft_record::heartbeat) {
@@ -78,7 +81,7 @@ private:
     return in_.number<std::uint8_t>() % n;
   }
 
-  /// Mostly `x` itself.
+  /// Returns a number from `x` - 2 to `x` + 1. In most cases it is `x` itself.
   std::uint64_t near(std::uint64_t x) {
     auto by = pick(8);
     return by == 7 ? x + 1 : x - (by < 5 ? 0 : by - 4);

@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-// Pushes of other nodes: what is read is written as the same bytes.
+// Fuzzes the pushes that other nodes send. A decoded push must encode to the
+// same bytes.
 
 namespace jindou::fuzz {
 

@@ -1,8 +1,8 @@
 #include "actors/inspection/port/envelope.hpp"
 #include "tests/fuzz/target.hpp"
 
-// The table that another member answers a shell with: every row has a cell for
-// each column, on which merging and sorting rely.
+// Fuzzes the table that another node returns for a shell command. Every decoded
+// row must have one cell per column, because merging and sorting rely on that.
 
 namespace jindou::fuzz {
 

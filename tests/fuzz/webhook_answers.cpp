@@ -3,7 +3,8 @@
 #include "actors/http/webhooks/verdicts.hpp"
 #include "tests/fuzz/target.hpp"
 
-// What a back end answers, in pieces of any size, and its address.
+// Fuzzes the parser of webhook responses, with the input split into pieces of
+// several sizes, and the parser of webhook URLs.
 
 namespace jindou::fuzz {
 

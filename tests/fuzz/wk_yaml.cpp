@@ -4,7 +4,8 @@
 #include "configs/strict_load.hpp"
 #include "tests/fuzz/target.hpp"
 
-// The configuration of WuKongIM v2: what is made of it can be loaded.
+// Fuzzes the conversion of a WuKongIM v2 configuration file. The converted
+// configuration must load without errors.
 
 namespace jindou::fuzz {
 
@@ -13,7 +14,8 @@ namespace {
 void run(byte_span input) {
   auto made = configs::conf_of_wk_yaml(as_text(input));
   configs::options chosen;
-  if (made && configs::plain_lines(*made)) // else it has become too long
+  // Skip a result that has become too long for the loader.
+  if (made && configs::plain_lines(*made))
     require(configs::strict_load(*made, "made", chosen).errors.empty());
 }
 

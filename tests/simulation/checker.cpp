@@ -9,7 +9,8 @@ namespace jindou::sim {
 
 namespace {
 
-/// Says whether `key` has never had another value.
+/// Returns true if `key` has never had a value other than `value`. The first
+/// call for a key stores the value in `seen`.
 template <class Map>
 bool always(Map& seen, typename Map::key_type key, std::uint64_t value) {
   return seen.try_emplace(key, value).first->second == value;

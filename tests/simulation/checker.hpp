@@ -11,19 +11,22 @@
 
 namespace jindou::sim {
 
-/// Remembers what any node has ever done, and holds each step against it. It
-/// judges by the simulated disks, not by what a core believes of them.
+/// Checks the Raft safety rules. It records the leaders, votes, entries and
+/// commits of all nodes, and compares each new step with this history. It reads
+/// the simulated disks directly and does not rely on what a Raft core reports
+/// as durable.
 class checker {
 public:
   explicit checker(const setup& with) : guests_(with.guests) {
     // nop
   }
 
-  /// Checks I1 to I10 after a flush of `who`, which is one of `all`.
+  /// Checks the rules I1 to I10 of README.md after the node `who` has flushed
+  /// its output. `all` holds every node, including `who`.
   void check(std::span<const node* const> all, const node& who,
              const effects& did);
 
-  /// The largest index that was ever committed.
+  /// Returns the largest log index that any node has ever committed.
   log_index committed() const {
     return commits_.size();
   }
@@ -52,8 +55,10 @@ private:
 
   bool guests_;
   std::map<term_t, replica_id> leaders_;
-  std::map<number_pair, replica_id> votes_;       // by (voter, term)
-  std::map<number_pair, std::uint64_t> prefixes_; // by (index, term)
+  // The candidate that got the vote, by (voter, term).
+  std::map<number_pair, replica_id> votes_;
+  // The hash of the log up to an entry, by the entry's (index, term).
+  std::map<number_pair, std::uint64_t> prefixes_;
   std::vector<commit> commits_{commit{}};
 };
 

@@ -13,11 +13,10 @@
 
 namespace jindou::sim {
 
-/// Tier X for a world that is a value: checks every state that it can reach,
-/// breadth first, and returns their number.
-/// Shape:  it has `steps()`, `take(step)`, `check()` and `state()`; a step has
-/// a
-///         `text_of`.
+/// Runs an exhaustive search (tier X in README.md). It checks every state that
+/// is reachable from `start`, breadth first, and returns the number of states.
+/// Shape: `World` is copyable and has `steps()`, `take(step)`, `check()` and
+/// `state()`. A function `text_of(step)` must exist.
 template <class World>
 std::size_t explore(const World& start) {
   using steps = decltype(start.steps());

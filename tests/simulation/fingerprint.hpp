@@ -12,7 +12,8 @@
 
 namespace jindou::sim {
 
-/// One step of SplitMix64: every bit of `x` changes half of the result.
+/// Returns a hash of `x`, computed with one step of SplitMix64. Changing one
+/// bit of `x` changes about half of the bits of the result.
 inline std::uint64_t mix(std::uint64_t x) {
   x += 0x9e3779b97f4a7c15;
   x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9;
@@ -20,8 +21,9 @@ inline std::uint64_t mix(std::uint64_t x) {
   return x ^ (x >> 31);
 }
 
-/// 64 bits that stand for values: numbers, containers, and all that has a
-/// `state()`. Among 10^7 values two collide with a chance of 3 in a million.
+/// Computes a 64-bit hash of numbers, containers and any type that has a
+/// `state()` member. Among 10^7 values, the probability of a collision is 3 in
+/// a million.
 class fingerprint {
 public:
   template <class... Ts>

@@ -11,22 +11,24 @@
 #include <utility>
 #include <vector>
 
-// One real line and the leader's end of it, around what raft guarantees: what
-// is committed stays, and a new leader commits or cuts the rest.
+// An exhaustive search over one real `proposal_line` (the proposal queue of a
+// node) and the leader's filter for forwarded proposals. Raft is replaced by a
+// model of its guarantees: committed entries stay, and a new leader either
+// commits or truncates the other entries.
 
 namespace jindou::sim::lines {
 
 namespace {
 
 enum step {
-  // At any time.
+  // These steps can happen at any time.
   heartbeat,
   send,
   arrive,
   commit,
   apply,
   tick,
-  // As often as a world says.
+  // These steps happen only as often as the test lists them.
   offer,
   offer_elsewhere,
   expire,
@@ -44,7 +46,8 @@ std::string text_of(step x) {
   return names[x];
 }
 
-/// Number and content of a record: proposal p has 2p + 1 and 2p + 2, a no-op 0.
+/// The proposal number and the content of a log record. The two records of
+/// proposal p have the contents 2p + 1 and 2p + 2. A no-op has the content 0.
 using content = std::pair<std::uint64_t, std::uint16_t>;
 
 class world {
@@ -68,7 +71,8 @@ public:
       happen(x);
   }
 
-  /// From here on nothing goes wrong.
+  /// Checks liveness. If no more failures happen after this state, the queue
+  /// must become empty and every proposal must get a response.
   void check() const {
     auto rest = *this;
     for (int i = 0; i < 20 && rest.line_.entries() > 0; ++i)
@@ -116,7 +120,7 @@ private:
     } else if (x == relink) {
       wire_.clear();
       ++route_.epoch;
-    } else if (x == elect) { // what is under way may reach the new leader
+    } else if (x == elect) { // Records in flight may reach the new leader.
       ++route_.term;
       log_.resize(committed_);
       appended_ = {};
@@ -153,7 +157,8 @@ private:
 
   void send_next() {
     std::vector<byte_span> records;
-    line_.peek(3, SIZE_MAX, records); // parts a proposal
+    // Each proposal has two records, so a limit of three splits a proposal.
+    line_.peek(3, SIZE_MAX, records);
     line_.sent(records.size());
     auto& batch = wire_.emplace_back();
     for (auto rec : records) {
@@ -192,14 +197,16 @@ private:
   }
 
   cluster::proposal_line line_{1, 1, 1};
-  std::vector<step> events_; // each happens once
+  std::vector<step> events_; // Each listed event happens once.
   cluster::proposal_line::route route_;
   std::vector<std::vector<content>> wire_;
   std::vector<content> log_;
   proposal_marks appended_, carried_out_;
   std::size_t committed_ = 0, applied_ = 0;
   std::uint64_t offered_ = 0, answered_ = 0;
-  unsigned has_left_ = 0, forbidden_ = 0; // a bit for each content
+  // Bit sets, indexed by content: the records that were sent, and the records
+  // that expired unsent and so must never be applied.
+  unsigned has_left_ = 0, forbidden_ = 0;
   std::uint16_t last_ = 0;
 };
 

@@ -8,17 +8,17 @@
 
 namespace jindou::sim {
 
-/// The rare situations that worlds have got into. Seeds that miss one prove
-/// less than they seem to.
+/// Records which rare situations the simulated runs have reached. The test
+/// fails if its seeds miss one, because that case would then be untested.
 class marks {
 public:
-  /// Looks at a packet that is about to arrive.
+  /// Inspects the packet `x` just before it is delivered to the node `at`.
   void arrives(const node& at, const packet& x);
 
   void flushed(const node& who, const effects& did);
   void crashes(const node& who);
 
-  /// Returns the names of those never seen, one per line.
+  /// Returns the names of the situations that no run has reached, one per line.
   std::string missed() const;
 
 private:

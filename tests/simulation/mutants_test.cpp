@@ -16,7 +16,8 @@ namespace jindou::sim {
 
 namespace {
 
-/// Tests of this program, and their column in the table of README.md.
+/// A set of tests that can detect a mutant (a deliberate bug). It has a gtest
+/// filter and a column in the table of mutants in README.md.
 struct killer {
   std::string_view tests;
   std::size_t column = 0;
@@ -33,7 +34,8 @@ constexpr killer by_tier_b{"tier_b_test.keeps*", 4};
 
 struct mutant {
   std::string_view name;
-  /// The first finds it soonest, and must. The others run in the campaign.
+  /// The tests that detect this mutant. The first entry is the fastest and must
+  /// detect it. The others run only in `make cluster-campaign`.
   killer killers[4];
 };
 
@@ -101,12 +103,13 @@ constexpr mutant mutants[]{
   {"stamp-by-clock", {by_presence_orders}},
 };
 
-/// Runs tests of this program in another process, and returns what they print.
+/// Runs the selected tests of this program in a child process, and returns
+/// their output.
 std::string output_of(const std::string& environment, const killer& by) {
   auto call = "env -i " + environment + " '";
   call.append(std::filesystem::read_symlink("/proc/self/exe").string());
   call.append("' --gtest_filter='").append(by.tests).append("' 2>&1");
-  // NOLINTNEXTLINE(bugprone-command-processor): this program, with own words
+  // NOLINTNEXTLINE(bugprone-command-processor): the command has no user input
   auto child = ::popen(call.c_str(), "r");
   if (child == nullptr)
     return {};
@@ -118,7 +121,8 @@ std::string output_of(const std::string& environment, const killer& by) {
   return res;
 }
 
-/// Returns what follows `tag` up to `end`, or nothing.
+/// Returns the part of `text` between `tag` and the next `end` character.
+/// Returns an empty string if `tag` does not occur.
 std::string tagged(const std::string& text, std::string_view tag,
                    char end = '\n') {
   auto at = text.find(tag);
@@ -128,8 +132,9 @@ std::string tagged(const std::string& text, std::string_view tag,
   return text.substr(at, text.find(end, at) - at);
 }
 
-/// Returns the rule that broke and where, or nothing: output that merely
-/// differs kills nobody.
+/// Runs the tests `by` with the mutant `name`, and returns the violated rule
+/// and where it was violated. Returns an empty string if no rule was violated.
+/// Output that only differs from the expected output does not count.
 std::string cause_of_death(std::string_view name, const killer& by) {
   test::temp_folder left_behind;
   auto said
@@ -166,7 +171,8 @@ TEST(mutants_test, spares_a_core_without_a_fault) {
   EXPECT_EQ(cause_of_death("none", by_scenarios), "");
 }
 
-/// Each process has its own addresses.
+/// A second process has different memory addresses. This test therefore fails
+/// if a simulated run depends on addresses.
 TEST(replay_test, gives_the_same_trace_for_a_seed_in_another_process) {
   for (auto [by, seeds] : {std::pair{by_tier_a, "JINDOU_SEEDS=20"},
                            {by_tier_b, "JINDOU_SEEDS=6"}}) {

@@ -14,17 +14,19 @@ using raft::log_index;
 using raft::replica_id;
 using raft::term_t;
 
-/// What a node is started with. Nodes are numbered from 1.
+/// The configuration of the simulated nodes. Node ids start at 1.
 struct setup {
   std::size_t nodes = 3;
-  /// Node 1 begins as the sole voter, the others as its guests.
+  /// If true, node 1 starts as the only voter and the others start as learners.
   bool guests = false;
-  /// Runs of terms that the store remembers of applied entries.
+  /// The number of term ranges (consecutive entries with the same term) that
+  /// the store remembers for applied entries.
   std::size_t term_runs = 64;
   raft::config core{};
 };
 
-/// A log with term and vote, as jobs leave it. Entry 1 is the snapshot.
+/// A simulated disk. It holds the Raft log, term and vote that the executed
+/// write jobs have produced. Entry 1 stands for the initial snapshot.
 class disk {
 public:
   void execute(const log_job& job);
@@ -41,12 +43,12 @@ public:
     return entries_.at(index - 1);
   }
 
-  /// Returns a hash of everything up to `index`, or 0 beyond the end.
+  /// Returns a hash of all entries up to `index`, or 0 if the log is shorter.
   std::uint64_t prefix(log_index index) const {
     return index <= last() ? prefixes_.at(index - 1) : 0;
   }
 
-  /// Says whether the founding entry stands at or below `index`.
+  /// Returns true if the log has the bootstrap entry at or before `index`.
   bool founded_by(log_index index) const {
     return bootstrap_ != 0 && bootstrap_ <= index;
   }
@@ -62,7 +64,8 @@ private:
   log_index bootstrap_ = 0;
 };
 
-/// A message, or a beat for which `message` says only from whom and to whom.
+/// A Raft message or a heartbeat in the simulated network. For a heartbeat,
+/// `message` holds only the sender and the receiver.
 struct packet {
   raft::message message;
   std::optional<raft::heartbeat_row> heartbeat{};
@@ -72,49 +75,55 @@ struct packet {
   }
 };
 
-/// What a node has done from one flush to the next.
+/// The state change and the output of a node between two flushes.
 struct effects {
   raft::view before, after;
   std::vector<packet> send;
   std::vector<raft::event> events;
-  /// The lowest index that was appended, and that was cut; 0 = none.
+  /// The lowest log index that was appended, and the lowest that was truncated.
+  /// 0 means that no entry was appended or truncated.
   log_index appended = 0, cut = 0;
 };
 
-/// A core with all that its host does for it, as a value. Whoever drives it
-/// decides when the disk, the applier and the reader get on.
+/// A copyable node that consists of a real Raft core and a simulated host. The
+/// caller decides when the disk, the applier and the log reader make progress.
 class node {
 public:
-  /// Shape:  `terms` are those of the entries from 2 on that it finds on disk.
+  /// Creates a node whose disk already holds one entry for each of `terms`.
+  /// Shape: `terms` holds the terms of the entries, starting at index 2.
   node(const setup& with, replica_id id, const std::vector<term_t>& terms = {});
 
-  /// Loses memory and unfinished jobs. The store's applied index may lag.
+  /// Simulates a crash and a restart. The node loses its memory and its
+  /// unfinished disk jobs. `applied` is the applied index that the store has
+  /// kept, which may be lower than before the crash.
   void restart(log_index applied);
 
   void receive(packet x);
   raft::refused propose(std::size_t body_bytes);
 
-  /// Finishes the oldest job, if there is one.
+  /// Finishes the oldest pending disk job, if there is one.
   void persist();
 
-  /// Applies all that was ordered.
+  /// Applies all entries that the core has released for applying.
   void apply();
 
-  /// Answers all fetches; with nothing, unless the store is `readable`.
+  /// Completes all pending reads of old entries from the store. If `readable`
+  /// is false, the reads return no entries.
   void fetch(bool readable = true);
 
-  /// Takes the core's output.
+  /// Takes the output of the core, queues its disk jobs and reads, and returns
+  /// what has changed since the last flush.
   effects flush();
 
-  /// Flushes, applies, fetches and, unless the disk is `slow`, persists, until
-  /// nothing is left to do.
+  /// Flushes, applies entries, completes reads and finishes disk jobs until no
+  /// work is left. If `slow` is true, the disk jobs stay pending.
   effects settle(bool slow);
 
   packet heartbeat(replica_id to) const {
     return {{.from = id(), .to = to}, core_.heartbeat()};
   }
 
-  /// Returns all nodes as voters.
+  /// Returns a member list in which every node is a voter.
   std::vector<raft::member> everybody() const;
 
   replica_id id() const {
@@ -129,12 +138,12 @@ public:
     return core_;
   }
 
-  /// What survives a crash.
+  /// Returns the disk contents that survive a crash.
   const disk& durable() const {
     return durable_;
   }
 
-  /// What the disk will have when all jobs are done.
+  /// Returns the contents that the disk will have after all pending jobs.
   const disk& written() const {
     return written_;
   }
@@ -155,7 +164,9 @@ public:
     return !fetches_.empty();
   }
 
-  /// Shape:  after `settle`.
+  /// Returns the values that identify this node's state in an exhaustive
+  /// search.
+  /// Shape: must be called after `settle`.
   auto state() const {
     return std::tie(setup_.core.self, core_, durable_, jobs_, stored_applied_);
   }

@@ -1,5 +1,6 @@
-// Tier X for presence: every order of log-ins, records, cuts and restarts of
-// one user's devices, with the real `presence_state` on each node.
+// An exhaustive search (tier X in README.md) for presence. It tries every order
+// of logins, presence updates, link failures and restarts for the devices of
+// one user. Each node has a real `presence_state`.
 
 #include "actors/presence/presence_state.hpp"
 #include "tests/simulation/explore.hpp"
@@ -31,7 +32,8 @@ struct step {
   };
   what kind = what::log_in;
   node_id at = 0;
-  /// The other node; of a log-in or log-out the session, counted from 0.
+  /// The id of the other node. For a login or logout, this is instead the
+  /// number of the session, counted from 0.
   std::uint32_t other = 0;
 
   auto state() const {
@@ -40,10 +42,11 @@ struct step {
 };
 using enum step::what;
 
-/// One direction of a link, and whether its sender takes it for up.
+/// One direction of a link: the records in flight, and whether the sender
+/// considers the link to be up.
 struct direction {
   bool up = false;
-  /// Nothing: a confirmation.
+  /// The presence updates in flight. An empty element is an acknowledgement.
   std::vector<std::optional<actors::presence_update>> records;
 
   auto state() const {
@@ -51,14 +54,17 @@ struct direction {
   }
 };
 
-/// A master device: it throws out any other.
+/// The session of a master device. Its login disconnects every other master
+/// device of the user.
 struct phone {
   actors::online_device device;
   std::uint64_t change = 0;
   bool welcomed = false, kicked = false, gone = false;
-  /// Bits of the nodes that have been linked from its log-in to its CONNACK.
+  /// A bit set of the nodes that stayed linked to this session's node from the
+  /// login until the CONNACK.
   unsigned heard_by = 0;
-  /// Bits of the sessions that are beyond doubt earlier, and its own.
+  /// A bit set of this session and of the sessions that certainly logged in
+  /// before it.
   unsigned follows = 0;
 
   auto state() const {
@@ -127,7 +133,9 @@ public:
   }
 
 private:
-  /// What happens by itself, sooner or later.
+  /// Returns the steps that happen eventually without an event of the test:
+  /// deliveries, detection of a broken link, reconnects and logouts after a
+  /// kick.
   std::vector<step> repairs() const {
     std::vector<step> res;
     for (auto& [ends, way] : links_) {
@@ -202,14 +210,16 @@ private:
       x.heard_by |= id == at || is_whole(at, id) ? 1U << id : 0;
     for (auto& [earlier, old] : phones_) {
       x.follows |= old.welcomed ? (old.heard_by >> at & 1) << earlier : 0;
-      old.kicked |= !old.gone && old.device.node() == at; // by its user
+      // The user actor disconnects an older session on the same node.
+      old.kicked |= !old.gone && old.device.node() == at;
     }
-    // One clock is behind, and the two others give equal stamps.
+    // The clock of node 2 is behind. The two other nodes give equal timestamps.
     x.change = nodes_[at].log_in({"u", x.device, number}, at == 2 ? 5 : 9);
     phones_[number] = x;
   }
 
-  /// What is under way is gone; the other side notices later.
+  /// Breaks the link between two nodes and drops the records in flight. The
+  /// node `at` notices this immediately, and the node `other` notices it later.
   void lose(node_id at, node_id other) {
     links_[{at, other}] = {};
     links_[{other, at}].records.clear();
@@ -247,7 +257,7 @@ private:
   std::map<node_id, std::uint64_t> boots_;
   std::map<std::pair<node_id, node_id>, direction> links_;
   std::map<std::uint32_t, phone> phones_;
-  /// Each happens once.
+  /// The events that have not happened yet. Each one happens once.
   std::vector<step> events_;
 };
 

@@ -30,7 +30,8 @@ setup draw_group(dice& chance, bool hasty) {
   res.core.seed = chance.between(0, 1U << 30);
   if (hasty)
     res.core.ticks = {0, 4, 8, 8, 1'000'000, 8};
-  if (chance.percent(70)) // an entry has 56 to 120 bytes
+  // These small limits hold few entries, because an entry has 56 to 120 bytes.
+  if (chance.percent(70))
     res.core.limits = {.unapplied_bytes_max = chance.one_of({500, 20'000}),
                        .cache_bytes_max = chance.one_of({0, 300, 5000}),
                        .append_bytes_max = chance.one_of({1, 200, 1000}),
@@ -53,8 +54,8 @@ profile draw_profile(dice& chance) {
   res.delay = chance.one_of({2, 20, 100});
   res.job = chance.one_of({2, 30, 200});
   res.outage = chance.one_of({300, 2000, 2000, 10'000});
-  // Half are quiet: with writes always under way a wrong candidate lacks an
-  // entry and loses anyway.
+  // Half of the runs have few writes. Under constant writes, a candidate that
+  // must not win lacks an entry and loses anyway, which hides election bugs.
   auto quiet = chance.percent(50);
   res.proposal_gap = quiet ? 4000 : chance.one_of({60, 300});
   res.fault_gap = quiet ? 3500 : chance.one_of({800, 3500});

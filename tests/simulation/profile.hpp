@@ -9,17 +9,18 @@
 
 namespace jindou::sim {
 
-/// Virtual time. Units: ms.
+/// A point or a duration in virtual time. Units: ms.
 using millis = std::uint64_t;
 
-/// The one source of chance of a world, equal with every standard library.
+/// The only random number generator of a simulated run. A seed gives the same
+/// numbers with every C++ standard library.
 class dice {
 public:
   explicit dice(std::uint64_t seed) : state_(mix(seed)) {
     // nop
   }
 
-  /// Both ends are included.
+  /// Returns a random number from `low` to `high`, both included.
   std::uint64_t between(std::uint64_t low, std::uint64_t high) {
     return low + mix(++state_) % (high - low + 1);
   }
@@ -36,14 +37,16 @@ private:
   std::uint64_t state_;
 };
 
-/// The faults that a profile has, a bit each.
+/// The kinds of failure that a profile can inject. Each kind is one bit.
 enum fault : unsigned {
   crash = 1U << 0,
-  power_cut = 1U << 1, ///< all crash at once
+  power_cut = 1U << 1, ///< All nodes crash at the same time.
   pause = 1U << 2,
   isolation = 1U << 3,
   split = 1U << 4,
-  broken_links = 1U << 5, ///< each direction by chance: rings, bridges, one way
+  /// Each direction of each link fails at random. This produces rings, bridges
+  /// and one-way links.
+  broken_links = 1U << 5,
   clog = 1U << 6,
   disk_hang = 1U << 7,
   no_credit = 1U << 8,
@@ -52,18 +55,21 @@ enum fault : unsigned {
 
 constexpr unsigned fault_kinds = 10;
 
-/// What a seed draws first. Times are upper bounds, chances are in percent.
+/// The parameters of one run, chosen at random from its seed. Times are upper
+/// limits, and probabilities are in percent.
 struct profile {
   std::string_view name;
   unsigned faults = 0;
-  /// No promise, no watch on the disk, and timeouts as short as the delays:
-  /// agreement must not rest on time.
+  /// If true, followers make no promise to withhold their vote, a leader
+  /// ignores a hanging disk, and timeouts are as short as network delays. This
+  /// checks that the safety of Raft does not depend on timing.
   bool hasty = false;
-  /// The chance of a fault right behind a vote, an election, a leader's first
-  /// commit, a cut, or the founding entry.
+  /// The probability of a failure right after a vote, an election, a leader's
+  /// first commit, a log truncation or the bootstrap entry.
   std::uint64_t ambush = 0;
   std::uint64_t loss = 0, repetition = 0, stragglers = 0;
-  /// The chance that a host takes more input before it flushes.
+  /// The probability that a node handles more input before it flushes its
+  /// output.
   std::uint64_t batching = 0;
   millis delay = 2, job = 5, proposal_gap = 0, fault_gap = 0, outage = 0;
   setup group{};

@@ -10,8 +10,9 @@
 #include <tuple>
 #include <vector>
 
-// Three real `read_lease`s around what raft guarantees, and less: anybody may
-// be elected at any time, and a beat deposes no leader.
+// An exhaustive search over three real `read_lease` objects. Raft is replaced
+// by a model with weaker guarantees: any node can be elected at any time, and a
+// heartbeat never makes a leader step down.
 
 namespace jindou::sim::trusting {
 
@@ -22,7 +23,9 @@ using cluster::member_place;
 
 enum verb { pass_time, heartbeat, deliver, elect, change, apply, restart };
 
-/// `other` gets the beat, gives its vote, stores the change, or is the leader.
+/// One step of the node `at`. The meaning of `other` depends on `kind`. It is
+/// the receiver of a heartbeat, the voter in an election, the follower that
+/// stores a change, or the leader whose entries are applied.
 struct step {
   verb kind = pass_time;
   member_place at = 0, other = 0;
@@ -41,12 +44,15 @@ std::string text_of(const step& x) {
          + std::to_string(x.other);
 }
 
-/// In a step of time a slow clock gains 2 and a fast one 3: the longest lease
-/// ends with the shortest silence.
+/// In each time step, a slow clock advances by 2 and a fast clock by 3. With
+/// these values, a lease on a slow clock ends in the same step as the wait
+/// (`silence`) on a fast clock, which is the worst case.
 constexpr cluster::read_lease_times times{.lease = 3, .silence = 6, .lag = 2};
 
 struct sent_heartbeat {
-  std::int64_t sent = 0, echo = 0; // times stand for numbers
+  // The send times of this heartbeat and of the heartbeat to which it responds.
+  // They replace the sequence numbers that real heartbeats have.
+  std::int64_t sent = 0, echo = 0;
   raft::term_t term = 0;
   raft::log_index applied = 0;
   cluster::grant given = {};
@@ -79,7 +85,8 @@ struct replica {
 
 class world {
 public:
-  /// Node 0 leads, and has a lease by the answer of node 2.
+  /// Creates the initial state. Node 0 is the leader and holds a read lease,
+  /// because node 2 has responded to its heartbeat.
   world(member_place fast, std::vector<step> events) : fast_(fast) {
     nodes_[0].leads = true;
     for (step x : {step{apply, 0, 0},
@@ -200,7 +207,7 @@ private:
   std::array<replica, 3> nodes_{
     {{{3, 0, times}}, {{3, 1, times}}, {{3, 2, times}}}};
   std::array<std::array<direction, 3>, 3> links_;
-  std::vector<step> events_; // each happens once
+  std::vector<step> events_; // Each listed event happens once.
   std::int64_t time_ = 0;
   raft::log_index committed_ = 0, answered_ = 0;
 };

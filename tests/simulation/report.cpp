@@ -14,7 +14,8 @@ namespace {
 
 std::function<std::string()> innermost;
 
-/// Runs only inside `std::abort`, so it interrupts nothing.
+/// Handles SIGABRT by printing the failure context. The signal comes only from
+/// `std::abort`, so the handler does not interrupt other code.
 void on_abort(int) {
   if (auto where = std::exchange(innermost, {}))
     std::fprintf(stderr, "[where] %s\n", where().c_str());

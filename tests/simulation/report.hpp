@@ -7,17 +7,20 @@
 
 namespace jindou::sim {
 
-/// Prints the rule and ends the process, as a check inside the core does.
+/// Prints the violated rule and aborts the process, like a failed assertion in
+/// the Raft core.
 [[noreturn]] void violated(const char* rule);
 
-/// Shape:  `rule` begins with its label; README.md has the legend.
+/// Reports `rule` as violated and aborts, unless `holds` is true.
+/// Shape: `rule` starts with a label such as "I1:". README.md lists the labels.
 inline void require(bool holds, const char* rule) {
   if (!holds)
     violated(rule);
 }
 
-/// While it lives, a violation or a failed check of the core also prints what
-/// `where` returns, and the process exits with 1. The innermost one speaks.
+/// Adds context to failures. While this object exists, a violated rule or a
+/// failed assertion also prints the text that `where` returns, and the process
+/// exits with status 1. If objects are nested, only the innermost one prints.
 class failure_context {
 public:
   explicit failure_context(std::function<std::string()> where);
@@ -29,10 +32,12 @@ private:
   std::function<std::string()> outer_;
 };
 
-/// One line, such as `1>2 append t3 after 4/t2 +1 commit 4`.
+/// Formats a packet as one line, such as `1>2 append t3 after 4/t2 +1 commit
+/// 4`.
 std::string text_of(const packet& x);
 
-/// One line with role, term, the terms of the entries, and indexes.
+/// Formats a node as one line with its role, its term, the terms of its log
+/// entries, and its commit, durable and applied indexes.
 std::string text_of(const node& x);
 
 } // namespace jindou::sim

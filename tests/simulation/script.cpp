@@ -15,12 +15,14 @@ namespace {
 
 constexpr unsigned never = 1'000'000;
 
-/// Without `timed`, a tick is an election timeout and nothing else expires.
+/// The timeouts of a scenario without the `timed` setting. Every tick is an
+/// election timeout, and no other timeout expires.
 constexpr raft::timeouts untimed{0, 1, 1, never, never, never};
 
 void configure(setup& with, const command& x) {
   auto& max = with.core.limits;
-  auto bytes = x.arg(0) * record::head_bytes; // entries here have no body
+  // Entries in scenarios have no body, so the header size is the entry size.
+  auto bytes = x.arg(0) * record::head_bytes;
   if (x.verb == "group")
     with = {.nodes = x.arg(0), .core = {.limits = {}, .ticks = untimed}};
   else if (x.verb == "guests")
@@ -61,7 +63,8 @@ const char* try_found(node& who, const command& x) {
   return words.at(static_cast<std::size_t>(why));
 }
 
-/// Returns the core's refusal, or nothing.
+/// Executes the command `x` on the node `who`. Returns the reason why the Raft
+/// core rejected it, or an empty string.
 const char* give_input(node& who, const command& x) {
   if (x.verb == "propose")
     return try_propose(who, x.arg(1, 1));
@@ -92,7 +95,7 @@ bool names(const command& x, replica_id id) {
 
 class interpreter {
 public:
-  /// Runs the commands of one line and returns their output.
+  /// Runs the commands of one scenario line and returns their output.
   std::string run_line(const std::string& line) {
     std::vector<command> all;
     std::istringstream in{line};
@@ -190,7 +193,9 @@ private:
     return true;
   }
 
-  /// Returns the packets that FROM TO NTH name; 0 stands for any.
+  /// Returns the packets in flight that match the command's arguments FROM, TO
+  /// and NTH, where 0 matches any value. The packets are removed from the
+  /// network, unless the command is `repeat`.
   std::vector<packet> pick(const command& x) {
     auto fits = [&x](std::size_t place, std::uint64_t value) {
       return x.arg(place) == 0 || x.arg(place) == value;

@@ -11,11 +11,12 @@
 
 namespace jindou::sim {
 
-/// A command of tests/scenario/README.md, such as `deliver 1 2`.
+/// A parsed scenario command, such as `deliver 1 2`. tests/scenario/README.md
+/// lists the commands.
 struct command {
   explicit command(const std::string& from);
 
-  /// Returns a number, or `otherwise` if there are not that many.
+  /// Returns the argument at position `place`, or `otherwise` if it is missing.
   std::uint64_t arg(std::size_t place, std::uint64_t otherwise = 0) const {
     return place < numbers.size() ? numbers[place] : otherwise;
   }
@@ -24,12 +25,14 @@ struct command {
   std::vector<std::uint64_t> numbers;
 };
 
-/// The paper's figure 7 has the most.
+/// The maximum number of nodes in a scenario. Figure 7 of the Raft paper needs
+/// 7.
 constexpr std::size_t nodes_max = 7;
 
-/// A group in which nothing happens unless it is commanded.
+/// The nodes, disks and network of a scenario. Their state changes only through
+/// explicit commands.
 struct stage {
-  /// Says whether the network takes a packet.
+  /// Returns true if the link from the packet's sender to its receiver works.
   bool carries(const packet& x) const {
     return !cut_links[link(x.message.from, x.message.to)];
   }
@@ -40,17 +43,18 @@ struct stage {
 
   std::vector<node> nodes;
   checker history{setup{}};
-  std::vector<packet> wire; // oldest first
+  std::vector<packet> wire; // The packets in flight, oldest first.
   std::bitset<nodes_max + 1> slow_disks;
   std::bitset<nodes_max * nodes_max> cut_links;
 };
 
-/// Carries out a command that concerns one node alone, and lets that settle.
-/// Adds a line to `said` if the core refuses.
+/// Executes a command that affects only the node `who`, then lets that node
+/// finish its pending work. Appends a line to `said` if the Raft core rejects
+/// the command.
 effects perform(node& who, const command& x, bool slow_disk, std::string& said);
 
-/// Runs the commands of a scenario and returns the text with the output that
-/// they gave in the place of the expected one.
+/// Runs the commands of a scenario file. Returns the text of the file with the
+/// expected output replaced by the actual output.
 std::string play(const std::string& scenario);
 
 } // namespace jindou::sim

@@ -16,8 +16,9 @@ namespace jindou::sim {
 
 namespace {
 
-/// Gives equal values one number. Millions of states are made of some thousand
-/// different nodes, so that a state is a few numbers and a step is looked up.
+/// Interns values, so that equal values get the same number. Millions of states
+/// consist of only a few thousand different node states. A state can therefore
+/// be stored as a few numbers, and the result of a step can be cached.
 template <class T>
 class numbered {
 public:
@@ -38,10 +39,10 @@ private:
   std::deque<T> values_;
 };
 
-/// A set of fingerprints with open addressing.
+/// A hash set of state fingerprints that uses open addressing.
 class seen_states {
 public:
-  /// Returns whether `x` is new.
+  /// Adds `x` to the set. Returns true if it was not in the set before.
   bool insert(std::uint64_t x) {
     if (2 * size_ >= slots_.size())
       for (auto y :
@@ -66,11 +67,12 @@ private:
 struct world_state {
   std::array<std::uint32_t, nodes_max> nodes{};
   std::uint32_t history = 0;
-  std::uint32_t spent = 0;         // a bit for each event
-  std::vector<std::uint32_t> wire; // sorted
+  std::uint32_t spent = 0;         // One bit for each event that has happened.
+  std::vector<std::uint32_t> wire; // The packets in flight, sorted.
 };
 
-/// A command or, counted on behind the last of those, a packet that arrives.
+/// The number of a search step. Numbers below the count of commands select a
+/// command. Higher numbers select a packet that arrives.
 using input = std::uint32_t;
 
 class explorer {
@@ -104,15 +106,17 @@ public:
   }
 
 private:
-  static constexpr std::size_t states_max = 30'000'000; // about 1.5 GB
+  // This many states need about 1.5 GB of memory.
+  static constexpr std::size_t states_max = 30'000'000;
 
-  /// How a state was first reached.
+  /// The previous state and the input by which the search first reached a
+  /// state.
   struct step {
     std::uint32_t from = 0;
     input by = 0;
   };
 
-  /// What one input does to one node.
+  /// The new state and the output of one node after one input.
   struct outcome {
     std::uint32_t becomes = 0;
     effects did;
@@ -141,7 +145,7 @@ private:
       = (arrives ? packet_of(by).message.to : commands_[by].arg(0)) - 1;
     const auto& got = outcome_of(x.nodes.at(place), by);
     if (got.becomes == x.nodes[place] && got.sends.empty())
-      return; // whatever could follow can follow without it
+      return; // The step has no effect, so it leads to no new state.
     next_ = x;
     next_.nodes[place] = got.becomes;
     next_.spent |= event;
@@ -179,7 +183,8 @@ private:
     return res;
   }
 
-  /// Returns the history after the step to `next_`.
+  /// Checks the Raft rules for the step that leads to `next_`. Returns the
+  /// number of the checker's history after that step.
   std::uint32_t check(const outcome& got) {
     std::array<const node*, nodes_max> all{};
     for (std::size_t i = 0; i < start_.nodes.size(); ++i)
@@ -226,7 +231,8 @@ private:
   }
 
   const stage& start_;
-  std::vector<command> commands_; // the events, then a `persist` per slow disk
+  // The events, followed by one `persist` command for each slow disk.
+  std::vector<command> commands_;
   std::size_t events_;
   numbered<node> nodes_;
   numbered<packet> packets_;
@@ -235,9 +241,10 @@ private:
   std::unordered_map<std::uint64_t, std::uint32_t> checked_;
   seen_states seen_;
   std::deque<world_state> queue_;
-  std::vector<step> steps_; // one per state, in the order of the queue
-  step step_;               // the one being tried
-  world_state next_;        // where it leads
+  // The step that reached each state, in the order in which states were queued.
+  std::vector<step> steps_;
+  step step_;        // The step that is being tried.
+  world_state next_; // The state to which `step_` leads.
 };
 
 } // namespace

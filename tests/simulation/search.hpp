@@ -7,11 +7,13 @@
 
 namespace jindou::sim {
 
-/// Tier X: checks every state that `start` can reach, breadth first, so that a
-/// violation is printed with a shortest way to it. At each step any packet may
-/// arrive (a lost one never does), a slow disk may finish a job, or one of
-/// `events` may happen, each once; `repeat` lets a packet arrive and stay.
-/// Returns a line about the size of that world.
+/// Runs an exhaustive search (tier X in README.md) and returns a line that
+/// describes its size. It checks every state that is reachable from `start`.
+/// The search is breadth first, so a violation is printed with a shortest path.
+/// In each step, a packet arrives, a slow disk finishes a job, or one of
+/// `events` happens. Each event happens at most once. A lost packet is one that
+/// never arrives. The event `repeat` delivers a packet and keeps a copy in the
+/// network.
 std::string search(const stage& start, const std::vector<command>& events);
 
 } // namespace jindou::sim

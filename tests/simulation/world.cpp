@@ -21,15 +21,17 @@ namespace {
 
 constexpr millis for_ever = millis{1} << 40;
 
-/// A leader trusts a quorum's answer to a beat for 15 of its ticks.
+/// The length of a leader's read lease, in its own ticks. The lease starts when
+/// the leader sends a heartbeat to which a quorum later responds.
 constexpr millis lease_ticks = 15;
 
-/// One direction between two nodes, and what its sender keeps about the peer.
+/// The state of one direction of a link, and the sender's data about that peer.
 struct link_state {
   millis cut_until = 0, clogged_until = 0, blocked_until = 0;
-  /// Term and time of sending of the peer's last beat as a leader,
+  /// The term and send time of the last heartbeat that the peer sent as leader.
   std::pair<term_t, millis> heard;
-  /// and of the last own one that the peer has answered.
+  /// The term and send time of this node's last heartbeat to which the peer has
+  /// responded.
   std::pair<term_t, millis> answered;
 };
 
@@ -47,8 +49,10 @@ struct machine {
   millis tick = 50;
   std::uint64_t ticks = 0;
   millis down_until = 0, paused_until = 0, disk_until = 0;
-  bool broken = false;             // stays so when the others get well
-  std::array<bool, 7> scheduled{}; // by kind of occurrence
+  // True if this node keeps its failure after the other nodes have recovered.
+  bool broken = false;
+  // For each kind of `occurrence`, true if one is already scheduled.
+  std::array<bool, 7> scheduled{};
   std::array<link_state, 6> to{};
 };
 
@@ -89,7 +93,7 @@ private:
 
   // -- time -------------------------------------------------------------------
 
-  /// Does nothing if one of that kind is coming already.
+  /// Schedules an event of this kind for `m`, unless one is already scheduled.
   void schedule(machine& m, what kind, millis after) {
     if (!std::exchange(m.scheduled.at(static_cast<std::size_t>(kind)), true))
       agenda_.emplace(now_ + after, occurrence{kind, m.host.id()});
@@ -144,7 +148,7 @@ private:
       flush(m);
   }
 
-  // -- what a host does -------------------------------------------------------
+  // -- the simulated Raft host ------------------------------------------------
 
   void tick(machine& m) {
     schedule(m, what::tick, m.tick);
@@ -226,9 +230,10 @@ private:
     }
   }
 
-  // -- faults -----------------------------------------------------------------
+  // -- failure injection ------------------------------------------------------
 
-  /// Says whether a fault would hurt most right now.
+  /// Returns true if the node has just taken a critical step, such as a vote or
+  /// a log truncation. A failure at this moment is most likely to expose a bug.
   static bool delicate(const node& who, const effects& did) {
     const auto& [before, after, send, events, appended, cut] = did;
     auto votes = std::any_of(send.begin(), send.end(), [](const packet& x) {
@@ -283,7 +288,8 @@ private:
     }
   }
 
-  /// The disk keeps some of its jobs, and nobody hears of it.
+  /// Crashes the node and keeps it down until `until`. A random number of its
+  /// pending disk jobs become durable, but no acknowledgement is sent for them.
   void kill(machine& m, millis until) {
     if (now_ >= m.disk_until)
       for (auto n = chance_.between(0, m.host.jobs()); n > 0; --n)
@@ -295,7 +301,8 @@ private:
       link.heard = link.answered = {};
   }
 
-  /// Cuts the links around the nodes whose bits `side` has, others by chance.
+  /// Blocks the links between the nodes in the bit set `side` and all other
+  /// nodes. Each remaining link is blocked with the probability `percent`.
   void partition(std::uint64_t side, std::uint64_t percent, millis until) {
     for (auto& m : machines_)
       for (replica_id id = 1; id <= machines_.size(); ++id) {
@@ -308,8 +315,9 @@ private:
       }
   }
 
-  /// Lets the faults run out. Half of the time a minority stays dead, deaf,
-  /// mute or with a disk that hangs.
+  /// Stops injecting failures and waits until the current ones have ended. In
+  /// half of the runs, a minority of nodes fails permanently. Such a node stays
+  /// down, cannot receive, cannot send, or has a hanging disk.
   void heal() {
     profile_ = {.name = profile_.name,
                 .hasty = profile_.hasty,
@@ -341,7 +349,7 @@ private:
     }
   }
 
-  // -- checks that need time or limits ----------------------------------------
+  // -- checks of timing and limits --------------------------------------------
 
   void check_lease(const machine& m) const {
     auto index = m.host.core().read_index();
@@ -372,7 +380,8 @@ private:
     };
     await(10'000, "L1: a leader is ready within 10 s",
           [this] { return ready_leader() != nullptr; });
-    pass(3000); // stragglers, and a transfer that was begun
+    // Wait for delayed packets and for a leadership transfer in progress.
+    pass(3000);
     await(30'000, "L2: proposals commit within 30 s",
           [this, old = history_.committed()] {
             return history_.committed() > old;
@@ -380,7 +389,7 @@ private:
     profile_.proposal_gap = 0;
     await(60'000, "L3: all are members and apply everything within 60 s",
           [this] { return caught_up(); });
-    // With nothing to write, too, a node that starts again has to catch up.
+    // A restarted node must catch up even if there are no new writes.
     if (auto& m = anybody(); !m.broken && &m != ready_leader())
       kill(m, now_);
     await(60'000, "L3: a follower that restarts applies everything again",
@@ -403,7 +412,7 @@ private:
               });
   }
 
-  // -- the rest ---------------------------------------------------------------
+  // -- helpers ----------------------------------------------------------------
 
   bool unfounded(const machine& m) const {
     return profile_.group.guests && !m.host.durable().founded_by(for_ever);
@@ -442,9 +451,12 @@ private:
   bool verbose_;
   std::vector<machine> machines_;
   std::vector<const node*> nodes_;
-  std::multimap<millis, occurrence> agenda_; // at one time: first in, first out
+  // The scheduled events by time. Events with equal times run in insertion
+  // order.
+  std::multimap<millis, occurrence> agenda_;
   millis now_ = 0, found_from_ = 0, calm_from_ = 0;
-  std::uint64_t messages_ = 0; // between nodes that are well, without beats
+  // The number of messages between healthy nodes, not counting heartbeats.
+  std::uint64_t messages_ = 0;
   run_summary summary_;
 };
 

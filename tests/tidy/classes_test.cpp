@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <span>
 
-// A class has one job: spreading it over files does not make it smaller.
+// Limits the number of member functions of a class, so that each class has one
+// job. The limit on file size cannot do this, because a class can be spread
+// over several files.
 
 namespace jindou::tidy {
 namespace {
@@ -22,8 +24,9 @@ bool begins_class(const std::string& line) {
          && !contains(rest, ";");
 }
 
-/// Says whether the first line of a member is that of a function: a
-/// parenthesis comes before any value, and not inside of a template's brackets.
+/// Returns true if `member`, the first line of a class member, declares a
+/// function. That is the case if a `(` comes before any `=` or `{`. Text inside
+/// template brackets is ignored.
 bool is_function(std::string_view member) {
   if (starts_with(member, "static_assert") || contains(member, "= delete"))
     return false;
@@ -38,7 +41,8 @@ bool is_function(std::string_view member) {
   return false;
 }
 
-/// Of the formatted class that `lines` begin with.
+/// Returns the number of member functions of the class that starts in the first
+/// of `lines`. The code must be formatted with clang-format.
 std::size_t functions_of(std::span<const std::string> lines) {
   auto margin = indent_of(lines.front());
   std::size_t res = 0;

@@ -7,17 +7,18 @@
 #include <string>
 #include <vector>
 
-// An operator finds every line of the log in docs/reference/log-events.md, and
-// no other.
+// Checks that docs/reference/log-events.md lists every log event of the code,
+// and no event that the code does not have.
 
 namespace jindou::tidy {
 namespace {
 
-/// Shape: `[disk-full] error`.
+/// Shape: each element is an event id and its level, as in `[disk-full] error`.
 using event_set = std::set<std::string>;
 
-/// Every text that begins with an id counts, so that none hides in a constant.
-/// Its level is the function that it is given to.
+/// Returns the log events in `code`. Every string literal that starts with an
+/// event id counts, so that an id in a constant is found too. The level is the
+/// name of the function that gets the literal.
 event_set logged_events(const std::string& code) {
   static const std::regex id{R"(^"(\[[a-z][a-z0-9-]*\]) )"};
   static const std::regex call{R"((\w+)\((stderr,)?\s*$)"};
@@ -32,14 +33,16 @@ event_set logged_events(const std::string& code) {
     auto before = code.substr(begin, at - begin);
     std::smatch level;
     std::regex_search(before, level, call);
-    // Only the last words of a process go past the logger.
+    // Only the final message of a failing process bypasses the logger and goes
+    // to stderr. It counts as critical.
     res.insert(name.str(1) + ' '
                + (level[2].matched ? "critical" : level.str(1)));
   }
   return res;
 }
 
-/// A row counts if it says what the event means and what to do.
+/// Returns the log events in the tables of `page`. A row counts only if it has
+/// both a meaning and an advice.
 event_set listed_events(const std::string& page) {
   static const std::regex row{R"(\| `(\[.+?\])` \| (\w+) \| .+ \| .+ \|)"};
   event_set res;
@@ -49,7 +52,7 @@ event_set listed_events(const std::string& page) {
   return res;
 }
 
-/// Calls of a logger whose text begins with no id.
+/// Returns the logger calls in `x` whose text does not start with an event id.
 findings nameless_lines(const source& x) {
   static const std::regex call{
     R"(^(log\(\)\.|spdlog::)(trace|debug|info|warn|error|critical)\((?!\s*"\[))"};

@@ -17,8 +17,9 @@ namespace {
 
 using sequel = std::function<void()>;
 
-/// A call that fails ends there. The next step is an event of its own, as it is
-/// a turn of the HTTP thread.
+/// Returns a reply that runs `next` if the request succeeds. After an error,
+/// nothing more happens. `next` runs as a separate event, because in a real
+/// node it is a separate scheduler run on the HTTP thread.
 template <class T>
 reply_ptr<T> on_success(member& at, sequel next) {
   return make_reply<T>([&at, next = std::move(next)](const result<T>& x) {

@@ -7,21 +7,27 @@
 
 namespace jindou::whole {
 
-/// Asks of a node what HTTP calls ask, with the same barriers around them.
+/// A simulated back end. It makes the same requests to a node as the HTTP API
+/// does, with the same read barriers before and after them.
 class back_end {
 public:
   back_end(timeline& time, ledger& book);
 
-  /// Makes users and groups. False: that failed.
+  /// Creates the users and groups of the run. Returns false if that fails.
   bool set_up(member& at);
 
-  /// Gives a rule its next value; calls `in_force` where HTTP answers 200.
+  /// Sets the rule `which` to its next value. Calls `in_force` when the change
+  /// is visible on all nodes, which is when the HTTP API would respond with
+  /// 200.
   void change(member& at, rule which, const std::function<void()>& in_force);
 
-  /// Reads a whole history into the ledger, if the node can tell it.
+  /// Reads the whole history of a chat from the node `at` and records it in the
+  /// ledger. Records nothing if the request fails.
   void read(member& at, chat of);
 
-  /// The same of what it holds in the end, and waits. False: no answer.
+  /// Reads the final history of a chat from the node `at` into
+  /// `ledger::replicas`, and waits for the result. Returns false if the node
+  /// does not respond.
   bool read_replica(member& at, chat of);
 
 private:

@@ -133,7 +133,9 @@ void client_socket::on_sendack(const wire::sendack_frame& f) {
                    f.reason, x.as.seq, x.as.id));
 }
 
-/// Queues are far from full here, so the gateway would have nothing to answer.
+/// Delivers events to the user actor and checks that it accepts them. The
+/// queues are never nearly full in this simulation, so no event may be
+/// rejected.
 void client_socket::hand_over(std::vector<user_event> events) {
   at_.deliver({record.uid, shared_from_this(), {}, std::move(events)},
               [&book = book_, &life = at_.life](user_batch& x, errc e) {

@@ -11,8 +11,8 @@
 
 namespace jindou::whole {
 
-/// One connection in place of the gateway's: what is said over it goes into the
-/// ledger.
+/// A simulated client connection that replaces the gateway's session. It
+/// records all frames in both directions in the ledger.
 class client_socket : public test::recording_session,
                       public std::enable_shared_from_this<client_socket> {
 public:
@@ -20,12 +20,13 @@ public:
 
   void connect(const std::string& device);
 
-  /// Sends messages of the ledger in one write.
+  /// Sends the ledger's messages with these numbers in a single write.
   void send_all(const std::vector<std::size_t>& numbers);
 
   void hang_up();
 
-  /// Notices the death of the node, and a CONNACK that does not come.
+  /// Returns true if the connection is closed. It first closes the connection
+  /// if the node has died, or if the login has not succeeded within 4 s.
   bool is_over();
 
   pushed append(shared_bytes frames) override;
@@ -44,9 +45,9 @@ private:
   timeline& time_;
   ledger& book_;
   member& at_;
-  /// By client seq.
+  /// The SENDs of this connection, indexed by `client_seq`.
   std::vector<attempt*> attempts_;
-  /// What the frames are views of.
+  /// Owns the strings to which the string views in the frames point.
   std::deque<std::string> texts_;
 };
 

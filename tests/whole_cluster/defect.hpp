@@ -4,7 +4,7 @@
 
 namespace jindou::whole {
 
-/// How node 3 is broken on purpose, to show that the checks can fail.
+/// A deliberate bug in node 3. Tests use it to show that the checks can fail.
 enum class defect : std::uint8_t {
   none,
   acknowledges_unstored,

@@ -9,21 +9,22 @@
 
 namespace jindou::whole {
 
-/// An app: it connects, talks, comes back, and sends again what is in doubt.
+/// A simulated client app. It connects, sends messages, reconnects, and retries
+/// messages whose outcome is unknown.
 class device {
 public:
-  /// Shape: with a `home` it is a slave that stays at that node, else a master
-  /// that roams.
+  /// Shape: if `home` is not 0, this is a slave device that always connects to
+  /// that node. Otherwise it is a master device that connects to random nodes.
   device(timeline& time, ledger& book, site& nodes, std::string user,
          node_id home = 0);
 
-  /// Does the next thing, which may be to leave.
+  /// Takes the next random action: connects, sends messages or disconnects.
   void act();
 
-  /// Connects unless it is connected.
+  /// Connects to a node, unless the device is already connected.
   void come_back();
 
-  /// Sends some new messages if it is logged in.
+  /// Sends the due retries and some new messages, if the device is logged in.
   void talk();
 
   const std::string uid;
@@ -37,7 +38,7 @@ private:
   node_id home_;
   std::string name_;
   std::shared_ptr<client_socket> socket_;
-  /// Messages that may have to be sent again.
+  /// The numbers of the messages that may need a retry.
   std::vector<std::size_t> open_;
 };
 

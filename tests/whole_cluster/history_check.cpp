@@ -45,7 +45,8 @@ void check_acceptance(ledger& x, const message& sent, const attempt& a) {
               "V7", "a later read lacks message", a.as.message);
 }
 
-/// One that was sent again has its place by whichever attempt came through.
+/// Checks the order of the messages in a chat (rules V3 and V5). Rule V3 skips
+/// retried messages, because any of their attempts may have set their position.
 void check_order(ledger& x, chat of) {
   std::map<const visit*, message_seq> last_of;
   std::multimap<message_seq, const message*> by_seq;
@@ -92,7 +93,9 @@ void check_login(ledger& x, const visit& v) {
             "outlives its token: connection", v.connection);
 }
 
-/// Whether the user may have been a receiver of a message, or none.
+/// If `yes` is true, returns whether the user may have been a receiver of the
+/// message. If `yes` is false, returns whether the user may have been excluded.
+/// Both are possible while the member list is changing.
 bool may_receive(const ledger& x, const visit& v, const message& sent,
                  bool yes) {
   if (sent.to == chat::club && v.uid == "dan")

@@ -12,31 +12,35 @@
 #include <string>
 #include <vector>
 
-/// All that clients and the back end have done and seen in one run.
+/// The record of all requests and responses of the clients and the back end in
+/// one run.
 namespace jindou::whole {
 
-/// Two groups of everybody, and the talk of bob and dan.
+/// The chats of a run. `team` and `club` are groups with all users as members.
+/// `talk` is the one-to-one chat of bob and dan.
 enum class chat : std::uint8_t { team, club, talk };
 constexpr std::array all_chats{chat::team, chat::club, chat::talk};
 channel_key key_of(chat x);
 
-/// What the back end keeps changing; each value is the next number. The first
-/// four hold dan back while theirs is odd, three of them in the `chat` of the
-/// same place. The last is the token of cat.
+/// The settings that the back end keeps changing. Each change increases the
+/// value by 1. The first four rules stop dan from sending while their value is
+/// odd. `denied`, `removed` and `blocked` apply to the `chat` with the same
+/// number, and `muted` applies to all chats. The value of `token` is the token
+/// of the user cat.
 enum class rule : std::uint8_t { denied, removed, blocked, muted, token };
 constexpr std::size_t rule_count = 5;
 
-/// From a request to its answer.
+/// The time from a request to its response.
 struct interval {
   nanos begin{};
   nanos end = never;
 };
 
-/// A stored message as somebody was shown it.
+/// A stored message, as a client or the back end saw it.
 struct row {
   message_seq seq = 0;
   message_id id = 0;
-  /// Its place in `ledger::messages`, which is its payload.
+  /// The message's index in `ledger::messages`. The payload is this number.
   std::size_t message = 0;
 
   bool operator==(const row&) const = default;
@@ -50,7 +54,8 @@ struct visit {
   unsigned token = 0;
   interval login;
   wire::reason connack = wire::reason::unknown;
-  /// When the socket was closed, and when the node had nothing of it any more.
+  /// The time when the socket was closed, and the time when the node had
+  /// finished removing the session.
   nanos closed = never, forgotten = never;
   bool kicked = false;
   std::map<chat, std::vector<row>> received;
@@ -60,11 +65,11 @@ struct visit {
   }
 };
 
-/// One SEND.
+/// One SEND of a message, with its result.
 struct attempt {
   const visit* over = nullptr;
   interval time;
-  /// `unknown`: no answer.
+  /// The reason code in the SENDACK, or `unknown` if no SENDACK has arrived.
   wire::reason reason = wire::reason::unknown;
   row as = {};
 
@@ -83,7 +88,7 @@ struct message {
   bool no_persist = false;
   std::deque<attempt> attempts = {};
 
-  /// From the first SEND to the first acceptance.
+  /// Returns the time from the first SEND to the first successful SENDACK.
   interval time() const;
 };
 
@@ -96,17 +101,21 @@ struct history_read {
 struct ledger {
   struct write {
     unsigned value = 0;
-    /// One that has failed never ends: it may come about at any time.
+    /// The interval of a failed change never ends, because the change may still
+    /// take effect at any time.
     interval time;
   };
 
-  /// The values that a rule may have had at some moment of `time`.
+  /// Returns all values that the rule `x` may have had at some moment in
+  /// `time`.
   std::set<unsigned> values_of(rule x, interval time) const;
 
-  /// Whether it may have been odd then, or even.
+  /// Returns true if the value of the rule `x` may have been odd at some moment
+  /// in `time`. If `odd` is false, it tests for an even value instead.
   bool may_be(rule x, bool odd, interval time) const;
 
-  /// Keeps the first violation of each promise.
+  /// Records a violation of the guarantee `label`, unless `holds` is true. Only
+  /// the first violation of each guarantee is kept.
   void require(bool holds, const char* label, const char* what,
                std::uint64_t which);
 
@@ -114,12 +123,13 @@ struct ledger {
   std::deque<visit> visits;
   std::map<rule, std::deque<write>> writes;
   std::vector<history_read> reads;
-  /// What each node holds in the end.
+  /// The final history of each chat on each node.
   std::map<chat, std::vector<std::vector<row>>> replicas;
   std::map<std::string, std::string> violations;
 };
 
-/// Notes what a finished run shows against V1 to V7 and V11.
+/// Checks the guarantees V1 to V7 and V11 of README.md after a run, and records
+/// violations in `x`.
 void check_history(ledger& x);
 
 } // namespace jindou::whole

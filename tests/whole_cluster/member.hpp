@@ -19,13 +19,14 @@ constexpr node_id node_count = 3;
 struct member_options {
   option_values config;
   defect broken = defect::none;
-  /// See `transport_options`.
+  /// The socket callbacks of the peer transport. See `transport_options`.
   std::function<void(cluster::link::connection, std::string frame)> write;
   std::function<void(cluster::link::connection)> close;
 };
 
-/// A node from one start to its kill, with all but its sockets. What takes
-/// something in does so inside `life`.
+/// One run of a node, from its start until it is killed. It has everything
+/// except sockets. Member functions that pass input to the node run inside the
+/// simulated process `life`.
 class member {
 public:
   member(timeline& time, const scheduling& turns,
@@ -37,24 +38,25 @@ public:
   void deliver(channel_batch x);
   void barrier(bool in_force, const reply_ptr<void>& passed);
 
-  /// Gives the hub a turn.
+  /// Calls `input` on the peer transport, then sends the queued peer batches.
   void at_hub(const std::function<void(cluster::link::peer_transport&)>& input);
 
-  /// Offers the lead of a group to another node.
+  /// Asks this node to transfer the leadership of `group` to the node `to`.
   void transfer(group_id group, node_id to);
 
   connection_id next_connection();
-  /// Whether a connection was one of this life.
+  /// Returns true if the connection was opened in this run of the node.
   bool has_made(connection_id x) const;
 
   const actors::online_users& online() const;
 
-  /// Since when its hub has a link to a node; `never`: it has none.
+  /// Returns the time since which this node has had a link to `other`, or
+  /// `never` if the link is down.
   nanos linked_since(node_id other) const;
 
   bool listens() const;
 
-  /// Whether it serves and misses nobody.
+  /// Returns true if the node is ready and reports no member as missing.
   bool is_whole() const;
 
   const node_id id;

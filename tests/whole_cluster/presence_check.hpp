@@ -5,11 +5,14 @@
 
 namespace jindou::whole {
 
-/// V12, at any moment: a node takes for off line who has no master device on a
-/// linked node. What is on its way, or behind a link in trouble, may be either.
+/// Checks guarantee V12, which must hold at every moment. A node considers a
+/// user offline exactly if the user has no master device on this node or a
+/// linked node. Both results are allowed while an update is in flight or a link
+/// is failing.
 void check_off_line(ledger& x, site& nodes, nanos now);
 
-/// V9, after a quiet time: all know the living sessions, and none conflict.
+/// Checks guarantee V9 after an idle period. Every node must know exactly the
+/// open sessions, and no user may have two master devices.
 void check_presence(ledger& x, const site& nodes);
 
 } // namespace jindou::whole

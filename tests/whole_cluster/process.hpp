@@ -10,18 +10,21 @@
 
 namespace jindou::whole {
 
-/// How long an actor with mail waits for its turn.
+/// Controls how long an actor with pending messages waits for its scheduler
+/// run.
 struct scheduling {
   nanos usual = 100us;
-  /// One turn in so many comes late, and far fewer only after an election
-  /// would.
+  /// One in this many scheduler runs is late by up to 20 ms. If `stalls` is
+  /// true, one in 10,000 is late by up to 2.5 s, which is enough to cause an
+  /// election.
   std::uint64_t late_one_in = 100;
   bool stalls = false;
 };
 
-/// One life of a node: an actor system under CAF's test coordinator whose turns
-/// and timers are events of the timeline. It is never wound up: as in a kill,
-/// nothing of it runs any more, no destructor either.
+/// The simulated process of one run of a node. It is an actor system under
+/// CAF's test coordinator, whose scheduler runs and timers are events of the
+/// timeline. It is never shut down. As after `kill -9`, none of its code runs
+/// any more, not even destructors.
 class process {
 public:
   process(timeline& time, const scheduling& turns);
@@ -30,7 +33,8 @@ public:
 
   caf::actor_system& system();
 
-  /// Runs `work` inside: now, at the end of a pause, or never.
+  /// Runs `work` inside this process. If the process is paused, `work` runs
+  /// when the pause ends. If the process is dead, it never runs.
   void run(const std::function<void()>& work);
   void after(nanos delay, std::function<void()> work);
 
@@ -44,14 +48,14 @@ public:
     return dead_;
   }
 
-  /// The end of its last pause, which may be to come.
+  /// Returns the time at which the latest pause ends. It may be in the future.
   nanos paused_until() const {
     return paused_until_;
   }
 
-  /// Of its wall clock.
+  /// The error of this process's wall clock.
   nanos skew{};
-  /// Runs behind everything that runs inside.
+  /// Called after each piece of work that runs inside this process.
   std::function<void()> after_each = [] {};
 
 private:
@@ -65,7 +69,7 @@ private:
   std::unique_ptr<actors> actors_;
   std::vector<std::function<void()>> backlog_;
   nanos paused_until_{};
-  /// For when an event is to look at the timers, by their clock.
+  /// The time of the next event that checks the actors' timers, on their clock.
   nanos alarm_ = never;
   bool paused_ = false;
   bool dead_ = false;

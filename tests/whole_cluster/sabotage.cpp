@@ -10,7 +10,8 @@ namespace jindou::whole {
 
 namespace {
 
-/// Returns what goes on to the channel, if anything.
+/// Applies the defect `how` to a batch of messages. Returns the batch that the
+/// channel actor should get, or null if it should get nothing.
 channel_delivery_ptr spoiled(defect how, const channel_delivery_ptr& x) {
   auto& items = std::get<submit_batch>(x->content).items;
   if (how == defect::reverses_batches)

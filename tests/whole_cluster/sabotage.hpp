@@ -5,7 +5,8 @@
 #include "cluster/link/peer_transport.hpp"
 #include "tests/whole_cluster/defect.hpp"
 
-/// Puts a defect between the parts of a node.
+/// These functions inject a deliberate bug (`defect`) into the connections
+/// between the parts of a node.
 namespace jindou::whole {
 
 class process;

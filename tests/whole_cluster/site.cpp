@@ -13,13 +13,14 @@ using cluster::link::peer_transport;
 
 profile::profile(timeline& time)
     : latency(time.one_in(3) ? 30ms : 1ms),
-      // With writes always under way a wrong candidate loses anyway.
+      // Half of the runs have few writes. Under constant writes, a candidate
+      // that must not win loses anyway, which hides election bugs.
       client_pause(time.one_in(2) ? 2s : 400ms),
       fault_pause(time.one_in(3) ? 2s : 6s) {
   turns.usual = time.one_in(2) ? 100us : 2ms;
   turns.late_one_in = time.one_in(2) ? 10 : 200;
   config.cluster.id = "whole";
-  // Never dialled: streams are events.
+  // Nothing connects to these addresses, because the network is simulated.
   config.cluster.members = "1@127.0.0.1:1,2@127.0.0.1:2,3@127.0.0.1:3";
   config.cluster.groups = 1 + static_cast<std::uint32_t>(time.below(4));
   config.auth.disable_encryption = true;
@@ -98,7 +99,8 @@ site::path& site::path_of(node_id a, node_id b) {
   return paths_[std::minmax(a, b)];
 }
 
-/// On a copy of the files: the life before never lets go of its locks.
+/// Starts a node. A restart uses a copy of the data directory, because the
+/// killed process never releases its file locks.
 void site::start(node_id id) {
   member_options x;
   x.config = drawn_.config;
@@ -151,7 +153,8 @@ void site::carry(connection on, node_id from,
   });
 }
 
-/// Each side is told, or left to find out by the silence.
+/// Breaks the connection between two nodes and blocks new ones for `time`. Each
+/// side either gets a reset or has to detect the failure by a timeout.
 void site::cut(node_id a, node_id b, nanos time) {
   auto& way = path_of(a, b);
   way.cut_until = std::max(way.cut_until, time_.now() + time);

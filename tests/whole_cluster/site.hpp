@@ -10,43 +10,46 @@
 
 namespace jindou::whole {
 
-/// What a seed draws first.
+/// The parameters of one run, chosen at random from its seed.
 struct profile {
   explicit profile(timeline& time);
 
   option_values config;
   scheduling turns;
-  /// The longest way of a frame, and pauses of a client and between faults.
+  /// The upper limits of the network delay of a frame, of the pause between a
+  /// client's actions, and of the pause between two failures.
   nanos latency, client_pause, fault_pause;
 };
 
-/// Three machines, the streams between them, and what can happen to both.
+/// Three simulated machines and the connections between them. This class also
+/// injects their failures.
 class site {
 public:
-  /// Starts the nodes, with their data below `folder`.
+  /// Starts the three nodes, with their data directories inside `folder`.
   site(timeline& time, const profile& drawn, std::string folder, defect broken);
 
-  /// Its latest life, which may be over.
+  /// Returns the latest run of the node `id`. Its process may be dead.
   member& node(node_id id) const {
     return *nodes_.at(id);
   }
 
   member& any_node() const;
 
-  /// Has something go wrong, for at most `fault_time_max`.
+  /// Injects one random failure that lasts at most `fault_time_max`.
   void strike();
   static constexpr nanos fault_time_max = 8s;
 
-  /// Whether both have run, and heard each other, for the last second.
+  /// Returns true if both nodes have been running, with a working link between
+  /// them, for the last second.
   bool is_calm(node_id a, node_id b);
 
 private:
   using connection = cluster::link::connection;
 
-  /// Side 0 has dialled.
+  /// A simulated TCP connection. Side 0 is the node that opened it.
   struct stream {
     std::array<member*, 2> ends;
-    /// When the last frame of that side arrives.
+    /// For each side, the arrival time of the last frame that it has sent.
     std::array<nanos, 2> busy_until{};
     bool cut = false;
     bool given_up = false;

@@ -1,6 +1,7 @@
-// What would make two runs of a seed differ, or slow. These take the place of
-// the libraries' functions in this program, so the node needs no seam for them
-// and cannot forget one.
+// Replaces the library functions that would make a run slow or not
+// reproducible: clocks, random numbers and fsync. The replacement happens at
+// link time. The node's code therefore needs no hooks for them, and no call can
+// be missed.
 
 #include "tests/whole_cluster/timeline.hpp"
 
@@ -11,7 +12,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-// NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): libc's
+// The libc headers use reserved names for the parameters of these functions.
+// NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): see above
 
 extern "C" int clock_gettime(clockid_t clock, timespec* out) noexcept {
   using namespace jindou::whole;
@@ -34,7 +36,7 @@ extern "C" ssize_t getrandom(void* to, std::size_t size, unsigned flags) {
   return static_cast<ssize_t>(size);
 }
 
-/// No power is lost here.
+/// Does nothing, because this simulation has no power failures.
 extern "C" int fsync(int) {
   return 0;
 }
@@ -45,7 +47,8 @@ extern "C" int fdatasync(int) {
 
 // NOLINTEND(readability-inconsistent-declaration-parameter-name)
 
-/// `std::random_device` of libstdc++, which would ask the processor.
+/// Replaces `std::random_device` of libstdc++, which would otherwise get its
+/// numbers from the CPU.
 extern "C" unsigned
 seeded_random_device(void*) asm("_ZNSt13random_device9_M_getvalEv");
 

@@ -11,22 +11,24 @@ namespace jindou::whole {
 
 using namespace std::chrono_literals;
 
-/// A duration, or a moment since the start of the run.
+/// A duration, or a point in time measured from the start of the run.
 using nanos = std::chrono::nanoseconds;
 constexpr nanos never = nanos::max();
 
-/// Virtual time and chance. While one exists, they are what the clocks and the
-/// entropy of the system give to this program; see `system_calls.cpp`.
+/// The virtual clock, event queue and random numbers of a run. While a timeline
+/// exists, the system's clocks and random sources return its values to this
+/// program. See `system_calls.cpp`.
 class timeline {
 public:
   explicit timeline(std::uint64_t seed);
   timeline(const timeline&) = delete;
   ~timeline();
 
-  /// Null outside of a run.
+  /// Returns the timeline of the current run, or null outside of a run.
   static timeline* current();
 
-  /// Never the same twice, so that moments order what happens in one event.
+  /// Returns the virtual time. Each call adds 1 ns, so that timestamps also
+  /// order the actions within one event.
   nanos now() {
     return ++now_;
   }
@@ -43,19 +45,20 @@ public:
 
   void after(nanos delay, std::function<void()> event);
 
-  /// False: `done` did not come true within `most`.
+  /// Runs events until `done` returns true. Returns false if that does not
+  /// happen within the time `most`.
   bool run_until(const std::function<bool()>& done, nanos most);
   void run_for(nanos time);
 
-  /// Adds a line to the trace, and prints it.
+  /// Prints a line and mixes it into the hash that `trace` returns.
   void note(const std::string& line);
 
-  /// Stands for all lines and the moments of all events so far.
+  /// Returns a hash of all printed lines and of the times of all events so far.
   std::uint64_t trace() const {
     return trace_;
   }
 
-  /// By which the wall clock of the node that runs is wrong.
+  /// The error of the wall clock of the node that is running now.
   nanos skew{};
 
 private:

@@ -19,7 +19,7 @@ namespace jindou::whole {
 namespace {
 
 std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   auto* text = std::getenv(variable);
   return text == nullptr ? otherwise : std::stoull(text);
 }
@@ -28,7 +28,7 @@ struct run_report {
   bool good = false;
   std::string output;
 
-  /// What stands behind `tag` in the lines that begin with it.
+  /// Returns the output lines that start with `tag`, with the tag removed.
   std::string tagged(const std::string& tag) const {
     std::string res;
     std::istringstream lines{output};
@@ -39,19 +39,21 @@ struct run_report {
   }
 };
 
-/// What is thrown must not return into the tests of the parent.
+/// Runs one seed in the forked child process. It is `noexcept` so that an
+/// exception cannot make the child continue with the parent's tests.
 [[noreturn]] void be_child(std::uint64_t seed, defect broken,
                            const test::temp_folder& in) noexcept {
   ::alarm(120);
   if (std::freopen((in / "output").c_str(), "a", stdout) == nullptr)
     std::abort();
   ::dup2(STDOUT_FILENO, STDERR_FILENO);
-  if (number_in("JINDOU_VERBOSE", 0) != 0) // the last lines before a crash
+  // Keep the last lines before a crash.
+  if (number_in("JINDOU_VERBOSE", 0) != 0)
     std::setvbuf(stdout, nullptr, _IOLBF, 0);
   live_through(seed, broken, in.path());
 }
 
-/// In a process of its own, so that no seed leaves anything to the next.
+/// Runs one seed in a child process, so that no seed can affect the next one.
 run_report run_seed(std::uint64_t seed, defect broken = defect::none) {
   test::temp_folder folder;
   std::fflush(nullptr);
@@ -91,7 +93,8 @@ TEST(whole_cluster_test, keeps_its_promises_under_every_seed) {
 
 TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {
   auto seed = number_in("JINDOU_FIRST_SEED", 1);
-  auto first = run_seed(seed); // kept: the next finds other addresses
+  // This result stays in memory, so the next run gets other heap addresses.
+  auto first = run_seed(seed);
   EXPECT_EQ(first.tagged("[trace]"), run_seed(seed).tagged("[trace]"));
   EXPECT_NE(first.tagged("[trace]"), run_seed(seed + 1).tagged("[trace]"));
 }

@@ -47,11 +47,13 @@ private:
     });
   }
 
-  /// Dan tries on every node at the very moment of the answer.
+  /// Changes a random rule. The user dan then sends on every node at the moment
+  /// when the back end gets its response (guarantee V11).
   void change_a_rule() {
     auto which = static_cast<rule>(time_.below(rule_count));
     if (book_.writes[rule::muted].back().value % 2 == 1)
-      which = rule::muted; // it hides the others
+      // Unmute first, because a mute hides the other rules.
+      which = rule::muted;
     back_end_.change(nodes_.any_node(), which, [this] {
       for (auto& x : devices_)
         if (x.uid == "dan" && !quiet_)
@@ -65,7 +67,8 @@ private:
       repeat(drawn_.client_pause, [&x] { x.act(); });
     repeat(drawn_.fault_pause, [this] {
       nodes_.strike();
-      for (auto i = 0; i < 3; ++i) // while somebody cannot hear of it
+      // Change rules while a node may miss the changes.
+      for (auto i = 0; i < 3; ++i)
         change_a_rule();
     });
     repeat(1500ms, [this] { change_a_rule(); });
@@ -79,7 +82,9 @@ private:
     drawn_.turns.stalls = false;
   }
 
-  /// In the end every node takes log-ins and SENDs, and owes no answer.
+  /// Waits for the failures to end. Then it checks that every node accepts
+  /// logins and SENDs, and that every SEND on an open connection has a
+  /// response.
   void heal() {
     time_.run_for(site::fault_time_max);
     await_whole();

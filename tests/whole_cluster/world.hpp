@@ -7,10 +7,11 @@
 
 namespace jindou::whole {
 
-/// Founds a cluster in `folder`, uses it among faults, lets it heal and checks.
-/// Prints what happens, then `[violated] LABEL: ...` for each broken promise,
-/// `[count] NAME N` and `[trace] HASH`. Ends the process, since nodes are never
-/// wound up: with 0 if all is well.
+/// Runs one seed. It bootstraps a cluster in `folder`, uses it during failures,
+/// lets it recover and checks the guarantees. It prints the events, then
+/// `[violated] LABEL: ...` for each violated guarantee, `[count] NAME N` and
+/// `[trace] HASH`. It exits the process, because the nodes cannot be shut down.
+/// The exit status is 0 if nothing was violated.
 [[noreturn]] void live_through(std::uint64_t seed, defect broken,
                                const std::string& folder);
 

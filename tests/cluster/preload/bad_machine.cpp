@@ -1,5 +1,6 @@
-// Preloaded into a node by machine.mjs: a clock that can be set, and a disk
-// that can be full or slow and that remembers what a power cut may take back.
+// A library that machine.mjs preloads into a node. It lets a test shift the
+// wall clock and make the disk full or slow. It also records the writes that a
+// simulated power failure may undo.
 
 #include <array>
 #include <atomic>
@@ -18,13 +19,14 @@
 
 namespace {
 
-/// The file "switches", which the test writes at any time.
+/// The layout of the memory-mapped file "switches". The test can change the
+/// values at any time.
 struct switches {
   std::atomic<std::int32_t> clock_seconds, full, sync_ms, sync_lies;
 };
 
 int open_own(const std::string& name, int flags) {
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   auto* folder = std::getenv("JINDOU_TEST_MACHINE");
   if (folder == nullptr)
     std::abort();
@@ -38,8 +40,8 @@ const switches& now() {
   return *static_cast<const switches*>(mapped);
 }
 
-/// Returns where the bytes go that writes to `fd` have replaced since its last
-/// sync; -1: it is no file of the store.
+/// Returns the undo file for `fd`, or -1 if `fd` is not a file of the store.
+/// The undo file holds the bytes that were overwritten since the last sync.
 int undo_file_of(int fd) {
   constexpr int flags = O_WRONLY | O_CREAT | O_APPEND;
   static const int db = open_own("/store.db.undo", flags);
@@ -54,7 +56,9 @@ int undo_file_of(int fd) {
   return name.ends_with("/store.db-wal") ? wal : -1;
 }
 
-/// Shape: offset u64, length u64, the bytes; zeros behind the end of the file.
+/// Appends the bytes that a write will overwrite to the undo file.
+/// Shape: offset u64, length u64, old bytes. Bytes past the end of the file are
+/// recorded as zeros.
 void remember(int undo, int fd, std::uint64_t length, off_t at) {
   std::string row(16 + length, '\0');
   std::memcpy(row.data(), &at, 8);
@@ -69,7 +73,8 @@ bool would_grow(int fd, off_t to) {
   return ::fstat(fd, &file) == 0 && to > file.st_size;
 }
 
-/// The real disk is left alone: it does not lose power.
+/// Simulates fsync by emptying the undo file. It does not sync the real disk,
+/// because that disk never loses power in a test.
 int make_durable(int fd) {
   auto undo = undo_file_of(fd);
   if (undo < 0)

@@ -10,7 +10,8 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// The deadline by a slow clock, a tick, and the queues between threads.
+/// The longest time that a client waits for a response. The extra 600 ms allow
+/// for a slow clock, one tick and the queues between threads.
 constexpr millis patience = cluster::request_deadline_ms + 600;
 
 propose_ptr empty_proposal(group_id group) {
@@ -45,12 +46,12 @@ bool clients::sending() const {
                      [](const auto& x) { return !x.second.messages.empty(); });
 }
 
-// -- asking -------------------------------------------------------------------
+// -- requests -----------------------------------------------------------------
 
 void clients::act() {
   auto& chance = env_.time.chance;
   const auto& plan = env_.time.plan;
-  // Calls come in clusters, so that they meet in lines and frames.
+  // Requests come in bursts, so that several share a proposal queue or a frame.
   env_.time.within(chance.percent(25) ? 3 : plan.call_gap, act_);
   auto& at = machines_[chance.between(0, plan.nodes - 1)];
   auto group = static_cast<group_id>(chance.between(0, plan.groups - 1));
@@ -67,7 +68,7 @@ void clients::act() {
   std::vector<std::size_t> messages(chance.between(1, plan.burst));
   for (auto& x : messages)
     x = env_.ledgers[group].compose();
-  // Impatient, or its SENDACK gets lost.
+  // Simulate a client that retries early or whose SENDACK is lost.
   if (chance.percent(25))
     again_.push_back({.group = group, .messages = messages});
   submit(at, group, std::move(messages));
@@ -117,7 +118,8 @@ void clients::read(machine& at, group_id group) {
 void clients::await(machine& at, group_id group, bool in_force,
                     std::function<void(storage::state&)> then) {
   auto request = ++requests_;
-  // On a node alone nobody can know of more than is applied there.
+  // On a single node, a client can only know entries that this node has
+  // applied. The barrier therefore does not have to cover all commits.
   auto commit = env_.time.plan.nodes > 1 ? env_.logs[group].committed() : 0;
   env_.time.note(at.id(), "group # gets call #: a barrier at #, in force #",
                  {group, request, commit, in_force});
@@ -125,7 +127,9 @@ void clients::await(machine& at, group_id group, bool in_force,
   auto answer = make_reply<void>(
     [this, request, commit, next = std::move(then)](result<void> done) {
       if (!done && done.error() == errc::lost)
-        return; // with its process; else it stays open, which shows
+        // The process has ended. If the reply was lost for another reason, the
+        // request stays open and violates rule L2.
+        return;
       auto x = finish(request, done ? errc::none : done.error());
       auto state = x.at->threads().state_of(x.group);
       if (!done || state == nullptr)
@@ -141,7 +145,7 @@ void clients::await(machine& at, group_id group, bool in_force,
   at.post([x](cluster::host& to) { to.await(x); });
 }
 
-// -- hearing ------------------------------------------------------------------
+// -- responses ----------------------------------------------------------------
 
 clients::call clients::finish(std::uint64_t request, errc error) {
   auto found = open_.extract(request);
@@ -153,7 +157,7 @@ clients::call clients::finish(std::uint64_t request, errc error) {
   env_.time.mark("line full", error == errc::busy);
   auto since = std::max(
     {x.since, x.at->frozen_until, x.at->threads().applier_hangs_until});
-  // The host of a node alone leaves deadlines to its callers.
+  // The Raft host of a single node has no deadlines. Its callers enforce them.
   require(env_.time.now() <= since + patience || env_.time.plan.nodes == 1,
           "L2: a call is answered by its deadline");
   require(error == errc::none || !strict || x.at->broken,
@@ -202,9 +206,10 @@ void clients::on_end(node_id node) {
   });
 }
 
-/// Called whenever more is required or trust may have grown, so that no moment
-/// is missed in which an old view could be used. Also in a frozen process: its
-/// users may wake before its host.
+/// Checks that the node's cached view of the group is not stale (rule V11). It
+/// runs whenever a change completes or a node may have gained a read lease, so
+/// it covers every moment in which a stale view could be used. It also runs for
+/// a paused process, because user actors may resume before the Raft host does.
 void clients::use_view(machine& at, group_id group) {
   const auto& book = env_.ledgers[group];
   auto& view = views_[at.id()][group];

@@ -15,31 +15,35 @@
 
 namespace jindou::sim::nodes {
 
-/// What users, channels and HTTP calls ask of the nodes: SENDs that are tried
-/// again anywhere, changes, reads behind barriers, and cached views.
+/// Simulates the requests that user actors, channel actors and HTTP calls make
+/// to the nodes. These are SENDs that are retried at any node, channel changes,
+/// reads after a read barrier, and uses of cached views.
 class clients {
 public:
   clients(environment& env, std::deque<machine>& machines);
   clients(const clients&) = delete;
 
-  /// Sends a new message.
+  /// Sends a new message to the channel of `group` through the node `at`.
   void send(machine& at, group_id group);
 
-  /// Changes the channel, and waits until that is in force.
+  /// Changes the channel of `group`, then waits until the change is visible on
+  /// all nodes.
   void change(machine& at, group_id group);
 
-  /// Reads the newest messages behind a barrier.
+  /// Waits for a read barrier, then reads the newest messages of the channel.
   void read(machine& at, group_id group);
 
-  /// All calls are answered, but where an applier hangs for good.
+  /// Returns true if all requests have a response. Requests to a node whose
+  /// applier hangs permanently do not count.
   bool idle() const;
 
-  /// Some SEND is not.
+  /// Returns true if at least one SEND is still waiting for its response.
   bool sending() const;
 
-  /// Whether calls come by chance.
+  /// If true, the clients make random requests.
   bool active = true;
-  /// Whether an error is a violation, but at a node that stays ill.
+  /// If true, an error response violates rule L2, unless it comes from a node
+  /// that has a permanent failure.
   bool strict = false;
   std::uint64_t acknowledged = 0;
 
@@ -48,7 +52,8 @@ private:
     machine* at = nullptr;
     group_id group = 0;
     millis since = 0;
-    /// Of a change only the first, of a barrier neither.
+    /// The ledger's numbers for the attempts and messages of this request. A
+    /// channel change has only an attempt. A read barrier has neither.
     std::vector<std::size_t> attempts{}, messages{};
   };
 
@@ -71,10 +76,12 @@ private:
   environment& env_;
   std::deque<machine>& machines_;
   timeline::timer act_;
-  std::map<std::uint64_t, call> open_; // by request
+  // The requests that wait for a response, by request id.
+  std::map<std::uint64_t, call> open_;
   std::uint64_t requests_ = 0;
   std::deque<call> again_;
-  std::array<std::vector<cached_view>, 6> views_; // by node and group
+  // The cached view of the channel, by node id and then by group.
+  std::array<std::vector<cached_view>, 6> views_;
 };
 
 } // namespace jindou::sim::nodes

@@ -16,7 +16,7 @@ namespace {
 
 class cluster_world {
 public:
-  /// `test` is the one that runs this world again.
+  /// `test` is the gtest filter that a failure prints in its replay command.
   cluster_world(std::uint64_t seed, plan with, const char* test, bool verbose)
       : env_{{seed, std::move(with), verbose}},
         where_([=, this] { return describe(seed, test); }) {
@@ -62,9 +62,10 @@ public:
   }
 
 private:
-  // -- trouble ----------------------------------------------------------------
+  // -- failures ---------------------------------------------------------------
 
-  /// One node after the other, each when all are ready again.
+  /// Runs a rolling restart, mixed with leadership transfers. Each step waits
+  /// until all nodes are ready again. Clients must get no error.
   void roll() {
     clients_.active = false;
     expect_service();
@@ -89,16 +90,19 @@ private:
   }
 
   void leave_ill() {
-    expect_voters(); // the founding needs everybody
+    expect_voters(); // The bootstrap needs all nodes, so it must finish first.
     if (plan_.end == ending::link_cut)
       nemesis_.part_for_good();
     else
       for (auto n = plan_.nodes / 2; n > 0; --n)
         nemesis_.break_for_good(nemesis_.anybody());
-    time_.pass(3500); // a bare majority needs links that are still half open
+    // Wait until half-open links have been replaced. The remaining majority has
+    // no spare node, so it needs all of its links.
+    time_.pass(3500);
   }
 
-  /// Gives a victim entries that it may have to cut, and a change to miss.
+  /// Adds requests that make a failure more dangerous. The failed node may get
+  /// entries that it must truncate later, and it may miss a channel change.
   void exploit(machine& victim) {
     if (victim.listens() && time_.chance.percent(50))
       clients_.send(victim, 0);
@@ -106,7 +110,9 @@ private:
       clients_.change(x, 0);
   }
 
-  /// A new leader gets a change at once, while others may trust the old one.
+  /// Reacts to a critical step of `node`, such as winning an election. It may
+  /// inject a failure. It may also send a channel change immediately, while
+  /// other nodes can still hold a read lease from the old leader.
   void provoke(node_id node, group_id group) {
     nemesis_.ambush(node);
     if (plan_.ambush == 0 || plan_.nodes == 1 || time_.chance.percent(50))
@@ -116,7 +122,9 @@ private:
       clients_.read(x, group);
   }
 
-  /// Not the founder's, which would begin a cluster of its own.
+  /// Corrupts or erases the store of one node, and checks that the others keep
+  /// serving. It never picks the bootstrap node, because that node would create
+  /// a new cluster on an empty disk.
   void ruin_a_store() {
     auto& x = machines_[time_.chance.between(1, plan_.nodes - 1)];
     x.broken = true;
@@ -128,7 +136,7 @@ private:
             "V10: a member that takes no part is named as missing");
   }
 
-  // -- what must follow -------------------------------------------------------
+  // -- checks after the failures ----------------------------------------------
 
   void expect_service() {
     await(10'000, "L1: every node serves every group within 10 s", [this] {
@@ -154,7 +162,8 @@ private:
     expect_voters();
     await(30'000, "L2: every call ends", [this] { return clients_.idle(); });
     expect_equal_states();
-    time_.pass(300); // for a beat that says so
+    // Wait for a heartbeat that reports the recovered state to the other nodes.
+    time_.pass(300);
     clients_.strict = true;
     probe(&clients::send);
     probe(&clients::change);
@@ -182,7 +191,8 @@ private:
     require(readable, "V1: all history can be read");
   }
 
-  /// Waits until the leads have spread: nobody is elected for so long.
+  /// Waits until leadership is balanced, that is, until no election has
+  /// happened for `calm` ms.
   void settle(millis calm) {
     auto seen = elections();
     auto since = time_.now();
@@ -194,7 +204,9 @@ private:
   }
 
   void expect_quiet() {
-    settle(5000); // a transfer that has failed is tried again after 4 s
+    // Wait for more than 4 s, after which a failed leadership transfer is
+    // retried.
+    settle(5000);
     auto before = elections();
     env_.net.frames = env_.net.bytes = 0;
     time_.pass(plan_.idle);
@@ -204,7 +216,8 @@ private:
               && env_.net.frames
                    <= frames_max + bytes_max / plan_.link.frame_bytes_max,
             "L5: idle nodes send little more than beats");
-    // As when the machine under all of them stalls.
+    // Pause all nodes at once, as if their shared host machine had stalled.
+    // This must not cause an election.
     for (auto& x : machines_)
       x.frozen_until = time_.now() + 2500;
     time_.pass(4000);
@@ -212,9 +225,9 @@ private:
     time_.mark("quiet at the end");
   }
 
-  // -- the rest ---------------------------------------------------------------
+  // -- helpers ----------------------------------------------------------------
 
-  /// Asks each node that is well about each group.
+  /// Makes the request `call` for every group at every healthy node.
   void ask_all(void (clients::*call)(machine&, group_id)) {
     everywhere([&](machine& x, group_id g) {
       (clients_.*call)(x, g);

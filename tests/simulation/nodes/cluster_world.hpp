@@ -7,23 +7,24 @@
 
 namespace jindou::sim::nodes {
 
-/// What one seed came to.
+/// The statistics of the run of one seed.
 struct life_summary {
   std::uint64_t steps = 0, elections = 0, acknowledged = 0;
   millis time = 0;
-  /// Equal for equal seeds.
+  /// A hash of all events of the run. The same seed must give the same hash.
   std::uint64_t trace = 0;
   situations seen{};
 };
 
-/// Nodes found a cluster and serve clients through the trouble that `seed`
-/// draws, checked at each step. Then all of them, or just a majority, get well,
-/// and have to serve, catch up and fall quiet. `verbose` prints the events.
+/// Runs one seed of tier A or B. The nodes bootstrap a cluster and serve
+/// clients during the failures that `seed` selects. The rules are checked after
+/// each step. Then all nodes, or only a majority, recover. They must serve
+/// requests, catch up and become idle. `verbose` prints the events.
 life_summary live_through(std::uint64_t seed, tier stores,
                           bool verbose = false);
 
-/// Kills one of three nodes with 33 groups, and returns how long it takes until
-/// a SEND to each group is acknowledged at both others.
+/// Kills one node in a cluster of three nodes and 33 groups. Returns the time
+/// until both other nodes have acknowledged a SEND to every group.
 millis failover_time(std::uint64_t seed, bool verbose = false);
 
 } // namespace jindou::sim::nodes

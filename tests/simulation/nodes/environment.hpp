@@ -11,19 +11,22 @@
 
 namespace jindou::sim::nodes {
 
-/// All that is around the nodes of a world.
+/// The parts of a simulated run that all nodes share: time, network, checkers
+/// and callbacks.
 struct environment {
   timeline time;
   network net{time};
-  /// By group.
+  /// `logs` and `ledgers` have one checker for each Raft group.
   std::vector<log_checker> logs{};
   std::vector<ledger> ledgers{};
 
-  /// Clients hear answers, that a host has had a turn and may trust anew, and
-  /// that a process has ended.
+  /// Callbacks to the clients. `answered` delivers the response to a proposal.
+  /// `turned` reports that a Raft host has run and may have a new read lease.
+  /// `ended` reports that the process of a node has ended.
   std::function<void(const applied_batch&)> answered{};
   std::function<void(node_id)> turned{}, ended{};
-  /// Trouble at this node, or a change of this group, would hurt most now.
+  /// Called when a node takes a critical step in a group. A failure or a
+  /// channel change at this moment is most likely to expose a bug.
   std::function<void(node_id, group_id)> delicate{};
 };
 

@@ -14,7 +14,8 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// A change has its number above the flags that mean something.
+/// The number of low bits that are reserved for real channel flags. A channel
+/// change stores its attempt number in the bits above them.
 constexpr unsigned flag_bits = 8;
 
 } // namespace
@@ -28,14 +29,16 @@ slot_id ledger::slot() const {
   return slot_of(hash_of_channel(channel_.type, channel_.id));
 }
 
-// -- users --------------------------------------------------------------------
+// -- clients ------------------------------------------------------------------
 
 std::size_t ledger::compose() {
   messages_.push_back({last_acknowledged_});
   return messages_.size() - 1;
 }
 
-/// Neighbours differ in just one of sender, payload and client number.
+/// Messages with nearby numbers differ only in their sender, their payload or
+/// their client message number. This checks that duplicate detection compares
+/// all three.
 std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
   auto number = std::to_string(message / 4);
   auto attempt = std::to_string(attempts_.size());

@@ -12,47 +12,56 @@
 
 namespace jindou::sim::nodes {
 
-/// What the users of one group have asked for and been told, held against what
-/// replicas do. The group has one channel. Each record that is proposed is an
-/// attempt and bears its number, which has no say in what is a duplicate.
+/// Records the requests and responses of the clients of one Raft group, and
+/// compares them with what the replicas apply. The group has one channel. Each
+/// proposed record is one attempt and carries its attempt number in a field
+/// that duplicate detection ignores.
 class ledger {
 public:
   ledger(timeline& time, group_id group);
 
-  // -- what users do ----------------------------------------------------------
+  // -- client requests --------------------------------------------------------
 
-  /// Returns the number of a message that nobody has sent yet.
+  /// Creates a new message that has not been sent yet, and returns its number.
   std::size_t compose();
 
-  /// Appends the record of one more attempt to `block`; returns its number.
+  /// Appends the record for a new attempt to send `message` to `block`. Returns
+  /// the attempt number.
   std::size_t send(node_id at, std::size_t message, byte_vector& block);
 
-  /// Likewise, for a change of the channel or one that leaves it as it is.
+  /// Appends the record of a channel change to `block`, and returns the attempt
+  /// number. If `effective` is false, the record leaves an existing channel
+  /// unchanged.
   std::size_t change(node_id at, bool effective, byte_vector& block);
 
-  // -- what users are told ----------------------------------------------------
+  // -- responses to clients ---------------------------------------------------
 
   void acknowledged(std::size_t attempt, const command::applied& told);
   void refused(std::size_t attempt);
 
-  /// A change is answered: no view from before may be used any more.
+  /// Records that the client got the response to a channel change. From now on,
+  /// no node may use a view that is older than this change.
   void in_force(std::size_t attempt);
 
-  // -- what replicas do -------------------------------------------------------
+  // -- checks of replicas -----------------------------------------------------
 
-  /// Hears of each entry of the log once, in order.
+  /// Checks an applied log entry. It must be called once for each entry, in log
+  /// order.
   void applied(byte_span record, const command::applied& result);
 
-  /// Returns the index of the last change that a state has.
+  /// Returns the log index of the last channel change that the state `x`
+  /// contains.
   storage::result<log_index> view_of(storage::state& x) const;
 
-  /// Reads the history from `first` on, which must reach `last`.
+  /// Reads the channel's messages in `x` from `first` on, and checks them
+  /// against the recorded history. `x` must have all messages up to `last`.
   storage::result<void> read(storage::state& x, message_seq first,
                              message_seq last) const;
 
-  // -- observation ------------------------------------------------------------
+  // -- accessors --------------------------------------------------------------
 
-  /// The oldest view that may be used.
+  /// Returns the log index of the oldest view of the channel that a node may
+  /// still use.
   log_index view_required() const {
     return view_required_;
   }
@@ -69,14 +78,16 @@ private:
     std::size_t message = 0;
     bool refused = false;
     std::optional<command::applied> result{};
-    /// The view that a change has left.
+    /// For a channel change, the log index of the channel's view after the
+    /// change.
     log_index view = 0;
   };
 
   struct message_row {
-    /// What was acknowledged when it was sent first.
+    /// The highest sequence number that was acknowledged before this message
+    /// was first sent.
     message_seq behind = 0;
-    /// Where it was stored last.
+    /// The sequence number with which the message was last stored, or 0.
     message_seq seq = 0;
   };
 
@@ -91,10 +102,13 @@ private:
 
   timeline& time_;
   channel_key channel_;
-  std::vector<attempt_row> attempts_{1}; // 0 is none
+  // All attempts, by number. Number 0 is unused.
+  std::vector<attempt_row> attempts_{1};
   std::vector<message_row> messages_;
-  std::vector<stored_row> history_{1};        // by seq
-  std::array<std::size_t, 6> last_attempt_{}; // carried out, by node
+  // The stored messages, by sequence number.
+  std::vector<stored_row> history_{1};
+  // The number of the last applied attempt of each node, by node id.
+  std::array<std::size_t, 6> last_attempt_{};
   message_seq last_acknowledged_ = 0;
   log_index view_ = 0, view_required_ = 0;
 };

@@ -86,7 +86,7 @@ void log_checker::started(node_id node, const storage::replica_start& found) {
   time_.mark("start in the middle of the founding", founded(node) && !founded_);
 }
 
-// -- cores --------------------------------------------------------------------
+// -- Raft cores ---------------------------------------------------------------
 
 void log_checker::observe(node_id node, const raft::core& core) {
   if (replicas_[node].retired)
@@ -134,7 +134,7 @@ void log_checker::check_commit(const raft::entry& x, term_t term) {
   commits_.push_back({crc, term});
 }
 
-// -- states -------------------------------------------------------------------
+// -- applied state ------------------------------------------------------------
 
 bool log_checker::applied(node_id node, const record::head& entry,
                           std::uint64_t digest) {

@@ -12,8 +12,9 @@
 
 namespace jindou::sim::nodes {
 
-/// The rules of consensus for one group. It judges by the jobs that stores have
-/// called durable, and holds each store to its word at the next start.
+/// Checks the consensus rules for one Raft group. It tracks the write jobs that
+/// each store has reported as durable, and checks that they are still there
+/// when the store is next opened.
 class log_checker {
 public:
   log_checker(timeline& time, group_id group) : time_(time), group_(group) {
@@ -22,28 +23,31 @@ public:
 
   void written(node_id node, const log_job& job);
 
-  /// A write has failed so that the next start may find it, or not.
+  /// Records a failed write with an unknown outcome. The next start of the node
+  /// may or may not find it on disk.
   void in_doubt(node_id node, const log_job& job);
 
   void started(node_id node, const storage::replica_start& found);
 
-  /// A replica is set aside or lost: nothing may take its place.
+  /// Records that the node's replica is quarantined or lost. After that, the
+  /// node must not vote or store entries in this group (rule I12).
   void retired(node_id node) {
     replicas_[node].retired = true;
   }
 
-  /// Looks at a core behind a turn of its host.
+  /// Checks the state of a Raft core after its host has run.
   void observe(node_id node, const raft::core& core);
 
-  /// Returns whether nobody has applied that entry before.
+  /// Checks an entry that `node` has applied. Returns true if this is the first
+  /// time that any node has applied it.
   bool applied(node_id node, const record::head& entry, std::uint64_t digest);
 
-  /// The largest index that was ever committed.
+  /// Returns the largest log index that any node has ever committed.
   log_index committed() const {
     return commits_.size() - 1;
   }
 
-  /// Says whether the founding entry is on the disk of a node.
+  /// Returns true if the bootstrap entry is on the disk of `node`.
   bool founded(node_id node) const {
     return replicas_[node].disk.bootstrap != 0;
   }
@@ -53,10 +57,12 @@ public:
   }
 
 private:
-  /// Entries are known by their crc, which covers index and term.
+  /// The expected contents of a replica's disk. An entry is represented by its
+  /// CRC, which also covers its index and term.
   struct platter {
     raft::hard_state vote{1, 0};
-    std::vector<std::uint32_t> log{0, 0}; // by index
+    // The CRC of each entry, by log index.
+    std::vector<std::uint32_t> log{0, 0};
     log_index bootstrap = 0;
 
     void execute(const log_job& job);
@@ -85,13 +91,15 @@ private:
 
   timeline& time_;
   group_id group_;
-  std::array<replica, 6> replicas_; // by node
+  std::array<replica, 6> replicas_; // Indexed by node id.
   std::map<term_t, node_id> leaders_;
-  /// By index and term: the crcs of an entry and of the one before it.
+  /// Maps an entry's (index, term) to its CRC and the CRC of the previous
+  /// entry.
   std::map<std::pair<log_index, term_t>, std::uint64_t> links_;
-  std::vector<commit> commits_{2};           // by index
-  std::vector<std::uint64_t> digests_{0, 0}; // by index
-  bool founded_ = false;                     // among `commits_`
+  std::vector<commit> commits_{2}; // The committed entries, by log index.
+  // The digest of the state after each entry, by log index.
+  std::vector<std::uint64_t> digests_{0, 0};
+  bool founded_ = false; // True if the bootstrap entry has been committed.
 };
 
 } // namespace jindou::sim::nodes

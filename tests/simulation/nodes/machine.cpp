@@ -51,7 +51,7 @@ bool machine::ready() const {
          && host_->snapshot().not_ready.empty();
 }
 
-// -- life ---------------------------------------------------------------------
+// -- start and stop -----------------------------------------------------------
 
 void machine::start() {
   env_.time.note(id_, "starts");
@@ -166,7 +166,7 @@ void machine::kill(millis until, bool power_lost) {
   env_.time.at(down_until_, start_);
 }
 
-// -- the raft host ------------------------------------------------------------
+// -- the Raft host ------------------------------------------------------------
 
 void machine::post(host_input x) {
   if (!up())
@@ -175,7 +175,8 @@ void machine::post(host_input x) {
   env_.time.within(env_.time.plan.lag, host_turn_);
 }
 
-/// A tick orders the next one, so it comes late, and never early.
+/// Sends a tick to the Raft host and schedules the next tick. Each tick is
+/// scheduled by the previous one, so a tick can be late but never early.
 void machine::tick() {
   if (!up())
     return;
@@ -234,7 +235,7 @@ void machine::dispatch(cluster::host_output out) {
   }
 }
 
-// -- the hub ------------------------------------------------------------------
+// -- the peer transport -------------------------------------------------------
 
 void machine::hub_tick() {
   if (!transport_)
@@ -263,7 +264,9 @@ void machine::on_link(const peer::link_state& x) {
   post([x](cluster::host& to) { to.link(x); });
 }
 
-/// Counts for itself how long the host keeps a parcel, whatever the hub thinks.
+/// Passes a peer batch to the Raft host. It also counts the bytes that the host
+/// still holds and checks them against the flow-control window. This count is
+/// independent of the peer transport's own count.
 void machine::on_batch(peer::batch x) {
   if (auto lane = static_cast<std::size_t>(x.records.front().lane); lane != 0) {
     std::size_t bytes = 0;

@@ -14,17 +14,19 @@
 
 namespace jindou::sim::nodes {
 
-/// One node over all its lives: its clocks, and what the actors around the real
-/// host and the real hub do.
+/// One simulated node, across all of its restarts. It has its own clocks, and
+/// it replaces the actors that drive the real Raft host and the real peer
+/// transport.
 class machine {
 public:
   machine(environment& env, node_id id);
   machine(const machine&) = delete;
 
-  /// Ends the process, if there is one; the next starts at `until`.
+  /// Kills the node's process, if it is running. The node restarts at `until`.
   void kill(millis until, bool power_lost);
 
-  /// Hands the leads over first, as on SIGTERM.
+  /// Stops the node as SIGTERM does, so it first transfers leadership of its
+  /// groups. The node restarts after `down_for`.
   void stop(millis down_for);
 
   void post(host_input x);
@@ -37,7 +39,9 @@ public:
     return host_.has_value();
   }
 
-  /// A member does at once, a node alone when it has elected itself.
+  /// Returns true if the node accepts client requests. A cluster member does so
+  /// as soon as it starts. A single node first has to elect itself in all
+  /// groups.
   bool listens() const {
     return up()
            && (transport_ || host_->ready_groups() == env_.time.plan.groups);
@@ -47,10 +51,10 @@ public:
     return stopping_;
   }
 
-  /// What /readyz says.
+  /// Returns true if a real node in this state would report ready on /readyz.
   bool ready() const;
 
-  /// Shape: `up()`, as for the next one.
+  /// Shape: `host()` and `cache_validity()` require that `up()` is true.
   const cluster::host& host() const {
     return *host_;
   }
@@ -63,13 +67,14 @@ public:
     return threads_;
   }
 
-  /// A line for the node, and one for each group.
+  /// Returns the state as text, with one line for the node and one for each
+  /// group.
   std::string describe() const;
 
   millis frozen_until = 0, short_of_space_until = 0;
-  /// What the wall clock says at the start of the world.
+  /// The time on this node's wall clock at virtual time 0. Units: ms.
   std::uint64_t wall_offset = 1'800'000'000'000;
-  /// Stays ill when the others get well.
+  /// True if this node keeps its failure after the other nodes have recovered.
   bool broken = false;
 
 private:
@@ -88,13 +93,17 @@ private:
 
   environment& env_;
   node_id id_;
-  /// So long its clocks take for 50 ms: two of them differ by up to 10 %.
+  /// The virtual time in which this node's clock advances by 50 ms. The clock
+  /// rates of two nodes differ by up to 10 %. Units: microseconds.
   std::uint64_t tick_us_;
   millis down_until_ = 0, ticked_at_ = 0;
-  std::optional<millis> exit_for_; // the process ends, and stays away so long
+  // Set if the process is about to exit. The value is the time until its
+  // restart.
+  std::optional<millis> exit_for_;
   timeline::timer start_, exit_, tick_, host_turn_, hub_tick_, hub_turn_;
   store_threads threads_;
-  /// By peer: what the host has got and not worked off.
+  /// The bytes that the Raft host has received but not yet processed, by peer
+  /// and lane.
   std::array<cluster::link::lane_bytes, 6> held_{};
   std::shared_ptr<jindou::cache_validity> validity_;
   std::optional<cluster::link::peer_transport> transport_;

@@ -36,7 +36,8 @@ public:
     return res;
   }
 
-  /// Half of the time the last cut has all that was applied.
+  /// Picks the index of the last state checkpoint at random. In half of the
+  /// cases, the checkpoint contains all applied entries.
   void close(bool) override {
     for (auto& x : replicas_) {
       auto applied = x.tables->mark().applied;
@@ -46,7 +47,8 @@ public:
   }
 
   storage::result<flush_result> write(const log_batch& batch) override {
-    // A full disk takes a write now and then; a cut is the worst one to refuse.
+    // A full disk still accepts 10 % of the writes. A write that truncates the
+    // log is the most dangerous one to reject, so it sometimes fails anyway.
     auto cuts
       = std::any_of(batch.jobs.begin(), batch.jobs.end(),
                     [](const auto& x) { return x.cut_from.has_value(); });
@@ -92,8 +94,9 @@ public:
 
 private:
   struct replica {
-    storage::replica_start first;         // but for term and vote
-    std::vector<storage::tail_entry> log; // from index 2
+    // The replica as it was created, but with its current term and vote.
+    storage::replica_start first;
+    std::vector<storage::tail_entry> log; // The Raft log, starting at index 2.
     log_index cut = 1;
     std::unique_ptr<storage::memory_tables> tables;
   };

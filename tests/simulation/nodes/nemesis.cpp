@@ -134,7 +134,8 @@ void nemesis::tangle(millis until) {
       }
 }
 
-/// The node measures that space runs out, or learns it from a write, or both.
+/// Simulates a full disk. The node detects it by its check of free space, by a
+/// failed write, or by both.
 void nemesis::fill_disk(machine& x, millis until) {
   auto way = env_.time.chance.between(0, 3);
   if (way <= 1)
@@ -166,7 +167,8 @@ void nemesis::part_for_good() {
   auto other = one % env_.time.plan.nodes + 1;
   env_.time.note(one, "stays without a link to #", {other});
   env_.time.mark("link stays cut");
-  // Only a node that hears both can lead them, and not with a wrong clock.
+  // Only a node that reaches both nodes can be their leader, and a node with a
+  // wrong clock cannot lead. So all wall clocks are set to the same time.
   for (auto& x : machines_)
     x.wall_offset = machines_[0].wall_offset;
   env_.net.block(one, other, never);

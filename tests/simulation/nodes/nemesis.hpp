@@ -7,25 +7,29 @@
 
 namespace jindou::sim::nodes {
 
-/// Makes the trouble that a plan asks for.
+/// Injects the failures that the plan of a run lists.
 class nemesis {
 public:
   nemesis(environment& env, std::deque<machine>& machines);
   nemesis(const nemesis&) = delete;
 
-  /// Strikes a node by chance, leaders more often, and returns it.
+  /// Injects a failure into a random node and returns that node. Leaders are
+  /// chosen more often than followers.
   machine& strike();
 
-  /// May strike this node in a moment.
+  /// With the probability `plan::ambush`, schedules a failure of `node` for the
+  /// next moment. With N groups, the probability is divided by N.
   void ambush(node_id node);
 
-  /// Makes no more trouble. Returns when the last of it will have run out.
+  /// Stops injecting failures. Returns the time at which the last one ends.
   millis relent();
 
-  /// Leaves a node dead, deaf, mute, or with a store that hangs or is full.
+  /// Gives the node a permanent failure. It stays down, cannot receive, cannot
+  /// send, or has a store that hangs or is full.
   void break_for_good(machine& x);
 
-  /// Leaves two nodes without a link; both can reach all others.
+  /// Permanently blocks the link between two nodes. Both can still reach all
+  /// other nodes.
   void part_for_good();
 
   machine& anybody();

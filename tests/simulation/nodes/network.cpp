@@ -59,7 +59,8 @@ void network::deliver(node_id node,
       peer_transport.received(on, x.frame);
     else
       peer_transport.closed(on, "reset");
-    i = self.sockets.lower_bound(on); // the hub may have closed any of them
+    // Search again, because the peer transport may have closed any socket.
+    i = self.sockets.lower_bound(on);
   }
 }
 
@@ -68,7 +69,8 @@ void network::write(node_id node, connection on, std::string frame) {
   bytes += frame.size();
   auto owner = std::make_shared<const std::string>(std::move(frame));
   auto all = as_bytes(*owner);
-  // A crc over bytes and their own crc would be the same for all of them.
+  // Hash only the last 4 bytes, which are the frame's CRC. A CRC over the data
+  // and its own CRC would be the same for every frame.
   time_.witness(record::crc32c(all.last(std::min<std::size_t>(all.size(), 4))));
   post(nodes_[node].sockets.at(on).peer, on,
        {.frame = {owner, all.data(), all.size()}});

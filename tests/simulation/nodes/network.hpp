@@ -11,8 +11,9 @@
 
 namespace jindou::sim::nodes {
 
-/// Connections as TCP has them: frames come in order, late while their way is
-/// blocked, and any suffix is lost with the connection.
+/// Simulates TCP connections between the nodes. Frames arrive in order, and
+/// they are delayed while their direction is blocked. When a connection breaks,
+/// any number of its last frames can be lost.
 class network {
 public:
   using connection = cluster::link::connection;
@@ -21,29 +22,33 @@ public:
     // nop
   }
 
-  // -- for a node -------------------------------------------------------------
+  // -- used by the nodes ------------------------------------------------------
 
-  /// From now on `wake` is due whenever there is something to `deliver`.
+  /// Lets `node` accept connections. The timer `wake` fires whenever the node
+  /// should call `deliver`.
   void listen(node_id node, timeline::timer wake);
 
-  /// Its process has ended. Without power it closes nothing.
+  /// Ends all connections of a node whose process has ended. If `power_lost` is
+  /// true, the peers are not notified and their connections stay half open.
   void leave(node_id node, bool power_lost);
 
-  /// Connects to the lower ids to which this node has no connection.
+  /// Connects `node` to each node with a lower id to which it has no
+  /// connection.
   void dial(node_id node, cluster::link::peer_transport& peer_transport);
 
   void deliver(node_id node, cluster::link::peer_transport& peer_transport);
   void write(node_id node, connection on, std::string frame);
   void close(node_id node, connection on);
 
-  // -- for the world ----------------------------------------------------------
+  // -- failure injection and statistics ---------------------------------------
 
   void block(node_id from, node_id to, millis until);
 
-  /// Ends the connections of two nodes. Each hears of it soon, late or never.
+  /// Breaks the connections between two nodes. Each side notices this soon,
+  /// late or never.
   void sever(node_id one, node_id other);
 
-  /// Written so far.
+  /// The total number of frames and bytes that the nodes have written.
   std::uint64_t frames = 0, bytes = 0;
 
 private:
@@ -64,14 +69,16 @@ private:
     bool listens = false;
     timeline::timer wake = 0;
     std::map<connection, socket> sockets;
-    std::array<millis, 6> deaf_until{}; // by sender
+    // For each sender, the time until which its frames to this node are
+    // blocked.
+    std::array<millis, 6> deaf_until{};
   };
 
   void post(node_id to, connection on, segment x);
   void cut_off(node_id at, node_id from, millis noticed_after);
 
   timeline& time_;
-  std::array<endpoint, 6> nodes_; // by id
+  std::array<endpoint, 6> nodes_; // Indexed by node id.
   connection connections_ = 0;
 };
 

@@ -11,20 +11,22 @@
 
 namespace jindou::sim::nodes {
 
-/// The data directory of a node: all in which the tiers differ. An error that
-/// does not pass ends the process, as it does in a real node.
+/// The data directory of a simulated node. Tiers A and B differ only in the
+/// implementation of this interface. An error that is not temporary ends the
+/// node's process, as in a real node.
 class node_store {
 public:
   virtual ~node_store() = default;
 
   virtual storage::result<storage::start_report> open() = 0;
 
-  /// The process ends without a last word to the store.
+  /// Simulates the end of the process without a clean shutdown of the store.
   virtual void close(bool power_lost) = 0;
 
   virtual storage::result<flush_result> write(const log_batch& batch) = 0;
 
-  /// Returns the state to which an entry is to be applied next.
+  /// Returns the group's state, to which the caller then applies the given
+  /// entry.
   virtual storage::state& state_for(group_id group, const apply_item&) {
     return state_of(group);
   }
@@ -33,29 +35,33 @@ public:
   virtual storage::result<stored_entries> fetch(const cluster::group_fetch& x)
     = 0;
 
-  /// Damages the last record of a closed store. Returns whether it has.
+  /// Corrupts the last log record of a closed store. Returns false if it could
+  /// not.
   virtual bool rot() {
     return false;
   }
 
-  // -- ordered by the world ---------------------------------------------------
+  // -- injected failures ------------------------------------------------------
 
   millis full_until = 0;
-  /// One of the next calls to the disk fails, or the power goes in it. Lasts
-  /// until the next `close`.
+  /// If true, one of the next disk operations fails or is interrupted by a
+  /// power failure. The flag stays set until the next `close`.
   bool failing = false;
 };
 
-/// Returns what the options of a node say, which differ if they are short.
+/// Returns the duplicate window that is configured on `node`. Short windows
+/// differ between the nodes, to check that local options do not affect the
+/// replicated state.
 inline duplicate_window window_at(node_id node, const plan& of) {
   return {of.window < 100 ? of.window * node : of.window};
 }
 
-/// Logs in vectors, and `memory_tables` that a start makes anew from the log.
+/// Creates a store for tier A. It keeps logs in vectors and states in
+/// `memory_tables`, which it rebuilds from the log when the node starts.
 std::unique_ptr<node_store> make_memory_store(timeline& time, node_id node,
                                               const std::string& uuid);
 
-/// The real store on a `sim_disk`.
+/// Creates a store for tier B, which is the real SQLite store on a `sim_disk`.
 std::unique_ptr<node_store> make_sqlite_store(timeline& time, node_id node,
                                               const std::string& uuid);
 

@@ -13,7 +13,8 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// Seeds that miss one of these prove less than they seem to.
+/// Returns the rare situations that the seeds of a tier must reach. The test
+/// fails if they miss one, because that case would then be untested.
 situations wanted_in(tier stores) {
   situations res{"catch-up from the store",
                  "credit gone",

@@ -25,7 +25,8 @@ plan theme_of(std::uint64_t seed) {
   return all[seed % all.size()];
 }
 
-/// A message has some 110 bytes.
+/// Sets small limits for the Raft host, so that a light load reaches them. A
+/// message has about 110 bytes.
 void shrink_host(cluster::host_limits& x, dice& chance) {
   x.flush.entries_max = chance.one_of({64, 4096});
   x.round_entries_max = chance.one_of({1, 1000});
@@ -44,8 +45,10 @@ void shrink_link(cluster::link::bounds& x, dice& chance) {
   x.frame_bytes_max = chance.one_of({200, 4000});
 }
 
-/// Half are quiet: with writes always under way a wrong candidate lacks an
-/// entry and loses anyway. A few have logs so long that digests are compared.
+/// Chooses the client load. Half of the runs have few writes. Under constant
+/// writes, a candidate that must not win lacks an entry and loses anyway, which
+/// hides election bugs. A few runs write logs that are long enough for the
+/// nodes to compare their digests.
 void draw_load(plan& x, dice& chance) {
   x.call_gap = chance.percent(50) ? 2000 : chance.one_of({150, 400, 400});
   x.burst = chance.one_of({1, 3, 6});
@@ -55,7 +58,8 @@ void draw_load(plan& x, dice& chance) {
     x.window = 2;
 }
 
-/// Idle time costs more than trouble, so few worlds have it.
+/// Chooses how the run ends. Only a few runs end with an idle period, because
+/// it takes more time to simulate than the failures do.
 void draw_end(plan& x, dice& chance) {
   if (chance.percent(10))
     x.idle = chance.percent(3) ? 60'000 : 2000;
@@ -77,7 +81,7 @@ plan draw_plan(std::uint64_t seed, tier stores) {
     chance.percent(80) ? 3 : chance.one_of({1, 5, 5}));
   auto groups = chance.percent(97) ? chance.one_of({1, 1, 1, 2, 2, 3})
                                    : chance.one_of({5, 9, 33});
-  // A real store has group 0 and at least one more.
+  // The SQLite store needs group 0 and at least one more group.
   res.groups = std::max(static_cast<std::uint32_t>(groups),
                         stores == tier::sqlite ? 2U : 1U);
   res.duration = chance.one_of({4000, 8000, 12'000});

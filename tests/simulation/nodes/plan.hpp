@@ -8,20 +8,23 @@
 #include <string_view>
 #include <vector>
 
-/// Whole nodes on a simulated network, disk and clock.
+/// Simulates whole nodes with a simulated network, disk and clock (tiers A and
+/// B).
 namespace jindou::sim::nodes {
 
-/// What the nodes of a world keep their logs and states in.
+/// The kind of store in which the simulated nodes keep their logs and states.
 enum class tier : char { memory = 'A', sqlite = 'B' };
 
 enum class trouble : std::uint8_t {
   kill,
-  blackout, ///< all lose power at once
-  stop,     ///< an ordered one, and a start
+  blackout, ///< All nodes lose power at once.
+  stop,     ///< A graceful stop and a restart.
   freeze,
   isolate,
-  tangle, ///< directions block by chance: splits, rings, bridges, one way
-  sever,  ///< a connection ends, perhaps half open
+  /// Link directions are blocked at random. This produces partitions, rings,
+  /// bridges and one-way links.
+  tangle,
+  sever, ///< A connection breaks and may stay half open.
   disk_hangs,
   disk_fills,
   disk_fails,
@@ -30,30 +33,36 @@ enum class trouble : std::uint8_t {
   lead_moves,
 };
 
-/// What stays when the trouble is over, or comes then.
+/// The failure that remains, or is injected, after the random failures have
+/// ended. `well` means that all nodes recover.
 enum class ending : std::uint8_t { well, minority_ill, link_cut, store_ruined };
 
-/// What a seed draws first. Times are upper bounds, chances are in percent.
+/// The parameters of one run, chosen at random from its seed. Times are upper
+/// limits, and probabilities are in percent.
 struct plan {
   std::string_view name;
   std::vector<trouble> troubles;
-  /// The chance of trouble right behind an election, a cut or the founding.
+  /// The probability of a failure right after an election, a log truncation or
+  /// the bootstrap entry.
   std::uint64_t ambush = 0;
-  /// Nothing happens that may cost a client an error.
+  /// If true, the run has only graceful stops and leadership transfers, so
+  /// clients must get no error.
   bool gentle = false;
   tier stores = tier::memory;
   std::uint32_t nodes = 3, groups = 1;
   millis duration = 10'000, trouble_gap = 3000, outage = 2000, call_gap = 0;
-  /// Of a frame, of a flush, and of a message between two threads.
+  /// The longest delay of a network frame (`delay`), of a disk flush (`job`),
+  /// and of a message between two threads (`lag`).
   millis delay = 2, job = 5, lag = 0;
-  /// Messages in one proposal.
+  /// The maximum number of messages in one proposal.
   std::uint64_t burst = 1;
-  /// The shortest window of duplicates in the options of a node.
+  /// The smallest duplicate window that is configured on any node, in messages.
   std::uint64_t window = 1U << 18;
-  /// Runs of terms that a store in memory remembers.
+  /// The number of term ranges (consecutive entries with the same term) that
+  /// the in-memory store remembers.
   std::uint64_t term_runs = 64;
   ending end = ending::well;
-  /// For how long an idle cluster is watched.
+  /// How long the idle cluster is observed at the end. 0 skips this check.
   millis idle = 0;
   cluster::host_limits host{};
   cluster::link::bounds link{};

@@ -32,7 +32,8 @@ public:
       config->cluster.members += (id == 1 ? "" : ",") + std::to_string(id)
                                  + "@127.0.0.1:" + std::to_string(id);
     config->storage.reserve_bytes = config->storage.free_bytes_min = 0;
-    config->storage.checkpoint_bytes = 128 << 10; // so that faults meet some
+    // Make WAL checkpoints frequent, so that some failures happen during one.
+    config->storage.checkpoint_bytes = 128 << 10;
   }
 
   storage::result<storage::start_report> open() override {
@@ -119,7 +120,8 @@ public:
   }
 
 private:
-  /// Makes a cut or a fold step for the next flush, now and then.
+  /// At random, prepares a state checkpoint or a step of journal compaction.
+  /// The next flush writes it.
   std::optional<storage::state_change> seal() {
     auto x = states_->find(
       static_cast<group_id>(time_.chance.between(0, 3ULL * time_.plan.groups)));
@@ -164,7 +166,8 @@ private:
   timeline& time_;
   test::sim_disk disk_;
   test::sim_vfs_ptr vfs_ = test::register_vfs(disk_);
-  test::temp_folder folder_; // for the lock and the sign beside the store
+  // A real folder for the lock file and the marker file next to the database.
+  test::temp_folder folder_;
   storage::store_options options_;
   std::optional<storage::log_store> log_;
   std::unique_ptr<storage::state_store> states_;

@@ -19,7 +19,7 @@ store_threads::store_threads(environment& env, node_id node, ports with)
   format();
 }
 
-// -- life ---------------------------------------------------------------------
+// -- opening and closing ------------------------------------------------------
 
 void store_threads::format() {
   auto make = env_.time.plan.stores == tier::memory ? make_memory_store
@@ -60,7 +60,9 @@ store_threads::open(cache_validity& versions) {
 
 void store_threads::close(bool power_lost) {
   if (env_.time.chance.percent(50))
-    write(); // and nobody hears of it
+    // The last batch may reach the disk, but the Raft host never gets the
+    // result.
+    write();
   versions_ = nullptr;
   batches_.clear();
   orders_.clear();
@@ -104,7 +106,9 @@ void store_threads::take(cluster::host_output& from) {
 
 // -- the log writer -----------------------------------------------------------
 
-/// A batch behind one that has found the disk full fails, too.
+/// Returns true if the jobs in `batch` directly follow the last written jobs.
+/// This is false after a batch has failed on a full disk, and then this batch
+/// must fail too.
 bool store_threads::follows(const log_batch& batch) const {
   auto last = jobs_;
   return std::all_of(batch.jobs.begin(), batch.jobs.end(),

@@ -15,16 +15,16 @@
 
 namespace jindou::sim::nodes {
 
-/// A message in the mailbox of a raft host.
+/// A message in the mailbox of a Raft host, written as a call to the host.
 using host_input = std::function<void(cluster::host&)>;
 
-/// Log writer, applier and reader of one node, each at its own pace. They show
-/// the checkers all that they do.
+/// Simulates the log writer, the applier and the log reader of one node. Each
+/// runs with its own random delays. They report all their work to the checkers.
 class store_threads {
 public:
   struct ports {
     std::function<void(host_input)> to_host;
-    /// The process has to end.
+    /// Called after a store error that must end the process.
     std::function<void()> fatal;
     const millis* frozen_until = nullptr;
   };
@@ -32,20 +32,23 @@ public:
   store_threads(environment& env, node_id node, ports with);
   store_threads(const store_threads&) = delete;
 
-  /// Returns nothing if the disk has failed.
+  /// Opens the store. Returns an empty value if the disk has failed.
   std::optional<storage::start_report> open(cache_validity& versions);
   void close(bool power_lost);
 
-  /// Takes what is for the store out of a host's output.
+  /// Takes the writes, apply requests and reads out of the Raft host's output
+  /// and queues them.
   void take(cluster::host_output& from);
 
-  /// Returns null while there is nothing to read from.
+  /// Returns the state of `group`, or null if the store is closed, has failed
+  /// or is corrupt.
   storage::state* state_of(group_id group);
 
-  /// Hears of an error of the store, for which there must be a cause.
+  /// Handles a store error by ending the process. An error that no injected
+  /// failure explains violates rule I7.
   void failed(const storage::error& why);
 
-  /// Damages a record of the closed store, or else loses all of it.
+  /// Either corrupts one record of the closed store or erases the whole store.
   void ruin();
 
   node_store& store() {
@@ -67,12 +70,15 @@ private:
   ports ports_;
   timeline::timer writer_, applier_, reader_;
   std::unique_ptr<node_store> store_;
-  cache_validity* versions_ = nullptr; // null: closed or failed
+  // Null while the store is closed or has failed.
+  cache_validity* versions_ = nullptr;
   std::deque<log_batch> batches_;
   std::deque<apply_order_ptr> orders_;
   std::deque<cluster::group_fetch> fetches_;
-  std::vector<std::uint64_t> jobs_;            // the last written, by group
-  std::vector<storage::proposal_parts> parts_; // by group
+  // The number of the last written job, by group.
+  std::vector<std::uint64_t> jobs_;
+  // The results of partly applied proposals, by group.
+  std::vector<storage::proposal_parts> parts_;
   bool rotten_ = false, replaced_ = false;
 };
 

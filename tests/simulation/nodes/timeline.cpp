@@ -41,7 +41,7 @@ void timeline::pass(millis time) {
     now_ = std::exchange(*next, never << serial_bits) >> serial_bits;
     auto which = static_cast<timer>(next - due_.begin());
     const auto& [run, held_until] = actions_[which];
-    // Threads wake from a pause in any order.
+    // After a pause, threads resume in a random order.
     if (held_until != nullptr && now_ < *held_until)
       at(*held_until + chance.between(0, 2), which);
     else

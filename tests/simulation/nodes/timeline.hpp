@@ -16,13 +16,15 @@ namespace jindou::sim::nodes {
 
 constexpr millis never = millis{1} << 36;
 
-/// Names of the rare situations that worlds have got into.
+/// The names of the rare situations that simulated runs have reached.
 using situations = std::set<std::string_view>;
 
-/// What all parts of a world share: time, chance, and what has happened.
+/// The virtual clock, timers, random numbers and event log that all parts of a
+/// simulated run share.
 class timeline {
 public:
-  /// Names an action that is due at one time, or not at all.
+  /// The id of a timer. A timer is either scheduled for one time or not
+  /// scheduled.
   using timer = std::size_t;
 
   timeline(std::uint64_t seed, nodes::plan with, bool verbose);
@@ -31,22 +33,27 @@ public:
     return now_;
   }
 
-  /// Makes a timer whose action waits while `*held_until` is in the future.
-  /// Shape: called before time passes.
+  /// Creates a timer that runs `action`. The action is postponed while
+  /// `*held_until` is in the future.
+  /// Shape: must be called before the first call of `pass`.
   timer add(std::function<void()> action, const millis* held_until = nullptr);
 
-  /// Makes a timer due at that time, unless it is due earlier.
+  /// Schedules the timer `x` for `time`, unless it is already scheduled
+  /// earlier.
   void at(millis time, timer x);
 
-  /// Likewise, at a time by chance.
+  /// Schedules the timer `x` after a random delay of at most `most`, unless it
+  /// is already scheduled earlier.
   void within(millis most, timer x) {
     at(now_ + (most == 0 ? 0 : chance.between(0, most)), x);
   }
 
-  /// Runs what is due; at one time in the order in which it became so.
+  /// Advances the clock by `time` and runs the timers that become due. Timers
+  /// with equal times run in the order in which they were scheduled.
   void pass(millis time);
 
-  /// Notes an event. Shape: `text` is a literal with a `#` for each number.
+  /// Adds an event to the log that a failure prints.
+  /// Shape: `text` is a string literal with one `#` for each number.
   void note(node_id node, const char* text,
             std::array<std::uint64_t, 4> numbers = {});
 
@@ -55,12 +62,13 @@ public:
       seen.insert(situation);
   }
 
-  /// Makes a value part of the trace.
+  /// Mixes `x` into the hash that `trace` returns.
   void witness(std::uint64_t x) {
     trace_ = mix(trace_ ^ x);
   }
 
-  /// Of all steps, events and frames: equal for equal seeds.
+  /// Returns a hash of all steps, events and frames. The same seed must give
+  /// the same hash.
   std::uint64_t trace() const {
     return trace_;
   }
@@ -69,7 +77,7 @@ public:
     return steps_;
   }
 
-  /// One on each line.
+  /// Returns the most recent events as text, one per line.
   std::string last_events() const;
 
   dice chance;
@@ -94,8 +102,10 @@ private:
   bool verbose_;
   millis now_ = 0;
   std::vector<action> actions_;
-  std::vector<std::uint64_t> due_; // by timer: time, then a serial number
-  std::array<event, 64> events_;   // a ring
+  // The due time of each timer. The low bits hold a serial number that orders
+  // timers with equal times.
+  std::vector<std::uint64_t> due_;
+  std::array<event, 64> events_; // A ring buffer of the most recent events.
   std::uint64_t serial_ = 0, steps_ = 0, noted_ = 0, trace_ = 0;
 };
 
