@@ -11,10 +11,12 @@
 #include <optional>
 #include <vector>
 
-/// How answers of other threads reach the coroutine of a call.
+/// Helpers that pass replies from other threads to the coroutine that handles
+/// an HTTP request.
 namespace jindou::actors::http {
 
-/// Waits for a number of answers, but not past the deadline of the call.
+/// Waits until `n` replies have arrived or the deadline of the request has
+/// passed.
 struct countdown {
   countdown(const http_call& call, std::size_t n)
       : gate(call.request.gate),
@@ -35,7 +37,8 @@ struct countdown {
   std::size_t left;
 };
 
-/// Where the answers to some questions are collected, on the HTTP thread.
+/// Collects the replies to `n` queries on the HTTP thread. A reply that has not
+/// arrived is read as `errc::unknown`.
 template <class T>
 struct answer_slots : countdown {
   answer_slots(const http_call& call, std::size_t n)
@@ -58,8 +61,8 @@ slots_ptr<T> make_slots(const http_call& call, std::size_t n = 1) {
   return std::make_shared<answer_slots<T>>(call, n);
 }
 
-/// Returns what brings an answer into its slot. That may be called from any
-/// thread, and several times: the first one counts.
+/// Returns a callback that stores a reply in slot `i`. It may be called from
+/// any thread. If it is called several times, only the first reply is kept.
 template <class T>
 auto answer_to(const slots_ptr<T>& slots, std::size_t i = 0) {
   return [gate = slots->gate, weak = std::weak_ptr{slots}, i](result<T> x) {
@@ -80,7 +83,8 @@ waiting<result<T>> only_answer(slots_ptr<T> slots) {
   co_return slots->take(0);
 }
 
-/// Gives a question its way back.
+/// Sets `answer` to a new reply object, and returns the slot in which its
+/// result will arrive.
 template <class T>
 slots_ptr<T> expect_answer(const http_call& call, reply_ptr<T>& answer) {
   auto slots = make_slots<T>(call);
@@ -88,7 +92,8 @@ slots_ptr<T> expect_answer(const http_call& call, reply_ptr<T>& answer) {
   return slots;
 }
 
-/// Of a proposal, or of the first of its commands that has one.
+/// Returns the error of the proposal itself or, if there is none, the error of
+/// its first failed command.
 inline result<void>
 first_error(const result<std::vector<command::applied>>& done) {
   if (!done)

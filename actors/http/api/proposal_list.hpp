@@ -10,17 +10,21 @@
 
 namespace jindou::actors::http {
 
-/// Records for the group that keeps one channel or user; see `propose`.
+/// The encoded records of one proposal. `key_hash` selects the Raft group that
+/// stores the channel or user. See `node_functions::propose`.
 struct keyed_records {
   std::uint64_t key_hash = 0;
   byte_vector block;
   std::vector<std::uint32_t> ends;
 };
 
-/// Encodes commands into proposals, each within one round of a log. Pure.
+/// Encodes commands and groups them into proposals. A proposal is closed when
+/// it reaches the size limit of one log batch. Pure.
 class proposal_list {
 public:
-  /// Units: `time` in ms since 1970, to be shown; 0: that of the proposal.
+  /// Adds a command for the group that stores `channel`.
+  /// Units: `time` is the timestamp of the record in milliseconds since 1970. 0
+  /// means the time of the proposal.
   void add(const channel_key& channel, const command::any& x,
            std::uint64_t time = 0);
   void add(std::string_view uid, const command::any& x);
@@ -29,12 +33,13 @@ public:
     append(key_hash, x, 0);
   }
 
-  /// `too_large` if a command was.
+  /// Returns `too_large` if one of the added commands was too large to encode.
   errc error() const {
     return error_;
   }
 
-  /// Takes as many proposals as may be under way at once; at the end none.
+  /// Removes and returns the next wave: the proposals that may be in flight at
+  /// the same time. Returns an empty vector when none are left.
   std::vector<keyed_records> take_wave();
 
 private:

@@ -10,51 +10,58 @@
 #include <string_view>
 #include <vector>
 
-/// Fields that the requests of several subjects have. Pure.
+/// Parsers for the fields that the requests of several endpoints share. Pure.
 namespace jindou::actors::http {
 
-/// A name that must not be blank.
+/// Reads the string field `name`, and rejects the request if it is missing or
+/// blank.
 std::string needed_name(json_fields& x, std::string_view name);
 
-/// `channel_id`, not blank and as long as a stored id can be, and
-/// `channel_type`.
+/// Reads `channel_id` and `channel_type`. The id must not be blank. It may be
+/// as long as a stored id, which can consist of two uids and the command
+/// suffix.
 channel_key read_stored_channel(json_fields& x);
 
-/// `header`.
+/// Reads the message flags from the `header` object.
 wire::header_flags read_header(json_fields& x);
 
-/// Refuses a sender that would spoil the id of a channel with two ends.
+/// Rejects a sender uid that contains @, # or & if the channel is a one-to-one
+/// or agent channel. The uid becomes part of the id of such a channel and would
+/// make it ambiguous.
 void need_plain_sender(json_fields& x, std::uint8_t type, std::string_view uid);
 
-/// Reads `channel_id` and `channel_type`, unchecked.
+/// Reads `channel_id` and `channel_type`. The id may be empty.
 channel_key read_channel(json_fields& x);
 
-/// The same of a query, with an id that can be stored.
+/// Reads `channel_id` and `channel_type` from a URL query. The id must be
+/// storable and not blank.
 result<channel_key, bad_request> parse_channel_query(std::string_view query);
 
-/// What a user does with the channel that it names.
+/// Whether a request reads from a channel or sends to it.
 enum class channel_use : std::uint8_t { read, send };
 
-/// Returns the stored channel that `uid` means. An id with both ends (`a@b`) is
-/// the stored one; else the id of a person channel names the other end, as does
-/// that of an agent channel for a sender. Calls that speak for no user mean the
-/// channel as it is written.
+/// Converts the channel that user `uid` names in a request to the key under
+/// which it is stored. An id with two uids (`a@b`) is already the stored id.
+/// Otherwise the id of a one-to-one channel is the uid of the other user, and
+/// it is combined with `uid`. The same applies to an agent channel when
+/// sending. Endpoints that do not act for a user take the id as written.
 channel_key stored_channel(channel_key named, std::string_view uid,
                            channel_use use);
 
-/// `uid`, which must not be blank.
+/// Reads the field `uid`, which must not be blank.
 std::string parse_uid(json_fields& x);
 
-/// A body that is an array of uids.
+/// Parses a body that is a JSON array of uids.
 std::vector<std::string> parse_names(json_fields& x);
 
 /// Rejects a request that lists no uid.
 void need_uids(json_fields& x, const std::vector<std::string>& uids);
 
-/// Rows of one call below /import.
+/// The maximum number of rows in one request to an /import endpoint.
 constexpr std::size_t import_rows_max = 10'000;
 
-/// An array of at most as many objects.
+/// Reads the array of objects `name`, and rejects the request if it has more
+/// than `import_rows_max` elements.
 std::vector<json_fields> import_rows(json_fields& x, std::string_view name);
 
 } // namespace jindou::actors::http

@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
-/// Questions and proposals that pass the queues of users and channels by. What
-/// `node_calls.hpp` says of deadlines holds here, too.
+/// Queries and proposals that go directly to the store, bypassing the queues of
+/// the user and channel actors. As in `node_calls.hpp`, each returns
+/// `errc::unknown` if the deadline of the request passes.
 namespace jindou::actors::http {
 
 waiting<result<std::vector<std::vector<stream_state>>>>
@@ -20,16 +21,20 @@ waiting<result<number_candidates>> ask_store(http_call& call,
 waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
 
-/// Proposes wave by wave, each with the time of a request.
-/// Errors: of the first command that has one; later waves are left undone.
+/// Submits the proposals in `all`, one wave at a time. Each wave gets the full
+/// request timeout.
+/// Errors: the error of the first failed command. Later waves are not
+/// submitted.
 waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
                                                            proposal_list all);
 
-/// Leaves a value for a later call, whichever node that one reaches.
+/// Stores a named value in the log, so that a later request can read it on any
+/// node.
 waiting<result<void>> keep_note(http_call& call, std::string name,
                                 std::string value);
 
-/// Reads it; empty: there is none.
+/// Returns the value that `keep_note` stored under `name`, or "" if there is
+/// none.
 waiting<result<std::string>> read_note(http_call& call, std::string name);
 
 } // namespace jindou::actors::http

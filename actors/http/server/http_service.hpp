@@ -11,51 +11,56 @@ namespace jindou::actors::http {
 
 class loop_gate;
 
-/// Which of the two ports a request came in by.
+/// The port on which a request arrived.
 enum class http_port : unsigned char { api, monitor };
 
-/// One request; its texts are good until it is answered.
+/// One HTTP request. Its string views stay valid until the response is ready.
 struct http_request {
   http_port port = http_port::api;
-  /// HEAD comes as GET: the answer is the same, and loses its body on its way.
+  /// The HTTP method. HEAD is passed as GET, and the server removes the body
+  /// from the response.
   std::string_view method;
   std::string_view path;
-  /// As on the wire, without the question mark.
+  /// The query string, still URL-encoded and without the question mark.
   std::string_view query;
-  /// What the header `token` says.
+  /// The value of the `token` header.
   std::string_view token;
   std::string_view body;
-  /// The way back to the HTTP thread.
+  /// Lets other threads post tasks to the HTTP thread.
   std::shared_ptr<loop_gate> gate;
 };
 
-/// What a caller gets back.
+/// The response to an HTTP request.
 struct http_answer {
   unsigned status = 200;
   std::string body;
   std::string_view content_type = "application/json; charset=utf-8";
 };
 
-/// What runs on the HTTP thread and may wait, never block.
+/// The return type of a coroutine that runs on the HTTP thread. Such a
+/// coroutine may suspend, but must never block the thread.
 template <class T>
 using waiting = boost::asio::awaitable<T>;
 
-/// What becomes of a request, as far as its header tells.
+/// The decision on how to handle a request, made from its headers before the
+/// body is read.
 struct admission {
-  /// Answers when the body is read. Without one, no body is and `answer`
-  /// stands.
+  /// Produces the response after the body has been read. If it is empty, the
+  /// body is not read and `answer` is sent instead.
   std::function<waiting<http_answer>(const http_request&)> handler = {};
   http_answer answer = {};
-  /// Anybody may call it, so no large body is read.
+  /// True if the endpoint needs no token. The server then accepts only a small
+  /// body.
   bool open = false;
 };
 
-/// All that a server knows of what it serves. Lives on the HTTP thread.
+/// The interface through which the HTTP server calls the API. It is used only
+/// on the HTTP thread.
 class http_service {
 public:
   virtual ~http_service() = default;
 
-  /// Looks at a request that has no body yet.
+  /// Decides how to handle a request whose body has not been read yet.
   virtual admission admit(const http_request& head) = 0;
 };
 

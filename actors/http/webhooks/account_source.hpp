@@ -6,11 +6,12 @@
 
 namespace jindou::actors::webhooks {
 
-/// `getSystemUIDs`: asks the data source at the start and then now and again.
-/// Its last good answer stays in force.
+/// Loads the system accounts from the data source with the `getSystemUIDs`
+/// request, at startup and then periodically. If a request fails, the last
+/// valid list stays in use.
 class account_source final : public feed {
 public:
-  /// Nobody else changes `to`.
+  /// Writes the accounts to `to`, which no other code may change.
   account_source(const feed_services& services,
                  std::shared_ptr<system_accounts> to)
       : services_(services), accounts_(std::move(to)) {

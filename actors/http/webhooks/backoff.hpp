@@ -5,12 +5,15 @@
 
 namespace jindou::actors::webhooks {
 
-/// A pause that doubles with each failure in a row, from 100 ms on. Pure.
+/// An exponential backoff. The delay starts at 100 ms and doubles with each
+/// consecutive failure. Pure.
 class backoff {
 public:
-  /// A back end that is down is tried once a second, as by v2.
+  /// The longest delay for a back end that is down. It is retried once a
+  /// second, as in v2.
   static constexpr std::int64_t of_receiver_ms = 1'000;
-  /// What it refuses while it takes others, less often.
+  /// The longest delay for a single report that the back end rejects, while it
+  /// may accept others.
   static constexpr std::int64_t of_report_ms = 5'000;
 
   void fail(std::int64_t now_ms, std::int64_t longest_ms) {
@@ -26,7 +29,7 @@ public:
     return until_ms_;
   }
 
-  /// Counts up to 20.
+  /// Returns the number of consecutive failures, capped at 20.
   unsigned failures() const {
     return failures_;
   }

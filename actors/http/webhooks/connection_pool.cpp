@@ -7,7 +7,7 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// How often all that waits is looked at.
+/// The interval at which waiting requests are checked against their deadlines.
 constexpr std::int64_t expiry_interval_ms = 10;
 
 } // namespace
@@ -46,7 +46,8 @@ std::int64_t connection_pool::step(std::int64_t now_ms) {
 void connection_pool::settle(slot& x, std::int64_t now_ms) {
   auto answer = std::exchange(x.answer, std::nullopt);
   if (answer && answer->status == 0 && std::exchange(x.reused, false)) {
-    // The server may have closed it for being idle while the request left.
+    // The server may have closed the idle connection just as the request was
+    // sent. Retry once on a new connection.
     x.line = dial_(*x.current->to);
     return begin(x);
   }
@@ -74,7 +75,9 @@ void connection_pool::expire_waiting(std::int64_t now_ms) {
   });
 }
 
-/// Takes the first idle one, so that those of a peak stay idle and go.
+/// Returns an idle or new slot for `to`, or null if all connections are busy.
+/// It prefers the first idle connection, so that the extra connections of a
+/// load peak stay idle and time out.
 connection_pool::slot* connection_pool::slot_for(const url& to) {
   auto origin = to.origin();
   slot* res = nullptr;

@@ -11,34 +11,37 @@
 
 namespace jindou::actors::webhooks {
 
-/// Carries one request at a time to one origin.
+/// An HTTP connection to one origin. It carries one request at a time.
 class connection {
 public:
   virtual ~connection() = default;
 
-  /// Connects first, if it is new. `done` may be called within this call.
+  /// Sends `request` and passes the response to `done`. A new connection
+  /// connects first. `done` may be called before this function returns.
   virtual void exchange(shared_bytes request, response_fun done) = 0;
 
-  /// Calls nobody back any more.
+  /// Closes the connection. No callback is called afterwards.
   virtual void close() = 0;
 
   virtual bool closed() const = 0;
 };
 
-/// Shares a bounded number of connections among requests, in the order in which
-/// they came, and answers each by its deadline. Pure.
+/// Assigns requests to a limited number of connections in arrival order. Every
+/// request gets a response or a failure by its deadline. Pure.
 class connection_pool {
 public:
-  /// One SEND of each of so many users may wait for its verdict.
+  /// The maximum number of requests that wait for a connection. It lets this
+  /// many users each have one SEND waiting for its `msg.veto` response.
   static constexpr std::size_t waiting_max = 10'000;
   static constexpr std::size_t waiting_bytes_max = 64 << 20;
-  /// Less than the minute after which balancers forget a connection.
+  /// An idle connection is closed after this time. It is shorter than the
+  /// minute after which load balancers drop idle connections.
   static constexpr std::int64_t idle_ms_max = 30'000;
 
   using dial_fun = std::function<std::shared_ptr<connection>(const url&)>;
 
   struct request {
-    /// Outlives the pool.
+    /// The destination. It must outlive the pool.
     const url* to = nullptr;
     shared_bytes text;
     std::int64_t deadline_ms = 0;
@@ -49,8 +52,9 @@ public:
 
   void add(request x);
 
-  /// Ends and begins requests. Returns the milliseconds until it must be called
-  /// again, if nothing happens before.
+  /// Completes finished and expired requests, and starts waiting ones. Returns
+  /// the number of milliseconds after which it must be called again if no other
+  /// event occurs.
   std::int64_t step(std::int64_t now_ms);
 
 private:
@@ -59,7 +63,8 @@ private:
     std::shared_ptr<connection> line;
     std::optional<request> current;
     std::optional<response> answer;
-    /// The deadline of the request, or of being idle.
+    /// The deadline of the current request or, without a request, the time at
+    /// which the idle connection is closed.
     std::int64_t until_ms = 0;
     bool reused = false;
   };

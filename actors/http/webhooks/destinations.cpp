@@ -25,7 +25,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     auto name = trimmed(item);
     if (auto i = std::ranges::find(all, name, name_of); i != all.end())
       res.insert(*i);
-    else if (name != "msg.stream") // v2 knows that name, and never sends it
+    // v2 accepts this event name but never sends the event.
+    else if (name != "msg.stream")
       return "webhook.focus-events: '" + std::string{name}
              + "' is none of msg.notify, msg.offline, user.onlinestatus";
   }
@@ -47,7 +48,8 @@ std::string basic_line(const std::string& field, const url& of) {
          + "\r\n";
 }
 
-/// The time is signed, too, so that a receiver can refuse what is replayed.
+/// Returns the `X-Jindou-Signature` header. The signature also covers the time,
+/// so that the receiver can reject replayed requests.
 std::string signature_line(std::string_view secret, const std::string& time,
                            std::string_view body) {
   auto text = (time + '.').append(body);
@@ -104,7 +106,8 @@ std::string destinations::post_head(const url& to, std::string_view body,
   auto host = to.authority();
   if (to.port == (to.tls ? 443 : 80))
     host.resize(host.rfind(':'));
-  auto to_proxy = proxy && !to.tls; // in a tunnel it reads nothing
+  // With TLS the request goes through a tunnel, and the proxy does not see it.
+  auto to_proxy = proxy && !to.tls;
   auto res = "POST " + (to_proxy ? "http://" + host : "") + to.target
              + " HTTP/1.1\r\nHost: " + host
              + "\r\nUser-Agent: jindou\r\nContent-Type: application/json\r\n"

@@ -8,16 +8,20 @@
 
 namespace jindou::actors::webhooks {
 
-/// Where requests go, and how their heads look. Made of the options alone:
-/// neither the environment nor an answer names an address. Pure.
+/// Holds the URLs of the webhooks and builds the HTTP request headers. All
+/// addresses come from the options. Environment variables and responses, such
+/// as redirects, never change them. Pure.
 struct destinations {
-  /// By `hook`, with the event in the query.
+  /// The URL of each hook, indexed by `hook`. The query of an event URL already
+  /// contains the event name.
   std::array<std::optional<url>, hook_count> urls;
   std::optional<url> proxy;
-  /// Empty: nothing is signed.
+  /// The key with which requests are signed. If it is empty, they are not
+  /// signed.
   std::string secret;
 
-  /// Errors: a sentence that names the option.
+  /// Builds the destinations from the options.
+  /// Errors: a message that names the invalid option.
   static result<destinations, std::string> of(const option_values& chosen);
 
   bool has(hook x) const {
@@ -26,11 +30,13 @@ struct destinations {
 
   bool empty() const;
 
-  /// Returns the head of a POST. Units: `now` in seconds since 1970.
+  /// Returns the request line and the headers for a POST of `body`.
+  /// Units: `now` is in seconds since 1970.
   std::string post_head(const url& to, std::string_view body,
                         std::int64_t now) const;
 
-  /// Returns what asks the proxy for a tunnel; empty if none is needed.
+  /// Returns the CONNECT request that asks the proxy for a tunnel to `to`, or
+  /// "" if no tunnel is needed.
   std::string tunnel_head(const url& to) const;
 };
 

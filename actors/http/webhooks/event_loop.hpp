@@ -10,24 +10,27 @@ class io_context;
 
 namespace jindou::actors::webhooks {
 
-/// Runs a task in some thread, never within the call.
+/// Schedules a task on a thread. The task never runs inside the scheduling
+/// call.
 using executor = std::function<void(std::function<void()>)>;
 
-/// A thread that works off tasks and sockets.
+/// A thread that runs posted tasks and socket I/O.
 class event_loop {
 public:
   event_loop();
   event_loop(const event_loop&) = delete;
   ~event_loop();
 
-  /// Calls `step` behind whatever has happened, at the latest after as many
-  /// milliseconds as it has returned.
+  /// Starts the thread. It calls `step` after each round of tasks or I/O
+  /// events. `step` returns the maximum number of milliseconds until its next
+  /// call.
   void start(const char* name, std::function<std::int64_t()> step);
 
-  /// Waits for the end of the thread.
+  /// Stops the loop and waits until its thread has exited.
   void stop();
 
-  /// The way in, from any thread. Leads nowhere after `stop`.
+  /// Returns an executor that posts tasks to this loop from any thread. Tasks
+  /// that are posted after `stop` are dropped.
   executor entrance() const;
 
   boost::asio::io_context& context() const;

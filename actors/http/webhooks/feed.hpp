@@ -9,34 +9,41 @@
 
 namespace jindou::actors::webhooks {
 
-/// All that feeds know of their node, of time and of the back end.
+/// The only interface through which feeds access the node, the clocks and the
+/// back end.
 struct feed_services {
   shared_options config;
   metrics_ptr stats;
   node_id node = 1;
-  /// Wall clock, milliseconds since 1970: for the age of a message.
+  /// Returns the wall-clock time in milliseconds since 1970. It is used to
+  /// compute the age of a message.
   std::function<std::int64_t()> now_ms;
   std::function<std::int64_t()> steady_ms;
-  /// Whether this node is the one that reports for a group.
+  /// Returns true if this node sends the webhooks of the group. It does so
+  /// while it leads the group and holds the read lease.
   std::function<bool(group_id)> leads;
   std::function<void(log_page_request_ptr)> read_log;
-  /// Has a group replicate a named value.
+  /// Stores a named value in a Raft group, which replicates it.
   std::function<void(group_id, std::string name, std::string value,
                      reply_ptr<void>)>
     put_value;
-  /// Reads at most `limit` subscribers behind a uid.
+  /// Reads at most `limit` subscribers of a channel whose uids sort after
+  /// `after`.
   std::function<void(channel_key, std::string after, std::size_t limit,
                      reply_ptr<std::vector<list_member>>)>
     read_subscribers;
-  /// Rises when the lists of a channel change.
+  /// Returns a version number that increases when the member lists of the
+  /// channel change.
   std::function<std::uint64_t(const channel_key&)> version_of;
-  /// Whether a user has a master device on line, on any node.
+  /// Returns true if the user has a master device online on any node.
   std::function<bool(std::string_view)> has_master;
-  /// To the thread of the feeds, in which `post` responds, too.
+  /// Runs a task on the thread of the feeds. The callbacks of `post` also run
+  /// on that thread.
   executor run;
   post_fun post;
 
-  /// Makes a reply that is heard in that thread.
+  /// Returns a reply object that calls `f` with the result on the thread of the
+  /// feeds.
   template <class T, class F>
   reply_ptr<T> reply_to(F f) const {
     return make_reply<T>([to = run, heard = std::move(f)](result<T> x) {
@@ -45,19 +52,22 @@ struct feed_services {
   }
 };
 
-/// Makes the requests of one hook. One thread; acts by `feed_services` alone.
+/// Produces the HTTP requests of one hook. All feeds run on one thread and use
+/// only `feed_services`.
 class feed {
 public:
   virtual ~feed() = default;
 
-  /// Does what is due. Called behind every answer, and as time passes.
-  /// `stopping`: gathers nothing any more, and leaves in the log what is there.
+  /// Does the work that is due. It is called after every response and
+  /// periodically. If `stopping` is true, the feed no longer waits to fill
+  /// batches, and leaves unread messages in the log for the next start.
   virtual void step(bool stopping) = 0;
 
-  /// Whether what the first message needs has been done.
+  /// True if the feed has finished the setup that must be done before the node
+  /// accepts its first message.
   virtual bool started() const = 0;
 
-  /// Whether a stop has nothing to wait for.
+  /// True if the feed has no pending work that a shutdown must wait for.
   virtual bool drained() const = 0;
 
   virtual webhook_backlog backlog() const {
@@ -65,8 +75,9 @@ public:
   }
 };
 
-/// How often feeds look for new entries. Nobody tells them of one, so that the
-/// way of a SEND is the same with webhooks and without.
+/// The interval at which feeds poll the log for new entries. They are not
+/// notified of new entries, so a SEND takes the same code path with and without
+/// webhooks.
 constexpr std::int64_t poll_interval_ms = 100;
 
 } // namespace jindou::actors::webhooks

@@ -7,13 +7,16 @@
 #include <string>
 #include <string_view>
 
-/// What a node tells its back end, and what it asks of it.
+/// The HTTP requests that a node sends to its back end: event notifications and
+/// queries.
 namespace jindou::actors::webhooks {
 
-/// Each has an address, or is off.
+/// The kinds of request to the back end. A hook is enabled if it has an
+/// address.
 enum class hook : std::uint8_t {
   notify,
-  /// `notify` for the channels of agents.
+  /// The `notify` event for channels of type 11 (agent), if they have their own
+  /// address.
   agent,
   offline,
   online_status,
@@ -26,7 +29,8 @@ constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
 }
 
-/// For people, for metrics, and for the positions in the store: never rename.
+/// Returns the name of a hook. Never change these names: they are used in logs,
+/// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
     "msg.notify",        "agent.notify", "msg.offline",
@@ -34,17 +38,20 @@ constexpr std::string_view name_of(hook x) {
   return names[index_of(x)];
 }
 
-/// What became of a request.
+/// The result of a request to the back end.
 struct response {
-  /// 0: there was no answer.
+  /// The HTTP status, or 0 if no response was received.
   unsigned status = 0;
   std::string body = {};
-  /// Why there was none; has no word of the other side.
+  /// The reason why no response was received. It never contains text from the
+  /// server.
   std::string failure = {};
-  /// Too many requests wait: this one was not even tried.
+  /// True if the request was not sent because too many requests were already
+  /// waiting.
   bool crowded = false;
 
-  /// As in v2, 201 and 204 will not do.
+  /// True if the back end accepted the request. As in v2, only status 200
+  /// counts, not 201 or 204.
   bool taken() const {
     return status == 200;
   }
@@ -52,7 +59,8 @@ struct response {
 
 using response_fun = std::function<void(response)>;
 
-/// Posts a body. The response comes once, in time, never within the call.
+/// Posts a body to the address of a hook. The callback is called exactly once,
+/// within the timeout, and never before this function returns.
 using post_fun = std::function<void(hook, std::string, response_fun)>;
 
 } // namespace jindou::actors::webhooks

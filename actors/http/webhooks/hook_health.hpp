@@ -11,8 +11,8 @@
 
 namespace jindou::actors::webhooks {
 
-/// What operators get to know: counts, logs and shows how each hook does. Any
-/// thread.
+/// Tracks the requests, failures and backlog of each hook for the log, the
+/// metrics and the shell. Thread-safe.
 class hook_health {
 public:
   hook_health(const destinations& all, metrics_ptr stats);
@@ -20,10 +20,10 @@ public:
   void note(hook which, const response& x, std::int64_t now_ms);
   void note(hook which, webhook_backlog x);
 
-  /// One that is off has none.
+  /// Returns the backlog of a hook. It is empty for a disabled hook.
   webhook_backlog backlog_of(hook which) const;
 
-  /// Of those that are on.
+  /// Returns the states of all enabled hooks.
   std::vector<webhook_state> states() const;
 
 private:

@@ -7,16 +7,17 @@
 
 namespace jindou::actors::webhooks {
 
-/// The one way to the back end, with a thread that does nothing else: SENDs
-/// wait for its verdicts.
+/// Sends all requests to the back end. It has a dedicated thread because SENDs
+/// wait for its `msg.veto` responses.
 class http_client {
 public:
   http_client(shared_options config, destinations all, tls_context_ptr trust,
               std::shared_ptr<hook_health> health);
   ~http_client();
 
-  /// For any thread; responses come in that of the client. Leads nowhere when
-  /// the client is gone.
+  /// Returns a function that posts requests from any thread. The callbacks run
+  /// on the client's thread. After the client is destroyed, the function drops
+  /// all requests.
   post_fun poster();
 
 private:
@@ -26,7 +27,9 @@ private:
   destinations all_;
   std::shared_ptr<hook_health> health_;
   event_loop loop_;
-  connection_pool pool_; // its sockets go before their loop
+  // Declared after `loop_`, so that the sockets are destroyed before their
+  // loop.
+  connection_pool pool_;
 };
 
 } // namespace jindou::actors::webhooks

@@ -8,8 +8,9 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// A position is an entry itself, so entries without a message are worth one
-/// only when they are many: else an idle node would write for ever.
+/// Entries without messages cause a save only when there are more than this
+/// many. Saving a position appends a log entry itself, so without this
+/// threshold an idle node would write forever.
 constexpr record::log_index unsaved_entries_max = 10'000;
 
 } // namespace
@@ -27,7 +28,8 @@ log_positions::log_positions(const feed_services& services, hook which,
 
 void log_positions::step(bool at_once) {
   auto now = services_.steady_ms();
-  // All at one moment, so that they share a flush.
+  // Save all groups at the same moment, so that the writes share one disk
+  // flush.
   auto in_turn = at_once || now >= next_save_ms_;
   if (in_turn)
     next_save_ms_ = now + save_interval_ms;
@@ -71,7 +73,8 @@ void log_positions::take_over(const log_cursor& x) {
   std::from_chars(x.value.data(), x.value.data() + x.value.size(), to.stored);
   to.stored = std::min(to.stored, x.applied);
   to.passed = std::max(to.passed, to.stored);
-  // What a node has copied that began with an empty log is history.
+  // If the node started with an empty log, it has replicated old messages since
+  // then. Do not report them.
   if (to.passed == 0)
     to.passed = to.begin > 1 ? to.begin : x.applied;
   if (to.stored == 0)
@@ -98,7 +101,8 @@ std::vector<log_cursor> log_positions::cursors() {
   for (auto& [group, x] : places_)
     if (x.is == place::role::reports)
       res.push_back({group, x.passed});
-  // Taken in turn, a busy group would nearly always precede its neighbour.
+  // Shuffle instead of rotating. With rotation, a busy group would nearly
+  // always be read before the next group and delay it.
   std::shuffle(res.begin(), res.end(), order_);
   return res;
 }
@@ -141,7 +145,7 @@ std::uint64_t log_positions::entries_behind() const {
   return res;
 }
 
-// -- of a hook that is off ----------------------------------------------------
+// -- positions of a disabled hook ---------------------------------------------
 
 position_eraser::position_eraser(const feed_services& services, hook which,
                                  const std::vector<log_cursor>& at_start)

@@ -9,39 +9,46 @@
 
 namespace jindou::actors::webhooks {
 
-/// The name under which each group keeps the position of a hook.
+/// Returns the key under which each group stores the log position of a hook.
 std::string position_name(hook which);
 
-/// How far one hook has come in the logs of the groups that this node leads.
-/// Each group replicates its position, so its next leader goes on from there.
+/// Tracks up to which log index one hook has reported messages, for each group
+/// that this node leads. Each group replicates its position, so a new leader
+/// continues from there.
 class log_positions {
 public:
-  /// What a crash makes the back end hear twice.
+  /// The interval at which positions are saved. After a crash, the messages
+  /// reported since the last save are sent to the back end again.
   static constexpr std::int64_t save_interval_ms = 1'000;
 
-  /// `at_start`: the groups before this node took its first message. There a
-  /// hook begins that has no position yet.
+  /// `at_start` holds the end of each group's log before this node accepted its
+  /// first message. A hook without a stored position starts there.
   log_positions(const feed_services& services, hook which,
                 const std::vector<log_cursor>& at_start);
 
-  /// Follows changes of leader, and saves what is due, or all `at_once`.
+  /// Handles leader changes and saves changed positions every
+  /// `save_interval_ms`. If `at_once` is true, it saves them without waiting
+  /// for the interval.
   void step(bool at_once);
 
-  /// Returns the groups to report for, each time in another order.
+  /// Returns the positions of the groups that this node reports for, in a new
+  /// random order each time.
   std::vector<log_cursor> cursors();
 
   bool leads(group_id group) const;
 
-  /// Notes where the logs end.
+  /// Records the applied index of each group in `page`, for computing the
+  /// backlog.
   void saw(const log_page& page);
 
-  /// All up to `index` is done with.
+  /// Marks all entries of `group` up to `index` as handled. `had_messages` is
+  /// true if the newly handled entries contained a message.
   void pass(group_id group, record::log_index index, bool had_messages);
 
-  /// Whether the store has all that is worth saving.
+  /// True if every position that needs to be saved has been saved.
   bool saved() const;
 
-  /// Whether each group that is led has some position in the store.
+  /// True if every group that this node leads has a stored position.
   bool started() const;
 
   std::uint64_t entries_behind() const;
@@ -51,7 +58,8 @@ private:
     enum class role : std::uint8_t { follows, asks, reports };
     role is = role::follows;
     record::log_index begin = 0, passed = 0, applied = 0;
-    /// In the store (0: nothing), and the least that should be.
+    /// `stored` is the saved position, or 0 if there is none. The position
+    /// needs to be saved while `stored` is less than `due`.
     record::log_index stored = 0, due = 0;
     bool saving = false;
   };
@@ -65,13 +73,14 @@ private:
   std::map<group_id, place> places_;
   std::minstd_rand order_;
   bool loading_ = false;
-  /// After the store has refused.
+  /// The retry delays after the store has failed to load or save a position.
   backoff load_pause_, save_pause_;
   std::int64_t next_save_ms_ = 0;
 };
 
-/// Takes the place of a hook that was switched off, and removes its positions:
-/// switched on again, it begins at the end of the log.
+/// Runs instead of the feed of a disabled hook and deletes its stored
+/// positions. If the hook is enabled again later, it starts at the end of the
+/// log.
 class position_eraser final : public feed {
 public:
   position_eraser(const feed_services& services, hook which,

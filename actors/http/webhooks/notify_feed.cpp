@@ -27,7 +27,8 @@ void notify_feed::step(bool stopping) {
   auto look = now >= next_look_ms_;
   if (!retry && !look)
     return;
-  retried_last_ = retry && !(look && retried_last_); // they take turns
+  // Alternate between retries and new pages when both are due.
+  retried_last_ = retry && !(look && retried_last_);
   read(retried_last_ ? retry : std::nullopt, now);
 }
 
@@ -36,7 +37,7 @@ bool notify_feed::has_failed(group_id group) const {
   return i != arrears_.end() && i->second.pause.failures() != 0;
 }
 
-/// Returns the group that has been due for longest.
+/// Returns the group whose retry has been due for the longest time, if any.
 std::optional<group_id> notify_feed::due_retry(std::int64_t now_ms) const {
   std::optional<group_id> res;
   for (auto& [group, x] : arrears_)
@@ -123,8 +124,10 @@ void notify_feed::on_response(const batch& x, const response& answer) {
       late.pause.fail(now, backoff::of_report_ms);
 }
 
-/// Only a status counts, and only where it can mean but one message: not that
-/// of a proxy whose back end is down or busy.
+/// Counts a rejection and returns true if the message is to be dropped because
+/// it has reached `webhook.refusals-max`. Only an error status for a request
+/// with exactly one message counts. Statuses 429 and 502 to 504 do not count,
+/// because they mean that the back end is busy or down.
 bool notify_feed::gives_up(const batch& x, const response& answer) {
   auto late = arrears_.find(x.counts.begin()->first);
   auto away = answer.status == 0 || answer.status == 429

@@ -6,15 +6,16 @@
 
 namespace jindou::actors::webhooks {
 
-/// `msg.notify`: posts the log page by page, one request at a time. A page that
-/// fails is read again, so a dead receiver holds nothing but positions.
+/// Sends `msg.notify`. It reads the log page by page and has one request in
+/// flight at a time. A page whose request fails is read again later, so an
+/// unreachable back end costs no memory except for the log positions.
 ///
-/// The groups of such a page are then tried one by one, with half as many
-/// messages each time: one that the back end chokes on holds up its own group
-/// and no other.
+/// The groups of a failed page are then retried separately, with half as many
+/// messages after each failure. A message that the back end cannot process
+/// therefore blocks only its own group.
 class notify_feed final : public feed {
 public:
-  /// Shape: `which` is `notify` or `agent`.
+  /// Shape: `which` is `hook::notify` or `hook::agent`.
   notify_feed(const feed_services& services, hook which,
               const std::vector<log_cursor>& at_start);
 
@@ -31,23 +32,25 @@ public:
   webhook_backlog backlog() const override;
 
 private:
-  /// A group of which messages are known to wait.
+  /// The state of a group that is known to have unreported messages.
   struct arrears {
-    /// Wall clock.
+    /// The wall-clock time of the oldest unreported message.
     std::int64_t oldest_ms = 0;
     backoff pause;
-    /// Of its first message, alone in a request.
+    /// How often the back end rejected the group's first message when it was
+    /// the only message in the request.
     std::uint32_t refusals = 0;
   };
 
-  /// What is kept of a page while it is posted.
+  /// The data about a page that is needed to handle the response to its
+  /// request.
   struct batch {
     std::vector<log_cursor> cursors;
-    /// Messages by group.
+    /// The number of messages of each group.
     std::map<group_id, std::size_t> counts;
     std::size_t size = 0;
     std::size_t damaged = 0;
-    /// Of the first message.
+    /// The id of the first message.
     message_id id = 0;
   };
 
@@ -65,7 +68,9 @@ private:
   log_positions positions_;
   std::map<group_id, arrears> arrears_;
   backoff pause_;
-  /// When a full page is looked for, and from when on any will do.
+  /// `next_look_ms_` is the time of the next poll of the log. Before
+  /// `next_push_ms_`, only a full page is sent. After it, a page of any size is
+  /// sent.
   std::int64_t next_look_ms_ = 0;
   std::int64_t next_push_ms_ = 0;
   bool busy_ = false;

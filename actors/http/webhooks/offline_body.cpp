@@ -10,7 +10,8 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// RFC 1952: a head without name or time, the deflated text, its crc and size.
+/// Returns `text` in gzip format (RFC 1952): a header without file name or
+/// time, the deflated data, and the CRC and size of `text`.
 std::string gzipped(std::string_view text) {
   namespace zlib = boost::beast::zlib;
   constexpr std::string_view head{"\x1f\x8b\x08\0\0\0\0\0\0\xff", 10};
@@ -46,7 +47,7 @@ std::string offline_body(std::string_view message,
       .text("compress", "gzip")
       .base64("compress_to_uids", gzipped(list));
   std::string res{message};
-  res.back() = ','; // of two objects one
+  res.back() = ','; // Merge the two JSON objects into one.
   res.append(more.number("source_id", source).end(), 1);
   return res;
 }

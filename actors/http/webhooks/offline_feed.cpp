@@ -14,8 +14,9 @@ namespace {
 constexpr std::size_t offline_page_size = 256;
 constexpr std::int64_t offline_sweep_ms = 1'000;
 
-/// Subscribers are shared with their channel; a list that came with a message
-/// is held by the report alone.
+/// Returns the memory that a report needs for its receivers. A subscriber list
+/// is shared with its channel, so only its pointers count. A list that was sent
+/// with the message (a temporary channel) counts in full.
 std::size_t held_bytes_of(const channel_key& channel, const uid_parts& parts) {
   auto res = parts.size() * sizeof(uid_parts::value_type);
   if (channel.type == channel_type::temp)
@@ -42,7 +43,7 @@ void offline_feed::step(bool stopping) {
     std::erase_if(fresh_, [this](auto& x) { return shed(*x); });
     std::erase_if(failed_, [this](auto& x) { return shed(*x.second); });
   }
-  // The other half of the connections is for verdicts and the other hooks.
+  // Leave half of the connections for `msg.veto` and the other hooks.
   while (in_flight_ < services_.config->webhook.pool_size / 2
          && pause_.over(now)) {
     auto x = next(now);
@@ -65,9 +66,10 @@ webhook_backlog offline_feed::backlog() const {
           std::max<std::int64_t>(0, lag_ms)};
 }
 
-// -- where reports come from --------------------------------------------------
+// -- creating reports ---------------------------------------------------------
 
-/// Copies what it needs: a record holds the memory of its whole page.
+/// Creates the report for a message. It copies the data, because a reference to
+/// the record would keep its whole log page in memory.
 offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
                                                  std::string_view sent_id,
                                                  const stored_message& x) {
@@ -152,10 +154,11 @@ void offline_feed::keep(const report_ptr& x) {
     ++unlogged_;
 }
 
-// -- tries --------------------------------------------------------------------
+// -- sending reports ----------------------------------------------------------
 
-/// After a failure a fresh one comes first: it shows whether the back end is
-/// down or only chokes on some.
+/// Returns the next report to send, or null. After a failure, a new report goes
+/// before the retries. Its result shows whether the back end is down or only
+/// rejects certain reports.
 offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
   auto due = !failed_.empty() && failed_.begin()->first <= now_ms;
   if (due && (fresh_.empty() || pause_.failures() == 0))
@@ -180,7 +183,8 @@ void offline_feed::begin(const report_ptr& x) {
   });
 }
 
-/// As in v2, a sender who alone is off line makes a report with an empty list.
+/// Sends the report if at least one receiver is offline. As in v2, if only the
+/// sender is offline, the report is sent with an empty list.
 void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
   std::vector<std::string_view> uids;
   for (auto& part : receivers)
@@ -204,14 +208,18 @@ void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
   ++in_flight_;
 }
 
-/// Any client can send what a back end cannot read. Such reports slow no others
-/// and do not fill the window.
+/// Schedules a retry of a failed report or drops it. Any client can send a
+/// message that the back end cannot parse (status 400, 413 or 422). Such a
+/// failure does not delay other reports, and the report is dropped if the
+/// memory limit is reached.
 void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   auto now = services_.steady_ms();
   auto bad_body = status == 400 || status == 413 || status == 422;
-  if (!bad_body && pause_.over(now)) // those that fail together count once
+  // Requests that fail at the same time increase the backoff only once.
+  if (!bad_body && pause_.over(now))
     pause_.fail(now, backoff::of_receiver_ms);
-  // What is not stored, such as "is typing", is of no use later.
+  // A message that is not stored, such as a typing indicator, is useless later
+  // and is not retried.
   if (!x->stored || (bad_body && logged_bytes_ >= bytes_max)) {
     services_.stats->add(counter::webhook_offline_dropped);
     return finish(*x);
@@ -220,9 +228,10 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   failed_.emplace(x->pause.until_ms(), x);
 }
 
-// -- ends ---------------------------------------------------------------------
+// -- finishing reports --------------------------------------------------------
 
-/// Ends a report that is too old, or another node's by now.
+/// Discards a report if it is older than `webhook.retry-time` or this node no
+/// longer leads its group. Returns true if the report was discarded.
 bool offline_feed::shed(const report& x) {
   if (x.in && note_loss(*x.in)) {
     finish(x);
@@ -247,7 +256,8 @@ void offline_feed::finish(const report& x) {
   advance(*x.in, true);
 }
 
-/// Says whether the lead was lost, now or earlier.
+/// Marks the window as lost if this node no longer leads its group. Returns
+/// true if the leadership was lost now or earlier.
 bool offline_feed::note_loss(window& x) const {
   x.lost = x.lost || !positions_.leads(x.group);
   return x.lost;

@@ -9,20 +9,23 @@
 
 namespace jindou::actors::webhooks {
 
-/// `msg.offline`: one request for each message that somebody without a master
-/// device has missed, several side by side. Who that is, is looked up anew for
-/// each try. A report that fails waits in memory while others pass it; the
-/// position stays in front of it until it is taken or too old.
+/// Sends `msg.offline`. It makes one request (a report) for each message that
+/// has a receiver with no master device online. Several requests run in
+/// parallel, and the offline receivers are determined again for each attempt. A
+/// failed report waits in memory while later ones are sent. The log position
+/// stays before it until the back end accepts it or it expires.
 class offline_feed final : public feed {
 public:
-  /// Of what is read ahead of the positions, and as much again of what is in no
-  /// log: some 7,000 short messages each.
+  /// The memory limit for pending reports. It applies separately to reports
+  /// read from the log and to reports passed to `add`. It is enough for about
+  /// 7,000 short messages.
   static constexpr std::size_t bytes_max = 4 << 20;
 
   offline_feed(const feed_services& services,
                const std::vector<log_cursor>& at_start);
 
-  /// Takes messages that no log has, or whose receivers no log has.
+  /// Queues reports for messages that are not in the log, or whose receivers
+  /// are not in the log.
   void add(const push_content& content, const uid_parts& receivers);
 
   void step(bool stopping) override;
@@ -38,12 +41,13 @@ public:
   webhook_backlog backlog() const override;
 
 private:
-  /// The entries of one group that are read and not done with.
+  /// Tracks the entries of one group that have been read but not reported yet.
   struct window {
     group_id group = 0;
     record::log_index read = 0;
     std::set<record::log_index> open;
-    /// With the lead. Whoever has it next reads them again from the position.
+    /// True if this node has lost the leadership of the group. The next leader
+    /// reads the entries again from the stored position.
     bool lost = false;
   };
 
@@ -51,11 +55,12 @@ private:
     channel_key channel;
     std::string from_uid;
     std::string json;
-    /// Wall clock.
+    /// The wall-clock time at which the message was sent.
     std::int64_t sent_ms = 0;
     bool stored = false;
     std::size_t bytes = 0;
-    /// Either the receivers or a place in the log.
+    /// A report has either its own list of `receivers`, or a location in the
+    /// log (`in` and `index`).
     uid_parts receivers;
     std::shared_ptr<window> in;
     record::log_index index = 0;
@@ -83,9 +88,9 @@ private:
   receiver_lists lists_;
   std::map<group_id, std::shared_ptr<window>> windows_;
   std::deque<report_ptr> fresh_;
-  /// By the end of their pauses.
+  /// The failed reports, ordered by the time of their next attempt.
   std::multimap<std::int64_t, report_ptr> failed_;
-  /// `sent_ms` of all reports, for the lag.
+  /// The `sent_ms` of all pending reports. The oldest one determines the lag.
   std::multiset<std::int64_t> times_;
   std::size_t logged_bytes_ = 0;
   std::size_t unlogged_bytes_ = 0;

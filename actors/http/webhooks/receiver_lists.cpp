@@ -9,7 +9,8 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Some 300,000 uids; the next list that is read then replaces them all.
+/// The size limit of the cache, about 300,000 uids. When it is exceeded, the
+/// next read of a list first clears the cache.
 constexpr std::size_t kept_list_bytes_max = 16 << 20;
 
 uid_parts::value_type shared_uids(std::vector<std::string> uids) {

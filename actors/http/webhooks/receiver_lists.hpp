@@ -8,14 +8,17 @@
 
 namespace jindou::actors::webhooks {
 
-/// Uids in parts that are shared with whoever keeps them.
+/// A list of uids, split into immutable parts that can be shared without
+/// copying.
 using uid_parts = std::vector<std::shared_ptr<const std::vector<std::string>>>;
 
-/// Who gets the messages of a channel, by its id and its applied subscribers.
-/// A list is read once for all messages that come until it changes.
+/// Finds and caches the receivers of a channel's messages, using the channel id
+/// and the subscribers in the applied state. A subscriber list is read once and
+/// reused until it changes.
 class receiver_lists {
 public:
-  /// Read at once, while all that is to be applied waits: some 0.2 ms.
+  /// The number of subscribers per read. A read blocks the applier for about
+  /// 0.2 ms.
   static constexpr std::size_t page_size = 500;
 
   using found_fun = std::function<void(const result<uid_parts>&)>;
@@ -24,16 +27,18 @@ public:
     // nop
   }
 
-  /// Calls back once, within this call if nothing must be read.
+  /// Calls `found` once with the receivers of `channel`. If no read is needed,
+  /// it does so before this function returns.
   void find(const channel_key& channel, found_fun found);
 
 private:
-  /// Type, id and version.
+  /// The channel type, the channel id, and the version of the channel's lists.
   using key = std::tuple<std::uint8_t, std::string, std::uint64_t>;
 
   struct entry {
     uid_parts parts;
-    /// Not empty while it is read.
+    /// The callbacks that wait for this list. It is non-empty exactly while the
+    /// list is being read.
     std::vector<found_fun> askers;
   };
 

@@ -12,7 +12,8 @@
 
 namespace jindou::actors::webhooks {
 
-/// Bounds what actors hand over while the thread is busy.
+/// Passes tasks from actors to the thread of the feeds. It limits the memory of
+/// the queued tasks, and drops and counts the reports above that limit.
 class reporter::inlet {
 public:
   inlet(const feed_services& of, counter dropped)

@@ -11,27 +11,30 @@ namespace jindou::actors::webhooks {
 class offline_feed;
 class status_feed;
 
-/// The groups as a start finds them, with the position of each hook that has
-/// one.
+/// For each hook that reads the log, the state of all groups at startup,
+/// including the hook's stored positions.
 using start_positions = std::map<hook, std::vector<log_cursor>>;
 
-/// Runs the feeds of a node on a thread of their own.
+/// Runs all feeds of a node on one dedicated thread.
 class reporter {
 public:
-  /// Sets `services.run`; `services.post` may respond in any thread.
+  /// The constructor sets `services.run`. `services.post` may call its
+  /// callbacks on any thread.
   reporter(feed_services services, const destinations& all,
            const start_positions& positions,
            std::shared_ptr<hook_health> health);
   ~reporter();
 
-  /// Answers when each feed has `started`.
+  /// Starts the thread. Replies to `done` when `started` is true for every
+  /// feed.
   void start(reply_ptr<void> done);
 
-  /// Reads the log no further. Answers when what is in flight has ended and the
-  /// positions are saved.
+  /// Stops reading the log. Replies to `done` when the requests in flight have
+  /// finished and the positions are saved.
   void drain(reply_ptr<void> done);
 
-  /// Those of the data source; null without one.
+  /// Returns the system accounts loaded from the data source, or null if no
+  /// data source is configured.
   std::shared_ptr<const system_accounts> accounts() const {
     return accounts_;
   }
@@ -40,7 +43,9 @@ public:
   using unlogged_fun
     = std::function<void(std::shared_ptr<const push_content>, uid_parts)>;
 
-  /// For any thread; they may outlive the reporter. Empty if their hook is off.
+  /// These functions return the callbacks through which actors pass events to
+  /// the feeds. A callback can be called from any thread and may outlive the
+  /// reporter. It is empty if its hook is disabled.
   online_fun online_listener() const;
   unlogged_fun unlogged_listener() const;
 

@@ -8,13 +8,16 @@
 
 namespace jindou::actors::webhooks {
 
-/// Beast's parser without its containers, which are what takes time to compile.
+/// Uses Boost.Beast's basic parser without its message containers, which are
+/// slow to compile.
 class response_reader::parser final
     : public boost::beast::http::basic_parser<false> {
 public:
   explicit parser(bool head_only) {
     header_limit(limits::http_header_bytes_max);
-    body_limit(UINT64_MAX); // would refuse the head, too
+    // Beast's own body limit would also reject the headers, and the status
+    // would be lost.
+    body_limit(UINT64_MAX);
     skip(head_only);
   }
 
@@ -66,7 +69,8 @@ bool response_reader::take(std::string_view bytes) {
     rest.remove_prefix(
       parser_->put(boost::asio::const_buffer{rest.data(), rest.size()}, e));
     if (parser_->is_done() && parser_->found.status / 100 == 1)
-      parser_ = std::make_unique<parser>(head_only_); // the real one follows
+      // Skip an informational (1xx) response. The final response follows it.
+      parser_ = std::make_unique<parser>(head_only_);
   }
   unread_.erase(0, unread_.size() - rest.size());
   broken_ = e

@@ -6,24 +6,28 @@
 
 namespace jindou::actors::webhooks {
 
-/// Reads one response from bytes as they come. Pure.
+/// Parses one HTTP response incrementally. Pure.
 class response_reader {
 public:
-  /// Some 100,000 system accounts. Of a longer answer only the status counts.
+  /// The maximum size of a body, enough for about 100,000 system accounts. If
+  /// the body is longer, only the status is kept.
   static constexpr std::size_t body_bytes_max = 4 << 20;
 
-  /// `head_only`: the answer to a CONNECT, behind which the tunnel begins.
+  /// Set `head_only` for the response to a CONNECT request. It has no body,
+  /// because the tunnel starts after its headers.
   explicit response_reader(bool head_only = false);
   response_reader(const response_reader&) = delete;
   ~response_reader();
 
-  /// Says whether the response is whole, or will never be.
+  /// Parses more input. Returns true if the response is complete or invalid, so
+  /// no more input is needed.
   bool take(std::string_view bytes);
 
-  /// Returns the response, once: when `take` says so or the stream has ended.
+  /// Returns the response. Call it once, after `take` has returned true or the
+  /// stream has ended.
   response finish();
 
-  /// Whether another request may follow on this connection.
+  /// True if the connection can be reused for another request.
   bool keeps_alive() const;
 
 private:

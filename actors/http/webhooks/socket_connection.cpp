@@ -12,8 +12,10 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Goes from the name to a socket, through the tunnel and the handshake, and
-/// then writes and reads in turn. Its deadlines are the pool's.
+/// A connection over a TCP socket. It resolves the host name, connects, and
+/// sets up the proxy tunnel and TLS if they are needed. It then alternates
+/// between writing a request and reading its response. It has no timeouts,
+/// because the pool enforces the deadlines.
 class socket_connection final
     : public connection,
       public std::enable_shared_from_this<socket_connection> {
@@ -35,7 +37,7 @@ public:
     if (!stream_)
       return resolve();
     error_code ignored;
-    socket_.cancel(ignored); // the wait of `stay_idle`
+    socket_.cancel(ignored); // Cancel the wait started by `stay_idle`.
     ++waits_;
     send_request();
   }
@@ -115,13 +117,16 @@ private:
     write();
   }
 
-  /// Reads after a failure, too: who refuses a long body says so and closes.
+  /// Writes the request and then reads the response. It reads even after a
+  /// write error, because a server that rejects a long body may respond and
+  /// close the connection early.
   void write() {
     if (!wait_if(stream_->write().what, &socket_connection::write))
       wait_if(verdict::again, &socket_connection::read);
   }
 
-  /// One piece at a time: an endless answer keeps nobody else waiting.
+  /// Reads only one chunk per call, so that an endless response cannot block
+  /// other connections.
   void read() {
     std::array<std::byte, tls_stream::record_bytes_max> piece;
     auto got = stream_->read(piece);
@@ -145,14 +150,16 @@ private:
     done(std::move(x));
   }
 
-  /// What comes unasked must not be taken for the next answer.
+  /// Closes an idle connection as soon as data arrives on it. Otherwise that
+  /// data would be mistaken for the response to the next request.
   void stay_idle() {
     std::array<std::byte, tls_stream::record_bytes_max> piece;
     if (!wait_if(stream_->read(piece).what, &socket_connection::stay_idle))
       close();
   }
 
-  /// Goes on with `next` when the socket is ready, if that is what is needed.
+  /// If `what` means that the socket is not ready, schedules `next` for when it
+  /// is ready and returns true. Otherwise returns false.
   bool wait_if(verdict what, void (socket_connection::*next)()) {
     if (what != verdict::again && what != verdict::again_write)
       return false;
@@ -176,7 +183,8 @@ private:
   tcp::socket socket_;
   url to_;
   url first_hop_;
-  /// The CONNECT, until it is answered.
+  /// The CONNECT request for the proxy. It is cleared when the proxy has
+  /// responded.
   std::string tunnel_;
   tls_context_ptr trust_;
   std::deque<tcp::endpoint> addresses_;
@@ -184,7 +192,8 @@ private:
   std::optional<response_reader> reader_;
   shared_bytes request_;
   response_fun done_;
-  /// Only the last wait counts: an earlier one may be past cancelling.
+  /// The number of the latest wait on the socket. Handlers of earlier waits do
+  /// nothing, because it may have been too late to cancel them.
   std::uint64_t waits_ = 0;
   bool closed_ = false;
 };

@@ -7,8 +7,9 @@
 
 namespace jindou::actors::webhooks {
 
-/// Makes a connection to `to`, through the proxy of `all` if there is one.
-/// Shape: for the thread of `loop`; `trust` is needed for HTTPS.
+/// Creates a connection to `to`, through the proxy in `all` if one is
+/// configured. Use the connection only on the thread of `loop`. HTTPS requires
+/// the TLS context `trust`.
 std::shared_ptr<connection> make_connection(const event_loop& loop,
                                             const destinations& all,
                                             const url& to,

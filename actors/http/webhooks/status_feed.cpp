@@ -12,7 +12,7 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Requests with new entries that may hang before the next one waits.
+/// The maximum number of requests with new entries that are in flight at once.
 constexpr std::size_t status_requests_max = 8;
 
 } // namespace

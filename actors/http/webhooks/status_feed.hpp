@@ -11,13 +11,15 @@
 
 namespace jindou::actors::webhooks {
 
-/// `user.onlinestatus`, from memory. What has failed is tried again beside what
-/// is new, never in front of it. Only the entries of one user keep their order,
-/// or a late "on line" would be the last word: a new one waits for the answer
-/// to the user's last request, and takes along what has failed of that user.
+/// Sends `user.onlinestatus` from a queue in memory. Retries run in parallel
+/// with new entries and never block them. Order is kept only among the entries
+/// of one user, so that a delayed "online" cannot arrive after a later
+/// "offline". A new entry therefore waits for the response to the user's
+/// previous request, and is sent together with that user's failed entries.
 class status_feed final : public feed {
 public:
-  /// Some 150,000 entries: all connections of a node may go at once.
+  /// The memory limit for pending entries. It holds about 150,000, because all
+  /// connections of a node may close at once.
   static constexpr std::size_t bytes_max = 16 << 20;
   static constexpr std::size_t batch_max = 1'000;
 
@@ -42,7 +44,7 @@ public:
 private:
   struct entry {
     std::string uid;
-    /// What stands behind the uid.
+    /// The part of the status text that follows the uid.
     std::string rest;
     std::int64_t since_ms = 0;
 
@@ -63,11 +65,13 @@ private:
   const feed_services& services_;
   std::deque<entry> fresh_;
   std::map<std::string, batch> failed_;
-  /// Users of the requests in flight.
+  /// The users that have an entry in a request in flight.
   std::set<std::string> posted_;
-  /// Retries go round, so that one bad entry does not stop them all.
+  /// The uid at which the last retry ended. Retries rotate through the users,
+  /// so that one rejected entry does not block all others.
   std::string last_retried_;
-  /// Entries by `since_ms`, for the lag.
+  /// The number of pending entries for each value of `since_ms`. The oldest one
+  /// determines the lag.
   std::map<std::int64_t, std::size_t> times_;
   std::size_t size_ = 0;
   std::size_t bytes_ = 0;

@@ -16,7 +16,8 @@ bool read_whole(std::string_view digits, Number& to, int base) {
   return read.ec == std::errc{} && read.ptr == end;
 }
 
-/// A percent sign that begins no escape stands for itself.
+/// Percent-decodes the user info of a URL and returns it as `user:password`. A
+/// percent sign that does not start a valid escape is kept.
 std::string credentials_of(std::string_view text) {
   std::string res;
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -8,27 +8,29 @@
 
 namespace jindou::actors::webhooks {
 
-/// An address of the back end or of a proxy.
+/// The parsed URL of the back end or of a proxy.
 struct url {
   bool tls = false;
-  /// A name, or an IP address without brackets.
+  /// A host name, or an IP address without brackets.
   std::string host;
   std::uint16_t port = 0;
-  /// Path and query; begins with a slash.
+  /// The path and the query. It begins with a slash.
   std::string target;
-  /// `user:password`, decoded; empty: none.
+  /// The percent-decoded `user:password`, or empty if the URL has none.
   std::string credentials;
 
-  /// `host:port`.
+  /// Returns `host:port`.
   std::string authority() const;
 
-  /// `https://host:port`: what connections are shared by, and all that may be
-  /// shown, since paths and queries carry tokens.
+  /// Returns the origin, such as `https://host:port`. Requests with the same
+  /// origin share connections. Only the origin may be logged or displayed,
+  /// because paths and queries can contain tokens.
   std::string origin() const;
 };
 
-/// Reads `http[s]://[user:password@]host[:port][/path][?query]`.
-/// Errors: what is wrong, without any part of the text.
+/// Parses `http[s]://[user:password@]host[:port][/path][?query]`.
+/// Errors: a description of the problem. It never quotes `text`, which may
+/// contain secrets.
 result<url, std::string_view> parse_url(std::string_view text);
 
 } // namespace jindou::actors::webhooks

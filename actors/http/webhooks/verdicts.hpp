@@ -9,8 +9,9 @@
 
 namespace jindou::actors::webhooks {
 
-/// Reads the answer to `msg.veto`: a JSON array of `count` times `true`, which
-/// lets a message pass, or `false`. Nothing else is understood.
+/// Parses the response to `msg.veto`. It must be a JSON array of `count`
+/// booleans, where `true` allows a message and `false` rejects it. Returns no
+/// value for any other body.
 std::optional<std::vector<errc>> read_verdicts(std::string_view body,
                                                std::size_t count);
 

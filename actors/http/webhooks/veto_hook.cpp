@@ -16,7 +16,8 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// It has neither an id nor a seq yet.
+/// Returns the JSON of a message to be checked. The message has no id and no
+/// sequence number yet.
 std::string question_json(const veto_question& x) {
   stored_message m;
   m.time = static_cast<std::uint64_t>(std::time(nullptr)) * 1'000;
@@ -45,8 +46,10 @@ struct veto_judge {
     return res;
   }
 
-  /// A sender must not get past the back end by sending much, or more than a
-  /// proxy in front of it takes.
+  /// Returns the result for messages on which the back end made no decision. A
+  /// full request queue and status 413 reject the messages even with
+  /// `webhook.veto-fail-open`. Otherwise a sender could bypass the check by
+  /// sending very many messages, or one that is too large for a proxy.
   errc without_verdict(const response& x) const {
     if (x.crowded)
       return errc::busy;

@@ -7,8 +7,10 @@
 
 namespace jindou::actors::webhooks {
 
-/// `msg.veto`: one request for the SENDs that a user has in a row, never
-/// repeated. `post` is called from any thread and responds in one.
+/// Returns the function that asks the back end whether messages may be sent
+/// (`msg.veto`). Consecutive SENDs of one user share one request, and a failed
+/// request is not retried. `post` must accept calls from any thread and run all
+/// its callbacks on one thread.
 veto_fun make_veto(shared_options config, metrics_ptr stats, post_fun post);
 
 } // namespace jindou::actors::webhooks

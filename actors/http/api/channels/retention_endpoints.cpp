@@ -12,20 +12,23 @@
 #include <string>
 #include <utility>
 
-// How long channels keep their messages, and the end of all in one.
+// The endpoints that manage retention policies and purge all messages of a
+// channel.
 
 namespace jindou::actors::http {
 
 namespace {
 
-/// A channel, or without an id all of a type, and its policy from now on.
+/// A new retention policy for one channel, or for all channels of a type if the
+/// channel id is empty. A request without `policy` clears the policy.
 struct policy_request {
   channel_key of;
   std::optional<retention_policy> policy = {};
 };
 
-/// An id that nothing is stored under would purge or exempt nothing, with a
-/// 200: so two uids count in either order.
+/// Parses the channel of a request and returns its stored id. The two uids of a
+/// one-to-one or agent channel are accepted in either order. Otherwise a
+/// request with the wrong order would return 200 but affect no messages.
 channel_key parse_retained_channel(json_fields& x) {
   auto named = read_stored_channel(x);
   auto uid = x.name("login_uid");
@@ -41,8 +44,9 @@ channel_key parse_retained_channel(json_fields& x) {
                                                    : std::move(id)};
 }
 
-/// A whole type is never meant by a missing id: that mistake would cost too
-/// much.
+/// Parses whether a request is for one channel or for a whole channel type. A
+/// whole type requires `all_channels`, because a forgotten `channel_id` must
+/// not delete the messages of all channels.
 policy_request parse_policy_scope(json_fields& x) {
   if (!x.flag("all_channels"))
     return {parse_retained_channel(x)};
@@ -57,7 +61,8 @@ policy_request parse_policy(json_fields& x) {
   res.policy
     = {static_cast<std::uint32_t>(x.number("max_age", 0, UINT32_MAX)),
        static_cast<std::uint32_t>(x.number("max_count", 0, UINT32_MAX))};
-  // Else a misspelt name would lift all bounds.
+  // Require at least one field. Otherwise a misspelled field name would remove
+  // all limits.
   constexpr std::size_t digits_max = 20;
   x.refuse_if(x.json("max_age", digits_max).empty()
                 && x.json("max_count", digits_max).empty(),

@@ -8,27 +8,29 @@
 
 namespace jindou::actors::http {
 
-/// A conversation of an answer, and where its channel ends.
+/// A conversation in a response, together with the last message position of its
+/// channel.
 struct listed_conversation {
   conversation_view of;
   channel_end end;
 };
 
-/// Picks the conversations of one answer out of all that a user has, which may
-/// be very many: those with the newest messages. Pure.
+/// Selects the conversations with the newest messages for one response. It
+/// keeps only a limited number in memory, because a user may have very many.
+/// Pure.
 class newest_conversations {
 public:
-  /// `most`: how many are kept; 0 keeps all.
+  /// `most` is the number of conversations to keep. 0 keeps all of them.
   newest_conversations(const conversation_sync_request& by, std::size_t most)
       : by_(by), most_(most) {
     // nop
   }
 
-  /// Looks at a conversation; one in which there is nothing to be shown does
-  /// not count.
+  /// Adds a candidate. It is ignored if it has no message to show or if the
+  /// request filters it out.
   void add(conversation_view of, const channel_end& end);
 
-  /// Returns those that were picked, the newest first.
+  /// Returns the selected conversations, newest first.
   std::vector<listed_conversation> take();
 
 private:
@@ -39,11 +41,12 @@ private:
   std::vector<listed_conversation> kept_;
 };
 
-/// Conversations that have to be there for the page that is asked for.
+/// Returns how many of the newest conversations are needed to fill all pages up
+/// to the requested one.
 std::size_t conversations_needed(const conversation_sync_request& by,
                                  std::size_t conversations_max);
 
-/// Leaves of these conversations the page that is asked for.
+/// Removes from `all` the conversations that are not on the requested page.
 void keep_page(std::vector<listed_conversation>& all,
                const conversation_sync_request& by,
                std::size_t conversations_max);

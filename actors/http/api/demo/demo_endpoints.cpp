@@ -8,19 +8,21 @@
 
 #include <optional>
 
-// What the demo page asks for in the name of the user who is logged in there.
+// Serves the demo page, and the data that it requests on behalf of its
+// logged-in user.
 
 namespace jindou::actors::http {
 
 namespace {
 
-/// Web first: its sessions end none of an app.
+/// The device flags whose tokens are checked. Flag 1 (web) comes first, because
+/// a web login does not disconnect the user's app sessions.
 constexpr std::uint8_t flags_tried[]{1, 0, 2};
 
 constexpr std::size_t chats_max = 50;
 
-/// Returns the flag of the device whose token the caller has; a banned user has
-/// none.
+/// Returns the flag of the user's device that has this token. Returns no value
+/// if no device has it or the user is banned.
 waiting<result<std::optional<std::uint8_t>>>
 device_of(http_call& call, const std::string& uid, const std::string& token) {
   for (auto flag : flags_tried) {
@@ -35,7 +37,8 @@ device_of(http_call& call, const std::string& uid, const std::string& token) {
   co_return std::optional<std::uint8_t>{};
 }
 
-/// The newest chats of one user, as /conversation/sync gives them to back ends.
+/// Returns the newest conversations of a user, in the format of
+/// /conversation/sync.
 auto chats_of(http_call& call, const std::string& uid) {
   conversation_sync_request request;
   request.uid = uid;
@@ -51,7 +54,8 @@ waiting<http_answer> demo_chats(http_call& call) {
   if (is_blank(uid) || uid.size() > limits::name_bytes_max
       || has_special_characters(uid))
     co_return failure("a name must not be empty or contain @, # or &");
-  // Encoded as in a URL: a header takes no other letters.
+  // The page URL-encodes the token, because an HTTP header cannot carry
+  // arbitrary characters.
   auto token
     = query_value("x=" + std::string{call.request.token}, "x").value_or("");
   auto device = co_await device_of(call, uid, token);

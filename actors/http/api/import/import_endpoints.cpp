@@ -6,8 +6,9 @@
 
 #include <algorithm>
 
-// What another server has kept, as far as no other call can set it. Nobody is
-// told of it, and each call may be repeated.
+// The endpoints that import data from another server, for data that no other
+// endpoint can set. An import triggers no push and no webhook. Every request is
+// safe to retry.
 
 namespace jindou::actors::http {
 
@@ -34,8 +35,9 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
   co_return fits;
 }
 
-/// Looks at all channels first: a refused call changes nothing, and a repeated
-/// one does not lengthen the log.
+/// Imports the messages that are not stored yet. It checks all channels before
+/// it writes, so a request that fails the check changes nothing and a retry
+/// adds nothing to the log.
 waiting<result<import_outcome, bad_request>>
 import_messages(http_call& call, std::vector<imported_history> all) {
   for (std::span left{all}; !left.empty();) {

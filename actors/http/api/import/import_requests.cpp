@@ -17,7 +17,8 @@ std::uint32_t read_u32(json_fields& x, std::string_view name) {
   return static_cast<std::uint32_t>(x.number(name, 0, UINT32_MAX));
 }
 
-/// The text wins: a number may have been through a double.
+/// Reads the message id. `message_idstr` takes precedence over `message_id`,
+/// because a JSON number may have lost precision in a double.
 message_id read_moved_id(json_fields& x) {
   auto digits = x.name("message_idstr");
   auto id = digits.empty() ? x.number("message_id", 0, INT64_MAX) : 0;
@@ -43,7 +44,8 @@ imported_message read_moved_message(json_fields& x) {
   out.from_uid = x.name("from_uid");
   if (out.from_uid.empty())
     out.from_uid = well_known::system_uid;
-  // As long as v2 takes them: no message can be moved behind a refused one.
+  // Accept the same lengths as v2. One rejected message would block the import
+  // of all later messages of its channel.
   out.client_msg_no = x.text("client_msg_no", limits::wire_string_bytes_max);
   out.topic = x.text("topic", limits::wire_string_bytes_max);
   out.payload = x.bytes("payload", limits::payload_bytes_max);

@@ -8,40 +8,47 @@
 #include <string>
 #include <vector>
 
-/// Messages and conversations that come from another server. Pure.
+/// Parses and validates the messages and conversations that are imported from
+/// another server. Pure.
 namespace jindou::actors::http {
 
 struct imported_message {
-  /// Without its texts, which are views there.
+  /// The numeric fields of the command. Its text fields are only views, so the
+  /// strings are stored in the members below.
   command::append_message numbers;
-  std::uint64_t time = 0; // milliseconds since 1970
+  std::uint64_t time = 0; // In milliseconds since 1970.
   std::string from_uid;
   std::string client_msg_no;
   std::string topic;
   std::string payload;
 
-  /// Its views point into this and into `channel`.
+  /// Returns the command that appends this message. Its string views point into
+  /// this object and into `channel`.
   command::append_message command_for(const channel_key& channel) const;
 };
 
-/// Shape: at least one message; seqs follow each other.
+/// The messages to import into one channel.
+/// Shape: there is at least one message, and the sequence numbers are
+/// consecutive.
 struct imported_history {
   channel_key channel;
   std::vector<imported_message> messages;
 
-  /// What is to be read for `drop_stored`: its seqs, and the one before.
+  /// Returns the range of stored messages that `drop_stored` needs: the
+  /// sequence numbers of this import and the one before them.
   history_range overlap() const;
 
-  /// Leaves the messages that the channel lacks.
-  /// Errors: they would leave a gap, differ from those that are there, or stand
-  ///         behind one that was sent here.
+  /// Removes from `messages` those that the channel already has.
+  /// Errors: the import would leave a gap, a message differs from the stored
+  /// one, or the range contains a message that was sent to this server instead
+  /// of being imported.
   result<void, bad_request> drop_stored(const history& stored);
 };
 
-/// POST /import/messages.
+/// Parses the body of POST /import/messages.
 std::vector<imported_history> parse_imported_histories(json_fields& x);
 
-/// POST /import/conversations.
+/// Parses the body of POST /import/conversations.
 std::vector<command::conversation_put>
 parse_imported_conversations(json_fields& x);
 

@@ -7,7 +7,8 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// Writes what it hears of one member, or without a name of everything.
+/// A parser listener that copies the value of one top-level member as compact
+/// JSON. If the member name is empty, it copies the whole document.
 class json_copier final : public wire::json_listener {
 public:
   explicit json_copier(std::string_view member)
@@ -81,7 +82,8 @@ private:
 
   std::string_view member_;
   bool copies_;
-  std::string ends_; // of all that is open
+  // The closing brackets of the objects and arrays that are still open.
+  std::string ends_;
   std::string out_;
 };
 

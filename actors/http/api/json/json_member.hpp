@@ -3,18 +3,22 @@
 #include <string>
 #include <string_view>
 
-/// JSON that is passed on without being understood. It loses its white space;
-/// names, order and numbers stay as they are. Pure.
+/// Functions for JSON that is passed on without being interpreted. They remove
+/// whitespace, and preserve names, member order and the digits of numbers.
+/// Pure.
 namespace jindou::actors::http {
 
-/// Returns the value of a text; empty for null, and for what is no JSON.
+/// Returns `json` without whitespace. Returns "" if it is `null` or not valid
+/// JSON.
 std::string compact_json(std::string_view json);
 
-/// The same of the last member of an object that is called `name`, whatever its
-/// case. Shape: `name` in lower case.
+/// Returns the value of the member `name` of `object` as compact JSON. Names
+/// match case-insensitively, and the last match wins. Returns "" if the member
+/// is missing or `null`, or if the JSON is invalid.
+/// Shape: `name` is in lower case.
 std::string json_member(std::string_view object, std::string_view name);
 
-/// Of ASCII letters only.
+/// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
 std::string lower_case(std::string_view text);
 
 } // namespace jindou::actors::http

@@ -10,10 +10,11 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// Each holds a record, of 1 MiB at most.
+/// The number of searches that run in parallel. Each holds one record of up to
+/// 1 MiB in memory.
 constexpr std::size_t searches_at_once = 32;
 
-/// The messages of one answer.
+/// The messages found for one response, and their total size.
 struct found_messages {
   std::vector<stored_message> all;
   std::size_t bytes = 0;
@@ -28,7 +29,8 @@ struct found_messages {
   }
 };
 
-/// Takes the steps of all searches side by side.
+/// Runs the binary searches in `all` in parallel, and adds the messages that
+/// they find to `to`.
 waiting<errc> bisect_all(http_call& call, const channel_key& channel,
                          std::vector<bisection> all, found_messages& to) {
   call.renew_deadline();
@@ -76,7 +78,8 @@ waiting<errc> add_by_id(http_call& call, const channel_key& channel,
   co_return co_await bisect_all(call, channel, std::move(all), to);
 }
 
-/// Shape: each number once, the newest first.
+/// Adds the newest message for each requested `client_msg_no` to `to`, newest
+/// first.
 waiting<errc> add_by_number(http_call& call, const wanted_messages& wanted,
                             found_messages& to) {
   fetch_candidates open;

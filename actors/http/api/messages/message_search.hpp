@@ -7,12 +7,15 @@
 
 namespace jindou::actors::http {
 
-/// Finds messages without an index: an id by bisection, a client message number
-/// by the 16 bits of it that stand beside each position. Records are read by
-/// the READERs, so nothing that is to be applied waits for a disk.
-/// Shape:  in the order asked, seqs before ids before numbers; of one number
-///         the newest. What is missing or damaged is left out.
-/// Errors: `too_large` beyond `limits::history_bytes_max`.
+/// Finds messages in a channel without an index. A message id is found by
+/// binary search. A `client_msg_no` is found through a 16-bit hash that is
+/// stored with the position of each message. The reader actors load the
+/// records, so the applier never waits for the disk.
+/// Shape: the result lists the matches for sequence numbers, then for ids, then
+/// for client message numbers, each in request order. If several messages have
+/// the same `client_msg_no`, the newest is returned. Missing and corrupt
+/// messages are omitted.
+/// Errors: `too_large` if the result exceeds `limits::history_bytes_max`.
 waiting<result<std::vector<stored_message>>>
 find_messages(http_call& call, const wanted_messages& wanted);
 

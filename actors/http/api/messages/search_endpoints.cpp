@@ -6,7 +6,7 @@
 
 #include <functional>
 
-// Single messages.
+// The endpoints that look up individual messages.
 
 namespace jindou::actors::http {
 
@@ -53,7 +53,8 @@ std::string all_found_json(const message_texts& all) {
     .end();
 }
 
-/// As in v2 a missing one is no error of HTTP.
+/// Returns the JSON of the message. As in v2, a missing message is reported as
+/// status 404 in the body of an HTTP 200 response.
 std::string one_found_json(const message_texts& all) {
   return all.empty() ? R"({"status":404})" : all.front();
 }

@@ -15,7 +15,8 @@ std::string synced_note(const std::string& uid) {
   return "synced/" + uid;
 }
 
-/// As many as a command holds.
+/// Encodes as many marks as fit into one log command. Returns "" if there are
+/// no marks.
 std::string marks_json(const std::vector<read_mark>& marks) {
   std::vector<std::string> kept;
   std::size_t bytes = 0;
@@ -49,7 +50,8 @@ waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
   }
   auto json = marks_json(marks);
   auto before = co_await read_note(call, synced_note(uid));
-  if (before && *before == json) // most who ask have missed nothing
+  // Skip the write if nothing has changed. Most users have no missed messages.
+  if (before && *before == json)
     co_return result<void>{};
   co_return co_await keep_note(call, synced_note(uid), std::move(json));
 }
@@ -66,7 +68,8 @@ waiting<result<void>> acknowledge_synced(http_call& call,
   }
   auto done = co_await note_read(call, uid, marks);
   if (!done && alone)
-    call.synced.remember(uid, std::move(marks)); // to be acknowledged again
+    // Restore the marks, so that a retry can acknowledge them.
+    call.synced.remember(uid, std::move(marks));
   co_return done;
 }
 

@@ -11,10 +11,12 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// Each has one message in 65,536 read in vain.
+/// The maximum number of `client_msg_nos` in one request. They are matched by a
+/// 16-bit hash, so each one causes a needless read of one in 65,536 messages.
 constexpr std::size_t wanted_numbers_max = 1'000;
 
-/// Others name no message.
+/// Reads an array of numbers and keeps the positive ones. Other values cannot
+/// identify a message.
 std::vector<std::uint64_t> positive_numbers(json_fields& x,
                                             std::string_view name) {
   std::vector<std::uint64_t> out;

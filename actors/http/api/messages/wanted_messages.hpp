@@ -9,31 +9,32 @@
 #include <string_view>
 #include <vector>
 
-/// Requests for single messages. Pure.
+/// Parses the requests that look up individual messages. Pure.
 namespace jindou::actors::http {
 
 struct wanted_messages {
-  /// The stored channel.
+  /// The channel, with the id under which it is stored.
   channel_key channel;
   std::vector<message_seq> seqs;
   std::vector<message_id> ids;
   std::vector<std::string> client_msg_nos;
 };
 
-/// POST /messages.
+/// Parses the body of POST /messages.
 wanted_messages parse_wanted_messages(json_fields& x);
 
-/// POST /message.
+/// Parses the body of POST /message.
 wanted_messages parse_wanted_message(json_fields& x);
 
-/// GET /message/byclientmsgno.
+/// Parses the query of GET /message/byclientmsgno.
 result<wanted_messages, bad_request>
 parse_wanted_number(std::string_view query);
 
-/// The search for one message, which halves the seqs with each one read.
+/// A binary search for one message in a channel. Each read halves the remaining
+/// range of sequence numbers, `left`.
 struct bisection {
   seq_span left;
-  /// 0: whichever is there.
+  /// The message id to find. 0 accepts any message in the range.
   message_id id = 0;
   std::optional<stored_message> found = {};
 
@@ -41,10 +42,11 @@ struct bisection {
     return found || left.first > left.last;
   }
 
-  /// What to read: the first message from the middle on that is not damaged.
+  /// Returns the next range to read. The read yields the first message in the
+  /// upper half that is not corrupt.
   history_range next(const channel_key& channel) const;
 
-  /// Takes what was read.
+  /// Narrows the search with the result of reading the range from `next`.
   void take(const history& read);
 };
 

@@ -10,13 +10,15 @@
 #include <algorithm>
 #include <chrono>
 
-// Who is connected, and the figures of the node as the tools of v2 read them.
+// The endpoints that list and close client connections, and that return node
+// statistics in the format that v2's tools expect.
 
 namespace jindou::actors::http {
 
 namespace {
 
-/// Log-ins at other nodes wait while a page is copied.
+/// The number of other nodes' sessions that are copied at a time. Logins
+/// reported by other nodes have to wait during each copy.
 constexpr std::size_t remote_page_max = 1'024;
 
 std::uint64_t unix_ms() {
@@ -106,13 +108,16 @@ http_answer varz(const http_call& call) {
   return {200, out.number("conversation_cache_count", 0).end()};
 }
 
-/// What the console of v2 asks before it offers these.
+/// Reports all optional features as disabled. The v2 web console requests this
+/// before it offers them.
 http_answer varz_setting(const http_call&) {
   return {200, R"({"logger":{"trace_on":0,"loki_on":0},)"
                R"("prometheus_on":0,"stress_on":0})"};
 }
 
-/// Without a node the id is looked for here first, then on the others.
+/// Closes one connection of a user, and succeeds if it does not exist. If the
+/// request names no node, the id is searched on this node first and then on the
+/// others.
 waiting<result<void, bad_request>>
 end_connection(http_call& call, const connection_request& x, kick_request how) {
   if (!is_known_node(call.options, x.by_node))

@@ -35,7 +35,8 @@ std::int64_t rank_of(const session& x, connection_order by) {
   }
 }
 
-/// In the words of v2, which its tools show as they are.
+/// Returns the device flag and level in the exact wording of v2, because v2's
+/// tools display this text unchanged.
 std::string device_text(const online_device& x) {
   constexpr std::array kinds{"App", "Web", "PC"};
   std::string out = x.flag < kinds.size() ? kinds[x.flag] : "未知";
@@ -56,7 +57,8 @@ std::string connection_json(const online_session& x, const session* local,
     .text("uptime", local ? duration_text(load.age_s) : "")
     .text("idle", local ? duration_text(load.idle_s) : "")
     .number("pending_bytes", load.outbox_bytes);
-  // Counting them would make every session larger; typed clients need them.
+  // These counters are always 0, because counting would make every session
+  // larger. They are included because typed API clients require the fields.
   for (auto name :
        {"in_msgs", "out_msgs", "in_msg_bytes", "out_msg_bytes", "in_packets",
         "out_packets", "in_packet_bytes", "out_packet_bytes"})

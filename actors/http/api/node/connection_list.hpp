@@ -9,16 +9,16 @@
 #include <string_view>
 #include <vector>
 
-/// Connections as v2 lists them. Pure.
+/// Lists client connections in the format of v2. Pure.
 namespace jindou::actors::http {
 
 enum class connection_order : unsigned char { id, uptime, idle, version };
 
-/// GET /connz.
+/// The parameters of GET /connz.
 struct connections_request {
-  /// A part of the uid.
+  /// Only connections whose uid contains this text are listed.
   std::string uid;
-  /// 0: of all nodes.
+  /// Only connections on this node are listed. 0 means all nodes.
   std::uint64_t node = 0;
   connection_order order = connection_order::id;
   bool descending = false;
@@ -26,26 +26,30 @@ struct connections_request {
   std::size_t limit = 0;
 };
 
-/// As in v2, what is no number counts as not given.
+/// Parses the query. `limit_name` is the name of the page size parameter. As in
+/// v2, a numeric parameter with a non-numeric value is treated as absent.
 connections_request parse_connections(std::string_view query,
                                       std::string_view limit_name);
 
-/// Picks one page out of all connections.
+/// Filters and sorts connections, and keeps those that are needed for the
+/// requested page.
 class connection_list {
 public:
   explicit connection_list(const connections_request& by) : by_(by) {
     // nop
   }
 
-  /// Shape: `local` is null for a session of another node.
+  /// Adds a candidate. `local` is null for a session on another node.
   void add(const online_session& x, const session_ptr& local);
 
-  /// On the nodes that were asked for, whatever their uids.
+  /// Returns the number of connections on the requested nodes, ignoring the uid
+  /// filter.
   std::size_t total() const {
     return total_;
   }
 
-  /// The array of the page. Units: `now` in ms since 1970.
+  /// Returns the requested page as a JSON array.
+  /// Units: `now` is in milliseconds since 1970.
   std::string page_json(std::uint64_t now);
 
 private:
@@ -62,19 +66,20 @@ private:
   std::size_t total_ = 0;
 };
 
-/// POST /conn/kick and /conn/remove.
+/// The body of POST /conn/kick and POST /conn/remove.
 struct connection_request {
   std::string uid;
-  /// See `shown_connection_id`.
+  /// The connection id as it appears in JSON. See `shown_connection_id`.
   std::uint64_t shown_id = 0;
-  /// Where it is, and who is to end it; 0: any node.
+  /// `node` is the node that has the connection, and `by_node` is the node that
+  /// is asked to close it. 0 means any node.
   std::uint64_t node = 0;
   std::uint64_t by_node = 0;
 };
 
 connection_request parse_connection(json_fields& x);
 
-/// "1d2h3m4s".
+/// Formats a duration, for example as "1d2h3m4s".
 std::string duration_text(std::uint64_t seconds);
 
 } // namespace jindou::actors::http

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-// Manager tokens with names.
+// The endpoints that manage named manager tokens.
 
 namespace jindou::actors::http {
 
@@ -27,7 +27,9 @@ std::string parse_token_name(json_fields& x) {
   return name;
 }
 
-/// Else who has stolen one would outlast its removal with one of his own.
+/// Returns the names of all tokens. The caller must use the token from
+/// `http.manager-token-file`. Otherwise an attacker with a stolen named token
+/// could create another one, and keep access after the stolen one is removed.
 waiting<result<std::vector<std::string>, bad_request>>
 token_names(http_call& call, std::monostate) {
   if (call.caller != named_tokens::of_file)
@@ -51,7 +53,8 @@ waiting<result<void>> put_token(http_call& call, const std::string& name,
   co_return co_await pass_control_barrier(call, true);
 }
 
-/// Sessions do not know their tokens, so all of the manager log in anew.
+/// Disconnects all sessions of the manager uid. A session does not record which
+/// token it used, so all of them must log in again.
 void end_manager_sessions(const http_options& of) {
   of.node.online.kick(
     {.uid = of.config->http.manager_uid, .why = wire::reason::unknown},
@@ -68,7 +71,9 @@ change_token(http_call& call, const std::string& name, std::string token) {
   auto adds = !token.empty() && !known;
   if (adds && names->size() >= named_tokens_max)
     co_return bad_request{"there are 100 tokens already"};
-  // A typo, or the repeat of a removal that may not be in force yet.
+  // Removing an unknown name is either a typo or the retry of a removal that
+  // may not be visible on all nodes yet. Wait for that before returning the
+  // error.
   auto absent = token.empty() && !known;
   auto work
     = absent ? pass_control_barrier(call, true) : put_token(call, name, token);
@@ -84,7 +89,7 @@ change_token(http_call& call, const std::string& name, std::string token) {
 
 waiting<result<std::string, bad_request>> make_token(http_call& call,
                                                      const std::string& name) {
-  auto token = random_number_text(); // 128 bits
+  auto token = random_number_text(); // The token has 128 random bits.
   if (token.empty())
     co_return bad_request{"there is no randomness"};
   auto done = co_await change_token(call, name, token);

@@ -10,14 +10,16 @@
 
 #include <chrono>
 
-// Events of messages. Each goes through the log, deltas too: so all nodes push
-// them in one order behind their message, and no text is lost with a node.
+// The endpoints for the stream events of messages. Every event, including a
+// delta, goes through the log. All nodes therefore push the events in the same
+// order and after their message, and no text is lost if a node fails.
 
 namespace jindou::actors::http {
 
 namespace {
 
-/// For so long v2 ties a number to the channel of its message.
+/// For this long after a message is sent, v2 rejects events that use its
+/// `client_msg_no` in a different channel.
 constexpr std::chrono::minutes number_tied_for{10};
 
 bool is_recent(message_id id) {
@@ -32,8 +34,10 @@ channel_key channel_meant(const command::event_put& x,
                         channel_use::send);
 }
 
-/// Finds the message that an event belongs to. One without any is the system's.
-/// Errors: `not_found` if the number is that of a message in another channel.
+/// Finds the message that an event belongs to. An event without a message is
+/// attributed to the system account.
+/// Errors: `not_found` if the `client_msg_no` belongs to a recent message in a
+/// different channel.
 waiting<result<stream_origin>> origin_of(http_call& call,
                                          const command::event_put& x) {
   auto kept = co_await read_origin(call, x.client_msg_no);

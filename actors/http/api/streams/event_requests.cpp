@@ -12,12 +12,14 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// A command holds a payload three times at most, as it came, as snapshot and
-/// as text; a moved snapshot twice.
+/// These limits keep an event within the maximum size of a log command. A
+/// command holds a payload up to three times: as received, as a snapshot and as
+/// text. It holds an imported snapshot up to twice.
 constexpr std::size_t event_payload_bytes_max = 320 << 10;
 constexpr std::size_t moved_snapshot_bytes_max = 480 << 10;
 
-/// What is kept of the text of an error. Receivers on line get all of it.
+/// The maximum number of bytes of an error text that are stored. Online
+/// receivers get the full text.
 constexpr std::size_t error_bytes_kept = 16 << 10;
 
 std::optional<std::string> text_member(std::string_view json,
@@ -27,7 +29,8 @@ std::optional<std::string> text_member(std::string_view json,
   return x.good() ? std::optional{std::move(found)} : std::nullopt;
 }
 
-/// Reads a member of `{"kind":"text",...}`. False: it is something else.
+/// If `json` has the form `{"kind":"text",...}`, copies its string member
+/// `name` to `to.text` and returns true. Otherwise returns false.
 bool take_text(std::string_view json, std::string_view name, stream_state& to) {
   auto text = text_member(json, name);
   if (!text || text_member(json, "kind") != "text")
@@ -42,7 +45,8 @@ void take_snapshot(std::string json, stream_state& to) {
   to.snapshot = std::move(json);
 }
 
-/// A number, or digits in a string.
+/// Returns the `end_reason` of a payload, which may be a number or a string of
+/// digits. Returns 0 if there is none.
 std::uint8_t end_reason_in(std::string_view payload) {
   auto digits = json_member(payload, "end_reason");
   std::erase(digits, '"');

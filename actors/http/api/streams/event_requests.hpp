@@ -8,25 +8,25 @@
 #include <string_view>
 #include <vector>
 
-/// Requests about the events of messages. Pure.
+/// Parses the requests for the stream events of messages. Pure.
 namespace jindou::actors::http {
 
-/// POST /message/event. The channel is as it was named; sender and message id
-/// may be missing.
+/// Parses the body of POST /message/event. The channel id is not yet converted
+/// to the stored id. The sender and the message id may be missing.
 command::event_put parse_event(json_fields& x);
 
-/// POST /import/events.
+/// Parses the body of POST /import/events.
 std::vector<command::event_put> parse_imported_streams(json_fields& x);
 
-/// A type as it is handled: trimmed and in lower case.
+/// Returns the normalized form of an event type: trimmed and in lower case.
 std::string plain_event_type(std::string_view written);
 
-/// POST /message/eventsync.
+/// The body of POST /message/eventsync.
 struct event_sync_request {
-  /// The stored channel.
+  /// The channel, with the id under which it is stored.
   channel_key channel;
   std::string client_msg_no;
-  /// Empty: all.
+  /// The event key to return. Empty means all keys.
   std::string key;
   std::uint64_t after = 0;
   std::size_t limit = 0;

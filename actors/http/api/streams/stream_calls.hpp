@@ -6,30 +6,33 @@
 #include <span>
 #include <string>
 
-/// What the calls about messages need of their streams.
+/// Functions with which the message endpoints read and record stream data.
 namespace jindou::actors::http {
 
-/// Reads the streams of those messages that are marked as having some.
-/// Shape: beyond 16 MiB they are shown without their content.
+/// Reads the streams of those `messages` that have the stream flag in their
+/// `setting`. Once the result exceeds 16 MiB, the remaining streams are
+/// returned without their content.
 waiting<result<shown_streams>>
 read_streams(http_call& call, const channel_key& channel,
              std::span<const stored_message> messages, bool snapshots = true);
 
-/// A message that was sent with `is_stream`.
+/// Identifies a message that was sent with `is_stream`.
 struct stream_origin {
-  /// The stored channel.
+  /// The channel, with the id under which it is stored.
   channel_key channel;
   std::string from_uid;
   message_id id = 0;
 };
 
-/// Keeps it under its number alone: an event may leave out the sender, and
-/// without that one a chat of two has no name.
+/// Stores `x` with only its `client_msg_no` as the key. The channel cannot be
+/// part of the key: an event may omit the sender, and the stored id of a
+/// one-to-one chat depends on the sender.
 waiting<result<void>> keep_origin(http_call& call,
                                   const std::string& client_msg_no,
                                   const stream_origin& x);
 
-/// Reads the last one of that number; its id is 0 if there is none.
+/// Returns the origin that was last stored for `client_msg_no`. Its `id` is 0
+/// if there is none.
 waiting<result<stream_origin>> read_origin(http_call& call,
                                            const std::string& client_msg_no);
 

@@ -7,23 +7,24 @@
 #include <string_view>
 #include <vector>
 
-/// The streams of a message as v2 shows them. Pure.
+/// Formats the streams of a message as JSON in the format of v2. Pure.
 namespace jindou::actors::http {
 
-/// How much of their content a history shows.
+/// How much of the content of streams a history response includes.
 enum class stream_detail : unsigned char {
   none,
-  /// Only `stream_data`.
+  /// Includes `stream_data`, but not the snapshots of the streams.
   basic,
   full,
 };
 
-/// The members that streams add to their message, as an object.
+/// Returns a JSON object with the members that the streams `all` add to the
+/// JSON of their message.
 std::string streams_json(std::string_view client_msg_no,
                          const std::vector<stream_state>& all,
                          stream_detail detail);
 
-/// The `data` of /message/eventsync.
+/// Returns the `data` member of a /message/eventsync response.
 std::string event_sync_json(const event_sync_request& request,
                             std::vector<stream_state> all);
 

@@ -2,7 +2,8 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/system_accounts.hpp"
 
-// The accounts of the back end. Each node follows their list as it applies it.
+// The endpoints that manage system accounts. The list is stored in the log, and
+// each node updates its own copy when it applies a change.
 
 namespace jindou::actors::http {
 
@@ -12,7 +13,7 @@ using account_uids = std::vector<std::string>;
 
 constexpr auto kept_as = command::list::allow;
 
-/// `{"uids":[...]}`; none change nothing.
+/// Parses `{"uids":[...]}`. An empty list is valid and changes nothing.
 account_uids parse_accounts(json_fields& x) {
   return x.names("uids");
 }

@@ -6,7 +6,7 @@
 namespace jindou::actors::http::test {
 namespace {
 
-/// The API of a member of a cluster.
+/// Tests the HTTP API of a cluster member with a fake barrier function.
 class call_barriers_test : public http_fixture {
 protected:
   call_barriers_test() {
@@ -29,7 +29,8 @@ protected:
   }
 
   fake_node node;
-  /// Each with the number of deliveries in front of it.
+  /// The barriers that were requested, each with the number of channel and user
+  /// deliveries made before it.
   std::string barriers;
   std::optional<bool> failing;
 };

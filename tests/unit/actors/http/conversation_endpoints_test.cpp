@@ -1,4 +1,5 @@
-// Lists of conversations, out of any number that a user has.
+// Tests the endpoints that list conversations, including users with very many
+// of them.
 
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
@@ -24,11 +25,12 @@ protected:
   }
 
   ~conversation_endpoints_test() override {
-    listener.reset(); // before the node that it calls
+    // Stop the listener before the fake node that it calls is destroyed.
+    listener.reset();
   }
 
-  /// A conversation of "u" in which these people have spoken, the last one at a
-  /// place of the log that is newer than all before.
+  /// Adds a conversation of user "u" with one message from each of `people`.
+  /// Its last message is newer than those of all conversations added before.
   void has(const std::string& id, const names& people, message_seq read_to = 0,
            std::size_t payload_bytes = 2) {
     channel_key key{channel_type::group, id};

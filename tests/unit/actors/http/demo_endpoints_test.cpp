@@ -1,4 +1,4 @@
-// What the demo page asks for in the name of its user: GET /demo/chats.
+// Tests GET /demo/chats, which the demo page calls on behalf of its user.
 
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
@@ -31,7 +31,8 @@ protected:
   }
 
   ~demo_endpoints_test() override {
-    listener.reset(); // before the node that it calls
+    // Stop the listener before the fake node that it calls is destroyed.
+    listener.reset();
   }
 
   response ask(std::string_view target, const std::string& token) {
@@ -65,10 +66,11 @@ TEST_F(demo_endpoints_test, reads_a_token_of_any_letters) {
 TEST_F(demo_endpoints_test, gives_chats_to_nobody_but_their_owner) {
   tokens[{"alice", 0}] = "t";
   tokens[{"bob", 0}] = "b";
-  tokens[{"carol", 0}] = ""; // logged out by the back end
+  tokens[{"carol", 0}] = ""; // The back end has logged this user out.
   EXPECT_EQ(ask(of_alice, "b").status, 401u);
   EXPECT_EQ(ask(of_alice, "").status, 401u);
-  EXPECT_EQ(ask(of_alice, "secret").status, 401u); // the manager's
+  // The manager token is not a user token.
+  EXPECT_EQ(ask(of_alice, "secret").status, 401u);
   EXPECT_EQ(ask("/demo/chats?uid=carol", "").status, 401u);
   EXPECT_EQ(ask("/demo/chats?uid=nobody", "t").status, 401u);
   EXPECT_EQ(ask("/demo/chats", "t").status, 400u);

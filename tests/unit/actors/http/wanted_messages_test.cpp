@@ -6,7 +6,8 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// Seq n has the id 2n; bit n - 1 of `damaged` hides it.
+/// Simulates a history read. The message with sequence number n has the id 2n.
+/// It is skipped as corrupt if bit n - 1 of `damaged` is set.
 history read_around(unsigned damaged, const history_range& x) {
   history res;
   for (auto seq = x.first; seq <= x.last && res.messages.empty(); ++seq)

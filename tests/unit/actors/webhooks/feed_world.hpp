@@ -13,7 +13,8 @@
 
 namespace jindou::actors::webhooks {
 
-/// One feed between two logs, a back end and a clock that the test plays.
+/// A fixture that runs one feed against two fake group logs, a fake back end
+/// and a fake clock.
 class feed_world : public testing::Test {
 protected:
   using json = nlohmann::json;
@@ -21,20 +22,23 @@ protected:
 
   feed_world();
 
-  /// Appends a message of `ann`; it is known by its client number.
+  /// Appends a message from user `ann` to the log of `group`. Tests identify it
+  /// by `number`, its `client_msg_no`.
   logged_message& store(group_id group, std::string number,
                         channel_key to = {channel_type::person, "ann@ben"});
 
-  /// The groups as a start finds them.
+  /// Returns the current state of the groups, as a node would read it at
+  /// startup.
   std::vector<log_cursor> logs_now(hook which);
 
-  /// Replaces the feed as a crash does.
+  /// Replaces the feed with `x` as after a crash. Requests in flight are lost.
   void restart(std::unique_ptr<feed> x);
 
-  /// Lets time pass, and all that follows from it.
+  /// Advances the clock by `ms` and runs all resulting work.
   void pass(std::int64_t ms);
 
-  /// Client numbers or entries of all that was taken, in its order.
+  /// Returns the `client_msg_no` or the status text of everything that the back
+  /// end accepted, in order.
   texts told() const;
 
   std::uint64_t count(counter x) const {
@@ -42,13 +46,15 @@ protected:
   }
 
   struct group_log {
-    /// By index - 1; seq 0 is no message.
+    /// The entry with log index i is at position i - 1. An entry with sequence
+    /// number 0 is not a message.
     std::deque<logged_message> entries = std::deque<logged_message>(2);
     std::map<std::string, std::string> values;
     bool led = true;
   };
 
-  /// As a status: the request stays in `hanging`.
+  /// A special value for `status`. The request gets no response, and its
+  /// callback is stored in `hanging`.
   static constexpr unsigned hang = 1;
 
   feed_services services;
@@ -61,7 +67,8 @@ protected:
   std::uint64_t list_version = 0;
   std::size_t list_reads = 0;
   std::set<std::string, std::less<>> masters;
-  /// A body with "bad" in it gets `status_of_bad`.
+  /// The status that the back end returns. A body with a string that starts
+  /// with "bad" gets `status_of_bad` instead.
   unsigned status = 200;
   unsigned status_of_bad = 500;
   std::string answer_body;

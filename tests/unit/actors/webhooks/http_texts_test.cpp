@@ -54,7 +54,8 @@ TEST(destinations_test, shows_the_password_of_the_proxy_to_the_proxy_alone) {
 
 namespace {
 
-/// Status, body, and whether the connection is kept.
+/// Parses `text` in chunks of `piece` bytes. Returns the status, the body or
+/// the failure, and "kept" if the connection can be reused.
 std::string outcome_of(std::string_view text, std::size_t piece) {
   response_reader reader;
   while (!text.empty() && !reader.take(text.substr(0, piece)))

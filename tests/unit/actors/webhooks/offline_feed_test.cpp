@@ -33,7 +33,7 @@ protected:
       x, {std::make_shared<texts>(texts{"ben"})});
   }
 
-  /// Its JSON takes a quarter of the window.
+  /// A payload whose JSON takes a quarter of `offline_feed::bytes_max`.
   const std::string large = std::string(offline_feed::bytes_max / 16 * 3, 'x');
 };
 

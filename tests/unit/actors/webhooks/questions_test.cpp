@@ -28,7 +28,8 @@ TEST_F(account_source_test, keeps_the_last_good_answer_in_force) {
 
 class veto_hook_test : public feed_world {
 protected:
-  /// Asks about two messages.
+  /// Asks the veto hook about two messages, lets the back end respond with `x`,
+  /// and returns the results.
   std::vector<errc> verdicts_after(response x) {
     said_ = std::move(x);
     std::vector<errc> res;

@@ -40,7 +40,7 @@ TEST_F(status_feed_test, never_tells_a_login_behind_its_logout) {
   status = 200;
   change("a", false);
   pass(900);
-  now += 100; // what is new is due before the retry
+  now += 100; // Make the new entry due before the retry of the old one.
   hanging.at(0)({});
   pass(1'000);
   EXPECT_EQ(told(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));
