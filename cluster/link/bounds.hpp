@@ -12,24 +12,32 @@ namespace jindou::cluster::link {
 /// A number of bytes for each lane.
 using lane_bytes = std::array<std::uint64_t, peer::lane_count>;
 
-/// Links count ticks, not time: a process that was paused blames nobody.
+/// The time between two ticks. Links measure timeouts in ticks instead of clock
+/// time, so a process that was paused does not conclude that its peers have
+/// failed.
 constexpr std::chrono::milliseconds tick_interval{250};
 
-/// The same on all nodes; only tests choose others.
+/// The size limits and timeouts of a link. They are the same on all nodes. Only
+/// tests use other values.
 struct bounds {
-  /// What a node may have sent that the other has not worked off; a record that
-  /// begins within it goes whole. 1 MiB carries 110 MB/s, and more only delays
-  /// beats. Control waits for nothing: beyond its window the link ends.
+  /// The flow control window of each lane: the number of bytes that a node may
+  /// have sent and the peer has not processed yet. A record that starts inside
+  /// the window is sent completely. A window of 1 MiB sustains 110 MB/s, and a
+  /// larger one would only delay heartbeats. The control lane never waits for
+  /// credit. If it exceeds its window, the link is closed.
   lane_bytes window{16 << 20, 1 << 20, 1 << 20, 256 << 10};
-  /// Of the records of one frame; a longer record is split.
+  /// The maximum total size of the records in one frame. A longer record is
+  /// split across frames.
   std::size_t frame_bytes_max = 256 << 10;
   std::size_t record_bytes_max = 4 << 20;
-  /// What may wait for credit in one lane: all proposals of a node, and the
-  /// appends of all its groups, can be on their way when the lane closes.
+  /// The maximum number of bytes that may wait for credit in one lane. It is
+  /// large because all proposals of a node and the appends of all its Raft
+  /// groups can already be on their way to the transport when the lane closes.
   std::size_t queue_bytes_max = 96 << 20;
-  /// A lane of which nothing is worked off for so long closes.
+  /// A lane closes if the peer processes none of its outstanding bytes for this
+  /// many ticks.
   std::uint32_t stall_ticks = 8;
-  /// A link ends that has brought nothing for so long.
+  /// A connection is closed if nothing arrives on it for this many ticks.
   std::uint32_t silence_ticks = 12;
 };
 

@@ -10,13 +10,15 @@
 #include <string>
 #include <vector>
 
-/// What travels on a connection between two nodes. A frame is its kind u8, a
-/// body, and the crc32c of both; numbers are little-endian. That stays for
-/// ever, so that any two versions can tell each other why they part.
+/// The frames that two nodes exchange on a connection. A frame consists of its
+/// kind (u8), a body, and the CRC-32C of both. Numbers are little-endian. This
+/// layout must never change, so that nodes of any two versions can report to
+/// each other why they reject a connection.
 namespace jindou::cluster::link {
 
-/// Wire values. Both sides say `handshake`, then `refuse` with words, or
-/// `records`.
+/// The type of a frame. The numeric values are part of the wire protocol. Each
+/// side first sends `handshake`. It then sends either `refuse` with a reason as
+/// text, or any number of `records` frames.
 enum class frame_kind : std::uint8_t { handshake = 1, refuse, records };
 
 struct frame {
@@ -24,41 +26,48 @@ struct frame {
   shared_bytes body;
 };
 
-/// A record with its service, or a part of one.
+/// A record or a fragment of a record, together with the service that it
+/// belongs to.
 struct piece {
   peer::service service = peer::service::link;
   peer::record record;
-  /// The next piece goes on with this record.
+  /// True if the next piece continues this record.
   bool more = false;
 };
 
-/// Service u8, kind u8, lane u8, more u8, length u32.
+/// The size of the header of a piece: service u8, kind u8, lane u8, more u8,
+/// length u32.
 constexpr std::size_t piece_head_bytes = 8;
 
-/// The body of `frame_kind::records`: a u64 for each lane, then pieces.
+/// The body of a `frame_kind::records` frame: one u64 limit for each lane,
+/// followed by the pieces.
 struct records_body {
-  /// Up to which byte of each lane the other side may begin a record.
+  /// The credit granted for each lane. The peer may start a new record as long
+  /// as it has sent fewer bytes than this in the lane.
   lane_bytes limits{};
   std::vector<piece> pieces;
 };
 
-/// What a record takes of the credit of its lane.
+/// Returns the number of bytes of lane credit that sending `x` uses.
 inline std::uint64_t cost_of(const peer::record& x) {
   return piece_head_bytes + x.body.size();
 }
 
 std::string encode_frame(frame_kind kind, byte_span body);
 
-/// Returns at least one frame, each with up to `bytes_max` of pieces. Only a
-/// record that fits into none is split.
+/// Encodes `records` into one or more frames, each with at most `bytes_max`
+/// bytes of pieces. A record is split only if it does not fit into an empty
+/// frame.
 std::vector<std::string> encode_records(const lane_bytes& limits,
                                         std::span<const piece> records,
                                         std::size_t bytes_max);
 
-/// Takes over a frame without a copy.
+/// Moves `bytes` into a shared buffer without copying them.
 shared_bytes share(std::string bytes);
 
-/// Shape: what these return are windows into what they are given.
+/// These functions decode a frame and its body. They return no value if the
+/// input is malformed or the checksum is wrong. The results point into the
+/// input buffer instead of copying it.
 std::optional<frame> decode_frame(const shared_bytes& bytes);
 std::optional<records_body> decode_records(const shared_bytes& body);
 

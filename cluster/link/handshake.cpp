@@ -42,7 +42,8 @@ std::string other_settings(const handshake& a, const handshake& b) {
   return {};
 }
 
-/// Shape: both have as many groups.
+/// True if `holds` is true for the two states of at least one group.
+/// Shape: `a` and `b` have the same number of groups.
 template <class Test>
 bool in_any_group(const handshake& a, const handshake& b, Test holds) {
   return !std::ranges::equal(a.groups, b.groups,
@@ -160,7 +161,8 @@ std::optional<handshake> decode_handshake(byte_span bytes) {
     for (auto* n : {&g.replica, &g.yours, &g.last, &g.your_applied})
       *n = in.number<std::uint64_t>();
   }
-  // What follows is of a later protocol.
+  // Trailing bytes are ignored, because a later protocol version may add
+  // fields.
   if (!in.good())
     return std::nullopt;
   return x;

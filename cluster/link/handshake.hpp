@@ -11,18 +11,23 @@
 
 namespace jindou::cluster::link {
 
-/// Of all that nodes say to each other.
+/// The version of the protocol between nodes. It covers the messages of all
+/// services.
 constexpr std::uint16_t protocol = 1;
 
-/// What a node says of itself first on every connection.
+/// The first message on every connection. It describes the sending node, so
+/// that the peer can decide whether to accept the link.
 struct handshake {
   struct group {
     std::uint64_t replica = 0;
-    /// The replica that is known here as the voter on the greeted node; or 0.
+    /// The id of the replica that the sender knows as the voter of this group
+    /// on the peer, or 0 if it knows none.
     std::uint64_t yours = 0;
-    /// Of the membership in force: 0 at a guest, 1 until the founding.
+    /// The number of voters in the group's current membership. It is 0 on a
+    /// learner, and 1 on the bootstrap node until the bootstrap is complete.
     std::uint8_t voters = 0;
-    /// The end of its log, and what it has heard the greeted node has applied.
+    /// `last` is the last index of the sender's log. `your_applied` is the
+    /// applied index that the peer last reported to the sender.
     std::uint64_t last = 0, your_applied = 0;
 
     bool operator==(const group&) const = default;
@@ -30,52 +35,64 @@ struct handshake {
 
   std::uint16_t protocol_min = protocol, protocol_max = protocol;
   node_id node = 0;
-  /// Whom it means to greet.
+  /// The id of the node that the sender expects at the other end.
   node_id to = 0;
   std::string cluster_id;
-  /// Names the data directory.
+  /// The unique id of the sender's data directory.
   std::string data_uuid;
-  /// That of the founder whose log it has taken; empty: none yet.
+  /// The `data_uuid` of the bootstrap node whose log the sender follows. Empty
+  /// if the sender does not follow one yet.
   std::string founder_uuid;
   std::uint64_t boot = 0;
-  /// Random; tells two processes apart that run on copies of one directory.
+  /// A random number. It distinguishes two processes that run on copies of the
+  /// same data directory.
   std::uint64_t process = 0;
-  /// As configured; the first founds.
+  /// The node ids in the order of `cluster.members`. The first one is the
+  /// bootstrap node.
   std::vector<node_id> members;
-  /// Its log cannot be replayed from the first entry.
+  /// True if the sender's log cannot be replayed from the first entry, so a new
+  /// member must start from a copy of its data.
   bool hands_out_copies = false;
-  /// Its store has not had an entry yet.
+  /// True if the sender's store is new and has not received any log entry.
   bool blank = false;
-  /// By id.
+  /// The state of each Raft group, indexed by group id.
   std::vector<group> groups;
 
   bool operator==(const handshake&) const = default;
 };
 
-/// Returns "node 3".
+/// Returns the name of a node for messages, such as "node 3".
 std::string name_of(node_id node);
 
-/// Fills in how the groups are `now`, for the node `to`. Those that are set
-/// aside stay as they are.
+/// Returns `x` with the group states updated from the snapshot `now`, for
+/// sending to node `to`. The entries of quarantined groups are not changed.
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to);
 
 byte_vector encode(const handshake& x);
 
-/// Shape: of one without a common protocol only that and `node` are read.
+/// Decodes a handshake, or returns no value if it is malformed. If the sender
+/// has no protocol version in common with this node, only the version range and
+/// `node` are decoded.
 std::optional<handshake> decode_handshake(byte_span bytes);
 
-/// Returns why two nodes must not be linked, the same words on both; or "".
+/// Returns the reason why the two nodes must not be linked, or "" if they may
+/// be. Both nodes compute the same text.
 std::string objection(const handshake& a, const handshake& b);
 
-/// The same for what only this node knows: the `former` greeting under the id
-/// of `fresh`. Shape: there is no `objection`.
+/// Compares the new handshake `fresh` with `former`, the last accepted
+/// handshake with the same node id. Returns the reason to reject `fresh`, or
+/// "". This detects duplicate node ids and data directories that were copied or
+/// rolled back.
+/// Shape: `objection` has already accepted `own` and `fresh`.
 std::string objection_to_successor(const handshake& own,
                                    const handshake& former,
                                    const handshake& fresh,
                                    bool former_is_linked);
 
-/// Says whether `own` takes itself for the sole voter of a group that `other`
-/// knows to be founded: whatever it acknowledges would be lost.
+/// True if `own` is the bootstrap node and considers itself the only voter of a
+/// group, while `other` knows that the group has several voters. The data
+/// directory of `own` then dates from before the bootstrap, and any write that
+/// it acknowledged would be lost.
 bool is_rolled_back(const handshake& own, const handshake& other);
 
 } // namespace jindou::cluster::link

@@ -9,14 +9,16 @@
 
 namespace jindou::cluster::link {
 
-/// Written by the threads of all services.
+/// Counts the processed bytes of each lane. The threads of all services update
+/// it.
 struct inbound::tally {
   std::array<std::atomic<std::uint64_t>, peer::lane_count> bytes{};
   lane_bytes quarter{};
   std::function<void()> wake;
 };
 
-/// What `peer::batch::credit` points to.
+/// The object that `peer::batch::credit` points to. Its destructor counts the
+/// bytes of the batch as processed.
 class inbound::receipt {
 public:
   receipt(std::shared_ptr<tally> to, std::size_t lane, std::uint64_t bytes)

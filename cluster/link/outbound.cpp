@@ -9,7 +9,8 @@ bool outbound::send(piece x) {
   if (x.record.body.size() > bounds_.record_bytes_max)
     return false;
   auto& to = lanes_[static_cast<std::size_t>(x.record.lane)];
-  // With credit nothing is queued: `allow` sees to that.
+  // A lane that has credit has an empty queue, because `allow` drains it. So
+  // this record cannot overtake another one.
   if (x.record.lane == peer::lane::control || to.sent < to.limit) {
     to.sent += cost_of(x.record);
     ready_.push_back(std::move(x));
@@ -25,7 +26,7 @@ bool outbound::send(piece x) {
 void outbound::allow(const lane_bytes& limits) {
   for (std::size_t i = 0; i < lanes_.size(); ++i) {
     auto& x = lanes_[i];
-    // Nobody can have worked off more than was sent.
+    // Cap the limit, because the peer cannot have processed more than was sent.
     auto limit = std::min(limits[i], x.sent + bounds_.window[i]);
     if (limit <= x.limit)
       continue;
@@ -46,7 +47,8 @@ void outbound::tick() {
 }
 
 std::array<bool, peer::lane_count> outbound::open() const {
-  std::array<bool, peer::lane_count> res{true}; // control
+  // The control lane is always open.
+  std::array<bool, peer::lane_count> res{true};
   for (std::size_t i = 1; i < lanes_.size(); ++i)
     res[i] = lanes_[i].sent < lanes_[i].limit
              && lanes_[i].idle_ticks <= bounds_.stall_ticks;

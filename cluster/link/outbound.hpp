@@ -11,27 +11,31 @@
 
 namespace jindou::cluster::link {
 
-/// The sending half of one link: lets records go as far as credit reaches.
+/// The sending side of one link. It releases records while their lane has
+/// credit and queues the others.
 class outbound {
 public:
   explicit outbound(const bounds& limits) : bounds_(limits) {
     // nop
   }
 
-  /// False: it is beyond a bound, and the link cannot keep its promise.
+  /// Releases or queues a record. Returns false if the record is too large or
+  /// the queue is full. The link must then be closed, because it may not lose a
+  /// record.
   bool send(piece x);
 
-  /// Hears how far the other side lets each lane go.
+  /// Applies the credit limits received from the peer, and releases the queued
+  /// records that they allow.
   void allow(const lane_bytes& limits);
 
   void tick();
 
-  /// What may leave now; the caller empties it.
+  /// Returns the records that may be sent now. The caller clears the vector.
   std::vector<piece>& ready() {
     return ready_;
   }
 
-  /// Which lanes have credit and are not stalled.
+  /// Returns for each lane whether it has credit and is not stalled.
   std::array<bool, peer::lane_count> open() const;
 
   void describe(peer::link_status& to) const;
@@ -39,7 +43,8 @@ public:
 private:
   struct lane {
     std::uint64_t limit = 0, sent = 0, queued = 0;
-    /// Since something of what is under way was worked off.
+    /// The number of ticks in which the lane had outstanding bytes and the peer
+    /// processed none of them.
     std::uint32_t idle_ticks = 0;
     std::deque<piece> queue;
   };

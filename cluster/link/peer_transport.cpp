@@ -11,23 +11,25 @@
 
 namespace jindou::cluster::link {
 
-/// Of the words with which another node refuses this one.
+/// The maximum length of a rejection reason received from a peer. A longer text
+/// is truncated.
 constexpr std::size_t reason_bytes_max = 400;
 
-/// All that is kept of another member, from link to link.
+/// The state of another member. It is kept across reconnections.
 struct peer_transport::member {
   member(node_id node, const transport_options& options)
       : in(options.bounds, options.wake) {
     state.node = shown.node = node;
   }
 
-  /// As the services know it.
+  /// The link state that was last reported to the services.
   peer::link_state state;
   peer::link_status shown;
-  /// The last greeting that was accepted.
+  /// The last handshake that was accepted from this member.
   std::optional<handshake> greeted;
   inbound in;
-  /// The rest counts from such a greeting to the end of its connection.
+  /// The fields from here on are valid only from an accepted handshake until
+  /// its connection closes.
   std::optional<outbound> out;
   connection on = 0;
   std::uint32_t ticks_since_frame = 0;
@@ -110,7 +112,7 @@ void peer_transport::closed(connection on, const std::string& why) {
     tell(*of);
 }
 
-// -- the greeting -------------------------------------------------------------
+// -- the handshake ------------------------------------------------------------
 
 handshake peer_transport::greeting_for(node_id node) const {
   auto x = options_.greeting(node);
@@ -126,7 +128,8 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
     return refuse(on, "a greeting is malformed");
   auto node = from.node = from.dialled ? from.node : other->node;
   auto own = greeting_for(node);
-  // Also to who is refused: a founder must see that it was rolled back.
+  // Reply with a handshake even if the peer will be rejected. A bootstrap node
+  // needs the reply to detect that it was rolled back.
   if (!from.dialled)
     options_.write(on, encode_frame(frame_kind::handshake, encode(own)));
   auto* of = find(node);
@@ -142,7 +145,8 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
     options_.note({notice::kind::rolled_back, node, on, why});
 }
 
-/// The first frame of records says yes, and brings the first credit.
+/// Accepts the handshake of a member. The first `records` frame confirms this
+/// to the peer and grants the initial credit.
 void peer_transport::accept(connection on, member& x, handshake greeting) {
   if (x.out)
     closed(x.on, "it has dialled anew");
@@ -169,7 +173,7 @@ void peer_transport::come_up(member& x) {
   tell(x);
 }
 
-// -- parcels ------------------------------------------------------------------
+// -- batches ------------------------------------------------------------------
 
 void peer_transport::tell(member& x) const {
   x.state.open = {};
@@ -226,14 +230,16 @@ void peer_transport::flush(member& to) {
                            + " has more to send than a link may hold");
   if (to.state.open != to.out->open())
     tell(to);
-  // A frame without records shows life, and brings what credit there is.
+  // A frame without records serves as a heartbeat and carries the current
+  // credit.
   if (!to.out->ready().empty() || to.ticks_since_frame > 1 || to.in.grant_due())
     write_records(to);
 }
 
 void peer_transport::flush() {
   do {
-    sent_ = false; // who hears of an open lane may send at once
+    // A service may send more as soon as it is notified of an open lane.
+    sent_ = false;
     for (auto& x : members_)
       if (x->state.up)
         flush(*x);

@@ -15,15 +15,18 @@
 
 namespace jindou::cluster::link {
 
-/// Names an ordered stream of frames; chosen by the network, never twice.
+/// The id of a connection, which is an ordered stream of frames. The network
+/// layer chooses the ids and never reuses one.
 using connection = std::uint64_t;
 
-/// What has become of a link, for the log.
+/// Reports that a link came up, went down or was rejected, so that the event
+/// can be logged.
 struct notice {
-  /// After `rolled_back` the process must end.
+  /// `rolled_back` means that the data directory of this bootstrap node was
+  /// rolled back. The process must then terminate.
   enum class kind : std::uint8_t { up, down, refused, rolled_back };
   notice::kind what = kind::up;
-  /// 0: it has not said who it is.
+  /// The id of the peer, or 0 if the peer has not identified itself.
   node_id node = 0;
   connection on = 0;
   std::string why = {};
@@ -32,47 +35,57 @@ struct notice {
 struct transport_options {
   node_id self = 0;
   std::vector<node_id> members;
-  /// What this node is now, as told to that one. The hub fills in the ids.
+  /// Returns the current handshake of this node for the given peer. The
+  /// transport fills in the node ids and the member list.
   std::function<handshake(node_id)> greeting;
-  /// By service; what comes for one without functions is dropped.
+  /// The receivers, indexed by service. Batches for a service without callbacks
+  /// are dropped.
   std::array<peer::receiver, peer::service_count> receivers;
-  /// The way out. Neither may call the hub. `close` comes behind the last frame
-  /// of a connection, also of one that the hub has heard to be closed.
+  /// The output to the network. Neither callback may call back into the
+  /// transport. `close` is called after the last frame of every connection,
+  /// even if the network has already reported that connection as closed.
   std::function<void(connection, std::string frame)> write;
   std::function<void(connection)> close;
   std::function<void(const notice&)> note = [](const notice&) {};
-  /// Hears a greeting that this node accepts, before anything else of it.
+  /// Called when this node accepts the handshake of a peer, before any other
+  /// data from that peer is delivered.
   std::function<void(const handshake&)> met = [](const handshake&) {};
-  /// Asks for a `flush`, from the thread that has worked much off. Without it
-  /// that credit returns with the next one.
+  /// Requests a `flush` that returns credit to a peer. It is called on the
+  /// thread of a service that has processed many bytes. If it does nothing, the
+  /// credit is returned with the next regular flush.
   std::function<void()> wake = [] {};
   link::bounds bounds;
 };
 
-/// The links of one node: greets, refuses, and carries parcels with credit.
-/// No socket, clock or thread. A turn is any inputs, then `flush`. Receivers
-/// may call `send`. Of two nodes the one with the higher id dials.
+/// Manages the links of one node to all other members. It exchanges handshakes,
+/// rejects peers that do not belong to the cluster, and carries batches with
+/// credit-based flow control. It uses no socket, clock or thread. The caller
+/// passes in any number of inputs and then calls `flush`. Receivers may call
+/// `send` from their callbacks. Of two nodes, the one with the higher id opens
+/// the connection.
 class peer_transport {
 public:
   explicit peer_transport(transport_options options);
   peer_transport(const peer_transport&) = delete;
   ~peer_transport();
 
-  /// This node has reached the address of `node`.
+  /// Reports that this node has opened the connection `on` to the address of
+  /// `node`.
   void dialled(connection on, node_id node);
-  /// It has not, and `status` shall say why.
+  /// Reports that this node could not connect to `node`. `status` shows the
+  /// reason while the link is down.
   void unreachable(node_id node, std::string why);
-  /// Somebody has reached this node.
+  /// Reports a new incoming connection. The peer is not known yet.
   void accepted(connection on);
   void received(connection on, const shared_bytes& frame);
   void closed(connection on, const std::string& why);
 
   void send(std::vector<peer::batch> batches);
 
-  /// Every `tick_interval`.
+  /// Advances the timeouts. Must be called every `tick_interval`.
   void tick();
 
-  /// Writes what has gathered: mostly one frame for each peer.
+  /// Writes the pending records, usually as one frame for each peer.
   void flush();
 
   peer::transport_status status() const;
@@ -80,13 +93,15 @@ public:
 private:
   struct member;
 
-  /// A connection from its start on.
+  /// The state of one connection, including the time before its handshake.
   struct stream {
-    /// Whom it should reach, or who has greeted on it.
+    /// The node that was dialled or, on an accepted connection, the node that
+    /// sent the handshake.
     node_id node = 0;
     bool dialled = false;
     std::uint32_t silent_ticks = 0;
-    /// From the moment in which this side accepts the greeting.
+    /// The member that this connection belongs to. Null until this node has
+    /// accepted the peer's handshake.
     member* of = nullptr;
   };
 

@@ -9,7 +9,8 @@
 namespace jindou::cluster::link {
 
 peer::sender transport_port::sender() {
-  // Weak, since receivers hold senders.
+  // The pointer is weak to avoid a cycle: the port owns the receivers, which
+  // hold senders.
   return [weak = weak_from_this()](std::vector<peer::batch> batches) {
     if (auto self = weak.lock())
       self->post(std::move(batches));
@@ -37,7 +38,7 @@ transport_port::receivers transport_port::open(std::function<void()> wake) {
 }
 
 void transport_port::close() {
-  receivers unused; // die behind the lock
+  receivers unused; // The receivers are destroyed after the mutex is released.
   std::lock_guard guard{mutex_};
   unused.swap(receivers_);
   wake_ = nullptr;
@@ -54,7 +55,9 @@ void transport_port::post(std::vector<peer::batch> batches) {
   if (std::exchange(woken_, true))
     return;
   auto wake = wake_;
-  guard.unlock(); // who is woken may take this processor, and wants the lock
+  // Unlock first. The woken thread may preempt this one, and it needs the
+  // mutex.
+  guard.unlock();
   (*wake)();
 }
 

@@ -11,26 +11,31 @@
 
 namespace jindou::cluster::link {
 
-/// The way to the HUB from any thread. It exists before the HUB and outlives
-/// it, and wakes it once for all that came since its last turn.
+/// The thread-safe interface between the services and the transport actor. It
+/// is created before that actor and outlives it. It wakes the actor only once
+/// for all batches that arrive between two of its runs.
 class transport_port : public std::enable_shared_from_this<transport_port> {
 public:
   using receivers = std::array<peer::receiver, peer::service_count>;
 
-  /// What is sent while no HUB runs is dropped: there is no link then.
+  /// Returns the function with which a service sends batches. Batches are
+  /// dropped while the transport actor is not running, because no link exists
+  /// then.
   peer::sender sender();
 
-  /// Before the HUB starts.
+  /// Registers the receiver of a service. Must be called before the transport
+  /// actor starts.
   void subscribe(peer::service service, peer::receiver receiver);
 
-  /// Returns one that is at most a tick old.
+  /// Returns the status of the transport. It is at most one tick old.
   peer::transport_status status() const;
 
-  // -- for the HUB ------------------------------------------------------------
+  // -- for the transport actor ------------------------------------------------
 
   receivers open(std::function<void()> wake);
   void close();
-  /// Asks for a turn, also without parcels.
+  /// Queues `batches` and wakes the transport actor, even if `batches` is
+  /// empty.
   void post(std::vector<peer::batch> batches);
   std::vector<peer::batch> take();
   void publish(peer::transport_status now);

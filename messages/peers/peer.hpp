@@ -10,58 +10,69 @@
 #include <memory>
 #include <vector>
 
-/// What the parts of a node give to the HUB for other nodes, and get from it.
-/// The HUB knows links and credit; a body is known to who sends that kind.
+/// The types that the services of a node exchange with the peer transport. The
+/// transport handles links and flow control. It does not interpret record
+/// bodies, whose format each service defines.
 namespace jindou::peer {
 
-/// Each lane of a link keeps its order and has credit of its own. `control`
-/// needs none. Wire values.
+/// The lanes of a link. Each lane delivers its records in order and has its own
+/// flow control credit, except that `control` needs no credit. The numeric
+/// values are part of the wire protocol.
 enum class lane : std::uint8_t { control, append, request, bulk };
 constexpr std::size_t lane_count = 4;
 
-/// Who gets a record: the same part that sent it. Wire values.
+/// The components that exchange records. A record is delivered to the same
+/// service on the other node. The numeric values are part of the wire protocol.
 enum class service : std::uint8_t { link, raft, presence, push, shell, repair };
 constexpr std::size_t service_count = 6;
 
 struct record {
-  /// Numbered by its service, which skips those that it does not know.
+  /// The record type. Each service defines its own values and skips records of
+  /// an unknown type.
   std::uint8_t kind = 0;
   peer::lane lane = peer::lane::control;
   shared_bytes body;
 };
 
-/// Records of one service, to or from `node`. While a link lasts nothing is
-/// lost or repeated; what names an earlier `epoch` is dropped.
+/// Records of one service that are sent to or received from `node`. While a
+/// link is up, no record is lost or duplicated. A batch with the `epoch` of an
+/// earlier link is dropped.
 struct batch {
   node_id node = 0;
   std::uint64_t epoch = 0;
   peer::service service = peer::service::raft;
   std::vector<record> records = {};
-  /// Of one that came: the sender gets its credit back when the last copy of
-  /// this is gone, so it is kept until the records are worked off.
+  /// Set only in received batches. The peer gets its flow control credit back
+  /// when the last copy of this pointer is destroyed, so a service keeps it
+  /// until it has processed the records.
   std::shared_ptr<const void> credit = {};
 };
 
-/// A link as it is from now on. Told before its first parcel and behind its
-/// last, and whenever a lane closes or opens.
+/// The current state of the link to one node. Services receive it before the
+/// first batch of a link, after the last one, and whenever a lane opens or
+/// closes.
 struct link_state {
   node_id node = 0;
-  /// Rises with every link that this process makes.
+  /// Identifies the link. It increases with every link that this process
+  /// establishes.
   std::uint64_t epoch = 0;
-  /// Both sides have accepted the greeting of the other.
+  /// True if both nodes have accepted each other's handshake.
   bool up = false;
   std::uint64_t boot = 0;
-  /// Ids of that node's replicas, by group.
+  /// The ids of the peer's replicas, indexed by group.
   std::vector<std::uint64_t> replicas = {};
-  /// A lane without credit keeps what was on its way to the HUB; who goes on
-  /// sending loses the link.
+  /// For each lane, whether a service may send on it. A closed lane still
+  /// queues the records that were already on their way to the transport. If a
+  /// service keeps sending, the queue overflows and the link is closed.
   std::array<bool, lane_count> open = {};
 };
 
-/// The way to the HUB. Any thread; does not block.
+/// Passes batches to the peer transport. It can be called from any thread and
+/// does not block.
 using sender = std::function<void(std::vector<batch>)>;
 
-/// The way from the HUB to one service. Called in its thread; must not block.
+/// The callbacks through which one service gets link states and batches. They
+/// run on the transport's thread and must not block.
 struct receiver {
   std::function<void(const link_state&)> link;
   std::function<void(batch)> take;

@@ -11,7 +11,8 @@ namespace jindou::peer {
 
 namespace {
 
-/// Returns 0 for what is no number up to `most`.
+/// Parses a decimal number. Returns 0 if `text` is not a number or is greater
+/// than `most`.
 std::uint16_t number_up_to(std::string_view text, std::uint16_t most) {
   std::uint16_t res = 0;
   auto end = text.data() + text.size();
@@ -29,7 +30,7 @@ bool is_host_name(std::string_view text) {
   auto fits = [](unsigned char c) {
     return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_';
   };
-  // Digits alone are an IPv4 address that somebody has mistyped.
+  // A text of only digits and dots is a mistyped IPv4 address, not a host name.
   return text.size() <= 253 && std::ranges::all_of(text, fits)
          && text.find_first_not_of("0123456789.") != text.npos;
 }

@@ -13,27 +13,29 @@ namespace jindou::peer {
 constexpr std::array<std::string_view, lane_count> lane_names{
   "control", "append", "request", "bulk"};
 
-/// What the HUB shows of the link to one node.
+/// The status of the link to one node, for monitoring.
 struct link_status {
   node_id node = 0;
   bool up = false;
-  /// That node has stopped working off one of the lanes.
+  /// True if the peer has stopped processing the records of at least one lane.
   bool stalled = false;
-  /// Why it is not up, for people.
+  /// A human-readable reason why the link is down.
   std::string why = "not linked yet";
   std::uint64_t boot = 0;
-  /// Bytes by lane: what may still be sent, what waits for credit, and what has
-  /// come and is not worked off.
+  /// Byte counts for each lane. `credit` is how much may still be sent.
+  /// `queued` is how much waits for credit. `held` is how much was received but
+  /// not processed yet.
   std::array<std::uint64_t, lane_count> credit{}, queued{}, held{};
-  /// Counted since the start.
+  /// The number of links established and of bytes transferred since the process
+  /// started.
   std::uint64_t links = 0, bytes_in = 0, bytes_out = 0;
 };
 
-/// What the HUB shows of itself to shell, /readyz and metrics.
+/// The status of the peer transport, for the shell, /readyz and the metrics.
 struct transport_status {
-  /// One for each other member.
+  /// One entry for each other member of the cluster.
   std::vector<link_status> links;
-  /// Connections that ended without having become a link.
+  /// The number of connections that were closed before they became a link.
   std::uint64_t refused = 0;
 };
 

@@ -23,7 +23,8 @@ std::uint64_t big_endian_at(std::span<const char> bytes, std::size_t at,
   return res;
 }
 
-/// Returns whether `to` has its `size` now.
+/// Moves bytes from `from` to `to` until `to` holds `size` bytes. Returns true
+/// if it has reached that size.
 bool fill_up(std::vector<char>& to, std::size_t size, std::string_view& from) {
   auto part = from.substr(0, size - to.size());
   to.insert(to.end(), part.begin(), part.end());
@@ -31,8 +32,9 @@ bool fill_up(std::vector<char>& to, std::size_t size, std::string_view& from) {
   return to.size() == size;
 }
 
-/// What CAF writes in front of a string that is a message of its own: no
-/// stages, a type without number, its name, and the size in groups of 7 bits.
+/// Returns the prefix that CAF writes for a message that holds one string of
+/// `size` bytes. The prefix consists of an empty list of forwarding stages, the
+/// type number 0, the type name, and the size as a varint.
 std::string envelope_of_string(std::size_t size) {
   std::string res{"\0\0\0\x08@<>+@str", 12};
   for (; size > 0x7f; size >>= 7)
@@ -42,8 +44,9 @@ std::string envelope_of_string(std::size_t size) {
 
 } // namespace
 
-/// Shape: operation u8, two zeros, flags u8, size u32, then as u64 the id of
-/// the message, its sender and its receiver.
+/// Checks the BASP header of the next message.
+/// Shape: operation u8, two zero bytes, flags u8, payload size u32, then the
+/// message id, the sender and the receiver, each as u64.
 bool basp_reader::header_is_good() const {
   using type = caf::io::basp::message_type;
   auto operation = static_cast<type>(header[0]);

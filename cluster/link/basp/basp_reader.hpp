@@ -9,29 +9,34 @@
 
 namespace jindou::cluster::link {
 
-/// The name under which a HUB is known to its actor system.
+/// The name under which the transport actor is registered in its actor system.
+/// It is part of the wire protocol and must not change.
 constexpr auto transport_name = caf::atom("hub");
 
-/// Cuts a stream into messages of BASP, and lets only those pass that a HUB
-/// sends: the handshake, then one string at a time, from nobody to the HUB. CAF
-/// itself allocates what a header announces, lets a peer address and end any
-/// actor, and opens a route for each handle that it reads.
+/// Splits a byte stream into messages of BASP, CAF's network protocol. It
+/// accepts only what a peer transport sends: first the BASP handshake, then
+/// messages that hold one string, have no sender and are addressed to the
+/// transport actor. This filter is needed because CAF trusts its peers. CAF
+/// allocates as much memory as a header announces, lets a peer address or
+/// terminate any actor, and opens a route for each actor handle that it
+/// decodes.
 class basp_reader {
 public:
-  /// A frame, and room for what wraps it.
+  /// The maximum size of a payload: one frame of 256 KiB and its headers.
   static constexpr std::size_t payload_bytes_max = 257 << 10;
 
-  /// `dialled`: by this node.
+  /// `dialled` is true if this node opened the connection.
   explicit basp_reader(bool dialled)
       : dialled_(dialled), handshakes_(dialled ? 1 : 2) {
     // nop
   }
 
-  /// Takes from the front of `bytes`. True: `header` and `payload` hold a
-  /// message, until the next call.
+  /// Consumes input from the front of `bytes`. Returns true if `header` and
+  /// `payload` now hold a complete message, which stays valid until the next
+  /// call.
   bool read(std::string_view& bytes);
 
-  /// Why nothing more is read; or "".
+  /// Returns the error that stopped the reader, or "" if there is none.
   std::string_view fault() const {
     return fault_;
   }

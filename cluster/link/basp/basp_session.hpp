@@ -14,27 +14,30 @@
 
 namespace jindou::cluster::link {
 
-/// CAF's protocol between actor systems on one connection, from bytes to bytes.
-/// A frame is a message to the HUB of the other system. Each connection has a
-/// routing table of its own, so that nothing ever takes another one.
+/// Runs BASP, CAF's protocol between actor systems, for one connection. It
+/// works on byte buffers and does no I/O. Each frame is sent as a message to
+/// the transport actor of the other system. Each session has its own routing
+/// table, so CAF never sends a message over a different connection.
 class basp_session : caf::proxy_registry::backend,
                      caf::io::basp::instance::callee {
 public:
   basp_session(caf::io::abstract_broker& owner, caf::io::connection_handle on,
                bool dialled);
 
-  /// CAF hands the frames in `bytes` to the HUB before this returns.
-  /// Errors: why the connection must end; or "".
+  /// Processes received bytes. CAF delivers the frames in `bytes` to the
+  /// transport actor before this function returns.
+  /// Errors: returns the reason why the connection must be closed, or "" on
+  /// success.
   std::string receive(std::string_view bytes);
 
   void send(std::string frame);
 
-  /// Says whether the other system has named itself.
+  /// True if the other actor system has sent its node id in the BASP handshake.
   bool introduced() const {
     return static_cast<bool>(other_);
   }
 
-  /// What is to be sent; the caller empties it.
+  /// The bytes to write to the connection. The caller clears this buffer.
   std::vector<char> out;
 
 private:
@@ -54,7 +57,8 @@ private:
     return owner_.ctrl();
   }
 
-  // No handle travels, so there are no proxies, and nothing to keep for them.
+  // Peers never exchange actor handles, so CAF needs no proxies and these
+  // callbacks do nothing.
   // clang-format off
   caf::strong_actor_ptr make_proxy(caf::node_id, caf::actor_id) override {
     return nullptr;
@@ -74,7 +78,8 @@ private:
   caf::io::basp::instance basp_;
   basp_reader reader_;
   caf::node_id other_;
-  /// The greeting, until the handshake is over.
+  /// Frames that wait for the end of the BASP handshake. In practice, this is
+  /// the handshake frame of the peer transport.
   std::vector<std::string> early_;
 };
 

@@ -12,7 +12,8 @@ namespace jindou::cluster::link {
 
 namespace {
 
-/// Returns a socket for the first address with which `use` succeeds.
+/// Resolves `x` and returns a socket for the first IP address for which `use`
+/// succeeds. `verb` names the operation in the error message.
 result<int, std::string> first_socket(const std::string& verb,
                                       const peer::address& x,
                                       bool (*use)(int, const addrinfo&)) {
@@ -32,7 +33,9 @@ result<int, std::string> first_socket(const std::string& verb,
     why = errno == EINPROGRESS ? ETIMEDOUT : errno;
     if (fd >= 0)
       ::close(fd);
-    if (why == EADDRINUSE) // others would reach who has it
+    // If the port is in use, do not try the next address. Peers could then
+    // reach the process that owns the port instead of this node.
+    if (why == EADDRINUSE)
       break;
   }
   return cannot + std::generic_category().message(why);

@@ -5,15 +5,18 @@
 
 #include <string>
 
-/// Sockets by name. Both block; CAF's own do so without a limit, in the one
-/// actor that all dials go through, and do not say why they fail.
+/// Functions that resolve a host name and open a socket. Both block. CAF's own
+/// functions are not used because they block without a timeout, run in one
+/// actor that all connection attempts share, and do not report why they failed.
 namespace jindou::cluster::link {
 
-/// Gives each address of that name a second.
-/// Errors: a sentence with the address.
+/// Connects to `to` and returns the socket. Tries each IP address of the host
+/// for at most one second.
+/// Errors: a message that names the address and the cause.
 result<int, std::string> dial(const peer::address& to);
 
-/// Errors: as above.
+/// Returns a socket that listens on `at`.
+/// Errors: a message that names the address and the cause.
 result<int, std::string> listen_at(const peer::address& at);
 
 } // namespace jindou::cluster::link

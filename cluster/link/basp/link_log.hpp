@@ -8,8 +8,10 @@
 
 namespace jindou::cluster::link {
 
-/// Tells operators what becomes of links. Who is refused comes again and again,
-/// so a line stands once a minute, and strangers get only so many.
+/// Logs when a link comes up, goes down, or cannot be established. Failed
+/// connection attempts repeat often, so each distinct failure is logged only
+/// once a minute. The number of such lines per minute is also limited, with a
+/// lower limit for unidentified peers.
 class link_log {
 public:
   void note(const notice& x, const std::string& ip);

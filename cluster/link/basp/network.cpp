@@ -13,23 +13,27 @@
 
 namespace jindou::cluster::link {
 
-/// Without CAF's heartbeats, which end handshakes that are under way: links
-/// have their own.
+/// The configuration of the network's actor system. CAF's heartbeats stay
+/// disabled because they abort handshakes that are in progress. Links have
+/// their own heartbeats.
 class network_config : public caf::actor_system_config {
 public:
   explicit network_config(const network_options& x) {
     set("scheduler.policy", caf::atom("sharing"));
     set("scheduler.max-threads", std::size_t{1});
     set("scheduler.max-throughput", std::size_t{8});
-    set("middleman.workers", std::size_t{0}); // decode where it is read
+    // Decode messages on the thread that reads them.
+    set("middleman.workers", std::size_t{0});
     set("middleman.max-consecutive-reads", std::size_t{1});
     set("middleman.attach-utility-actors", true);
-    // Without the name of the cluster: the greeting tells both sides of that.
+    // The identifier does not include the cluster id. The link handshake
+    // compares cluster ids instead, so that both nodes can report a mismatch.
     set("middleman.app-identifiers", std::vector<std::string>{"jindou/link"});
     load<caf::io::middleman>();
-    // CAF names a system by machine, process number and how many ids the
-    // process has made. Containers can agree in all three, and would not be
-    // linked.
+    // CAF derives the id of an actor system from the machine, the process id,
+    // and the number of ids that the process has generated. All three can be
+    // equal in two containers, and CAF would then reject the connection. Each
+    // member therefore generates a different number of unused ids first.
     auto own
       = std::ranges::find(x.members, x.listener.node, &peer::address::node);
     for (auto n = own - x.members.begin(); n > 0; --n)

@@ -14,35 +14,41 @@
 
 namespace jindou::cluster::link {
 
-/// All functions are called in the thread of the network.
+/// The settings of a `network`. All callbacks are called on the network thread.
 struct network_options {
-  /// Names this node, too.
+  /// The address to listen on. Its `node` field is the id of this node.
   peer::address listener;
   std::vector<peer::address> members;
   std::shared_ptr<transport_port> port;
-  /// As in `transport_options`.
+  /// These callbacks are passed on to `transport_options`, which describes
+  /// them.
   std::function<handshake(node_id)> greeting;
   std::function<void(const handshake&)> met;
-  /// For a connection that begins now; null: without TLS.
+  /// Returns the TLS context for a new connection, or null to use no TLS.
   std::function<std::shared_ptr<SSL_CTX>()> tls;
-  /// Both end the process: this founder was rolled back; the HUB has thrown.
+  /// Both callbacks must terminate the process. `rolled_back` is called if this
+  /// node is the bootstrap node and its data directory was rolled back. `fatal`
+  /// is called if the transport actor has thrown an exception.
   std::function<void(const std::string&)> rolled_back, fatal;
 };
 
-/// The HUB in an actor system of its own, so that no peer gets near the actors
-/// of the node, and a node alone has nothing of it.
+/// Runs the peer transport in a separate actor system. Peers therefore cannot
+/// reach the other actors of the node, and a single node does not need to start
+/// any of this.
 class network {
 public:
-  /// Errors: why it cannot listen.
+  /// Starts to listen for peers and to connect to them.
+  /// Errors: the reason why the node cannot listen on its address.
   static result<std::unique_ptr<network>, std::string>
   open(network_options options);
 
   network(const network&) = delete;
 
-  /// Waits for dials, and so for name servers.
+  /// Waits for running connection attempts, including their DNS lookups.
   ~network();
 
-  /// Sends what waits and ends all links. No receiver is called afterwards.
+  /// Sends the pending batches and closes all links. No receiver is called
+  /// after this function returns.
   void close();
 
 private:

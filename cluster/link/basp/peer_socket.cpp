@@ -7,10 +7,12 @@ namespace jindou::cluster::link {
 
 namespace {
 
-/// CAF clears so much for each read.
+/// The size of the read buffer. CAF fills this many bytes with zeros before
+/// each read.
 constexpr std::size_t socket_read_bytes = 32 << 10;
 
-/// Above all that credit lets through: only control can fill it.
+/// The maximum number of unwritten bytes of a socket. It is larger than all
+/// that flow control allows, so only the control lane can exceed it.
 constexpr std::size_t backlog_bytes_max = 32 << 20;
 
 } // namespace
@@ -49,8 +51,10 @@ std::string peer_socket::flush() {
   return backlog_ > backlog_bytes_max ? "it does not read" : "";
 }
 
-/// CAF would first ask whether the socket takes something: four system calls
-/// for one. So it gets only what is left. Faults show when the socket is read.
+/// Writes directly to the socket and passes only the unwritten rest to CAF. CAF
+/// would first wait until the socket is writable, which takes four system calls
+/// instead of one. Write errors are ignored here because the next read detects
+/// them.
 void peer_socket::write(std::string_view bytes) {
   if (backlog_ == 0 && !bytes.empty())
     if (auto n = ::send(fd(), bytes.data(), bytes.size(), MSG_NOSIGNAL); n > 0)

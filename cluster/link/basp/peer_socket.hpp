@@ -11,38 +11,43 @@
 
 namespace jindou::cluster::link {
 
-/// One connection of the HUB: BASP in TLS on a socket that CAF owns. It lives
-/// until CAF says that the socket is closed.
+/// One connection of the transport actor. It runs BASP, inside TLS if that is
+/// enabled, on a socket that CAF owns. The object lives until CAF reports that
+/// the socket is closed.
 class peer_socket {
 public:
-  /// `dialled`: whom, or 0. `tls` may be null.
+  /// `dialled` is the node that this node connected to, or 0 for an accepted
+  /// connection. `tls` may be null.
   peer_socket(caf::io::abstract_broker& owner, caf::io::connection_handle on,
               node_id dialled, SSL_CTX* tls);
 
-  /// Errors of both: why the connection must end; or "".
+  /// `receive` processes incoming bytes, and `flush` writes the pending frames.
+  /// Errors: both return the reason why the connection must be closed, or "" on
+  /// success.
   std::string receive(std::string_view bytes);
   std::string flush();
 
   void send(std::string frame);
 
-  /// CAF has so much left to write.
+  /// Records that CAF still has `left` bytes to write to the socket.
   void on_written(std::size_t left) {
     backlog_ = left;
   }
 
-  /// Leaves the other side a tick or two to read the last words.
+  /// Closes the connection gracefully. The peer gets one or two ticks to read
+  /// the final frames.
   void end();
   void tick();
-  /// Ends without waiting.
+  /// Closes the connection immediately.
   void cut();
 
-  /// Says what it means that the other side has closed now.
+  /// Returns the reason to report when the peer has just closed the connection.
   std::string why_closed() const;
 
   const caf::io::connection_handle handle;
   const node_id dialled_node;
   const std::string ip;
-  /// It has become a link.
+  /// True if the handshake has succeeded and the connection is now a link.
   bool linked = false;
 
 private:

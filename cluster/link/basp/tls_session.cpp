@@ -34,12 +34,14 @@ tls_session::tls_session(SSL_CTX& context, bool dialled)
   SSL_set_verify(ssl, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
                  nullptr);
   SSL_set_min_proto_version(ssl, TLS1_3_VERSION);
-  SSL_set_num_tickets(ssl, 0); // each connection shows its certificate
+  // Disable session resumption, so that every connection presents a
+  // certificate.
+  SSL_set_num_tickets(ssl, 0);
   if (dialled)
     SSL_set_connect_state(ssl);
   else
     SSL_set_accept_state(ssl);
-  decrypt({}); // begins the handshake
+  decrypt({}); // This starts the TLS handshake.
 }
 
 bool tls_session::succeeded(int returned) {
@@ -56,7 +58,8 @@ std::string_view tls_session::decrypt(std::string_view bytes) {
   ERR_clear_error();
   if (!bytes.empty())
     BIO_write_ex(SSL_get_rbio(ssl_.get()), bytes.data(), bytes.size(), &got);
-  // At most one record has begun earlier.
+  // The output can exceed the input by at most one TLS record, which began in
+  // an earlier call.
   if (plain_.size() <= bytes.size() + SSL3_RT_MAX_PLAIN_LENGTH)
     plain_.resize(bytes.size() + SSL3_RT_MAX_PLAIN_LENGTH + 1);
   while (fault_.empty()

@@ -8,21 +8,26 @@
 
 namespace jindou::cluster::link {
 
-/// Mutual TLS from bytes to bytes. CAF has TLS, but tells neither side why a
-/// handshake failed, and lets nobody look at what it has decrypted.
+/// Runs mutual TLS on byte buffers, without I/O. CAF's own TLS support is not
+/// used for two reasons. It reports to neither side why a handshake failed, and
+/// it offers no way to inspect the decrypted bytes.
 class tls_session {
 public:
-  /// `context` has the own certificate and the CA.
+  /// `context` holds the certificate of this node and the CA. `dialled` is true
+  /// if this node is the TLS client.
   tls_session(SSL_CTX& context, bool dialled);
 
-  /// Returns the plain text that `bytes` complete, valid until the next call.
+  /// Consumes received `bytes` and returns the plaintext that is now available.
+  /// The result is valid until the next call.
   std::string_view decrypt(std::string_view bytes);
 
-  /// Returns all that is to be sent now, valid until the next call. What comes
-  /// before the end of the handshake waits for it.
+  /// Encrypts `plain` and returns all bytes that must be sent now. The result
+  /// is valid until the next call. Plaintext is buffered until the TLS
+  /// handshake is complete.
   std::string_view encrypt(std::string_view plain);
 
-  /// Why it has ended, for people; or "". `encrypt` tells the other side.
+  /// Returns a human-readable reason why the session failed, or "" if it has
+  /// not failed. After a failure, `encrypt` returns the TLS alert for the peer.
   const std::string& fault() const {
     return fault_;
   }

@@ -16,16 +16,19 @@ namespace jindou::cluster::link {
 
 namespace {
 
-/// Connections at once. One more ends the oldest stranger, so that those who
-/// say nothing keep no member out.
+/// The maximum number of open connections. Above it, the oldest accepted
+/// connection that has not completed its handshake is closed. Silent
+/// connections therefore cannot lock out a member.
 constexpr std::size_t peer_sockets_max = 32;
 
-/// A node is dialled at every tick for as long as a restart takes, then once a
-/// second.
+/// The first `quick_dials` attempts to connect to a member are made at every
+/// tick, which covers a normal restart. Later attempts are made every
+/// `slow_dial_ticks` ticks (once a second).
 constexpr std::uint32_t quick_dials = 60;
 constexpr std::uint32_t slow_dial_ticks = 4;
 
-/// A DIALER lives for one attempt, in a thread of its own.
+/// An actor that makes one connection attempt on its own thread, sends the
+/// result to `asker`, and exits.
 void dialer(const peer::address& to, const caf::actor& asker) {
   auto fd = dial(to);
   caf::anon_send(asker, to.node, fd ? *fd : -1,
@@ -97,7 +100,8 @@ void transport_actor::start() {
 void transport_actor::on_exit() {
   options_.port->close();
   system().registry().erase(transport_name);
-  // CAF would wait for ever to write to who does not read.
+  // Shut the sockets down. Otherwise CAF would wait forever to finish writing
+  // to a peer that does not read.
   for (auto& [on, socket] : sockets_)
     socket.cut();
   sockets_.clear();
@@ -146,7 +150,8 @@ void transport_actor::on_dialled(node_id node, int fd,
   }
   targets_[node].busy = false;
   transport_->unreachable(node, why_not);
-  // Nodes that are started together do not come in order.
+  // Do not log the first failures. Nodes that are started together become ready
+  // in any order.
   if (targets_[node].failures > slow_dial_ticks)
     log_.unreachable(node, why_not);
 }
@@ -192,7 +197,7 @@ void transport_actor::on_tick() {
   for (auto& [node, x] : targets_)
     if (!x.busy && (all || x.failures < quick_dials)) {
       x.busy = true;
-      ++x.failures; // until the link is up
+      ++x.failures; // The count is reset when the link is up.
       system().spawn<caf::detached>(dialer, x.address, caf::actor{this});
     }
   end_turn();

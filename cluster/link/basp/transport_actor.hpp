@@ -14,29 +14,30 @@
 
 namespace jindou::cluster::link {
 
-/// The HUB: the one actor of a node that talks to those of others. As a broker
-/// it runs in the thread of the sockets, so a parcel changes threads once on
-/// its way out and once on its way in.
+/// Runs the `peer_transport` on real sockets. It is the only actor of a node
+/// that communicates with other nodes. As a CAF broker it runs on the socket
+/// thread, so a batch changes threads only once when it is sent and once when
+/// it is received.
 class transport_actor : public caf::io::broker {
 public:
-  /// Takes over `listener`.
+  /// Takes ownership of the listening socket `listener`.
   transport_actor(caf::actor_config& config, network_options options,
                   int listener);
 
   using broker::enqueue;
 
-  /// Takes frames from BASP past the mailbox, where it would be lost on which
-  /// connection they came.
+  /// Intercepts the frames that BASP delivers, so that they bypass the mailbox.
+  /// A message in the mailbox would not show on which connection it arrived.
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* eu) override;
 
   caf::behavior make_behavior() override;
   void on_exit() override;
 
 private:
-  /// A node that this one dials.
+  /// A member that this node connects to, because that member has a lower id.
   struct target {
     peer::address address;
-    /// A DIALER or a connection lives.
+    /// True while a connection attempt is running or a connection exists.
     bool busy = false;
     std::uint32_t failures = 0;
   };

@@ -12,7 +12,8 @@ namespace {
 
 using caf::io::basp::message_type;
 
-/// The reader of a node that has dialled, fed by CAF's own encoder.
+/// Tests the reader of the node that opened the connection, with input from
+/// CAF's own encoder.
 class basp_reader_test : public testing::Test {
 protected:
   template <class... Ts>
@@ -58,7 +59,8 @@ TEST_F(basp_reader_test, passes_frames_of_every_size_up_to_its_bound) {
   EXPECT_FALSE(passes(to_hub, text_of(basp_reader::payload_bytes_max)));
 }
 
-// A handle would open a route through its sender, and so around a cut link.
+// An actor handle would make CAF open a route through its sender. Messages
+// could then bypass a link that is down.
 TEST_F(basp_reader_test, passes_no_handle_and_nothing_for_a_third_node) {
   caf::strong_actor_ptr handle;
   EXPECT_FALSE(passes(to_hub, caf::make_message(std::string{"x"}, handle)));

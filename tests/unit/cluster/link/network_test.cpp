@@ -12,7 +12,8 @@
 namespace jindou::cluster::link {
 namespace {
 
-/// Two hubs on real sockets. Each notes the kinds of what it gets.
+/// Runs two peer transports on real sockets. Each side saves the kinds of the
+/// records that it receives.
 class network_test : public testing::Test {
 protected:
   struct end {

@@ -12,7 +12,8 @@ namespace {
 
 using peer::lane;
 
-/// A hub with one service that keeps all it gets.
+/// A peer transport with one service that keeps all received batches, so their
+/// credit is not returned.
 struct side {
   explicit side(node_id id) {
     self.cluster_id = "east";
@@ -113,7 +114,7 @@ protected:
     EXPECT_EQ(caller->ended.back(), on);
   }
 
-  /// Sends 100 bytes of credit so often.
+  /// Sends `records` records from `b` to `a`. Each uses 100 bytes of credit.
   void fill(lane in, int records) {
     for (int i = 0; i < records; ++i)
       b.send(in, std::string(100 - piece_head_bytes, 'x'));
