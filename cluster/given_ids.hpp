@@ -10,11 +10,12 @@
 #include <cstdint>
 #include <variant>
 
-/// Message ids rise along a log, whoever leads and whatever its clock says:
-/// look-ups by id rest on that.
+/// These functions keep message ids increasing along a log, even if the leader
+/// changes or its clock is wrong. Lookups by message id depend on this order.
 namespace jindou::cluster {
 
-/// Returns the id that a leader has given to this entry, or 0.
+/// Returns the message id that a leader assigned to the record `rec`. Returns 0
+/// if the record is not a message or is an imported message.
 inline message_id given_id(byte_span rec) {
   auto body = record::body_of(rec);
   if (record::peek(rec).op
@@ -28,13 +29,16 @@ inline message_id given_id(byte_span rec) {
   return load_le<message_id>(body.data());
 }
 
-/// Has the ids to come lie more than `margin_ms` above `id`.
+/// Advances the generator, so that the timestamps of all future ids are more
+/// than `margin_ms` later than the timestamp of `id`. Does nothing if `id` is
+/// 0.
 inline void pass_id(id_generator& ids, message_id id, std::int64_t margin_ms) {
   if (id != 0)
     ids.next(id_generator::milliseconds_of(id) + margin_ms + 1);
 }
 
-/// Returns the highest id in a log as the store has it, or 0.
+/// Returns the highest message id that a leader has assigned in the restored
+/// log of a group, or 0 if there is none.
 inline message_id highest_id(const restored_group& of) {
   auto res = of.state.last_id;
   for (const auto& x : of.tail)

@@ -22,7 +22,8 @@ std::string leaders_in_words(const raft_snapshot& x) {
   return res;
 }
 
-/// Of a full disk the snapshot knows only that no entries come.
+/// Returns the reason why the node accepts no clients. A full disk is added
+/// here, because the snapshot shows it only as a replica that is catching up.
 std::string why_withdrawn(const raft_snapshot& x, bool full) {
   return full ? "disk-full; " + x.not_ready : x.not_ready;
 }

@@ -8,20 +8,24 @@
 
 namespace jindou::cluster {
 
-/// Tells an operator how a member stands: one line for all groups, and only
-/// when a change has lasted.
+/// Logs the state of a cluster member for the operator. One line covers all
+/// groups. Changes of leaders and of missing members are logged only after they
+/// have lasted for half a second.
 class host_log {
 public:
-  /// Logs what has changed; `full`: the store takes no entries.
-  /// Units: `now` in ms by a steady clock.
+  /// Logs the changes since the last call. `serves` is true if the node accepts
+  /// clients. `full` is true if the store accepts no new entries.
+  /// Units: `now` in ms, by a monotonic clock.
   void note(const raft_snapshot& x, bool serves, bool full, std::int64_t now);
 
   static void note(const host_alarm& x);
 
 private:
-  /// A sentence that may change many times before it is worth a line.
+  /// A status text that can change quickly and is logged only when it is
+  /// stable.
   struct topic {
-    /// Returns true once for each text that has stayed for half a second.
+    /// Returns true once for each new text that has stayed unchanged for half a
+    /// second.
     bool settles(const std::string& text, std::int64_t now);
 
     std::string seen, told;

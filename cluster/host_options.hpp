@@ -16,73 +16,89 @@
 
 namespace jindou::cluster {
 
-/// An entry of the log that was not applied when the process ended.
+/// A log entry that was not yet applied when the process ended, with its
+/// position in the store.
 struct tail_record {
   raft::entry entry;
   position pos = 0;
 };
 
-/// One replica as the store gives it back at start.
+/// The state of one replica, as the store restores it at startup.
 struct restored_group {
   raft::restored state;
-  std::vector<tail_record> tail; // above state.applied, in order
+  std::vector<tail_record> tail; // The entries after `state.applied`, in order.
 };
 
-/// Bounds of a host.
+/// The size limits and settings of a host.
 struct host_limits {
   flush_limits flush;
-  /// One round of a group; a longer proposal goes into a round of its own.
+  /// The maximum size of one write job of a group. A larger proposal gets a job
+  /// of its own.
   std::size_t round_entries_max = limits::proposal_batch_entries_max;
   std::size_t round_bytes_max = limits::proposal_batch_bytes_max;
-  /// Proposed and not yet applied, all groups together: in the logs, and once
-  /// more in the lines.
+  /// The limits for entries that are proposed but not yet applied, in all
+  /// groups together. They apply to the logs, and separately to the proposal
+  /// queues.
   std::size_t unapplied_entries_max = limits::proposals_in_flight_max;
   std::size_t unapplied_bytes_max = 64 << 20;
-  /// What waits in the line of one group.
+  /// The maximum size of the proposal queue of one group.
   std::size_t line_bytes_max = 16 << 20;
-  /// Entries, and proposals, sent to a peer that has not yet said that it has
-  /// read them. A lane may close while so much is on its way to the HUB.
+  /// The maximum number of bytes that were sent to a peer and that the peer has
+  /// not yet reported as read. It applies to entries and to proposals
+  /// separately. This much data can still be on its way to the peer transport
+  /// when a lane closes.
   std::size_t unread_bytes_max = 1 << 20;
-  /// Ticks between two attempts while the disk is full.
+  /// The number of ticks between two write attempts while the disk is full.
   std::uint32_t retry_ticks = 10;
   raft::core_limits core;
-  /// What this node has a group remember of duplicates when it begins to lead.
+  /// The configured window for detecting duplicate messages. When this node
+  /// becomes the leader of a group that has a different window, it writes this
+  /// one to the log.
   std::optional<duplicate_window> window;
 };
 
-/// A member's place in the list of members, which is the same on all of them.
+/// The position of a member in the member list. The list is the same on all
+/// nodes.
 using member_place = std::uint8_t;
 constexpr std::size_t members_max = 5;
 
-/// Who a host is among others.
+/// The identity of this node and the configuration of its cluster.
 struct member_options {
   node_id self = 0;
-  /// Shape: durable, and above that of every earlier start.
+  /// The boot number, which identifies this start of the node.
+  /// Shape: already durable, and higher than that of every earlier start.
   std::uint64_t boot = 0;
-  /// As configured; the first founds. Fewer than two: a node alone, which needs
-  /// nothing of what follows.
+  /// The members in their configured order. The first is the bootstrap node.
+  /// With fewer than two members, the node runs as a single node and ignores
+  /// the following fields.
   std::vector<node_id> members = {};
-  /// Groups of the cluster, 0 included. Those not restored count as set aside.
+  /// The number of Raft groups, including group 0. A group that the store did
+  /// not restore counts as quarantined.
   std::uint32_t groups = 0;
-  /// Decides election timeouts.
+  /// The seed for the random election timeouts.
   std::uint64_t seed = 0;
-  /// Written by the host, from its construction on.
+  /// The object in which the host publishes its read leases. The host starts to
+  /// write to it in its constructor.
   std::shared_ptr<jindou::cache_validity> cache_validity = {};
-  /// A founder on a new directory cannot tell its first start from one after
-  /// the loss of its disk. It takes nothing until a majority is linked with it:
-  /// those of a cluster that is founded already would refuse.
+  /// True for a bootstrap node with a new data directory. Such a node cannot
+  /// tell its first start from a start after the loss of its disk. It therefore
+  /// serves no requests until it is connected to a majority. Members of an
+  /// already bootstrapped cluster would reject the connection.
   bool needs_witnesses = false;
 };
 
-/// The two clocks of a node, read together.
+/// The wall clock and the monotonic clock of a node, read at the same moment.
 struct moment {
+  /// The wall clock time.
   /// Units: ms since 1970.
   std::uint64_t wall = 0;
-  /// Units: ms by the clock of `cache_validity`, not negative.
+  /// The monotonic time, which is never negative.
+  /// Units: ms, by the clock of `cache_validity`.
   std::int64_t steady = 0;
 };
 
-/// `limits::request_deadline` by `moment::steady`.
+/// The request timeout `limits::request_deadline` in ms, the unit of
+/// `moment::steady`.
 constexpr std::int64_t request_deadline_ms
   = std::chrono::milliseconds{limits::request_deadline}.count();
 

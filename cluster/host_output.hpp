@@ -12,20 +12,28 @@
 
 namespace jindou::cluster {
 
-/// Old entries of a group that a peer lacks.
+/// A request to read old entries of a group from the store, for a peer that
+/// lacks them.
 struct group_fetch {
   group_id group = 0;
   raft::fetch_need need;
 };
 
-/// What an operator must hear of.
+/// A problem that the host reports to the operator in a log line.
 struct host_alarm {
   enum class what : std::uint8_t {
-    digest_differs, ///< from that of `node` at `index`
-    digest_odd,     ///< from those of a majority: the replica is set aside
-    unreadable,     ///< `node` needs entry `index`, which the store cannot give
-    bad_record,     ///< from `node`; once a link
-    boot_behind,    ///< the log has proposals of this node's boot `index`
+    /// The state digest at entry `index` differs between this node and `node`.
+    digest_differs,
+    /// A majority has a different state digest than this replica, so the
+    /// replica is quarantined.
+    digest_odd,
+    unreadable, ///< `node` needs entry `index`, but the store cannot read it.
+    /// `node` has sent an invalid record. This is reported once per connection.
+    bad_record,
+    /// The log has proposals that this node numbered with boot number `index`,
+    /// but that its data directory does not know about. The directory is an old
+    /// copy.
+    boot_behind,
   };
   what kind = what::digest_differs;
   group_id group = 0;
@@ -33,14 +41,15 @@ struct host_alarm {
   std::uint64_t index = 0;
 };
 
-/// Everything that a host produced since the last `take`.
+/// The work that a host has produced since the last call of `host::take`.
 struct host_output {
   struct answer {
     proposer_actor to;
     applied_ptr what;
   };
 
-  /// Of a barrier, a transfer or a hand-over.
+  /// The result of a read barrier, a leadership transfer or a handover of all
+  /// leaderships.
   struct outcome {
     reply_ptr<void> to;
     errc error = errc::none;
@@ -51,18 +60,24 @@ struct host_output {
     raft::event event;
   };
 
-  std::vector<log_batch> write;  // in this order, each answered once
-  std::vector<peer::batch> send; // one for a peer and flush
+  // The batches for the log writer, in order. The result of each must be passed
+  // to `host::flushed` exactly once.
+  std::vector<log_batch> write;
+  // The batches for peers, at most one per peer and flush.
+  std::vector<peer::batch> send;
   std::vector<std::shared_ptr<apply_order>> apply;
-  std::vector<group_fetch> fetch; // each answered once, by `fetched`
+  // The reads of old entries. The result of each must be passed to
+  // `host::fetched` exactly once.
+  std::vector<group_fetch> fetch;
   std::vector<answer> answers;
   std::vector<outcome> outcomes;
   std::vector<group_event> events;
   std::vector<host_alarm> alarms;
-  std::size_t proposals = 0; // commands
+  std::size_t proposals = 0; // The number of accepted commands.
   std::size_t refused = 0;
 
-  /// Answers a proposal that the applier will not hear of.
+  /// Adds an error response for a proposal that the applier will not respond
+  /// to.
   void fail(const proposer_actor& to, std::uint64_t request, errc why) {
     answers.push_back({to, std::make_shared<const applied_batch>(
                              applied_batch{request, why, {}})});

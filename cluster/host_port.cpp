@@ -43,7 +43,9 @@ void host_port::open(std::function<void()> wake) {
 }
 
 void host_port::close() {
-  std::vector<input> dropped; // outside the lock: replies run code of others
+  // The inputs are destroyed after the lock is released, because destroying a
+  // pending reply runs the callback of its requester.
+  std::vector<input> dropped;
   std::lock_guard guard{mutex_};
   closed_ = true;
   dropped.swap(waiting_);
@@ -55,7 +57,8 @@ void host_port::post(input what) {
     return;
   waiting_.push_back(std::move(what));
   auto wakes = waiting_.size() == 1 && wake_;
-  guard.unlock(); // who is woken takes the lock first of all
+  // Unlock before waking the actor, because it takes this lock first.
+  guard.unlock();
   if (wakes)
     wake_();
 }

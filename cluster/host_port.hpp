@@ -20,15 +20,19 @@ namespace jindou::cluster {
 
 class host;
 
-/// The way to a RAFT HOST for all that a cluster adds. Any thread; nothing
-/// blocks. It exists before the actor, so that host and HUB can be given each
-/// other, and wakes it once for all that came since its last turn. What comes
-/// after the actor's end is dropped: replies say `lost`.
+/// A thread-safe queue for the cluster inputs of the raft host: link changes,
+/// peer batches, read barriers and leadership requests. No call waits for the
+/// actor. The actor is woken once for all inputs that have arrived since it
+/// last emptied the queue. Inputs that arrive after the actor has ended are
+/// dropped, and their replies fail with `lost`.
+///
+/// The port is created before the actor, so that the raft host and the peer
+/// transport can each be given access to the other.
 class host_port {
 public:
   using input = std::function<void(host&)>;
 
-  // -- as in `host` -----------------------------------------------------------
+  // -- functions documented in `host` -----------------------------------------
 
   void link(const peer::link_state& state);
   void receive(peer::batch what);
@@ -36,13 +40,16 @@ public:
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
 
-  /// Returns one that is at most a few ticks old, and new with every change of
-  /// leaders or members. Never null; without groups until the actor has begun.
+  /// Returns the status of the host, which is never null. It is at most a few
+  /// ticks old, and is updated on every change of leaders or members. It has no
+  /// groups until the actor has started.
   std::shared_ptr<const raft_snapshot> snapshot() const;
 
-  // -- for the actor ----------------------------------------------------------
+  // -- for the raft host actor ------------------------------------------------
 
-  /// Once. `wake` is called when something begins to wait, also after `close`.
+  /// Sets the function that wakes the actor. Call this only once. `wake` is
+  /// called when an input is added to the empty queue. A last call of `wake`
+  /// can still happen after `close`.
   void open(std::function<void()> wake);
   void close();
   void post(input what);

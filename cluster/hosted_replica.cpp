@@ -20,8 +20,9 @@ std::vector<raft::entry> entries_of(std::vector<tail_record>& tail) {
   return res;
 }
 
-/// Gives a message its id, the first field of its body, unless it has brought
-/// one. Returns the time in the id given, or 0.
+/// Writes a new message id into the first field of the message body, unless the
+/// message already has an id. Returns the timestamp in the new id, or 0 if no
+/// id was assigned.
 std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
                        std::uint64_t now) {
   auto body = rec.subspan(record::head_bytes);
@@ -32,9 +33,12 @@ std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
   return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
 }
 
-/// Ids may run ahead of the clock, and the next start begins above the latest
-/// `log_time`, so that follows them. Not from afar: ids of a clock that was
-/// wrong once would end the window of duplicates in every group.
+/// Returns `log_time`, raised to the timestamp of a new message id. Ids can run
+/// ahead of the clock, and after a restart new ids begin above the last log
+/// time. The log time must therefore keep up with the ids.
+///
+/// A timestamp more than 60 s ahead is ignored. Otherwise ids from a clock that
+/// was wrong once would expire the duplicate window of every group.
 std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
   constexpr std::uint64_t step_ms_max = 60'000;
   return id_time > log_time + step_ms_max ? log_time
@@ -67,7 +71,8 @@ void hosted_replica::append(const mutable_block& block,
     h.op = built.op;
     h.flags = built.flags;
     h.proposal = built.proposal;
-    h.time = built.time == 0 ? wall : built.time; // may have brought its own
+    // A record that already has a time keeps it.
+    h.time = built.time == 0 ? wall : built.time;
     if (h.op == static_cast<std::uint8_t>(command::op::append_message))
       h.log_time = covering(h.log_time, stamp_id(rec, ids, wall));
     ++h.index;
@@ -117,7 +122,7 @@ std::shared_ptr<apply_order> hosted_replica::order(raft::apply_range range) {
   ordered_ = range.last;
   while (!origins_.empty() && origins_.front().first <= range.last) {
     auto& who = origins_.front();
-    // A node alone commits whole jobs, and a proposal is inside one job.
+    // A single node commits whole jobs, and a proposal never spans two jobs.
     JINDOU_ASSERT(who.first >= range.first);
     JINDOU_ASSERT(who.first + who.count - 1 <= range.last);
     res->origins.push_back({std::move(who.from), who.request,

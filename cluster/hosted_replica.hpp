@@ -14,35 +14,43 @@
 
 namespace jindou::cluster {
 
-/// A raft core with what a store adds to it: stamps the records that get a
-/// place in its log, and knows where the durable ones lie.
+/// A Raft core together with its connection to the store. It fills in the
+/// header of each record that it appends, and tracks the store positions of the
+/// durable entries.
 class hosted_replica {
 public:
   hosted_replica(const raft::config& cfg, restored_group from);
 
-  /// Fills the heads of the records in a block, and appends them.
-  /// Shape: the core admits them; `ends` as in `propose`.
+  /// Fills in the headers of the records in `block` and appends them to the
+  /// log.
+  /// Shape: `core.admits` must accept the records. `ends[i]` is the end offset
+  /// of record i.
   void append(const mutable_block& block, std::span<const std::uint32_t> ends,
               id_generator& ids, std::uint64_t wall);
 
-  /// Notes whose the records just appended are. For a node alone, in whose log
-  /// nothing else can take their place.
+  /// Remembers who proposed the records that were just appended, so that the
+  /// applier can respond. Only a single node uses this, because no other leader
+  /// can overwrite its log.
   void await(const propose& what);
 
-  /// Notes where entries lie; those that had their indexes before were cut.
+  /// Records the store positions of newly written entries. They replace the
+  /// positions of truncated entries with the same indexes.
   void placed(const placed_run& run);
 
-  /// Returns the order for the next committed entries.
+  /// Returns the request that asks the applier to apply the next committed
+  /// entries.
   std::shared_ptr<apply_order> order(raft::apply_range range);
 
-  /// Answers `unknown` to all that `await` named and no order has.
+  /// Responds with `unknown` to each proposal that was passed to `await` and
+  /// has not been passed on to the applier.
   void abandon(host_output& out);
 
   bool awaited() const {
     return !origins_.empty();
   }
 
-  /// The applier owes an answer.
+  /// True if the applier has received entries of this replica and has not yet
+  /// reported them as applied. Always false for a quarantined replica.
   bool applying() const {
     return ordered_ > core.applied_index() && !aside;
   }
@@ -52,7 +60,8 @@ public:
   }
 
   raft::core core;
-  /// As of the last order.
+  /// The duplicate window of the group after the last entry that was passed to
+  /// the applier.
   duplicate_window window;
   bool aside = false;
 
@@ -68,7 +77,8 @@ private:
 
   std::deque<origin> origins_;
   std::deque<placed_run> placed_;
-  std::vector<shared_bytes> stamped_; // kept for its memory
+  // A temporary buffer, reused to avoid allocations.
+  std::vector<shared_bytes> stamped_;
   raft::log_index ordered_ = 0;
 };
 

@@ -39,8 +39,9 @@ void replica_set::append(hosted_replica& to, const mutable_block& block,
   touch(to);
 }
 
-/// Unsigned arithmetic: the difference may be negative. What is set aside holds
-/// back nobody.
+/// Also updates the totals of unapplied entries and bytes. A negative
+/// difference works through unsigned wraparound. A quarantined replica counts
+/// as 0, so that it does not block other groups.
 void replica_set::touch(hosted_replica& x) {
   auto& counted = slots_[x.group()];
   auto entries = x.aside ? 0 : x.core.last() - x.core.applied_index();
@@ -79,7 +80,7 @@ void replica_set::drain(hosted_replica& x) {
     out_.events.push_back({x.group(), e});
 }
 
-// -- the writer ---------------------------------------------------------------
+// -- log writer ---------------------------------------------------------------
 
 void replica_set::flushed(const flush_result& result) {
   writer_silence_ = 0;
@@ -99,12 +100,13 @@ void replica_set::flushed(const flush_result& result) {
   for (const auto& x : queue_.succeeded()) {
     auto to = find(x.job.group);
     JINDOU_ASSERT(x.job.job <= slots_[x.job.group].finished);
-    JINDOU_ASSERT(x.job.job == to->core.persisted_job() + 1); // in order
+    // The jobs of a group finish in order.
+    JINDOU_ASSERT(x.job.job == to->core.persisted_job() + 1);
     to->core.persisted(x.job.job);
     touch(*to);
   }
   if (queue_.full())
-    hand_over_again(); // one was accepted: try the next at once
+    hand_over_again(); // The disk accepted a batch, so retry the next one now.
 }
 
 void replica_set::hand_over_again() {
@@ -138,7 +140,7 @@ void replica_set::tick() {
   }
 }
 
-// -- the applier --------------------------------------------------------------
+// -- applier ------------------------------------------------------------------
 
 void replica_set::applied(group_id group, raft::log_index index) {
   auto x = find(group);
@@ -150,8 +152,10 @@ void replica_set::applied(group_id group, raft::log_index index) {
   touch(*x);
 }
 
-/// The window is dated as the no-op in front of it, and like that one is
-/// written also when the disk is nearly full.
+/// Called when `x` has become a ready leader. Appends the configured duplicate
+/// window if the group has a different one. That entry gets the log time of the
+/// no-op before it. Like the no-op, it is written even if the disk is nearly
+/// full.
 void replica_set::begin_lead(hosted_replica& x) {
   if (std::exchange(slots_[x.group()].led, x.core.term()) == 0)
     ++led_;
@@ -169,7 +173,8 @@ void replica_set::set_aside(hosted_replica& x) {
   ++aside_;
   if (slots_[x.group()].led != 0)
     --led_;
-  touch(x); // nobody will apply what it holds
+  // Its entries will never be applied, so remove them from the totals.
+  touch(x);
 }
 
 } // namespace jindou::cluster

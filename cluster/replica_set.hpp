@@ -14,24 +14,27 @@
 
 namespace jindou::cluster {
 
-/// The replicas of a node and what they share: one stream of writes, one bound
-/// for what is not applied, one output.
+/// All replicas of a node. They share one stream of disk writes, one limit for
+/// unapplied entries and one output.
 class replica_set {
 public:
-  /// What a member of a cluster does whenever a core is asked for its output.
+  /// Callbacks that let a cluster member act before and after the output of a
+  /// core is collected.
   class observer {
   public:
     virtual ~observer() = default;
     virtual void before_take(hosted_replica& x) = 0;
     virtual void after_take(hosted_replica& x, const raft::output& got) = 0;
-    /// Names the origins; returns whether the order is to be applied.
+    /// Adds the proposers that wait for these entries to `request`. Returns
+    /// true if the request should be sent to the applier.
     virtual bool on_order(hosted_replica& x, apply_order& order) = 0;
   };
 
   replica_set(const host_limits& limits, std::shared_ptr<id_generator> ids,
               bool with_peers);
 
-  /// Adds a replica, which keeps its address.
+  /// Adds a replica. The returned reference stays valid for the lifetime of the
+  /// set.
   hosted_replica& add(restored_group from, raft::timeouts ticks,
                       std::uint64_t seed);
 
@@ -39,20 +42,24 @@ public:
     observer_ = &by;
   }
 
-  /// As in `hosted_replica`, and in a round of bounded size.
+  /// Appends the records in `block` to the log of `to`. Starts a new write job
+  /// first if the open job would exceed its size limit.
   void append(hosted_replica& to, const mutable_block& block,
               std::span<const std::uint32_t> ends, std::uint64_t wall);
 
-  /// To be called when a core was told something: `pump` asks it then.
+  /// Marks a replica whose core has received input, so that the next `pump`
+  /// collects its output.
   void touch(hosted_replica& x);
 
-  /// Takes the output of all that were touched, beginning with any of them.
+  /// Collects the output of all replicas marked by `touch`. `first` selects the
+  /// replica to start with, so that the caller can rotate the order.
   void pump(std::size_t first = 0);
 
-  /// Touches all; their cores are ticked by the caller.
+  /// Advances the timers of the set and marks all replicas for `pump`. The
+  /// caller must tick the cores itself.
   void tick();
 
-  // -- as in `host` -----------------------------------------------------------
+  // -- functions documented in `host` -----------------------------------------
 
   void flushed(const flush_result& result);
   void applied(group_id group, raft::log_index index);
@@ -74,25 +81,29 @@ public:
     return aside_;
   }
 
-  // -- observation ------------------------------------------------------------
+  // -- accessors --------------------------------------------------------------
 
-  /// Groups that have had a ready leader here and are not set aside.
+  /// Returns the number of groups that have had a ready leader on this node and
+  /// are not quarantined.
   std::size_t led_groups() const {
     return led_;
   }
 
-  /// Says whether so much more may wait to be applied.
+  /// True if this many more entries and bytes fit within the limits for
+  /// unapplied entries.
   bool has_room(std::size_t entries, std::size_t bytes) const {
     return unapplied_entries_ + entries <= limits_.unapplied_entries_max
            && unapplied_bytes_ + bytes <= limits_.unapplied_bytes_max;
   }
 
-  /// Ticks for which the writer has had a batch and not answered.
+  /// Returns the number of ticks for which the log writer has had a batch
+  /// without responding.
   unsigned writer_silence() const {
     return writer_silence_;
   }
 
-  /// The same of the applier and its orders.
+  /// Returns the number of ticks for which the applier has had entries to apply
+  /// without reporting progress.
   unsigned applier_silence() const {
     return applier_silence_;
   }
@@ -128,10 +139,12 @@ public:
 private:
   struct slot {
     std::unique_ptr<hosted_replica> replica;
-    std::uint64_t finished = 0; // job, as the writer says
-    std::size_t entries = 0;    // not applied, as counted in the sum
-    std::size_t bytes = 0;      // likewise
-    raft::term_t led = 0;       // the last in which it was ready
+    // The last job that the log writer has finished.
+    std::uint64_t finished = 0;
+    std::size_t entries = 0; // This replica's share of `unapplied_entries_`.
+    std::size_t bytes = 0;   // This replica's share of `unapplied_bytes_`.
+    // The last term in which this replica was a ready leader.
+    raft::term_t led = 0;
     bool touched = false;
   };
 
@@ -142,7 +155,7 @@ private:
   host_limits limits_;
   std::shared_ptr<id_generator> ids_;
   observer* observer_ = nullptr;
-  std::vector<slot> slots_; // by group
+  std::vector<slot> slots_; // Indexed by group id.
   std::vector<hosted_replica*> all_;
   std::vector<hosted_replica*> touched_;
   flush_queue queue_;

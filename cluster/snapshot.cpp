@@ -18,7 +18,8 @@ std::string_view role_in_words(const hosted_replica& x, raft::role role) {
   return role == raft::role::leader ? "leader" : "candidate";
 }
 
-/// Returns nothing for a peer that does its part.
+/// Returns a text that says why peer `p` does not fully take part in the
+/// cluster. Returns an empty text for a healthy peer.
 std::string_view absence_of(const roster& all, const peer_node& p) {
   if (!p.heartbeats.alive())
     return p.stream.link().up ? "does not answer" : "is not linked";

@@ -6,10 +6,12 @@
 
 namespace jindou::cluster {
 
-/// Returns what the cores show: all there is to say of a node alone.
+/// Returns the status of the local Raft cores. On a single node, this is the
+/// complete status.
 raft_snapshot snapshot_of(const replica_set& replicas);
 
-/// Returns that, with leaders, peers and totals.
+/// Returns the status of a cluster member: its Raft cores, the leaders, the
+/// peers and the counters.
 raft_snapshot snapshot_of(const roster& all);
 
 } // namespace jindou::cluster

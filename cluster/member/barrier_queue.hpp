@@ -13,14 +13,17 @@
 
 namespace jindou::cluster {
 
-/// Barriers that wait. In each of its groups one waits for an index from the
-/// leader, then until that is applied here, then perhaps until it is in force.
-/// Work is by what advances, never by what waits.
+/// The pending read barriers. In each of its groups, a barrier passes through
+/// up to three stages. It waits for a commit index from the leader, then until
+/// this node has applied that index, and optionally until the index is visible
+/// on all nodes. The cost of an update depends only on the barriers that
+/// advance, not on the number that wait.
 class barrier_queue {
 public:
-  /// How far one group is.
+  /// The current progress of one group, against which its barriers are checked.
   struct progress {
-    /// `commit` covers all that was committed when this round of beats left.
+    /// The number of a heartbeat round. `commit` includes every entry that was
+    /// committed when the heartbeats of this round were sent.
     std::uint64_t round = 0;
     raft::log_index commit = 0;
     raft::log_index applied = 0;
@@ -29,33 +32,41 @@ public:
 
   using outcomes = std::vector<std::pair<reply_ptr<void>, errc>>;
 
-  /// One for each user and channel that an election can keep waiting.
+  /// The maximum number of waits, where a barrier counts once for each of its
+  /// groups. It allows one wait for each user and channel that an election can
+  /// block.
   static constexpr std::size_t waits_max = 1 << 20;
 
   explicit barrier_queue(std::size_t groups) : groups_(groups) {
     // nop
   }
 
-  /// Adds a barrier that was asked for before the beats of `round` leave.
-  /// Shape: at least one group; rounds and deadlines do not fall.
-  /// Errors: `busy`.
+  /// Adds a barrier that was requested before the heartbeats of `round` are
+  /// sent. If `until_visible` is true, the barrier also waits until the commit
+  /// index is visible on all nodes.
+  /// Shape: `groups` is not empty. `round` and `deadline` never decrease from
+  /// one call to the next.
+  /// Errors: the barrier fails with `busy` if the queue is full.
   void add(std::span<const group_id> groups, bool in_force,
            reply_ptr<void> answer, std::uint64_t round, std::int64_t deadline);
 
-  /// Returns whether a barrier now waits for nothing but other nodes.
+  /// Advances the barriers of `group`. Returns true if a barrier has just been
+  /// applied locally in all its groups and now waits only for other nodes.
   bool advance(group_id group, const progress& now);
 
-  /// Fails those whose deadline has come; returns how many.
+  /// Fails each barrier whose deadline has passed with the error `why`. Returns
+  /// their number.
   std::size_t expire(std::int64_t now, errc why);
 
-  /// Says whether a barrier of `round` needs the word of that group's leader.
+  /// True if a barrier added in `round` still needs the commit index from the
+  /// leader of `group`.
   bool asks(group_id group, std::uint64_t round) const;
 
   bool empty() const {
     return tickets_.empty();
   }
 
-  /// Returns what is to be answered.
+  /// Removes and returns the finished barriers with their results.
   outcomes take() {
     return std::exchange(done_, {});
   }
@@ -64,11 +75,14 @@ private:
   struct ticket {
     reply_ptr<void> answer;
     std::int64_t deadline = 0;
-    std::size_t unapplied = 0, open = 0; // groups
+    // The number of groups in which the barrier is not yet applied locally, and
+    // the number in which it is not yet finished.
+    std::size_t unapplied = 0, open = 0;
     bool in_force = false;
   };
 
-  /// A ticket, and the round or index that it waits for.
+  /// A barrier's wait in one group: the id of its ticket, and the heartbeat
+  /// round or log index that it needs.
   struct wait {
     std::uint64_t ticket = 0;
     std::uint64_t needs = 0;
@@ -82,7 +96,7 @@ private:
 
   std::vector<of_group> groups_;
   std::deque<ticket> tickets_;
-  std::uint64_t first_ = 0; // id of the first ticket
+  std::uint64_t first_ = 0; // The id of the first ticket in `tickets_`.
   std::size_t waits_ = 0;
   outcomes done_;
 };

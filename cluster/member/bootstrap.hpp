@@ -5,9 +5,11 @@
 
 namespace jindou::cluster {
 
-/// Lets the first member make voters of the others in the groups that it still
-/// has alone. Not before they have nearly caught up in all of them: from then
-/// on it needs them, and they are of no use to clients while they lack one.
+/// On the bootstrap node, turns the learners into voters in each group in which
+/// it is still the sole voter. Does nothing until the learners have nearly
+/// caught up in all of these groups. The reason is that the node depends on
+/// them for a quorum afterwards, and that they cannot serve clients while they
+/// lag in any group.
 void found_groups(roster& all, const catch_up& old_entries);
 
 } // namespace jindou::cluster

@@ -7,19 +7,22 @@ namespace jindou::cluster {
 
 namespace {
 
-/// For one peer: one is read while the other travels.
+/// The maximum number of concurrent reads for one peer. With two, the store can
+/// read one batch while the other is being sent.
 constexpr std::size_t catch_up_reads_max = 2;
 
-/// A damaged message may have been fetched from another member by then.
+/// The delay before a failed read is retried. By then, a corrupt message may
+/// have been repaired with a copy from another member.
 constexpr std::uint64_t catch_up_retry_ticks = 20;
 
-/// For so long another member had better lead.
+/// After a failed read, this node avoids leading the group for this long.
 constexpr std::uint64_t catch_up_failed_ticks = 600;
 
 } // namespace
 
 void catch_up::need(const hosted_replica& x, const raft::fetch_need& what) {
-  // A core asks for one at a time: the one before is of an earlier term.
+  // A core has only one open request per peer, so an existing request is from
+  // an earlier term.
   std::erase_if(requests_, [&](const request& y) {
     return y.what.group == x.group() && y.what.need.to == what.to
            && y.stage != stage::reading;
@@ -50,7 +53,9 @@ void catch_up::fetched(const group_fetch& asked,
   failed_[asked.group] = ticks_ + catch_up_failed_ticks;
 }
 
-/// Returns null if the entries are of no use any more.
+/// Returns the peer that request `x` reads for. Returns null if the entries are
+/// no longer needed, because the link is down or this node no longer leads the
+/// group.
 peer_node* catch_up::peer_of(const request& x) {
   auto& of = *roster_.replicas.find(x.what.group);
   auto to = roster_.peer_of(of, x.what.need.to);
@@ -78,7 +83,9 @@ void catch_up::deliver() {
 
 void catch_up::read() {
   std::array<std::size_t, members_max> under_way{};
-  for (auto& x : requests_) { // those that wait stand behind the others
+  // Waiting requests come last in the list, so the running ones are counted
+  // first.
+  for (auto& x : requests_) {
     auto to = peer_of(x);
     if (to == nullptr || x.stage == stage::failed)
       continue;

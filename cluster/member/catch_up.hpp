@@ -10,30 +10,33 @@
 
 namespace jindou::cluster {
 
-/// Reads old entries for peers that are behind, no faster than they take them.
+/// Reads old log entries from the store for peers that lag behind. It reads no
+/// faster than the peers accept the entries.
 class catch_up {
 public:
   explicit catch_up(roster& all) : roster_(all), failed_(all.options.groups) {
     // nop
   }
 
-  /// Takes the wish of a core, and answers it some time.
+  /// Queues a core's request for old entries. A later call of `deliver` passes
+  /// the result to the core.
   void need(const hosted_replica& x, const raft::fetch_need& what);
 
-  /// As in `host`.
+  /// Handles the store's response to a read that `read` has started.
   void fetched(const group_fetch& asked, const result<stored_entries>& got);
 
-  /// Gives the cores what was read and can leave now.
+  /// Passes the entries that were read to their cores, if they can be sent to
+  /// the peer now.
   void deliver();
 
-  /// Asks the store for more.
+  /// Starts store reads for waiting requests, up to the limit per peer.
   void read();
 
   void tick() {
     ++ticks_;
   }
 
-  /// Says whether the store has lately failed to give entries of a group.
+  /// True if the store has recently failed to read entries of `group`.
   bool failed(group_id group) const {
     return ticks_ < failed_[group];
   }
@@ -45,14 +48,15 @@ private:
     group_fetch what;
     catch_up::stage stage = stage::waiting;
     stored_entries got = {};
-    std::uint64_t retry = 0; // tick
+    std::uint64_t retry = 0; // The tick at which a failed read is retried.
   };
 
   peer_node* peer_of(const request& x);
 
   roster& roster_;
   std::list<request> requests_;
-  std::vector<std::uint64_t> failed_; // by group: until which tick
+  // For each group, the tick until which `failed` returns true.
+  std::vector<std::uint64_t> failed_;
   std::uint64_t ticks_ = 0;
 };
 

@@ -7,7 +7,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Replicas that are further apart are compared when they have caught up.
+/// The number of log indexes for which digests are kept. Replicas that are
+/// further apart than this are compared after the slower one has caught up.
 constexpr std::size_t digest_marks_max = 32;
 
 } // namespace

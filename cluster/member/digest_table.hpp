@@ -11,14 +11,16 @@
 
 namespace jindou::cluster {
 
-/// The digests that the replicas of one group had at their latest marks.
+/// The recent state digests of all replicas of one group, by log index.
+/// Comparing them detects a replica whose state has diverged.
 class digest_table {
 public:
-  /// What a new digest shows.
+  /// The result of comparing the digests at one log index.
   struct finding {
-    /// A member whose digest is not the own. Each is named once.
+    /// A member whose digest differs from the local one. Each member is
+    /// reported only once.
     std::optional<member_place> differs;
-    /// A majority agrees on another than the own.
+    /// True if a majority agrees on a digest that differs from the local one.
     bool odd = false;
   };
 
@@ -27,7 +29,8 @@ public:
     // nop
   }
 
-  /// Takes the digest of a member, this one or another.
+  /// Records the digest of member `who` at `index` and compares it with the
+  /// others. `who` can be this node or a peer.
   finding note(member_place who, raft::log_index index, std::uint64_t digest);
 
 private:

@@ -8,7 +8,9 @@ namespace {
 
 constexpr unsigned alive_ticks_max = 10;
 
-/// More than leave within one lease, receipts at full speed included.
+/// The number of unconfirmed heartbeats whose send times are kept. It is more
+/// than a node sends during one read lease, including the extra heartbeats that
+/// acknowledge data at full throughput.
 constexpr std::size_t unanswered_heartbeats_max = 1'024;
 
 } // namespace

@@ -10,27 +10,30 @@
 
 namespace jindou::cluster {
 
-/// The beats on the links to one peer: when the next is due, and when the one
-/// left that the peer has answered last.
+/// Tracks the heartbeats exchanged with one peer. It decides when the next
+/// heartbeat is due, and knows the send time of the last heartbeat that the
+/// peer has confirmed by echoing its number.
 class heartbeat_exchange {
 public:
-  /// Forgets the link that was.
+  /// Resets the state that belongs to the previous connection.
   void restart();
 
   void tick();
 
-  /// Has a beat leave in this turn.
+  /// Schedules a heartbeat for the next flush.
   void tell() {
     due_ = true;
   }
 
-  /// Has a beat leave that is answered at once. One such is under way at a
-  /// time, so that any number of barriers cost one beat per round trip.
+  /// Schedules an urgent heartbeat, to which the peer replies immediately. The
+  /// heartbeat is delayed while an earlier urgent one is unconfirmed, so any
+  /// number of read barriers costs one heartbeat per round trip.
   void ask() {
     asks_ = true;
   }
 
-  /// The same with `heartbeat::report`.
+  /// Schedules an urgent heartbeat that also asks the peer to report when it
+  /// has applied as much as this node (see `heartbeat::report`).
   void ask_for_report() {
     asks_ = asks_report_ = true;
   }
@@ -39,36 +42,43 @@ public:
     return due_ || (asks_ && asked_ <= echoed_);
   }
 
-  /// Notes that `x` leaves, and fills in its echo and what it asks for.
+  /// Records that `x` is sent at `now`, and fills in its fields `echo`,
+  /// `urgent` and `report`.
   void send(heartbeat& x, std::int64_t now);
 
-  /// Takes a beat of the peer; returns false if it echoes what never left.
+  /// Handles a heartbeat from the peer. Returns false if it echoes a number
+  /// that was never sent, or a lower number than before.
   bool take(const heartbeat& x);
 
-  /// Dates what was taken in this turn.
+  /// Records `now` as the arrival time of the heartbeat received since the last
+  /// call, if there is one.
   void date(moment now);
 
-  /// The number of the last beat that the peer has answered.
+  /// Returns the number of the last heartbeat that the peer has confirmed.
   std::uint64_t echoed() const {
     return echoed_;
   }
 
-  /// That beat has not left before this time.
+  /// Returns the send time of the last heartbeat that the peer has confirmed.
+  /// The heartbeat may have left the node later, but not earlier.
   std::int64_t echoed_at() const {
     return echoed_at_;
   }
 
-  /// The peer's last beat had come by this time.
+  /// Returns the arrival time of the peer's last heartbeat. The heartbeat may
+  /// have arrived earlier, but not later.
   std::int64_t heard_at() const {
     return heard_at_;
   }
 
-  /// The peer has answered within the last half second.
+  /// True if the peer has confirmed a new heartbeat within the last half
+  /// second.
   bool alive() const {
     return alive_ticks_ > 0;
   }
 
-  /// By how much the own wall clock is ahead of the peer's. Units: ms.
+  /// Returns how far the local wall clock is ahead of the peer's.
+  /// Units: ms.
   std::int64_t clock_lead() const {
     return clock_lead_;
   }

@@ -6,8 +6,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Whether a leader that could go on should give way. Who hears more comes
-/// first: where one link is cut, only the third node can serve all.
+/// True if a healthy leader should transfer its leadership to `x`. The number
+/// of reachable peers matters most: if the link between two of three nodes is
+/// down, only the third node can serve all of them.
 bool has_better_claim(const contender& x, const contender& leader) {
   if (x.hears != leader.hears)
     return x.hears > leader.hears && x.steady;
@@ -35,9 +36,10 @@ std::optional<std::size_t> choose_successor(const contender& leader,
 
 raft::timeouts timeouts_of_rank(std::size_t rank) {
   raft::timeouts res;
-  // The first waits until the promises of all others are over, too. The next
-  // stays behind it also with a clock that is 10 % faster (4 ticks), and if it
-  // has heard the leader a beat earlier (2).
+  // Rank 0 waits 3 extra ticks, so that the vote delays of all other members
+  // have ended too. Each further rank waits 7 ticks longer. It then campaigns
+  // later even if its clock is 10 % faster (4 ticks) and its last heartbeat
+  // from the leader came one interval earlier (2 ticks).
   res.election_min = res.promise + 3 + 7 * static_cast<unsigned>(rank);
   res.election_max = res.election_min + 1;
   return res;

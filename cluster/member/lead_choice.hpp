@@ -8,31 +8,38 @@
 
 namespace jindou::cluster {
 
-/// A voter, as the leader of a group sees it.
+/// The facts about one voter that a leader uses to decide who should lead the
+/// group.
 struct contender {
-  /// 0 for the member at `group mod members`, 1 for the next, and so on.
+  /// The voter's position in the order of preferred leaders. It is 0 for the
+  /// member at position `group mod members`, 1 for the next member, and so on.
   std::size_t rank = 0;
-  /// Peers that answer it.
+  /// The number of peers that respond to this voter.
   std::size_t hears = 0;
-  /// It follows, and nothing keeps it from leading.
+  /// True if the voter is able to lead. A peer must also follow the current
+  /// leader.
   bool willing = false;
-  /// An operator wants it to lead.
+  /// True if an operator has chosen this voter as the leader.
   bool wished = false;
-  /// It has applied what was committed a moment ago.
+  /// True if the voter is up to date: it has applied the recently committed
+  /// entries.
   bool current = false;
-  /// What is said here of it, and of the leader, has been so for a while.
+  /// True if the health and the number of reachable peers have been stable for
+  /// a while, for both this voter and the leader.
   bool steady = false;
 };
 
-/// Returns which of `others` should lead in place of `leader`, if any. One that
-/// `must_go` takes a successor that has to catch up first, too.
+/// Returns the position in `others` of the voter that should replace `leader`,
+/// or nothing if the leader should stay. If `must_go` is true, a voter that
+/// first has to catch up can also be chosen.
 std::optional<std::size_t> choose_successor(const contender& leader,
                                             std::span<const contender> others,
                                             bool must_go);
 
-/// Returns the timeouts of the member of this rank. Those who lose their leader
-/// campaign one after the other: with 33 groups, times drawn from one range
-/// would split some vote at most deaths.
+/// Returns the timeouts for the member with this rank. After a leader fails,
+/// the members start elections one after the other, in the order of their
+/// ranks. With 33 groups and random timeouts from one common range, most node
+/// failures would cause a split vote in some group.
 raft::timeouts timeouts_of_rank(std::size_t rank);
 
 } // namespace jindou::cluster

@@ -7,15 +7,18 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Longer than it takes all members to notice that one is silent.
+/// A member counts as stable after this many ticks without a change. This is
+/// longer than all members need to notice that one of them has stopped
+/// responding.
 constexpr std::uint64_t steady_ticks = 20;
 
-/// A disk hangs. A little later the cores would step down without a successor.
+/// The disk counts as hanging after this many ticks without a response. A few
+/// ticks later, the cores would step down without choosing a successor.
 constexpr unsigned hanging_ticks = 15;
 
-/// The applier hangs: it has applied nothing of any group for 2 s. The next
-/// leader takes 2 s more to end this node's trust, and a change that waits for
-/// both must still meet its deadline.
+/// The applier counts as hanging if it has applied nothing in any group for 2
+/// s. The next leader needs another 2 s to let this node's read lease expire. A
+/// change that waits for both must still finish within the request timeout.
 constexpr unsigned stuck_ticks = 40;
 
 constexpr std::uint64_t transfer_retry_ticks = 80;
@@ -74,7 +77,9 @@ std::optional<errc> lead_placement::outcome_of(request& x) {
       && (x.to != 0 || std::ranges::any_of(roster_.peers, can_lead)))
     return std::nullopt;
   if (x.to != 0 && groups_[x.group].wish.node == x.to)
-    wish(x.group, 0); // it must not happen when nobody expects it any more
+    // Cancel the transfer, so that it does not happen after the failure was
+    // reported.
+    wish(x.group, 0);
   return errc::unavailable;
 }
 
@@ -84,7 +89,8 @@ bool lead_placement::transferred(const request& x) {
          && (of.core.read_index() || roster_.ready_leader(of) != nullptr);
 }
 
-/// Others lead, and know that they must not hand anything back.
+/// True if the handover is complete: other nodes lead the groups, and all
+/// responding peers know that they must not transfer a leadership back.
 bool lead_placement::handed_over() {
   auto knows = [this](const peer_node& p) {
     return !p.heartbeats.alive() || p.heartbeats.echoed() >= leaving_;
@@ -103,7 +109,7 @@ void lead_placement::abandon() {
       {std::move(x.done), errc::stopping});
 }
 
-// -- beats --------------------------------------------------------------------
+// -- heartbeats ---------------------------------------------------------------
 
 void lead_placement::heard(const peer_node& from) {
   for (std::size_t g = 0; g < groups_.size(); ++g)
@@ -119,7 +125,7 @@ bool lead_placement::declines(const hosted_replica& x) const {
   return x.aside || is_learner(x) || catch_up_.failed(x.group());
 }
 
-// -- a turn -------------------------------------------------------------------
+// -- ticks and flushes --------------------------------------------------------
 
 void lead_placement::tick() {
   ++ticks_;
@@ -176,7 +182,8 @@ contender lead_placement::contender_of(const hosted_replica& x,
 
 void lead_placement::place(hosted_replica& x) {
   auto& of = groups_[x.group()];
-  // Such a one may never get ready, and nobody has trust from it.
+  // A stuck leader may transfer its leadership before it is ready. It may never
+  // become ready, and until then it grants no read leases.
   auto stuck = x.aside || roster_.replicas.applier_silence() >= stuck_ticks;
   if ((of.tried_in == x.core.term() && ticks_ < of.retry)
       || (!stuck && !x.core.read_index()))

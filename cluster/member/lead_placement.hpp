@@ -11,31 +11,34 @@
 
 namespace jindou::cluster {
 
-/// Moves leads: to where they belong, to where an operator wants them, and away
-/// from a node that stops or is in trouble.
+/// Decides when to transfer the leadership of a group. It moves leadership to
+/// the default leader of the group, to the node that an operator has chosen,
+/// and away from a node that is stopping or unhealthy.
 class lead_placement {
 public:
   lead_placement(roster& all, const catch_up& old_entries);
 
-  /// As in `host`.
+  /// These two functions implement `host::transfer` and `host::hand_over`.
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
 
-  /// Takes the wishes in a peer's last beat.
+  /// Adopts newer operator choices of leaders from the peer's last heartbeat.
   void heard(const peer_node& from);
 
   void tick();
 
-  /// Begins the transfers that are due, and answers who waits for some.
+  /// Starts the transfers that are due, and responds to the requests that have
+  /// finished or timed out.
   void settle();
 
-  /// Answers all who wait.
+  /// Fails all pending requests with `stopping`.
   void abandon();
 
-  /// Fills in what a beat says of leads.
+  /// Fills in the fields `wish` and `declines` of an outgoing heartbeat row.
   void fill(const hosted_replica& x, group_row& row) const;
 
-  /// Says whether this node should lead nothing.
+  /// True if this node should not lead any group, because it is stopping or
+  /// unhealthy.
   bool unfit() const {
     return unfit_;
   }
@@ -43,18 +46,22 @@ public:
 private:
   struct of_group {
     lead_wish wish;
-    /// A transfer that fails stops the group for a second: not again at once.
+    /// The term of the last transfer attempt. A failed transfer blocks the
+    /// group for a second, so it is not repeated immediately in the same term.
     raft::term_t tried_in = 0;
-    std::uint64_t retry = 0; // tick
+    // The first tick at which a transfer may be retried.
+    std::uint64_t retry = 0;
   };
 
-  /// Since which tick a member has been fit and heard as many as it does.
+  /// The number of peers that a member reaches (-1 if the member is unhealthy),
+  /// and the tick at which this number last changed.
   struct steadiness {
     int hears = -1;
     std::uint64_t since = 0;
   };
 
-  /// A transfer, or with `to` 0 a hand-over.
+  /// A pending request to transfer one leadership. If `to` is 0, it is a
+  /// request to hand over all leaderships.
   struct request {
     reply_ptr<void> done;
     group_id group = 0;
@@ -77,7 +84,8 @@ private:
   std::array<steadiness, members_max> steady_;
   std::vector<request> requests_;
   std::uint64_t ticks_ = 0;
-  std::uint64_t leaving_ = 0; // since this round of beats
+  // The heartbeat round in which the handover of all leaderships began, or 0.
+  std::uint64_t leaving_ = 0;
   bool unfit_ = false;
   bool due_ = true;
 };

@@ -11,12 +11,14 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Returns the replica that a greeting names, or 0 if it cannot be that node's.
+/// Returns the id of the peer's replica in the group of `x`, as given in the
+/// handshake. Returns 0 if the id is missing or cannot belong to that peer.
 raft::replica_id greeted_replica(const hosted_replica& x,
                                  const peer::link_state& link) {
   auto id = x.group() < link.replicas.size() ? link.replicas[x.group()] : 0;
   const auto& self = x.core.shared();
-  if (id == self.id() || id > INT64_MAX) // the store has signed numbers
+  // The store keeps ids as signed numbers.
+  if (id == self.id() || id > INT64_MAX)
     return 0;
   auto listed
     = std::ranges::count(self.quorum().members(), raft::member{id, link.node});
@@ -50,21 +52,23 @@ void member::abandon() {
   leads_.abandon();
 }
 
-/// A replica that is set aside goes on only to hand over its lead.
+/// True if `x` takes part in Raft. A quarantined replica does so only while it
+/// hands over its leadership.
 bool member::takes_part(const hosted_replica& x) const {
   return !x.aside
          || (x.core.leads()
              && groups_[x.group()].aside_ticks < raft::timeouts{}.transfer);
 }
 
-// -- what comes ---------------------------------------------------------------
+// -- input from peers ---------------------------------------------------------
 
 void member::link(const peer::link_state& state) {
   auto p = roster_.peer_of(state.node);
   if (p == nullptr)
     return;
   for (auto x : roster_.replicas.all())
-    roster_.replicas.touch(*x); // a lane may have opened
+    // A lane may have opened, so cores may be able to send.
+    roster_.replicas.touch(*x);
   if (!p->stream.update(state))
     return;
   p->heartbeats.restart();
@@ -135,7 +139,9 @@ bool member::on_heartbeat(peer_node& from, byte_span bytes) {
   return sound;
 }
 
-/// Empties a row that does not count, so that no other part sees it.
+/// Handles the row of one group in a peer's heartbeat. Returns false if the row
+/// is invalid. An invalid or ignored row is cleared, so that no other component
+/// uses it.
 bool member::on_row(peer_node& from, hosted_replica& x) {
   auto& row = from.last.rows[x.group()];
   auto id = from.replicas[x.group()];
@@ -178,7 +184,7 @@ void member::compare(member_place who, const applied_to& what) {
   }
 }
 
-// -- a turn -------------------------------------------------------------------
+// -- ticks and flushes --------------------------------------------------------
 
 void member::tick() {
   ticked_ = true;
@@ -215,7 +221,8 @@ void member::end_flush() {
   catch_up_.deliver();
   leads_.settle();
   views_.settle();
-  // No group is always the last when a lane has little room.
+  // Rotate the first group, so that no group starves when a lane is nearly
+  // full.
   roster_.replicas.pump(roster_.round);
   catch_up_.read();
   for (auto& p : roster_.peers) {
@@ -229,8 +236,10 @@ void member::end_flush() {
     judge();
 }
 
-/// Peers are held back by a slow disk, and by a slow applier. Not by entries
-/// that wait for their commit: that comes in the same lane.
+/// Releases the flow control credit of received batches whose entries are
+/// durable. A slow disk or a slow applier therefore slows down the peers.
+/// Entries that only wait for their commit must not hold credit, because the
+/// commit index arrives in the same lane.
 void member::return_credit() {
   const auto& replicas = roster_.replicas;
   for (auto& x : new_credit_)
@@ -258,7 +267,8 @@ void member::judge() {
     auto follows = [g](const peer_node& p) {
       return p.heartbeats.alive() && p.last.rows[g].raft.leader != 0;
     };
-    // It gets no entries and takes no SENDs, while the others do.
+    // If only a minority has full disks, this node gets no entries and accepts
+    // no SENDs, while other nodes do. It counts as having no lease.
     auto spared = roster_.replicas.store_full() && !roster_.out_of_space(*x)
                   && !x->core.shared().sole_voter();
     readiness_.note(
@@ -279,17 +289,19 @@ void member::judge() {
   roster_.options.cache_validity->serve(readiness_.serves() && !waits);
 }
 
-// -- what leaves --------------------------------------------------------------
+// -- output to peers ----------------------------------------------------------
 
 void member::before_take(hosted_replica& x) {
   if (!x.core.leads())
     return;
   for (const auto& m : x.core.shared().quorum().members())
     if (m.id != x.core.leader_id() && roster_.peer_of(x, m.id) == nullptr)
-      x.core.credit(m.id, false); // has not greeted
+      x.core.credit(m.id, false); // No handshake has named this replica yet.
   for (const auto& p : roster_.peers) {
-    // A full disk keeps its reserve for votes, unless it is needed for a
-    // majority: then nothing is proposed, and leaders must still get ready.
+    // Send no entries to a peer with a full disk, so that it keeps its reserve
+    // for votes. The exception is a peer that is needed for a majority.
+    // Proposals are rejected then, but a new leader must still commit its
+    // no-op.
     auto spared = p.last.full && !roster_.out_of_space(x);
     x.core.credit(p.replicas[x.group()], p.stream.open(peer::lane::append)
                                            && !spared && takes_part(x));
@@ -299,7 +311,8 @@ void member::before_take(hosted_replica& x) {
 void member::after_take(hosted_replica& x, const raft::output& got) {
   auto& of = groups_[x.group()];
   for (const auto& m : got.send) {
-    // The word of a commit needs no answer. Beats repeat one that was lost.
+    // Skip a repeated `append_ok`, such as the response to an append that only
+    // carried a commit index. If the first one was lost, heartbeats repeat it.
     std::pair now{m.term, m.index};
     if (m.kind == raft::message::what::append_ok
         && std::exchange(of.acknowledged, now) == now)

@@ -18,18 +18,20 @@
 
 namespace jindou::cluster {
 
-/// What a host has only among others. Connects the cores with their peers, and
-/// runs the parts that build on them in the order of a turn.
+/// The part of a host that exists only in a cluster. It connects the Raft cores
+/// to their peers. On each flush, it runs the components for proposals,
+/// catch-up, leader placement and read leases in a fixed order.
 class member : replica_set::observer {
 public:
-  /// Adds `groups` to `replicas`.
+  /// Creates the member and adds a replica to `replicas` for each of `groups`.
   member(replica_set& replicas, const member_options& options,
          std::vector<restored_group> groups);
 
   member(const member&) = delete;
   member& operator=(const member&) = delete;
 
-  /// Between the two, proposals are added.
+  /// A flush consists of `begin_flush` and `end_flush`. The host adds new
+  /// proposals between the two calls.
   void begin_flush(moment now);
   void end_flush();
 
@@ -41,7 +43,7 @@ public:
     return leads_;
   }
 
-  // -- as in `host` -----------------------------------------------------------
+  // -- functions documented in `host` -----------------------------------------
 
   void link(const peer::link_state& state);
   void receive(const peer::batch& what);
@@ -66,9 +68,9 @@ private:
   struct of_group {
     digest_table digests;
     applied_to digested = {};
-    /// Term and index of the last `append_ok`.
+    /// The term and index of the last `append_ok` that this replica sent.
     std::pair<raft::term_t, raft::log_index> acknowledged = {};
-    raft::term_t led_in = 0; // the last term that had a leader
+    raft::term_t led_in = 0; // The last term in which a leader was known.
     unsigned aside_ticks = 0;
   };
 
@@ -92,10 +94,12 @@ private:
   catch_up catch_up_;
   lead_placement leads_;
   std::vector<of_group> groups_;
-  /// Of this turn; then each until so many jobs are durable.
+  /// The flow control credit of the batches received since the last flush. The
+  /// flush moves each to `credit_`, together with the number of write jobs that
+  /// must be durable before it is released.
   std::vector<std::shared_ptr<const void>> new_credit_;
   std::deque<std::pair<std::uint64_t, std::shared_ptr<const void>>> credit_;
-  heartbeat scratch_; // kept for its memory
+  heartbeat scratch_; // A temporary buffer, reused to avoid allocations.
   std::uint64_t ticks_ = 0;
   bool ticked_ = false;
 };

@@ -14,7 +14,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Terms and indexes stay below, so that no sum of them wraps.
+/// Received terms and indexes must be below this value, so that adding them
+/// cannot overflow.
 constexpr std::uint64_t wire_count_end = std::uint64_t{1} << 62;
 
 auto heartbeat_fields(auto& x) {
@@ -59,7 +60,9 @@ void take_fields(le_reader& in, std::tuple<Ts&...> fields) {
     std::apply([&](auto&... x) { (take(x), ...); }, fields);
 }
 
-/// Shape: bytes of all u32, then of each record its bytes u32 and itself.
+/// Appends a list of records to `out`.
+/// Shape: the total size in bytes as u32, then for each record its size as u32
+/// and its bytes.
 void put_records(byte_vector& out, const auto& all, auto bytes_of) {
   std::size_t size = 0;
   for (const auto& x : all)

@@ -9,99 +9,116 @@
 #include <span>
 #include <vector>
 
-/// The records of `peer::service::raft`. Numbers are little-endian.
+/// The wire format of the records of `peer::service::raft`. All numbers are
+/// little-endian.
 namespace jindou::cluster {
 
-/// Wire values. The last two hold any number of items, of any groups.
+/// The record types, with their values on the wire. A `messages` or `proposals`
+/// record holds any number of items, which can belong to different groups.
 enum class raft_record : std::uint8_t {
   heartbeat = 1,
   messages = 2,
   proposals = 3
 };
 
-/// Where an operator wants a group to be led. The higher of two counts.
+/// An operator's choice of the leader of a group. If two nodes have different
+/// choices, the one that compares higher wins.
 struct lead_wish {
   std::uint32_t serial = 0;
-  /// 0: wherever it belongs.
+  /// The chosen node, or 0 for the default leader of the group.
   node_id node = 0;
 
   auto operator<=>(const lead_wish&) const = default;
 };
 
-/// What a beat says of one group.
+/// The state of one group in a heartbeat.
 struct group_row {
-  /// Term 0: the sender's replica takes no part.
+  /// The Raft state of the sender. Term 0 means that the sender's replica does
+  /// not take part, for example because it is quarantined.
   raft::heartbeat_row raft;
   raft::log_index applied = 0;
   raft::log_index digest_index = 0;
   std::uint64_t digest = 0;
   lead_wish wish;
   bool has_read_lease = false;
-  /// The sender does not want to lead it.
+  /// True if the sender does not want to lead this group.
   bool declines = false;
-  /// The sender leads and takes proposals; the rest is of such a one.
+  /// True if the sender is the leader and accepts proposals. The following
+  /// fields are set only in that case.
   bool ready = false;
-  /// Nothing above `raft.commit` was committed when the echoed beat came.
+  /// True if the sender holds the leader's lease. This proves that no entry
+  /// after `raft.commit` was committed when the echoed heartbeat arrived.
   bool leased = false;
-  /// The receiver's last number in the log.
+  /// The number of the receiver's last proposal in the leader's log.
   std::uint64_t taken = 0;
-  /// As in `grant`.
+  /// The next three fields carry the read lease for the receiver. They are
+  /// described in `grant`.
   std::uint16_t read_lease_ms = 0;
   std::uint8_t excused = 0;
   raft::log_index in_force = 0;
 };
 
-/// What each node tells each other one, ten times a second and when asked.
+/// The status that each node sends to every other node, ten times per second
+/// and on request.
 struct heartbeat {
-  /// Rises, also over restarts.
+  /// The number of this heartbeat. Numbers always increase, even across
+  /// restarts.
   std::uint64_t number = 0;
-  /// Of the last beat that came from the receiver on this link, or 0.
+  /// The number of the last heartbeat that the sender got from the receiver on
+  /// this connection, or 0.
   std::uint64_t echo = 0;
+  /// The sender's wall clock time.
   /// Units: ms since 1970.
   std::uint64_t wall = 0;
-  /// Bytes that came on this link in the lanes `append` and `request`.
+  /// The number of bytes that the sender has read on this connection from the
+  /// lanes `append` and `request`.
   std::uint64_t appends_read = 0, requests_read = 0;
-  /// Peers that answer the sender.
+  /// The number of peers that respond to the sender.
   std::uint8_t hears = 0;
-  /// Asks for a beat at once.
+  /// True if the receiver should reply with a heartbeat immediately.
   bool urgent = false;
-  /// Asks for a beat when the receiver has applied what the sender has.
+  /// True if the receiver should send a heartbeat as soon as it has applied all
+  /// entries that the sender has applied.
   bool report = false;
-  /// The sender wants no lead.
+  /// True if the sender does not want to lead any group.
   bool unfit = false;
-  /// Its store takes nothing new.
+  /// True if the sender's store accepts no new entries.
   bool full = false;
-  /// By group.
+  /// One row for each group, indexed by group id.
   std::vector<group_row> rows = {};
 };
 
-/// A message without `from` and `to`, which the link tells.
+/// A Raft message with its group. The fields `from` and `to` are not
+/// transmitted, because the receiver knows them from the connection.
 struct group_message {
   group_id group = 0;
   raft::message message;
 };
 
-/// Numbered records on their way to the leader.
+/// Numbered proposal records that a node forwards to the leader of a group.
 struct group_proposals {
   group_id group = 0;
   std::vector<byte_span> records;
 };
 
-/// Each appends one item to `out`.
+/// Each overload encodes one item and appends it to `out`.
 void encode(const heartbeat& x, byte_vector& out);
 void encode(group_id group, const raft::message& x, byte_vector& out);
 void encode(group_id group, std::span<const byte_span> proposals,
             byte_vector& out);
 
-/// Reads a whole record; returns whether it is well-formed.
+/// Decodes a complete heartbeat record. Returns false if it is malformed.
 bool decode(byte_span bytes, heartbeat& x);
 
-/// Reads the next item; returns whether it has the shape that a core asks for.
-/// Entries get a block of their own: a quiet group would keep whole frames.
+/// Decodes the next Raft message. Returns false if it is malformed or its
+/// entries do not meet the preconditions of `core::plausible`. The entries are
+/// copied, because the cache of an idle group would otherwise keep whole
+/// network frames in memory.
 bool decode(le_reader& in, group_message& x);
 
-/// Reads the next item; returns whether its records are whole and numbered by
-/// `from`. They point into what is read.
+/// Decodes the next list of proposals. Returns false if a record is corrupt or
+/// was not numbered by node `from`. The decoded records point into the input
+/// buffer.
 bool decode(le_reader& in, node_id from, group_proposals& x);
 
 } // namespace jindou::cluster

@@ -7,7 +7,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// A record of this size gets no more items: the peer can begin with it.
+/// A record is closed when it reaches this size, so that the peer can process
+/// it while the next record is still in transit.
 constexpr std::size_t stream_record_bytes = 64 << 10;
 
 } // namespace
@@ -28,7 +29,8 @@ bool peer_stream::open(peer::lane lane) const {
 }
 
 void peer_stream::send(group_id group, const raft::message& x) {
-  // Also an append without entries: it would be refused if it overtook others.
+  // Empty appends also use the append lane. The peer would reject one that
+  // overtook earlier appends.
   auto appends = x.kind == raft::message::what::append;
   encode(group, x, room_in(appends ? peer::lane::append : peer::lane::control));
 }

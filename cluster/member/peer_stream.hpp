@@ -11,11 +11,11 @@
 
 namespace jindou::cluster {
 
-/// Gathers what all groups have to say to one peer in a turn into one parcel.
+/// Collects the messages of all groups for one peer into one batch per flush.
 ///
-/// The HUB tells that a lane has closed some turns late, in which 33 groups
-/// could send a window each. So what the peer has not read is bounded here,
-/// too.
+/// The stream also limits the data that the peer has not yet read. The peer
+/// transport reports a closed lane only a few flushes later, and in that time
+/// each of 33 groups could send a full window.
 class peer_stream {
 public:
   explicit peer_stream(std::size_t unread_bytes_max)
@@ -23,32 +23,38 @@ public:
     // nop
   }
 
-  /// Returns whether what was under way is lost: the link is new, or gone.
+  /// Stores the new link state. Returns true if the connection is new or has
+  /// ended, which means that all data in transit is lost.
   bool update(const peer::link_state& state);
 
   const peer::link_state& link() const {
     return link_;
   }
 
-  /// Says whether the lane `append` or `request` takes more.
+  /// True if more data may be sent in `lane`, which must be `append` or
+  /// `request`.
   bool open(peer::lane lane) const;
 
   void send(group_id group, const raft::message& x);
   void send(group_id group, std::span<const byte_span> proposals);
 
-  /// Fills in what was read of the peer.
+  /// Adds a heartbeat to the batch, after filling in how many bytes this node
+  /// has read from the peer.
   void send(heartbeat& x);
 
-  /// Appends the parcel of this turn, if there is anything to say.
+  /// Completes the current batch and appends it to `out`. The batch is dropped
+  /// if it is empty or the link is down.
   void seal(std::vector<peer::batch>& out);
 
-  /// Counts a record of the peer as read.
+  /// Counts a record from the peer as read. The next heartbeat reports the
+  /// total.
   void read(const peer::record& x);
 
-  /// Takes the peer's word for what it has read.
+  /// Records how many bytes the peer has read, according to its heartbeat `x`.
   void confirmed(const heartbeat& x);
 
-  /// So much was read that the peer should not wait for the next regular beat.
+  /// True if this node has read so much unacknowledged data that it should send
+  /// a heartbeat now, before the next regular one.
   bool owes_receipt() const {
     return untold_ > unread_max_ / 4;
   }

@@ -16,7 +16,8 @@ std::span<std::byte> record_at(const propose& what, std::size_t i) {
   return std::span{*what.block}.subspan(start, what.ends[i] - start);
 }
 
-/// Item `at` of `order` is record `i` of `what`.
+/// Records in `request` that its item `at` is record `i` of the proposal
+/// `what`, so that the applier can respond to the proposer.
 void name_origin(const propose& what, std::uint32_t i, apply_order& order,
                  std::uint32_t at) {
   auto behind = static_cast<std::uint32_t>(what.ends.size() - i - 1);
@@ -71,7 +72,7 @@ std::shared_ptr<const propose> proposal_line::expire(std::int64_t now) {
   return std::exchange(x.what, std::move(noops));
 }
 
-// -- the way to the leader ----------------------------------------------------
+// -- sending to the leader ----------------------------------------------------
 
 void proposal_line::aim(route to) {
   if (std::exchange(route_, to) == to)
@@ -138,13 +139,14 @@ void keep_next(proposal_marks& appended, std::vector<byte_span>& records) {
   });
 }
 
-// -- the way back -------------------------------------------------------------
+// -- committed records --------------------------------------------------------
 
 std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
                                                      apply_order& order,
                                                      std::uint32_t at) {
   auto next = proposal_number{last_.node, last_.boot, committed_ + 1}.packed();
-  JINDOU_MUTANT_POINT("known-by-index", number = next); // what has its place
+  // This deliberate bug identifies a proposal by its position, not its number.
+  JINDOU_MUTANT_POINT("known-by-index", number = next);
   if (number != next || committed_ == furthest_)
     return {};
   if (++committed_ > taken_)

@@ -14,12 +14,14 @@
 
 namespace jindou::cluster {
 
-/// What this node has proposed to one group and not yet seen committed. Records
-/// are numbered and go to whoever leads, as often as it takes: a group carries
-/// out each number once and in order, so an election is a pause, not an error.
+/// The proposal queue of one group: the records that this node has proposed and
+/// that are not yet committed. Each record gets a number and is sent to the
+/// current leader as often as necessary. The group applies each number once and
+/// in order, so an election delays proposals but does not fail them.
 class proposal_line {
 public:
-  /// A ready leader and the way to it.
+  /// Identifies a ready leader by its term, and the connection to it by its
+  /// epoch.
   struct route {
     raft::term_t term = 0;
     std::uint64_t epoch = 0;
@@ -27,54 +29,63 @@ public:
     bool operator==(const route&) const = default;
   };
 
-  /// A leader that has taken nothing for so many ticks has dropped the rest.
+  /// If the leader appends none of the sent records for this many ticks, they
+  /// are considered lost and are sent again.
   static constexpr unsigned stall_ticks = 4;
 
   proposal_line(node_id node, std::uint64_t boot, unsigned stall = stall_ticks);
 
-  /// Numbers the records and puts them behind all others.
-  /// Shape: `ends` cuts the block into records; deadlines do not fall.
+  /// Numbers the records of a proposal and adds them to the end of the queue.
+  /// Shape: `what->ends` holds the end offset of each record. `deadline` never
+  /// decreases from one call to the next.
   void add(propose_ptr what, std::int64_t deadline);
 
-  /// Returns a proposal whose deadline has come, to be answered `unknown`.
-  /// No-ops take its numbers: what is in no log by now never shows up.
+  /// Returns the next proposal whose deadline has passed, or null. The caller
+  /// must respond to it with `unknown`. No-ops with the same numbers replace
+  /// its records in the queue, so a record that has not reached a log yet is
+  /// never applied.
   std::shared_ptr<const propose> expire(std::int64_t now);
 
-  /// Sends everything again if the route is another than before.
+  /// Sets the route to the leader. If the route has changed, all uncommitted
+  /// records are sent again.
   void aim(route to);
 
-  /// Fills `out` with the next records to send: one, and more as they fit.
+  /// Fills `out` with the next unsent records. The first record is always
+  /// included, and further ones as far as the limits allow.
   void peek(std::size_t entries_max, std::size_t bytes_max,
             std::vector<byte_span>& out) const;
 
-  /// So many of them have left.
+  /// Records that the first `count` records from `peek` were sent.
   void sent(std::size_t count);
 
-  /// The leader's beat names the last number of this node in its log.
+  /// Handles the number of this node's last proposal in the leader's log, as
+  /// reported in the leader's heartbeat.
   void taken(std::uint64_t number);
 
   void tick();
 
-  /// Takes the number of item `at` of `order`, which apply will carry out,
-  /// and names its origin there if it is of this line. Returns the deadline of
-  /// a proposal that is complete with it.
+  /// Handles a committed record with this proposal `number`, which is item `at`
+  /// of `request`. If the record is from this queue, adds its proposer to
+  /// `request`. Returns the deadline of the proposal if this was its last
+  /// record and it has not expired.
   std::optional<std::int64_t> committed(std::uint64_t number,
                                         apply_order& order, std::uint32_t at);
 
-  /// Says whether a number is of this node, yet of no earlier boot and not sent
-  /// by this one. The directory was rolled back then.
+  /// True if `number` belongs to this node, but this process has not sent it
+  /// and it is not from an earlier boot. This means that the data directory was
+  /// replaced with an old copy.
   bool usurped_by(std::uint64_t number) const;
 
   bool has_unsent() const {
     return sent_ < last_.count;
   }
 
-  /// The first in the line has met its deadline.
+  /// True if the first proposal in the queue has passed its deadline.
   bool overdue() const {
     return expired_ > 0;
   }
 
-  /// Somebody waits for an answer.
+  /// True if a proposer still waits for a response.
   bool awaited() const {
     return expired_ < items_.size();
   }
@@ -87,7 +98,8 @@ public:
     return bytes_;
   }
 
-  /// What decides its future, given the proposals: for a search.
+  /// Returns the state that, together with the proposals, determines the future
+  /// behaviour. The exhaustive search in the tests uses it to recognise states.
   auto state() const {
     return std::tie(last_.boot, last_.count, committed_, taken_, sent_,
                     furthest_, expired_, stalled_, route_.term, route_.epoch);
@@ -103,9 +115,12 @@ private:
   void number(propose& what, std::uint64_t first, record::kind kind) const;
 
   std::deque<item> items_;
-  std::size_t expired_ = 0; // the first items
+  // The number of expired proposals. They are at the front of `items_`.
+  std::size_t expired_ = 0;
   std::size_t bytes_ = 0;
-  // Counts, none above the next.
+  // The counts of the last record that is committed, that is in the leader's
+  // log, that was sent in the current attempt, and that was ever sent. Each
+  // value is less than or equal to the next.
   std::uint64_t committed_ = 0, taken_ = 0, sent_ = 0, furthest_ = 0;
   proposal_number last_;
   route route_;
@@ -113,8 +128,9 @@ private:
   unsigned stalled_ = 0;
 };
 
-/// The leader's end of all lines: keeps of `records` those that will be carried
-/// out behind a log with these marks, and counts them.
+/// Filters the proposals that a leader has received. `appended` holds the last
+/// number of each node in the log. Removes duplicates and out-of-order records
+/// from `records`, and advances `appended` for the remaining ones.
 void keep_next(proposal_marks& appended, std::vector<byte_span>& records);
 
 } // namespace jindou::cluster

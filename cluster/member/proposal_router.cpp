@@ -21,18 +21,21 @@ void proposal_router::restore(const restored_group& from) {
   auto& x = groups_[from.state.group];
   x.committed = from.state.marks;
   x.last_id = from.state.last_id;
-  // Others may have committed ids of this node that its own disk never got.
+  // Before the restart, this node may have assigned message ids that other
+  // nodes committed but its own disk never stored. New ids skip this much time.
   constexpr std::int64_t unwritten_ms = 1'000;
   pass_id(roster_.replicas.ids(), highest_id(from), unwritten_ms);
 }
 
-// -- the own lines ------------------------------------------------------------
+// -- local proposal queues ----------------------------------------------------
 
 errc proposal_router::add(const propose_ptr& what) {
   if (what->group >= groups_.size())
     return errc::not_leader;
-  // The start itself writes: the slots into group 0, and into the others where
-  // webhooks begin, which the next leader must find in front of any message.
+  // A new bootstrap node that still waits for a majority accepts only the
+  // writes of its own startup. These are the slot table in group 0, and the
+  // start position of webhooks in other groups. The next leader must find that
+  // position before any message.
   if (roster_.options.needs_witnesses && what->group != 0
       && record::peek(*what->block).op
            != static_cast<std::uint8_t>(command::op::control_put))
@@ -106,13 +109,14 @@ void proposal_router::committed(apply_order& order) {
     }
   }
   count(x);
-  message_id last = 0; // they rise along the log
+  // Ids increase along the log, so the last message has the highest id.
+  message_id last = 0;
   for (auto i = order.items.size(); i > 0 && last == 0; --i)
     last = given_id(order.items[i - 1].record.span());
   x.last_id = std::max(x.last_id, last);
 }
 
-// -- the way into the log -----------------------------------------------------
+// -- forwarding and appending -------------------------------------------------
 
 void proposal_router::route() {
   for (const auto& [from, body] : received_) {
@@ -121,7 +125,8 @@ void proposal_router::route() {
         roster_.blame(*from);
         break;
       }
-      // What is not appended comes again: its line sees that in the beats.
+      // Records that cannot be appended are dropped. Their sender sees this in
+      // the heartbeats and sends them again.
       if (auto to = roster_.replicas.find(scratch_.group); to != nullptr)
         append(*to, scratch_.records);
     }
@@ -130,7 +135,7 @@ void proposal_router::route() {
   if (entries_ == 0)
     return;
   const auto& all = roster_.replicas.all();
-  ++turn_; // no group is always the last when room is short
+  ++turn_; // Rotate the first group, so that none starves when space is short.
   for (std::size_t i = 0; i < all.size(); ++i)
     route(*all[(turn_ + i) % all.size()]);
 }
@@ -158,8 +163,9 @@ void proposal_router::route(hosted_replica& x) {
   }
 }
 
-/// Returns false if this node cannot append now. Stamps a copy: a line keeps
-/// its records as they are for the next leader.
+/// Appends proposals to the log of a group that this node leads. Returns false
+/// if that is not possible now. It appends a copy, because the proposal queue
+/// must keep its records unchanged for the next leader.
 bool proposal_router::append(hosted_replica& to,
                              std::vector<byte_span>& records) {
   std::size_t bytes = 0;
@@ -185,8 +191,9 @@ bool proposal_router::append(hosted_replica& to,
   return true;
 }
 
-/// A ready leader has seen all of its log committed, but what it appends
-/// itself.
+/// Returns the last proposal number of each node in the log of the ready leader
+/// `x`. In a new term, it starts from the committed numbers. This is correct
+/// because all entries of earlier terms are committed when a leader is ready.
 proposal_marks& proposal_router::appended(const hosted_replica& x) {
   auto& of = groups_[x.group()];
   if (std::exchange(of.led, x.core.term()) != x.core.term()) {

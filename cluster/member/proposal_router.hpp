@@ -10,57 +10,69 @@
 
 namespace jindou::cluster {
 
-/// The proposals of a member: a line for each group, which goes to its leader;
-/// and, where this node leads, the end of everybody's lines.
+/// Routes the proposals of a cluster member. It keeps one proposal queue per
+/// group and forwards it to the group's leader. For the groups that this node
+/// leads, it appends the proposals of all nodes to the log.
 class proposal_router {
 public:
   explicit proposal_router(roster& all);
 
-  /// Takes what the store knows of a group.
+  /// Initialises a group with the proposal numbers and message ids from the
+  /// store.
   void restore(const restored_group& from);
 
-  /// Puts a well-formed proposal into its line.
-  /// Errors: `not_leader`, `unavailable`, `busy`: it has no number then.
+  /// Adds a well-formed proposal to the queue of its group.
+  /// Errors: `not_leader`, `unavailable` or `busy`. The proposal then has no
+  /// number and never reaches a log.
   errc add(const propose_ptr& what);
 
-  /// Keeps a record of proposals for `route`.
+  /// Stores proposals received from a peer until the next call of `route`.
   void receive(peer_node& from, shared_bytes body) {
     received_.emplace_back(&from, std::move(body));
   }
 
-  /// Takes the row of a group's ready leader.
+  /// Updates the proposal queue of a group from the last heartbeat of its ready
+  /// leader.
   void heard(const hosted_replica& x, const peer_node& leader);
 
-  /// Appends what has come, and appends or sends what waits in the lines.
+  /// Appends the proposals received from peers. Then sends the local proposals
+  /// to their leaders, or appends them if this node is the leader.
   void route();
 
-  /// Walks committed entries as apply will, and names the origins of the own.
+  /// Finds this node's proposals among committed entries and adds their
+  /// proposers to `request`. It skips the same duplicates that the applier will
+  /// skip.
   void committed(apply_order& order);
 
-  /// Answers `unknown` to all whose deadline is at or before `now`.
+  /// Responds with `unknown` to each proposal whose deadline is at or before
+  /// `now`.
   void expire(std::int64_t now);
 
   void tick();
 
-  /// Returns the last number of `node` in the log of a ready leader.
+  /// Returns the number of the last proposal of `node` in the log of `x`, which
+  /// must be a ready leader.
   std::uint64_t taken(const hosted_replica& x, node_id node);
 
-  /// Records in the line of a group.
+  /// Returns the number of records in the proposal queue of `group`.
   std::size_t waiting(group_id group) const {
     return groups_[group].line.entries();
   }
 
-  /// Somebody waits for an answer.
+  /// True if a proposer in any group still waits for a response.
   bool awaited() const;
 
 private:
   struct of_group {
     proposal_line line;
     proposal_marks committed = {};
-    proposal_marks appended = {}; // of a leader, in the term `led`
+    // The last proposal number of each node in the log. It is valid only while
+    // this node leads the group in the term `led`.
+    proposal_marks appended = {};
     raft::term_t led = 0;
-    message_id last_id = 0;             // of a committed message
-    std::size_t entries = 0, bytes = 0; // as counted in the sums
+    message_id last_id = 0; // The highest id of a committed message.
+    // This group's share of `entries_` and `bytes_`.
+    std::size_t entries = 0, bytes = 0;
   };
 
   void route(hosted_replica& x);
@@ -71,8 +83,9 @@ private:
   roster& roster_;
   std::vector<of_group> groups_;
   std::vector<std::pair<peer_node*, shared_bytes>> received_;
-  group_proposals scratch_;         // kept for its memory
-  std::vector<std::uint32_t> ends_; // likewise
+  group_proposals scratch_; // A temporary buffer, reused to avoid allocations.
+  // A temporary buffer for record offsets, reused to avoid allocations.
+  std::vector<std::uint32_t> ends_;
   std::size_t entries_ = 0, bytes_ = 0;
   std::size_t turn_ = 0;
   bool usurped_ = false;

@@ -8,7 +8,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// As many regular beats as come within one lease.
+/// The maximum number of grants that wait for their commit index to be applied.
+/// This many regular heartbeats arrive during one lease.
 constexpr std::size_t pending_grants_max = 8;
 
 } // namespace
@@ -19,7 +20,7 @@ read_lease::read_lease(std::size_t members, member_place self,
   JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.lease);
 }
 
-// -- of a leader --------------------------------------------------------------
+// -- leader only --------------------------------------------------------------
 
 void read_lease::lead(raft::term_t term, std::int64_t now) {
   if (std::exchange(term_, term) == term)
@@ -36,7 +37,7 @@ void read_lease::answered(member_place from, std::int64_t sent) {
 std::int64_t read_lease::lease() const {
   auto sent = long_ago;
   for (const auto& x : members_) {
-    std::size_t agreeing = 1; // the leader
+    std::size_t agreeing = 1; // The leader counts itself.
     for (const auto& y : members_)
       agreeing += y.answered >= x.answered ? 1 : 0;
     if (agreeing > members_.size() / 2)
@@ -74,10 +75,11 @@ std::uint8_t read_lease::untrusted(std::int64_t now) const {
   return static_cast<std::uint8_t>(res);
 }
 
-// -- of everybody -------------------------------------------------------------
+// -- all members --------------------------------------------------------------
 
 void read_lease::take(const grant& x, raft::term_t term, std::int64_t sent) {
-  // Before a restart this node may have reported more than that leader knows.
+  // Ignore grants from an earlier term. Before a restart, this node may have
+  // reported a higher applied index than the leader of that term knows about.
   JINDOU_MUTANT_POINT("trust-of-old-term", term = x.term);
   if (x.term < term)
     return;

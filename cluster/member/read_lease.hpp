@@ -11,79 +11,99 @@
 
 namespace jindou::cluster {
 
-/// Earlier than any time of a node, by more than any wait.
+/// A time that means "never". It precedes every real clock value by more than
+/// any timeout.
 constexpr std::int64_t long_ago = INT64_MIN / 2;
 
-/// Units: ms, by clocks whose rates may be off by 10 %.
+/// The durations of the read lease protocol. They allow for clock rates that
+/// differ by 10 % between nodes.
+/// Units: ms.
 struct read_lease_times {
-  /// Ends before the 950 ms for which a follower has promised its vote.
+  /// The duration of a read lease. It must end before the vote delay of the
+  /// followers, which is 950 ms.
   std::int64_t lease = 750;
-  /// Outlasts a lease.
+  /// How long a leader waits after it last granted a lease to a member, before
+  /// it considers that lease expired. It must be longer than a lease.
   std::int64_t silence = 1'000;
-  /// Who applies later than this gets no trust, so that nobody waits for it.
+  /// A follower that takes longer than this to apply entries gets no read
+  /// lease, so that changes do not wait for it.
   std::int64_t lag = 1'000;
 };
 
-/// What a ready leader answers to a beat.
+/// A read lease that a ready leader grants in response to a follower's
+/// heartbeat.
 struct grant {
   raft::term_t term = 0;
-  /// Trust begins when this is applied...
+  /// The lease becomes valid when the follower has applied this index.
   raft::log_index commit = 0;
-  /// ...and ends so long after the beat was sent.
+  /// The lease ends this long after the follower sent its heartbeat. 0 means
+  /// that no lease is granted.
   std::int64_t ms = 0;
-  /// Members, a bit each, that have no trust without `commit`.
+  /// A bit mask of the members whose leases have expired. They get no new lease
+  /// before they have applied `commit`, so changes need not wait for them.
   std::uint8_t excused = 0;
-  /// As the leader knows it, for members that do not hear each other.
+  /// The index that is visible on all nodes, as far as the leader knows.
+  /// Members that have no link to each other depend on this value.
   raft::log_index in_force = 0;
 };
 
-/// Until when this node may use its cached views of one group, and up to which
-/// index no other node can use older ones.
+/// The read lease of one Raft group. It tracks until when this node may use its
+/// cached views, and up to which log index changes are visible on all nodes.
+/// See docs/adr/0008-read-lease.md.
 ///
-/// A leader's lease runs from the last beat that a majority has answered, and
-/// it lends what is left of it. Some voter of the next leader gave that answer
-/// before its vote, so all trust from earlier terms is over when `silence` has
-/// passed since the election. Trust may therefore outlive the term that gave
-/// it.
+/// The leader's lease starts at the send time of its last heartbeat that a
+/// majority has confirmed. It grants the remaining time to its followers. At
+/// least one voter of the next leader confirmed that heartbeat before it voted.
+/// All leases from earlier terms have therefore ended `silence` ms after an
+/// election. This makes it safe for a lease to outlast its term.
 class read_lease {
 public:
   read_lease(std::size_t members, member_place self,
              read_lease_times times = {});
 
-  // -- of a leader ------------------------------------------------------------
+  // -- leader only ------------------------------------------------------------
 
-  /// The votes of `term` are complete, now or before. Only the first counts.
+  /// Records that this node won the election for `term` at or before `now`.
+  /// Further calls for the same term have no effect.
   void lead(raft::term_t term, std::int64_t now);
 
-  /// A follower has answered, in this term, a beat that left at `sent`.
+  /// Records that a follower has confirmed, in the current term, the heartbeat
+  /// that was sent at time `sent`.
   void answered(member_place from, std::int64_t sent);
 
-  /// Until when nobody else can be elected, unless the lead is transferred.
+  /// Returns the end of the leader's own lease. No other leader can be elected
+  /// before that time, except through a leadership transfer.
   std::int64_t lease() const;
 
-  /// Lets a ready leader trust itself, and stop waiting for who has no trust.
+  /// Extends the read lease of a ready leader. Changes up to `commit` also stop
+  /// waiting for members whose leases have expired.
   void renew(raft::log_index commit, std::int64_t now);
 
-  /// Returns a ready leader's answer to a beat that had come by `heard`.
+  /// Returns the lease that a ready leader grants to member `to`, whose last
+  /// heartbeat arrived at or before the time `heard`.
   grant give(member_place to, raft::log_index commit, std::int64_t heard,
              std::int64_t now);
 
-  // -- of everybody -----------------------------------------------------------
+  // -- all members ------------------------------------------------------------
 
-  /// Takes the answer to a beat that left at `sent`; `term` is the own.
+  /// Handles the leader's grant for the heartbeat that this node sent at time
+  /// `sent`. `term` is this node's current term.
   void take(const grant& x, raft::term_t term, std::int64_t sent);
 
-  /// A member, this one or another, has applied `index`.
+  /// Records that member `who` has applied `index`. `who` can be this node or a
+  /// peer.
   void applied(member_place who, raft::log_index index);
 
   std::int64_t until() const {
     return until_;
   }
 
-  /// No member uses a view that is older than this index, or ever will.
+  /// Returns the index up to which changes are visible on all nodes. No member
+  /// uses an older view, now or later.
   raft::log_index in_force() const;
 
-  /// All that decides what it does, for a search.
+  /// Returns the state that determines the future behaviour. The exhaustive
+  /// search in the tests uses it to recognise states.
   auto state() const {
     return std::tie(members_, pending_, until_, term_);
   }
@@ -92,9 +112,10 @@ private:
   struct of_member {
     raft::log_index applied = 0;
     raft::log_index in_force = 0;
-    // The rest is a leader's, for one term.
+    // Only a leader uses the following fields. They are reset in each term.
     std::int64_t answered = long_ago;
-    std::int64_t trusted = long_ago; // no trust of it counts from later
+    // No lease of this member is counted from a time later than this.
+    std::int64_t trusted = long_ago;
     raft::log_index owed = 0;
     std::int64_t owed_since = 0;
 
@@ -109,10 +130,11 @@ private:
   read_lease_times times_;
   member_place self_;
   std::vector<of_member> members_;
-  /// Trust that waits for an index to be applied.
+  /// The leases that are not valid yet. Each has the index that must be applied
+  /// first, and its end time.
   std::vector<std::pair<raft::log_index, std::int64_t>> pending_;
   std::int64_t until_ = long_ago;
-  raft::term_t term_ = 0; // the last that it led
+  raft::term_t term_ = 0; // The last term in which this node was the leader.
 };
 
 } // namespace jindou::cluster

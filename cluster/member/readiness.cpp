@@ -9,8 +9,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Longer than an election: when one node dies, a balancer must not hear from
-/// all others that they are not ready.
+/// A group counts as not ready after this long without a read lease. It is
+/// longer than an election. Otherwise the failure of one node would make all
+/// other nodes report "not ready" to the load balancer.
 constexpr std::int64_t unready_after_ms = 2'000;
 
 } // namespace
@@ -34,7 +35,9 @@ void readiness::judge(std::int64_t now) {
   if (started_at_ == long_ago)
     started_at_ = now;
   std::size_t has_read_lease = 0;
-  auto alone = true; // then there is no other node for clients to go to
+  // True if this node is the only voter, so that clients have no other node to
+  // use.
+  auto alone = true;
   auto hindered = false;
   ready_ = 0;
   for (const auto& x : groups_) {

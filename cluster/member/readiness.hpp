@@ -11,18 +11,19 @@
 
 namespace jindou::cluster {
 
-/// Whether a member serves clients, and what keeps it from being ready. It
-/// bears with an election, and sends its clients away from what lasts longer.
+/// Decides whether a member accepts clients, and explains why it is not ready.
+/// The member keeps its clients during an election. It disconnects them if a
+/// problem lasts longer.
 class readiness {
 public:
-  /// How one group stands.
+  /// The current state of one group on this node.
   struct sample {
     bool aside = false;
     bool learner = false;
     bool sole_voter = false;
     bool has_leader = false;
     bool has_read_lease = false;
-    /// As the leader has named it.
+    /// The commit index that the leader has reported.
     raft::log_index commit = 0;
     raft::log_index applied = 0;
   };
@@ -33,7 +34,8 @@ public:
 
   void note(group_id group, const sample& x, std::int64_t now);
 
-  /// Draws the conclusions, when all groups were noted.
+  /// Updates the readiness of the node. Call this after `note` was called for
+  /// every group.
   void judge(std::int64_t now);
 
   bool serves() const {
@@ -44,11 +46,12 @@ public:
     return ready_;
   }
 
-  /// Says whether the node serves without this group, which has had no leader
-  /// for longer than any request would wait.
+  /// True if the node serves clients without `group`, because the group is
+  /// quarantined or has had no leader for longer than the request timeout.
   bool given_up(group_id group) const;
 
-  /// As in `raft_snapshot`.
+  /// Returns a text that explains why the node is not ready. It is empty if the
+  /// node is ready.
   std::string not_ready() const;
 
 private:

@@ -14,35 +14,42 @@
 
 namespace jindou::cluster {
 
-/// Another member, as this one knows it.
+/// The information that this node has about another member of the cluster.
 struct peer_node {
   node_id node = 0;
   member_place place = 0;
   peer_stream stream;
   heartbeat_exchange heartbeats = {};
-  /// Its last beat on this link; has a row for each group.
+  /// The last heartbeat received from the peer. It always has one row per
+  /// group.
   heartbeat last = {};
-  /// By group, from its last greeting; 0: none that counts.
+  /// The peer's replica id for each group, from its last handshake. 0 means
+  /// that the peer has no valid replica of the group.
   std::vector<raft::replica_id> replicas = {};
-  /// It has sent nonsense on this link.
+  /// True if the peer has sent an invalid record on the current connection.
   bool blamed = false;
 };
 
-/// What all parts of a member look at: who is there, and what time it is.
+/// The state that all components of a member share: the local replicas, the
+/// peers and the current time.
 struct roster {
   roster(replica_set& own, member_options given);
 
-  /// Returns null for this node and for strangers.
+  /// Returns the peer with this node id or replica id. Returns null for this
+  /// node and for unknown ids.
   peer_node* peer_of(node_id node);
   peer_node* peer_of(const hosted_replica& x, raft::replica_id id);
 
-  /// Returns the peer whose beat says that it is the ready leader, if any.
+  /// Returns the peer whose last heartbeat says that it is the ready leader of
+  /// the group of `x`, or null.
   peer_node* ready_leader(const hosted_replica& x);
 
-  /// Returns the node that leads, or 0.
+  /// Returns the id of the node that leads the group of `x`, or 0 if no leader
+  /// is known.
   node_id leader_of(const hosted_replica& x) const;
 
-  /// Returns how many come before a member when a group looks for a leader.
+  /// Returns the position of member `who` in the order of preferred leaders of
+  /// `group`. The default leader has rank 0.
   std::size_t rank(member_place who, group_id group) const {
     return (who + size() - group % size()) % size();
   }
@@ -51,37 +58,42 @@ struct roster {
     return options.members.size();
   }
 
-  /// Peers that answer.
+  /// Returns the number of peers that respond to this node's heartbeats.
   std::uint8_t hears() const;
 
-  /// Full disks leave no majority that could store something new.
+  /// True if so many disks are full that no reachable majority can store new
+  /// entries in the group of `x`.
   bool out_of_space(const hosted_replica& x) const;
 
-  /// By how much the wall clock is ahead of those of a majority, if that is
-  /// more than an hour; else 0. Units: ms.
+  /// Returns how far the local wall clock is ahead of the clocks of a majority.
+  /// Returns 0 if the difference is an hour or less.
+  /// Units: ms.
   std::uint64_t clock_error() const;
 
-  /// Counts a record that makes no sense.
+  /// Counts an invalid record from a peer. Raises an alarm for the first one on
+  /// each connection.
   void blame(peer_node& from);
 
   replica_set& replicas;
   member_options options;
   member_place place = 0;
   std::vector<peer_node> peers;
-  /// Of the last flush.
+  /// The time of the current or last flush.
   moment now;
-  /// The number of the next beats.
+  /// The current heartbeat round: the number that the next heartbeats will
+  /// carry. It increases with every flush.
   std::uint64_t round;
   raft_snapshot::totals total;
 };
 
-/// Says whether a replica is among the voters in force here.
+/// True if replica `id` is a voter in the membership that `x` currently uses.
 inline bool votes(const hosted_replica& x, raft::replica_id id) {
   JINDOU_MUTANT_POINT("never-founds", if (x.group() == 0) return true);
   return x.core.shared().quorum().is_voter(id);
 }
 
-/// Says whether a replica still waits for the founding entry.
+/// True if `x` is a learner, which means that it still waits for the bootstrap
+/// entry.
 inline bool is_learner(const hosted_replica& x) {
   return !votes(x, x.core.shared().id());
 }

@@ -16,7 +16,7 @@ view_guard::view_guard(roster& all, readiness& ready)
     all.options.cache_validity->publish(g, long_ago, false);
 }
 
-// -- beats --------------------------------------------------------------------
+// -- heartbeats ---------------------------------------------------------------
 
 void view_guard::heard(const peer_node& from) {
   if (from.last.report)
@@ -49,13 +49,15 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
     return;
   auto& of = groups_[x.group()];
   auto now = roster_.now.steady;
-  // Guests take no clients, so they need no trust and nobody waits for them.
+  // A sole voter grants no leases. Its learners accept no clients, so they need
+  // no lease and changes do not wait for them.
   auto alone = x.core.shared().sole_voter();
   JINDOU_MUTANT_POINT("never-founds", alone = false);
   row.leased = alone || now < of.read_lease.lease();
   if (alone)
     return;
-  // One that has set its replica aside would only be waited for.
+  // A peer with a quarantined replica gets no lease, because changes would wait
+  // for it without need.
   auto takes_part = to.last.rows[x.group()].raft.term != 0;
   auto given
     = of.read_lease.give(to.place, row.raft.commit,
@@ -82,7 +84,7 @@ void view_guard::send_report(peer_node& to) {
   to.heartbeats.tell();
 }
 
-// -- a turn -------------------------------------------------------------------
+// -- ticks and flushes --------------------------------------------------------
 
 void view_guard::settle() {
   for (auto& x : asked_)
@@ -122,14 +124,15 @@ void view_guard::lead(const hosted_replica& x, raft::log_index commit) {
   auto now = roster_.now.steady;
   of.read_lease.renew(commit, now);
   auto leased = x.core.shared().sole_voter() || now < of.read_lease.lease();
-  // Lines wait for a ready leader, barriers for one that has a lease.
+  // Notify the peers immediately. Their proposals wait for a ready leader, and
+  // their read barriers wait for a leader that holds a lease.
   if (!of.leads || (leased && !of.leased))
     for (auto& p : roster_.peers)
       p.heartbeats.ask();
   of.leased = leased;
 }
 
-// -- barriers -----------------------------------------------------------------
+// -- read barriers ------------------------------------------------------------
 
 void view_guard::admit(barrier& what) {
   auto& replicas = roster_.replicas;
@@ -164,7 +167,8 @@ void view_guard::advance_barriers(const hosted_replica& x) {
       p.heartbeats.ask_for_report();
   if (!barriers_.asks(x.group(), roster_.round))
     return;
-  // Without such a leader the regular beats ask.
+  // Ask the leader for its commit index now. If there is no ready leader, a
+  // later regular heartbeat gets the index.
   if (auto leader = roster_.ready_leader(x); leader != nullptr)
     leader->heartbeats.ask();
 }

@@ -11,29 +11,32 @@
 
 namespace jindou::cluster {
 
-/// Keeps a member from reading what is out of date: publishes the trust of each
-/// group, and answers barriers. Both rest on the same exchange: a beat of this
-/// node, and the leader's beat that echoes it.
+/// Prevents a member from reading outdated state. It publishes the read lease
+/// of each group and completes read barriers. Both use the same exchange: this
+/// node sends a heartbeat, and the leader echoes it in its own heartbeat.
 class view_guard {
 public:
   view_guard(roster& all, readiness& ready);
 
-  /// Keeps a barrier for `settle`.
+  /// Stores a read barrier until the next call of `settle`.
   void await(const barrier& what) {
     asked_.push_back(what);
   }
 
-  /// Takes a peer's last beat, which the cores have heard.
+  /// Updates leases and barriers from the peer's last heartbeat. The Raft cores
+  /// must have processed that heartbeat first.
   void heard(const peer_node& from);
 
-  /// Looks at the groups that were touched, before anything of this turn
-  /// leaves.
+  /// Updates the leases and barriers of the groups that received input. Call
+  /// this before the messages of the current flush are sent.
   void settle();
 
-  /// Fills in what a beat says of trust. Shape: `row.ready` is set.
+  /// Fills in the read lease fields of a heartbeat row for peer `to`.
+  /// Shape: the caller has already filled in `row.ready` and `row.raft`.
   void fill(const hosted_replica& x, const peer_node& to, group_row& row);
 
-  /// Fails the barriers whose deadline is at or before `now`.
+  /// Fails each read barrier whose deadline is at or before `now` with the
+  /// error `why`.
   void expire(std::int64_t now, errc why);
 
   bool has_read_lease(group_id group) const {
@@ -44,14 +47,18 @@ private:
   struct of_group {
     cluster::read_lease read_lease;
     barrier_queue::progress progress = {};
-    std::int64_t until = long_ago; // as published
-    bool leads = false;            // likewise
+    // The lease end last published in `cache_validity`.
+    std::int64_t until = long_ago;
+    bool leads = false; // The leader flag last published in `cache_validity`.
     bool leased = false;
   };
 
-  /// A peer waits to hear that these indexes are applied here.
+  /// A peer's request for a heartbeat as soon as this node has applied certain
+  /// indexes.
   struct report {
-    std::vector<raft::log_index> owed; // by group, without those that are
+    // The index to wait for in each group. Groups are removed from the end as
+    // they reach their index.
+    std::vector<raft::log_index> owed;
     bool asked = false;
   };
 

@@ -8,42 +8,51 @@
 
 namespace jindou::raft {
 
-/// Bounds of one core. A single entry passes each of them.
+/// The size limits of one Raft core. A single entry is always allowed, even if
+/// it is larger than a limit.
 struct core_limits {
-  /// Bytes proposed and not yet applied; beyond it `refused::too_much`.
+  /// The maximum size of all entries that are proposed but not yet applied.
+  /// Further proposals are rejected with `refused::too_much`.
   std::size_t unapplied_bytes_max = 16 << 20;
-  /// Bodies of applied entries kept for peers that are behind.
+  /// The maximum size of the applied entries that stay in memory for peers that
+  /// lag behind.
   std::size_t cache_bytes_max = 256 << 10;
-  /// Entries in one append.
+  /// The maximum size of the entries in one append message.
   std::size_t append_bytes_max = 256 << 10;
-  /// Sent to one peer and not acknowledged.
+  /// The send window: the leader sends at most this many bytes and append
+  /// messages to one peer before the peer acknowledges them.
   std::size_t window_bytes_max = 1 << 20;
   std::size_t window_appends_max = 64;
 };
 
-/// How long a core waits. Agreement depends on none of it; a leader's lease
-/// depends on `promise`. Units: ticks of 50 ms.
+/// The timeouts of a Raft core. Agreement on the log does not depend on them.
+/// The read lease of a leader depends on `promise`.
+/// Units: ticks of 50 ms.
 struct timeouts {
-  /// Who has heard a leader, or started, votes for nobody for this long: at
-  /// least 950 ms, also when two ticks come at once.
+  /// The vote delay. After a message from a leader, or after its own start, a
+  /// replica votes for no candidate for this long. 21 ticks last at least 950
+  /// ms, even if two ticks arrive together.
   unsigned promise = 21;
-  /// Without a leader a voter campaigns after a time drawn from this range.
+  /// The election timeout is chosen at random from this range. A voter starts
+  /// an election when it has had no leader for that long.
   unsigned election_min = 21, election_max = 40;
-  /// A leader steps down when no quorum has answered for this long.
+  /// A leader steps down if no quorum has responded to it for this long.
   unsigned quorum = 20;
-  /// A disk hangs when a job has taken this long.
+  /// The disk counts as hanging if a write job has not finished after this
+  /// long.
   unsigned disk = 20;
-  /// A transfer of the lead is given up.
+  /// A leader aborts a leadership transfer that has not finished after this
+  /// long.
   unsigned transfer = 20;
 };
 
-/// Who a core is and what it keeps to.
+/// The identity, limits and timeouts of one Raft core.
 struct config {
   group_id group = 0;
   replica_id self = 0;
   core_limits limits;
   timeouts ticks{};
-  /// With `self`, decides the election timeouts.
+  /// The seed for the random election timeouts. It is combined with `self`.
   std::uint64_t seed = 0;
 };
 

@@ -7,7 +7,7 @@
 
 namespace jindou::raft {
 
-// -- time ---------------------------------------------------------------------
+// -- election timer -----------------------------------------------------------
 
 election_timer::election_timer(const config& cfg)
     : random_(cfg.seed ^ cfg.self) {
@@ -24,7 +24,8 @@ void election_timer::tick() {
 }
 
 void election_timer::restart(const timeouts& ticks) {
-  random_ = random_ * 6364136223846793005U + 1442695040888963407U; // MMIX
+  // This is the linear congruential generator from Knuth's MMIX.
+  random_ = random_ * 6364136223846793005U + 1442695040888963407U;
   auto choices = ticks.election_max - ticks.election_min + 1;
   timeout_left_
     = ticks.election_min + static_cast<unsigned>(random_ >> 33) % choices;
@@ -35,7 +36,7 @@ void election_timer::promise(const timeouts& ticks) {
   restart(ticks);
 }
 
-// -- asking -------------------------------------------------------------------
+// -- requesting votes ---------------------------------------------------------
 
 candidate::candidate(replica& self, ballot kind)
     : pre_voting_(kind == ballot::pre_vote), granted_{self.id()} {
@@ -49,8 +50,10 @@ candidate::candidate(replica& self, ballot kind)
     request.kind = message::what::vote;
     self.adopt({request.term, self.id()});
   }
-  // A request that left before the job could be granted after a crash, when
-  // its sender stands in the same term again without the entry that it named.
+  // Vote requests are sent only after the new term is durable. An earlier
+  // request would be unsafe: the candidate could crash, lose the entry named in
+  // the request, campaign in the same term again and then receive the vote for
+  // the old request.
   for (const auto& x : self.quorum().members()) {
     request.to = x.id;
     if (x.id != self.id() && x.role == member_role::voter)
@@ -73,7 +76,7 @@ bool candidate::won(const replica& self) const {
   });
 }
 
-// -- answering ----------------------------------------------------------------
+// -- responding to vote requests ----------------------------------------------
 
 void answer_pre_vote(replica& self, const message& x) {
   auto granted

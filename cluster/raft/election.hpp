@@ -10,18 +10,21 @@
 
 namespace jindou::raft {
 
-/// When a replica may vote, and when it campaigns. It outlasts roles and terms.
+/// Tracks the vote delay and the election timeout of a replica. The timer keeps
+/// running when the role or the term changes.
 class election_timer {
 public:
-  /// Starts with a promise: one may have been given just before a crash.
+  /// Starts with a full vote delay, because the replica may have confirmed a
+  /// leader just before a crash.
   explicit election_timer(const config& cfg);
 
   void tick();
 
-  /// Draws a new election timeout.
+  /// Starts a new election timeout of random length.
   void restart(const timeouts& ticks);
 
-  /// Restarts, and promises the leader to elect nobody else for a while.
+  /// Starts the vote delay and a new election timeout. During the vote delay,
+  /// the replica does not help to replace the current leader.
   void promise(const timeouts& ticks);
 
   bool promised() const {
@@ -32,7 +35,8 @@ public:
     return timeout_left_ == 0;
   }
 
-  /// See `core::state`. Without the generator: a search fixes the timeouts.
+  /// Returns the state for the exhaustive search (see `core::state`). The
+  /// random generator is left out, because the search uses fixed timeouts.
   auto state() const {
     return std::tie(promise_left_, timeout_left_);
   }
@@ -43,30 +47,37 @@ private:
   unsigned timeout_left_ = 0;
 };
 
-/// What a candidate asks for.
+/// The kind of vote that a candidate requests.
 enum class ballot : std::uint8_t {
-  pre_vote, ///< changes nothing anywhere: who cannot win disturbs nobody
-  vote,     ///< in a new term
-  transfer, ///< a vote on the leader's wish
+  /// A trial vote that changes no state, so that a replica that cannot win does
+  /// not disrupt the group.
+  pre_vote,
+  vote, ///< A real vote in a new term.
+  /// A real vote that the leader has requested in order to transfer its
+  /// leadership.
+  transfer,
 };
 
-/// The role that collects the answers to one ballot.
+/// The candidate role. It requests and counts the votes of one election or
+/// pre-vote.
 class candidate {
 public:
-  /// Asks the other voters. Unless it is a pre-vote, begins the next term.
+  /// Sends a vote request to each other voter. Unless `kind` is a pre-vote, the
+  /// replica also enters the next term and votes for itself.
   candidate(replica& self, ballot kind);
 
-  /// Counts a `voted` or `pre_voted`, if it is a yes to this ballot.
+  /// Counts a `voted` or `pre_voted` response if it grants the current request.
   void count(const replica& self, const message& x);
 
-  /// Says whether a majority agrees and the own vote is durable.
+  /// True if a majority has granted the request and the candidate's own term
+  /// and vote are durable.
   bool won(const replica& self) const;
 
   bool pre_voting() const {
     return pre_voting_;
   }
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(pre_voting_, granted_);
   }
@@ -76,11 +87,13 @@ private:
   std::vector<replica_id> granted_;
 };
 
-/// Tells a candidate whether it would get the vote.
+/// Replies to a pre-vote request. The reply says whether this replica would
+/// vote for the candidate.
 void answer_pre_vote(replica& self, const message& x);
 
-/// Answers a candidate of this term; returns whether it got the vote. Guests
-/// vote, too: the candidate may know of a founding that they have missed.
+/// Replies to a vote request of the current term. Returns true if the vote was
+/// granted. Learners also vote, because the candidate may have a bootstrap
+/// entry that already makes them voters.
 bool answer_vote(replica& self, const message& x);
 
 } // namespace jindou::raft

@@ -11,8 +11,9 @@ namespace jindou::raft {
 
 namespace {
 
-/// What is committed is in the log of every leader, so its term, which may be
-/// unknown here, needs no look.
+/// True if the local log has an entry with this index and term. The term of a
+/// committed entry may be unknown here. It need not be compared, because every
+/// leader has all committed entries.
 bool has_entry(const replica& self, log_index index, term_t term) {
   return index <= self.commit()
          || (index <= self.log().last() && self.log().term_at(index) == term);
@@ -47,7 +48,7 @@ bool follower::can_take(const replica& self, const message& x) const {
     return !has_entry(self, e.index, e.term);
   });
   if (fresh == x.entries.end() || !has_entry(self, x.index, x.log_term))
-    return true; // changes no log
+    return true; // This append would not change the log.
   const auto& log = self.log();
   if (fresh->index <= verified_ || fresh->term < log.term_at(fresh->index - 1))
     return false;
@@ -69,7 +70,8 @@ void follower::on_append(replica& self, message x) {
     auto present = has_entry(self, e.index, e.term);
     JINDOU_MUTANT_POINT("overlap-cuts", present = e.index <= self.commit());
     if (present)
-      continue; // a late append must not cut what a later one has brought
+      // A delayed append must not remove entries that a newer one added.
+      continue;
     if (e.index <= self.log().last())
       self.cut(e.index);
     auto log_time = record::peek(e.bytes.span()).log_time;
@@ -91,7 +93,8 @@ log_index follower::match(const replica& self) const {
   auto res = std::min(verified_, self.log().durable());
   JINDOU_MUTANT_POINT("match-unverified", res = self.log().durable());
   JINDOU_MUTANT_POINT("match-before-term", return res);
-  // Until the term is durable a crash lets an earlier leader cut these entries.
+  // Report no entries until the term is durable. Before that, the replica could
+  // crash, follow an earlier leader again and truncate these entries.
   return self.hard_state_durable() ? res : 0;
 }
 

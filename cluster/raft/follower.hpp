@@ -7,30 +7,35 @@
 
 namespace jindou::raft {
 
-/// The role that makes its log equal to the leader's. It lasts one term at
-/// most, and so does what it knows.
+/// The follower role. It makes the local log equal to the log of the leader. A
+/// follower object and its state last for at most one term.
 class follower {
 public:
-  /// Says whether an append keeps what no leader takes back: entries of its
-  /// own, the order of terms, the members.
+  /// Returns false for an append that no correct leader would send. Such an
+  /// append overwrites entries that the same leader has confirmed, makes terms
+  /// decrease along the log, removes the bootstrap entry, or adds a second or
+  /// invalid bootstrap entry.
   bool can_take(const replica& self, const message& x) const;
 
-  /// Takes an append of this term's leader and answers it.
+  /// Handles an append from the leader of the current term and replies to it.
   void on_append(replica& self, message x);
 
-  /// Takes the commit index of this term's leader.
+  /// Raises the commit index to that of the current leader, but not beyond the
+  /// part of the log that is known to match the leader's log.
   void on_heartbeat(replica& self, log_index commit) const;
 
-  /// Returns the index up to which the leader may count on this replica.
+  /// Returns the highest index up to which the local log is durable and known
+  /// to match the leader's log.
   log_index match(const replica& self) const;
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(verified_);
   }
 
 private:
-  log_index verified_ = 0; // up to here the log is known to be the leader's
+  // The local log is known to match the leader's log up to this index.
+  log_index verified_ = 0;
 };
 
 } // namespace jindou::raft

@@ -38,8 +38,9 @@ std::optional<log_job> job_queue::take() {
 }
 
 void job_queue::finished(std::uint64_t job) {
-  JINDOU_ASSERT(job <= taken_job_);    // nobody finishes what he never got
-  JINDOU_ASSERT(job > persisted_job_); // in order, once
+  // Only jobs that `take` has returned can finish.
+  JINDOU_ASSERT(job <= taken_job_);
+  JINDOU_ASSERT(job > persisted_job_); // Jobs finish once and in order.
   persisted_job_ = job;
 }
 

@@ -10,36 +10,40 @@
 
 namespace jindou::raft {
 
-/// What a replica asks of its disk. All that changes between two `take`s is one
-/// job, the open one; jobs are numbered from 1 and done in that order.
+/// Collects the disk writes of a replica into jobs. All changes between two
+/// calls of `take` form one job, called the open job. Jobs are numbered from 1
+/// and finish in that order.
 class job_queue {
 public:
   explicit job_queue(group_id group) : group_(group) {
     // nop
   }
 
-  /// Adds to the open job and returns its number.
+  /// Adds a term and vote, or an entry, to the open job. Returns the number of
+  /// that job.
   std::uint64_t write(hard_state hs);
   std::uint64_t write(const entry& x);
 
-  /// Has the entries at and above `from` dropped.
+  /// Makes the open job remove all entries with an index of `from` or higher.
   void cut(log_index from);
 
-  /// Closes the open job, if there is one.
+  /// Closes the open job and returns it. Returns nothing if no job is open.
   std::optional<log_job> take();
 
-  /// Notes that `job` and all before it are done.
+  /// Records that `job` and all earlier jobs are durable.
   void finished(std::uint64_t job);
 
-  /// Lets unfinished jobs age.
+  /// Advances the time that `waited` reports by one tick.
   void tick();
 
-  /// Ticks for which some job has been waiting, at least.
+  /// Returns a lower bound for the number of ticks that the oldest unfinished
+  /// job has waited for the disk.
   unsigned waited() const {
     return watched_job_ > persisted_job_ ? watched_ticks_ : 0;
   }
 
-  /// Job up to which everything is durable.
+  /// Returns the number of the newest durable job. All earlier jobs are durable
+  /// too.
   std::uint64_t persisted() const {
     return persisted_job_;
   }
@@ -52,7 +56,7 @@ public:
     return open_bytes_;
   }
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(open_, taken_job_, persisted_job_, watched_job_,
                     watched_ticks_);
@@ -66,7 +70,8 @@ private:
   std::size_t open_bytes_ = 0;
   std::uint64_t taken_job_ = 0;
   std::uint64_t persisted_job_ = 0;
-  std::uint64_t watched_job_ = 0; // one job is timed at a time
+  // The job whose waiting time is measured. Only one job is measured at a time.
+  std::uint64_t watched_job_ = 0;
   unsigned watched_ticks_ = 0;
 };
 

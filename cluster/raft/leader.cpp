@@ -13,8 +13,9 @@ namespace jindou::raft {
 
 namespace {
 
-/// Appends an entry that nobody proposed. It is dated as the last one: a clock
-/// that is wrong for a moment must not date what comes later.
+/// Appends an entry that the leader creates itself: a no-op or the bootstrap
+/// entry. It gets the log time of the previous entry, so that a briefly wrong
+/// clock cannot affect the times of later entries.
 void append_own(replica& self, entry_kind kind, byte_span body) {
   record::head h;
   h.group = self.cfg().group;
@@ -29,15 +30,19 @@ void append_own(replica& self, entry_kind kind, byte_span body) {
               h.log_time);
 }
 
-/// Entries leave while the own disk writes them, but for the founding entry:
-/// guests could elect with it, and the founder forget it and lead on alone.
+/// Returns the last index that may be sent to peers. Normally entries are sent
+/// while the leader is still writing them. The bootstrap entry must be durable
+/// first. Otherwise the learners could use it to elect a leader, while the
+/// bootstrap node loses it in a crash and continues as the sole voter.
 log_index last_to_send(const replica& self) {
   JINDOU_MUTANT_POINT("founding-leaves-early", return self.log().last());
   return self.bootstrap_at() != 0 ? self.bootstrap_at() - 1 : self.log().last();
 }
 
-/// Sends one append with as many entries of `source` as the peer may get.
-/// Shape:  `source(index)` points to an entry, or is null behind the last.
+/// Sends one append with as many entries from `source` as the send window of
+/// the peer allows.
+/// Shape: `source(index)` returns a pointer to the entry, or null after the
+/// last entry.
 template <class Source>
 void send_append(replica& self, replica_id id, progress& to, term_t before,
                  Source source) {
@@ -59,7 +64,8 @@ void send_append(replica& self, replica_id id, progress& to, term_t before,
   self.send(std::move(x));
 }
 
-/// Says whether all above `match` is in memory and fits into one window.
+/// True if all entries after index `match` are in memory and fit into one send
+/// window.
 bool near_the_end(const replica& self, log_index match) {
   std::size_t bytes = 0;
   for (auto i = match + 1; i <= self.log().last(); ++i) {
@@ -85,10 +91,13 @@ bool leader::tick(const replica& self) {
     x.silent_ticks = std::min(x.silent_ticks + 1, ticks.quorum);
   if (transfer_ && ++transfer_->ticks >= ticks.transfer) {
     if (transfer_->told)
-      return false; // the word may still arrive, and no promise would hold
+      // Step down. The target may still receive `timeout_now`, and its election
+      // would ignore the vote delay.
+      return false;
     transfer_.reset();
   }
-  // Beats wait for no disk, so nobody else would notice that it hangs.
+  // A leader with a hanging disk must step down by itself. Heartbeats do not
+  // wait for the disk, so the followers would not notice the problem.
   if (self.disk_hangs() && !self.sole_voter())
     return false;
   return self.quorum().agrees([&](replica_id id) {
@@ -96,7 +105,7 @@ bool leader::tick(const replica& self) {
   });
 }
 
-// -- what peers say -----------------------------------------------------------
+// -- input from peers ---------------------------------------------------------
 
 void leader::on_answer(replica& self, const message& x) {
   auto from = find(x.from);
@@ -115,7 +124,8 @@ void leader::on_answer(replica& self, const message& x) {
 void leader::on_heartbeat(replica& self, replica_id from,
                           const heartbeat_row& row) {
   if (row.leader != self.id() || row.match > self.log().last())
-    return; // who does not hear the leader does not answer it
+    // A peer that does not follow this leader does not count as responding.
+    return;
   if (self.sole_voter() && self.bootstrap_at() == 0)
     peers_.try_emplace(
       from, peer{.log = progress{self.log().last() + 1}, .learner = true});
@@ -131,7 +141,7 @@ void leader::unreachable(replica_id id) {
   if (x == nullptr)
     return;
   if (x->learner)
-    peers_.erase(id); // it may come back as somebody else
+    peers_.erase(id); // The learner may return with a different replica id.
   else
     x->log.probe();
 }
@@ -155,7 +165,9 @@ log_index leader::match(const replica& self, replica_id id) const {
 void leader::advance_commit(replica& self) const {
   auto index = self.quorum().reached([&](auto id) { return match(self, id); });
   JINDOU_MUTANT_POINT("old-term-counted", self.commit_to(index));
-  if (index >= noop_) // older entries commit only below one of this term
+  // Entries of earlier terms are committed only together with an entry of the
+  // current term.
+  if (index >= noop_)
     self.commit_to(index);
 }
 
@@ -172,7 +184,8 @@ void leader::replicate(replica& self, const std::set<replica_id>& blocked) {
   }
 }
 
-/// Returns whether an append has left.
+/// Sends the next append to a peer, or requests the entries for it from the
+/// store. Returns true if an append was sent.
 bool leader::send_next(replica& self, replica_id id, peer& to) {
   auto next = to.log.next();
   auto last = last_to_send(self);
@@ -180,7 +193,8 @@ bool leader::send_next(replica& self, replica_id id, peer& to) {
   if (to.fetching != 0 || (bytes == 0 && !to.log.due(self.commit())))
     return false;
   if (next <= self.log().snapshot_index())
-    return false; // only a snapshot could help
+    // The log no longer has this entry. The peer needs a snapshot.
+    return false;
   auto before = self.log().term_at(next - 1);
   if (before == unknown_term || (bytes > 0 && !self.log().holds(next))) {
     to.fetching = next;
@@ -197,10 +211,10 @@ void leader::fetched(replica& self, replica_id to, term_t before,
                      std::span<const entry> entries) {
   auto x = find(to);
   if (x == nullptr || (!entries.empty() && entries[0].index != x->fetching))
-    return; // asked for in an earlier term
+    return; // These entries were requested in an earlier term.
   auto first = std::exchange(x->fetching, 0);
   if (entries.empty() || first != x->log.next())
-    return; // `replicate` asks again for what is needed now
+    return; // `replicate` will request the entries that are needed now.
   JINDOU_ASSERT(entries.back().index <= self.applied_index());
   JINDOU_MUTANT_POINT("unknown-term-is-first",
                       before = self.log().term_at(first - 1));
@@ -209,7 +223,7 @@ void leader::fetched(replica& self, replica_id to, term_t before,
   });
 }
 
-// -- founding and transfer ----------------------------------------------------
+// -- bootstrap and leadership transfer ----------------------------------------
 
 bootstrap leader::found(replica& self, std::vector<member> members) {
   if (!ready(self) || !self.sole_voter() || self.bootstrap_at() != 0)

@@ -15,22 +15,29 @@
 
 namespace jindou::raft {
 
-/// What became of the wish to turn guests into members.
+/// The result of an attempt to append the bootstrap entry, which turns the
+/// learners into voters.
 enum class bootstrap : std::uint8_t {
   begun,
-  not_bootstrap_node, ///< no ready sole voter, or the entry is in the log
-                      ///< already
-  wrong_list,     ///< not sorted by id, an id twice, or the founder is no voter
-  learner_behind, ///< one is unheard of, or more than a window from the end
+  /// This replica is not a ready leader and the sole voter, or its log already
+  /// has the bootstrap entry.
+  not_bootstrap_node,
+  /// The member list is not sorted by id, has a duplicate id, or does not have
+  /// the bootstrap node as a voter.
+  wrong_list,
+  /// A learner has not responded yet, or lags by more than one send window.
+  learner_behind,
 };
 
-/// The role that appends, replicates and commits, for one term.
+/// The leader role. It appends, replicates and commits entries during one term.
 class leader {
 public:
-  /// Appends the no-op with which earlier entries will commit.
+  /// Appends a no-op entry. Committing it also commits the entries of earlier
+  /// terms.
   explicit leader(replica& self);
 
-  /// Says whether the no-op is committed and applied.
+  /// True if the no-op entry of this term is committed and applied. Only a
+  /// ready leader accepts proposals.
   bool ready(const replica& self) const {
     return self.applied_index() >= noop_;
   }
@@ -39,25 +46,27 @@ public:
     return transfer_.has_value();
   }
 
-  /// Returns the match index of a peer or of the leader itself.
+  /// Returns the index up to which replica `id` is known to have the leader's
+  /// log on disk. `id` can be a peer or the leader itself.
   log_index match(const replica& self, replica_id id) const;
 
-  /// One step of time; returns whether the replica may lead on.
+  /// Advances the time by one tick. Returns false if the leader must step down.
   bool tick(const replica& self);
 
-  /// Takes an `append_ok` or `append_no` of this term.
+  /// Handles an `append_ok` or `append_no` response of the current term.
   void on_answer(replica& self, const message& x);
 
-  /// Takes a beat of this term.
+  /// Handles a heartbeat that a peer sent in the current term.
   void on_heartbeat(replica& self, replica_id from, const heartbeat_row& row);
 
-  /// Commits what a majority has on disk.
+  /// Commits the entries that a majority of the voters has on disk.
   void advance_commit(replica& self) const;
 
-  /// Sends what is due to each peer that is not `blocked`.
+  /// Sends pending entries and the commit index to each peer that is not in
+  /// `blocked`.
   void replicate(replica& self, const std::set<replica_id>& blocked);
 
-  // -- as in `core` -----------------------------------------------------------
+  // -- functions documented in `core` -----------------------------------------
 
   void fetched(replica& self, replica_id to, term_t before,
                std::span<const entry> entries);
@@ -73,7 +82,8 @@ private:
   struct peer {
     progress log;
     unsigned silent_ticks = 0;
-    log_index fetching = 0; // the first entry that the store is asked for
+    // The first index being read from the store for this peer, or 0.
+    log_index fetching = 0;
     bool learner = false;
 
     auto state() const {
@@ -84,7 +94,7 @@ private:
   struct lead_transfer {
     replica_id to = 0;
     unsigned ticks = 0;
-    bool told = false; // timeout_now has left
+    bool told = false; // True after `timeout_now` was sent to the target.
 
     auto state() const {
       return std::tie(to, ticks, told);

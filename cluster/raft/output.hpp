@@ -10,41 +10,49 @@
 
 namespace jindou::raft {
 
-/// Entries to be applied, both ends included; `first` 0 = none.
+/// A range of entries to apply, including both ends. The range is empty if
+/// `first` is 0.
 struct apply_range {
   log_index first = 0, last = 0;
 };
 
-/// What somebody outside may want to hear about.
+/// A change of leadership or membership that a core reports to its host.
 struct event {
   enum class what : std::uint8_t {
-    leading,      ///< elected; proposals are refused until `ready`
-    ready,        ///< the no-op of the term is committed and applied
-    lost,         ///< leads no more
-    leader_known, ///< has begun to follow `view::leader`
-    members,      ///< the founding entry is in force here
+    /// This replica was elected. It rejects proposals until the event `ready`.
+    leading,
+    ready, ///< The no-op entry of this leader's term is committed and applied.
+    lost,  ///< This replica is no longer the leader.
+    /// This replica has started to follow the leader in `view::leader`.
+    leader_known,
+    members, ///< The bootstrap entry has taken effect on this replica.
   };
   event::what what = event::what::leading;
   term_t term = 0;
 };
 
-/// Applied entries that a peer lacks and memory holds no more: `first`, and as
-/// many more up to `last` as fit into `bytes`.
+/// A request to read applied entries from the store, because peer `to` needs
+/// them and they are no longer in memory. The host reads entry `first`, and as
+/// many further entries up to `last` as fit into `bytes`.
 struct fetch_need {
   replica_id to = 0;
   log_index first = 0, last = 0;
   std::size_t bytes = 0;
 };
 
-/// Everything that a core produced since the last `take`.
+/// The work that a core has produced for its host since the last call of
+/// `core::take`.
 struct output {
-  /// To be executed in order; reported by `persisted`.
+  /// The jobs to write to disk, in this order. The host reports each finished
+  /// job with `core::persisted`.
   std::vector<log_job> persist;
   apply_range apply;
   std::vector<event> events;
-  /// May leave at once: what has to wait for a job appears when that is done.
+  /// The messages for peers, which can be sent immediately. A message that
+  /// depends on a disk write appears here only after that write is durable.
   std::vector<message> send;
-  /// Each is answered once, by `fetched`.
+  /// The reads of old entries. The host must answer each one exactly once with
+  /// `core::fetched`.
   std::vector<fetch_need> fetch;
 };
 

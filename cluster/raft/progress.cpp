@@ -13,7 +13,8 @@ std::size_t progress::allowance(const core_limits& max) const {
   auto left = max.window_bytes_max;
   for (auto [last, bytes] : window_)
     left -= std::min(left, bytes);
-  // All or nothing: a window that opens by crumbs would fill with crumbs.
+  // Allow a full-size append or none. If each small acknowledgement allowed
+  // another small append, the window would fill with tiny messages.
   auto whole = std::min(max.append_bytes_max, max.window_bytes_max);
   return left >= whole ? whole : 0;
 }
@@ -53,8 +54,9 @@ void progress::rejected(log_index index, log_index guess) {
 
 void progress::on_heartbeat(log_index match) {
   accepted(match);
-  // Also if it has acknowledged everything: after a restart a peer takes no
-  // commit index until an append has verified its log again.
+  // The heartbeat can show a lag even if the peer has acknowledged all entries.
+  // After a restart, a peer accepts no commit index until an append has
+  // verified its log again.
   JINDOU_MUTANT_POINT("restart-unnoticed", match = match_);
   lags_ = match + 1 < next_;
 }

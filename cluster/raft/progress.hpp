@@ -10,50 +10,56 @@
 
 namespace jindou::raft {
 
-/// What a leader knows of one peer's log, and how much it may send. It *probes*
-/// with one append at a time until it has found where the logs agree; then
-/// appends follow each other without waiting, as far as the window reaches.
+/// Tracks how far the log of one peer matches the leader's log, and how much
+/// the leader may send to it. The leader first probes with one append at a
+/// time, until it finds the index at which the logs match. It then sends
+/// appends without waiting for responses, until the send window is full.
 ///
-/// Nothing is sent again on a timer. A beat that lags is answered by an append,
-/// an empty one if need be, and the peer's answer tells what was lost.
+/// There is no retransmission timer. If a heartbeat shows that the peer lags,
+/// the leader sends an append, which may be empty. The peer's response shows
+/// which entries were lost.
 class progress {
 public:
   explicit progress(log_index next) : next_(next) {
     // nop
   }
 
-  /// The peer's disk has the leader's log up to here.
+  /// Returns the index up to which the peer has the leader's log on disk.
   log_index match() const {
     return match_;
   }
 
-  /// The first entry of the next append.
+  /// Returns the index of the first entry of the next append.
   log_index next() const {
     return next_;
   }
 
-  /// Returns how many bytes of entries the next append may have.
+  /// Returns the maximum size of the entries in the next append, or 0 if the
+  /// send window is full.
   std::size_t allowance(const core_limits& max) const;
 
-  /// Says whether an append is due even if it has no entries.
+  /// True if the peer needs an append even without entries, because it lags or
+  /// has not received the current commit index.
   bool due(log_index commit) const;
 
-  /// Notes an append of `count` entries from `next` on.
+  /// Records that an append with `count` entries was sent, starting at
+  /// `next()`.
   void sent(std::size_t count, std::size_t bytes, log_index commit);
 
-  /// The peer holds the log up to `index`.
+  /// Records that the peer has the leader's log up to `index`.
   void accepted(log_index index);
 
-  /// The peer lacks entry `index`; the logs may agree at `guess`.
+  /// Records that the peer rejected an append because it lacks entry `index`.
+  /// Probing continues at `guess`, where the logs may match.
   void rejected(log_index index, log_index guess);
 
-  /// The peer's beat names `match`.
+  /// Handles the match index that the peer reported in a heartbeat.
   void on_heartbeat(log_index match);
 
-  /// Gives up what is under way, and probes.
+  /// Treats all unacknowledged appends as lost and starts probing.
   void probe();
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(match_, next_, told_commit_, probing_, lags_, window_);
   }
@@ -64,7 +70,7 @@ private:
   log_index told_commit_ = 0;
   bool probing_ = true;
   bool lags_ = false;
-  /// Last index and bytes of each append under way.
+  /// The last index and the size in bytes of each unacknowledged append.
   std::vector<std::pair<log_index, std::size_t>> window_;
 };
 

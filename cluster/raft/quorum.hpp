@@ -9,8 +9,9 @@
 
 namespace jindou::raft {
 
-/// The membership in force at one replica, and what a majority of it says. A
-/// guest, which waits for the founding entry, has no members.
+/// The membership that one replica currently uses, with functions that compute
+/// majorities. The member list of a learner is empty until it has the bootstrap
+/// entry.
 class quorum {
 public:
   explicit quorum(membership members) : all_(std::move(members.all)) {
@@ -27,7 +28,7 @@ public:
     });
   }
 
-  /// Says whether `holds(id)` for more than half of the voters.
+  /// True if `holds(id)` returns true for more than half of the voters.
   template <class Predicate>
   bool agrees(Predicate holds) const {
     int lead = 0;
@@ -37,8 +38,9 @@ public:
     return lead > 0;
   }
 
-  /// Returns the largest index that `match(id)` reaches for a majority.
-  /// Quadratic in at most five members, and free of allocations.
+  /// Returns the highest index that a majority of the voters has reached, where
+  /// `match(id)` is the index of one voter. The algorithm is quadratic, but
+  /// there are at most five members and it allocates no memory.
   template <class Match>
   log_index reached(Match match) const {
     log_index res = 0;
@@ -50,7 +52,7 @@ public:
     return res;
   }
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(all_);
   }

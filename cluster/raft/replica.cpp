@@ -36,7 +36,7 @@ replica::replica(const config& cfg, const restored& from,
       quorum_(newest_members(from, tail)),
       log_(from, std::move(tail), cfg.limits.cache_bytes_max),
       jobs_(cfg.group),
-      commit_(from.applied), // about the rest of the log a leader decides
+      commit_(from.applied), // A leader decides whether later entries commit.
       ordered_(from.applied),
       applied_(from.applied),
       log_time_(from.log_time) {
@@ -50,8 +50,9 @@ void replica::adopt(hard_state hs) {
     return;
   JINDOU_MUTANT_POINT("vote-cleared", hs_.vote = 0);
   JINDOU_ASSERT(hs.term > hs_.term || (hs.term == hs_.term && hs_.vote == 0));
-  // The next leader may cut entries out of the open job. That job would finish
-  // without them, and release the word that they are durable.
+  // A new term drops the messages that wait for the disk. The next leader may
+  // remove entries from the open job. The job would then finish without them,
+  // and a waiting message would wrongly acknowledge them as durable.
   if (hs.term > hs_.term)
     held_.clear();
   hs_ = hs;
@@ -72,7 +73,8 @@ void replica::append(entry x, std::uint64_t log_time) {
 
 void replica::cut(log_index from) {
   JINDOU_ASSERT(from > commit_);
-  for (auto i = from; i <= log_.last(); ++i) // who leads has the founding entry
+  // Every leader has the bootstrap entry, so it is never truncated.
+  for (auto i = from; i <= log_.last(); ++i)
     JINDOU_ASSERT(log_.at(i).kind != entry_kind::membership);
   jobs_.cut(from);
   log_.cut(from);
@@ -96,7 +98,8 @@ void replica::send_when_durable(message x, log_index index) {
                       job = x.kind == message::what::vote ? 0 : job);
   if (job <= jobs_.persisted())
     return send(std::move(x));
-  // One answer serves all that wait for one job, however long the disk hangs.
+  // Keep only one waiting message per job, kind and receiver. The list then
+  // stays small even if the disk hangs for a long time.
   auto same = std::find_if(held_.begin(), held_.end(), [&](const auto& y) {
     return y.first == job && y.second.kind == x.kind && y.second.to == x.to;
   });
@@ -109,8 +112,9 @@ void replica::send_when_durable(message x, log_index index) {
 void replica::persisted(std::uint64_t job) {
   jobs_.finished(job);
   log_.finished(job);
-  // Not when appended: two guests could commit what the founder then loses in
-  // a crash, from which it wakes as the sole voter.
+  // The bootstrap entry takes effect when it is durable, not when it is
+  // appended. Otherwise two learners could commit entries while the bootstrap
+  // node crashes, loses the entry and restarts as the sole voter.
   if (bootstrap_ && bootstrap_->at <= log_.durable()) {
     JINDOU_MUTANT_POINT("counted-before-founded",
                         commit_to(sole_voter() ? log_.durable() : 0));
@@ -133,9 +137,9 @@ void replica::applied(log_index index) {
 output replica::take() {
   if (auto job = jobs_.take())
     out_.persist.push_back(std::move(*job));
-  // Never above what is durable here, whatever others have committed. And not
-  // before the term is: after a crash this replica could follow an earlier
-  // leader, whose log differs from what it has applied.
+  // Apply only entries that are durable locally, even if more are committed.
+  // The current term must be durable too. Otherwise the replica could crash and
+  // follow an earlier leader whose log differs from the applied entries.
   auto upto = std::min(commit_, log_.durable());
   JINDOU_MUTANT_POINT("apply-before-durable", upto = commit_);
   auto allowed = hard_state_durable();

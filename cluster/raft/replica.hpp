@@ -14,33 +14,36 @@
 
 namespace jindou::raft {
 
-/// What a replica has in every role: term, vote, log, members, commit index.
-/// Changes count in memory at once and reach the disk later; this class holds
-/// back whatever must not be said or applied until they have.
+/// The state that a replica has in every role: term, vote, log, members and
+/// commit index. Changes take effect in memory immediately and reach the disk
+/// later. This class delays messages and the applying of entries until the
+/// changes that they depend on are durable.
 class replica {
 public:
-  /// Shape:  as for `core`.
+  /// Shape: `tail` holds the entries after `from.applied`, in order.
   replica(const config& cfg, const restored& from, std::vector<entry> tail);
 
   // -- for the roles ----------------------------------------------------------
 
-  /// Enters a later term, or casts the vote of this one.
+  /// Enters a higher term, or records the vote for the current term.
   void adopt(hard_state hs);
 
-  /// Adds the next entry, whose head has this `log_time`.
+  /// Appends the next entry. `log_time` is the log time in its record header.
   void append(entry x, std::uint64_t log_time);
 
-  /// Drops the entries at and above `from`, none of which is committed.
+  /// Removes all entries with an index of `from` or higher. None of them may be
+  /// committed.
   void cut(log_index from);
 
-  /// Raises the commit index to `index`, unless it is there already.
+  /// Raises the commit index to `index`. A lower value is ignored.
   void commit_to(log_index index);
 
-  /// Sends at once. Fills in the sender and, if `x` has none, the term.
+  /// Sends `x` without waiting for the disk. Sets its sender, and sets its term
+  /// if that is 0.
   void send(message x);
 
-  /// Sends when term, vote and the log up to `index` are durable; never, if
-  /// the term ends before.
+  /// Sends `x` when the term, the vote and the log up to `index` are durable.
+  /// The message is dropped if the term changes before that.
   void send_when_durable(message x, log_index index = 0);
 
   void fetch(const fetch_need& x) {
@@ -51,7 +54,7 @@ public:
     out_.events.push_back({what, hs_.term});
   }
 
-  // -- for the host, as in `core` ---------------------------------------------
+  // -- for the host, documented in `core` -------------------------------------
 
   void tick() {
     jobs_.tick();
@@ -61,7 +64,7 @@ public:
   void applied(log_index index);
   output take();
 
-  // -- observation ------------------------------------------------------------
+  // -- accessors --------------------------------------------------------------
 
   const config& cfg() const {
     return config_;
@@ -99,7 +102,7 @@ public:
     return applied_;
   }
 
-  /// log_time of the newest entry.
+  /// Returns the log time of the newest entry.
   std::uint64_t log_time() const {
     return log_time_;
   }
@@ -116,12 +119,13 @@ public:
     return quorum_.agrees([this](replica_id x) { return x == id(); });
   }
 
-  /// Index of a founding entry that is not durable here yet, or 0.
+  /// Returns the index of the bootstrap entry while it is appended but not yet
+  /// durable on this replica. Otherwise returns 0.
   log_index bootstrap_at() const {
     return bootstrap_ ? bootstrap_->at : 0;
   }
 
-  /// See `core::state`.
+  /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(hs_, hs_job_, log_, jobs_, quorum_, bootstrap_, commit_,
                     ordered_, log_time_, held_);
@@ -132,16 +136,18 @@ private:
 
   config config_;
   hard_state hs_;
-  std::uint64_t hs_job_ = 0; // writes hs_
+  std::uint64_t hs_job_ = 0; // The job that writes the current term and vote.
   raft::quorum quorum_;
   std::optional<membership> bootstrap_;
   raft::log log_;
   job_queue jobs_;
   log_index commit_;
-  log_index ordered_; // handed out for applying
+  log_index ordered_; // The last index that `take` has returned for applying.
   log_index applied_;
   std::uint64_t log_time_;
-  std::vector<std::pair<std::uint64_t, message>> held_; // each until that job
+  // The messages that wait for the disk, each with the job that must finish
+  // first.
+  std::vector<std::pair<std::uint64_t, message>> held_;
   output out_;
 };
 

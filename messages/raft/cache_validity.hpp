@@ -11,13 +11,17 @@
 
 namespace jindou {
 
-/// Milliseconds that never step, and go on while the machine sleeps.
+/// Returns the time in milliseconds from `CLOCK_BOOTTIME`. This clock never
+/// jumps, and it keeps running while the machine is suspended.
 std::int64_t boot_clock_ms();
 
-/// Says whether a cached view may be used: its group is trusted and the version
-/// of its slot has not moved since before it was asked for. So a change over
-/// HTTP is in force on every node when its answer arrives. Read by any thread.
-/// Begins as that of a node alone, which leads and trusts everything.
+/// Tells actors whether they may use a cached view of stored state. A view is
+/// valid if the node holds the read lease of its Raft group, and the version of
+/// its slot has not changed since the view was requested. This ensures that a
+/// change made over HTTP is visible on all nodes when the response arrives.
+///
+/// Any thread may read this object. Its initial state is that of a single node,
+/// which leads all groups and whose read leases never expire.
 class cache_validity {
 public:
   static constexpr std::int64_t for_ever = INT64_MAX;
@@ -27,7 +31,8 @@ public:
     // nop
   }
 
-  /// Who uses a view asks this first, then for the version.
+  /// True if this node holds the read lease of `group`. Before an actor uses a
+  /// view, it must call this function first and `version_of` second.
   bool has_read_lease(group_id group) const {
     auto until = groups_[group].until.load(std::memory_order_acquire);
     return until == for_ever || now_ms_() < until;
@@ -37,29 +42,33 @@ public:
     return versions_[slot].load(std::memory_order_acquire);
   }
 
-  /// Whether this node is the ready leader of a group, as far as it knows.
+  /// True if this node is the ready leader of `group`, as far as it knows.
   bool leads(group_id group) const {
     return groups_[group].leads.load(std::memory_order_acquire);
   }
 
-  /// False while clients are better off at another node.
+  /// True if this node accepts clients. False while clients should connect to
+  /// another node.
   bool serves() const {
     return serves_.load(std::memory_order_acquire);
   }
 
-  /// By the applier, *before* a changed channel record, list or device of that
-  /// slot is reported as applied.
+  /// Increases the version of `slot`, which invalidates its cached views. The
+  /// applier calls this *before* it reports a change of a channel record, list
+  /// or device in that slot as applied.
   void raise(slot_id slot) {
     versions_[slot].fetch_add(1, std::memory_order_acq_rel);
   }
 
-  /// By the raft host. Units: `trusted_until` by the clock given above.
+  /// Sets the end of the read lease of `group`, and whether this node leads the
+  /// group. The raft host calls this.
+  /// Units: `lease_end` in ms, by the clock passed to the constructor.
   void publish(group_id group, std::int64_t trusted_until, bool leads) {
     groups_[group].until.store(trusted_until, std::memory_order_release);
     groups_[group].leads.store(leads, std::memory_order_release);
   }
 
-  /// By the raft host.
+  /// Sets whether this node accepts clients. The raft host calls this.
   void serve(bool clients) {
     serves_.store(clients, std::memory_order_release);
   }

@@ -6,13 +6,13 @@
 
 namespace jindou::raft {
 
-/// Returns a membership as it stands in a log entry and in rows of the store.
-/// Shape:  version u8, at u64, n u16, then per member id u64, node u32, role
-/// u8.
+/// Encodes a membership in the format used in log entries and in the store.
+/// Shape: version u8, `at` u64, number of members u16, then for each member: id
+/// u64, node u32, role u8.
 byte_vector encode(const membership& x);
 
-/// Reads what `encode` wrote.
-/// Errors: `errc::corrupt`.
+/// Decodes a membership that `encode` has written.
+/// Errors: `errc::corrupt` if the bytes are malformed.
 result<membership> decode_membership(byte_span bytes);
 
 } // namespace jindou::raft

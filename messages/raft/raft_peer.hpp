@@ -5,45 +5,60 @@
 #include <cstdint>
 #include <vector>
 
-/// What the replicas of one group say to each other. All of it may be lost,
-/// repeated and reordered.
+/// The messages between the replicas of one Raft group. Any of them may be
+/// lost, duplicated or reordered.
 namespace jindou::raft {
 
-/// A request or an answer. Fields that its kind does not name stay empty.
+/// A Raft request or response. Fields that its `kind` does not use keep their
+/// default values.
 struct message {
   enum class what : std::uint8_t {
-    append,      ///< `entries` follow (`index`, `log_term`); `commit`
-    append_ok,   ///< the sender's disk has the leader's log up to `index`
-    append_no,   ///< no match at `index`; try (`hint`, `log_term`) or `commit`
-    pre_vote,    ///< would you vote for a log that ends (`index`, `log_term`)?
-    pre_voted,   ///< `granted`
-    vote,        ///< as `pre_vote`, in earnest; `transfer`
-    voted,       ///< `granted`
-    timeout_now, ///< the leader asks the receiver to succeed it
+    /// The leader sends its `commit` index and `entries`. The entry before them
+    /// has `index` and `log_term`.
+    append,
+    append_ok, ///< The sender has the leader's log on disk up to `index`.
+    /// The sender rejects an append, because its log does not match at `index`.
+    /// The leader should retry after the entry (`hint`, `log_term`), or after
+    /// the sender's `commit` index.
+    append_no,
+    /// Asks whether the receiver would vote for a candidate whose last entry
+    /// has `index` and `log_term`.
+    pre_vote,
+    pre_voted, ///< The response to `pre_vote`, with the result in `granted`.
+    /// Requests a real vote. It uses the fields of `pre_vote`, and `transfer`.
+    vote,
+    voted, ///< The response to `vote`, with the result in `granted`.
+    /// The leader asks the receiver to start an election immediately and take
+    /// over the leadership.
+    timeout_now,
   };
   what kind = what::append;
   replica_id from = 0, to = 0;
-  /// The sender's; in a pre-vote and its grant, the term that would begin.
+  /// The sender's term. In a pre-vote request, and in a response that grants
+  /// it, this is the term that the election would start.
   term_t term = 0;
   log_index index = 0;
   log_index hint = 0;
   term_t log_term = 0;
   log_index commit = 0;
   bool granted = false;
-  /// The leader has asked for this election: promises to it do not bind.
+  /// True if the leader has requested this election. Voters then ignore their
+  /// vote delay.
   bool transfer = false;
   std::vector<entry> entries{};
 };
 
-/// One group's share of the beat that each node sends to each other every
-/// second tick. It is heartbeat and answer in one, and waits for no disk.
+/// The Raft state of one group in a heartbeat. Each node sends a heartbeat to
+/// every other node on every second tick. It serves as both the heartbeat and
+/// the heartbeat response of standard Raft, and it never waits for the disk.
 struct heartbeat_row {
   term_t term = 0;
-  /// The sender if it leads, else the leader that it has heard lately, or 0.
+  /// The sender's own id if it is the leader. Otherwise the leader that has
+  /// recently contacted the sender, or 0.
   replica_id leader = 0;
-  /// Of a follower: what an `append_ok` could say now.
+  /// Set by a follower: the index up to which it has the leader's log on disk.
   log_index match = 0;
-  /// Of a leader.
+  /// Set by a leader: its commit index.
   log_index commit = 0;
 };
 

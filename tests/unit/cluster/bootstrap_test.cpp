@@ -8,7 +8,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// A founder that has served alone, and keeps no old entry in memory.
+/// Starts with a bootstrap node that has served requests as the sole voter. It
+/// keeps no applied entries in memory, so learners catch up from its store.
 class bootstrap_test : public ::testing::Test {
 protected:
   static host_limits without_cache() {

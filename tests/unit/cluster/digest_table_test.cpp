@@ -7,7 +7,7 @@ namespace jindou::cluster {
 TEST(digest_table_test, calls_the_own_odd_only_against_a_majority) {
   digest_table x{3, 0};
   x.note(1, 1'024, 7);
-  x.note(1, 2'048, 8); // is ahead
+  x.note(1, 2'048, 8); // Member 1 is ahead of this node.
   auto first = x.note(0, 1'024, 6);
   EXPECT_EQ(first.differs, 1);
   EXPECT_FALSE(first.odd);

@@ -116,12 +116,15 @@ TEST_F(lead_placement_test, moves_leads_off_a_full_disk_and_spares_it) {
 }
 
 TEST_F(lead_placement_test, kept_clients_on_the_only_full_disk_while_idle) {
-  world.transfer(1, 0, 2); // a new term would leave it behind
+  // Move the leadership first. A new term after the disk is full would add an
+  // entry, and node 1 would no longer be up to date.
+  world.transfer(1, 0, 2);
   world.run(500);
   world[1].host->disk_space(false);
   world.run(5'500);
   EXPECT_FALSE(world[1].cache_validity->serves());
-  world[2].host->disk_space(false); // now no node is better
+  // With two full disks, no other node can serve the clients better.
+  world[2].host->disk_space(false);
   world.run(3'000);
   EXPECT_TRUE(world[1].cache_validity->serves());
 }
@@ -135,7 +138,8 @@ TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {
 
 TEST_F(lead_placement_test, left_groups_with_a_leader_whose_applier_hangs) {
   world[1].applier_hangs = true;
-  world.transfer(2, 1, 1); // there it never gets ready
+  // Node 1 cannot apply its no-op, so it never becomes a ready leader.
+  world.transfer(2, 1, 1);
   world.run(100);
   auto waiting = world.propose(3, 1, {"a"});
   world.run(3'200);
@@ -148,7 +152,8 @@ TEST_F(lead_placement_test, moves_leads_off_a_clock_that_is_hours_ahead) {
   world.run(200);
   EXPECT_EQ(world.leaders(), "223");
   EXPECT_TRUE(world[1].host->snapshot().clock_ahead);
-  world[2].clock_lead = 7'200'000; // now it is the third that is wrong
+  // Two clocks now agree, so the clock of node 3 counts as the wrong one.
+  world[2].clock_lead = 7'200'000;
   world.found();
 }
 

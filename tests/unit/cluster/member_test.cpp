@@ -22,7 +22,7 @@ protected:
     world.link(id, (id + 1) % 3 + 1, !cut);
   }
 
-  /// Returns whether `to` refuses a message of group 0.
+  /// Sends `x` as a message of group 0. Returns true if node `to` rejects it.
   bool refuses(node_id from, node_id to, const raft::message& x) {
     byte_vector bytes;
     encode(0, x, bytes);
@@ -145,7 +145,8 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
   id_in(0);
   world.kill(1);
   auto ahead = id_in(0);
-  auto passed_on = id_in(1); // its log_time stays by the clock
+  // Group 1 also gets a higher id, but its log time still follows the clock.
+  auto passed_on = id_in(1);
   EXPECT_GT(passed_on, ahead);
   EXPECT_LT(world[3].host->core_of(1)->log_time() + 3'000'000,
             world[3].host->core_of(0)->log_time());
@@ -179,7 +180,7 @@ TEST_F(member_test, answers_everybody_when_it_is_given_up) {
   EXPECT_TRUE(world[1].host->idle());
 }
 
-// -- credit -------------------------------------------------------------------
+// -- flow control -------------------------------------------------------------
 
 TEST_F(member_test, keeps_credit_until_the_entries_are_durable) {
   world[3].disk_hangs = true;
@@ -230,7 +231,7 @@ TEST_F(member_test, refuses_while_no_majority_has_room) {
   EXPECT_EQ(*read, errc::none);
 }
 
-// -- barriers -----------------------------------------------------------------
+// -- read barriers ------------------------------------------------------------
 
 TEST_F(member_test, holds_a_barrier_until_what_was_committed_is_applied) {
   world.lanes(1, 3, false);
@@ -294,7 +295,7 @@ TEST_F(member_test, failed_every_change_at_two_nodes_that_have_no_link) {
   EXPECT_EQ(*done, errc::none);
 }
 
-// -- what is wrong ------------------------------------------------------------
+// -- corruption and invalid input ---------------------------------------------
 
 TEST_F(member_test, sets_the_replica_aside_whose_digest_is_odd) {
   world[1].digest = 2;

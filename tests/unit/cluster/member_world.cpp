@@ -20,7 +20,8 @@ result<stored_entries> read_old(model_member& x,
   ++x.fetches;
   if (x.unreadable)
     return errc::corrupt;
-  const auto& all = x.disks[what.group].entries(); // from index 2
+  // The first entry has index 2.
+  const auto& all = x.disks[what.group].entries();
   auto first = all.begin() + static_cast<std::ptrdiff_t>(what.need.first - 2);
   return stored_entries{first == all.begin() ? 1 : first[-1].term, {*first}};
 }

@@ -15,18 +15,20 @@
 
 namespace jindou::test {
 
-/// A host with a disk and an applier that work at once, unless told otherwise.
+/// A host with a simulated disk and applier. Both respond immediately, unless a
+/// test sets one of the failure flags.
 struct model_member {
   std::optional<cluster::host> host;
   std::shared_ptr<jindou::cache_validity> cache_validity;
   std::uint64_t boot = 0;
-  std::vector<model_disk> disks; // by group; a start applies all again
+  // One disk per group. After a restart, the node applies all entries again.
+  std::vector<model_disk> disks;
   std::vector<std::map<raft::log_index, position>> places;
   model_writer writer;
   std::deque<log_batch> writes;
   std::deque<std::shared_ptr<apply_order>> orders;
   std::vector<proposal_marks> marks;
-  /// By group: the commands that were carried out.
+  /// The commands that were applied, for each group.
   std::vector<std::vector<shared_bytes>> carried_out;
   std::vector<cluster::host_alarm> alarms;
   std::size_t batches = 0, flushes = 0, fetches = 0;
@@ -36,10 +38,11 @@ struct model_member {
   bool unreadable = false, needs_witnesses = false;
 };
 
-/// Members 1 to 3 on links without delay. Time passes only in `run`.
+/// A simulated cluster of the nodes 1 to 3, whose links have no delay. Time
+/// advances only in `run`.
 class member_world {
 public:
-  /// Empty while there is no answer.
+  /// The result of a request. It is empty until the response arrives.
   using outcome = std::shared_ptr<std::optional<errc>>;
 
   explicit member_world(group_id groups = 3, cluster::host_limits limits = {});
@@ -52,36 +55,42 @@ public:
   void kill(node_id id);
   void link(node_id a, node_id b, bool up);
 
-  /// Opens or closes the lanes from one node to another.
+  /// Opens or closes all lanes in the direction from node `from` to node `to`.
   void lanes(node_id from, node_id to, bool open);
 
-  /// Starts all, and waits until group g is led by node 1 + g mod 3.
+  /// Starts all stopped nodes and runs until each group g is led by its default
+  /// leader, node 1 + g mod 3.
   void found();
 
-  /// One turn of one node; returns whether anything came of it.
+  /// Flushes one node and processes its output. Returns true if the node sent,
+  /// read, wrote or applied anything.
   bool turn(node_id id);
 
-  /// Does all that takes no time.
+  /// Runs all nodes until they are idle, without advancing the time.
   void settle();
   void run(std::int64_t ms);
 
-  /// These only give the input.
+  /// The next four functions only submit a request. Call `settle` or `run` to
+  /// process it.
   outcome propose(node_id at, group_id group,
                   const std::vector<std::string>& bodies);
   outcome await(node_id at, std::vector<group_id> groups, bool in_force);
   outcome transfer(node_id at, group_id group, node_id to);
   outcome hand_over(node_id at);
 
-  /// Hands a record to `to` as if `from` had sent it.
+  /// Delivers a record to node `to` as if node `from` had sent it.
   void inject(node_id from, node_id to, peer::record what);
 
-  /// By group, the ready leader or '-': "123".
+  /// Returns one character per group: the id of its ready leader, or '-' if it
+  /// has none. An example is "123".
   std::string leaders();
 
-  /// The bodies of the commands carried out, joined.
+  /// Returns the concatenated bodies of the commands that node `at` has applied
+  /// in `group`.
   std::string history(node_id at, group_id group);
 
-  /// Shared by all parcels.
+  /// The flow control credit that all peer batches share. Its use count shows
+  /// whether a node still holds credit.
   std::shared_ptr<int> credit = std::make_shared<int>();
 
 private:
@@ -93,7 +102,8 @@ private:
   group_id groups_;
   cluster::host_limits limits_;
   std::map<node_id, model_member> nodes_;
-  std::map<std::set<node_id>, std::uint64_t> links_; // epochs; 0: down
+  // The epoch of the link between each pair of nodes, or 0 if the link is down.
+  std::map<std::set<node_id>, std::uint64_t> links_;
   std::vector<outcome> requests_;
   std::uint64_t epochs_ = 0;
   std::int64_t now_ = 0;

@@ -7,7 +7,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// An append of term 3 behind entry 5 of term 2, in group 1.
+/// Returns an encoded append of term 3 in group 1. It carries `rec`, which
+/// follows entry 5 of term 2.
 byte_vector append_with(const shared_bytes& rec) {
   byte_vector res;
   encode(1, {.term = 3, .index = 5, .log_term = 2, .entries = {{.bytes = rec}}},

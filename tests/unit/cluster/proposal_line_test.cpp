@@ -18,7 +18,7 @@ protected:
     return proposal_number{2, 5, count}.packed();
   }
 
-  /// Returns counts and bodies of what leaves.
+  /// Sends the next records. Returns the count and body of each, as in "1a2b".
   std::string send(std::size_t bytes = 1'000) {
     std::vector<byte_span> records;
     line.peek(100, bytes, records);

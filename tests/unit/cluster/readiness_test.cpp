@@ -6,7 +6,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Two groups are well, and the third is as given.
+/// Returns true if the node accepts clients when two groups are healthy and the
+/// third is in the given state.
 bool serves_with(readiness& x, const readiness::sample& third,
                  std::int64_t now) {
   x.note(0, {.has_leader = true, .has_read_lease = true}, now);
