@@ -11,7 +11,7 @@
 
 namespace jindou::storage {
 
-/// Returns a member of a row as its column holds it.
+/// Converts a field of a row struct to the value that its SQL column stores.
 template <class T>
 value column_value(const T& x) {
   if constexpr (std::is_scalar_v<T>)
@@ -24,7 +24,8 @@ value column_value(const T& x) {
     return encode(x);
 }
 
-/// Returns a row to be written, behind the columns that say whose it is.
+/// Returns the operation that writes the row `x`. The `owner` values fill the
+/// leading columns, which identify the replica or channel that owns the row.
 template <class Row>
 row_put put_of(const Row& x, const auto&... owner) {
   row_put res{Row::in, {}};
@@ -36,15 +37,18 @@ row_put put_of(const Row& x, const auto&... owner) {
   return res;
 }
 
-/// What could not be read of a row; such members stay as they were.
+/// Describes the columns that `read_row` could not read. The fields for these
+/// columns keep their previous values.
 struct misread {
-  /// The first number beyond its range: `term is 0`.
+  /// Describes the first number that is out of range, for example `term is 0`.
+  /// Empty if all numbers are valid.
   std::string number;
-  /// A blob could not be decoded.
+  /// True if a blob column could not be decoded.
   bool blob = false;
 };
 
-/// Reads the present row of a statement that selects `schema::column_names`.
+/// Reads the current result row of `from` into `to`.
+/// Shape: the statement selects the columns of `schema::column_names`.
 template <class Row>
 misread read_row(const statement& from, Row& to) {
   misread res;

@@ -6,12 +6,15 @@
 
 namespace jindou::storage {
 
-/// Where consecutive entries of one log lie: the applier knows, a reader reads.
+/// The positions (row ids in the table `log`) of consecutive entries of one
+/// Raft log. The applier looks up the positions, and a reader actor reads the
+/// rows.
 struct entry_places {
   group_id group = 0;
   raft::log_index first = 0;
   std::vector<position> positions = {};
-  /// Of the entry in front of `first`; 0: only its record at `before` says it.
+  /// The term of the entry before `first`. If it is 0, the reader must take the
+  /// term from the record at position `before`.
   raft::term_t term_before = 0;
   position before = 0;
 };

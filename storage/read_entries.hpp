@@ -5,7 +5,8 @@
 
 namespace jindou::storage {
 
-/// A `fetch_entries` on its way from the applier to a reader.
+/// The applier sends this to a reader actor to have the log entries of a
+/// `fetch_entries` request read from the given positions.
 struct read_entries {
   entry_places places;
   fetch_entries_ptr request;

@@ -5,17 +5,20 @@
 #include <algorithm>
 #include <vector>
 
-// The one place that touches bytes of the write-ahead log: through SQLite's own
-// handle, since it may lie in another VFS.
+// This is the only code that reads and writes the bytes of the write-ahead log
+// directly. It uses SQLite's own file handle, because the file may be in a
+// non-default VFS.
 
 namespace jindou::storage {
 
 namespace {
 
-/// SQLite writes less than 128 KiB at once.
+/// The size of one read or write. SQLite's file layer can only write less than
+/// 128 KiB per call.
 constexpr sqlite3_int64 chunk_bytes = 1 << 16;
 
-/// Returns a code of SQLite.
+/// Reads the whole file, writes the same bytes back and syncs it. Returns an
+/// SQLite result code.
 int write_again(sqlite3_file* log) {
   sqlite3_int64 size = 0;
   auto rc = log->pMethods->xFileSize(log, &size);
@@ -33,7 +36,8 @@ int write_again(sqlite3_file* log) {
 } // namespace
 
 result<void> connection::write_log_again() {
-  // Nobody may add to the log, or begin it anew, in between.
+  // Hold the write lock, so that no other connection appends to the write-ahead
+  // log or restarts it during the rewrite.
   auto alone = transaction::begin(*this);
   if (!alone)
     return alone.error();

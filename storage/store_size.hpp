@@ -7,15 +7,18 @@
 
 namespace jindou::storage {
 
-/// What a data directory takes of its disk. Units: bytes.
+/// The disk space that a data directory uses.
+/// Units: bytes.
 struct store_size {
-  /// Pages of the store that hold something, and those that will be used again.
+  /// `used` is the size of the pages that hold data. `reusable` is the size of
+  /// the free pages inside the store file.
   std::uint64_t used = 0, reusable = 0;
   std::uint64_t wal = 0;
   std::uint64_t reserve = 0;
 };
 
-/// Measures the directory of a running node; reads one page.
+/// Measures a data directory, also while a node uses it. It reads only one page
+/// of the store.
 result<store_size> size_of_store(const std::string& dir);
 
 } // namespace jindou::storage

@@ -20,7 +20,8 @@ namespace {
 constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
 constexpr std::string_view doubtful_suffix = ".doubtful";
 
-/// Says whether a backup holds a store that `store` does not own.
+/// True if the backup in `dir` was made by an unrelated store, as decided by
+/// `store_lineage::owns`.
 result<bool> is_foreign_copy(const std::string& dir, std::int64_t begun,
                              const store_lineage& store) {
   auto path = copy_store_path(dir);
@@ -64,7 +65,8 @@ backup_series::newest_first(std::int64_t now) const {
     if (rest == nullptr || (*rest != '\0' && rest != doubtful_suffix)
         || ::timegm(&begun) > now || i->is_symlink(code))
       continue;
-    // One that cannot be looked into is neither counted nor removed.
+    // A backup that cannot be inspected is left out of the list, so it is
+    // neither counted nor removed.
     auto whole = std::filesystem::exists(copy_manifest_path(i->path()), code);
     auto foreign = whole ? is_foreign_copy(i->path(), ::timegm(&begun), store_)
                          : result<bool>{false};
@@ -103,7 +105,9 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
   result<void> res;
   std::size_t whole = 0;
   std::size_t good = 0;
-  // Then an unfinished one may be what the other store is making right now.
+  // If the newest good backup belongs to another store, an unfinished backup
+  // may be one that this other store is writing right now. In that case only
+  // suspect backups are removed.
   auto newcomer = !look(now).foreign.empty();
   for (const auto& x : newest_first(now)) {
     if (x.foreign || (newcomer && !x.doubtful))

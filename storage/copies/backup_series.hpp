@@ -10,33 +10,41 @@
 
 namespace jindou::storage {
 
-/// The backups that one node has made by itself below one directory, known by
-/// their names: `node-1-2026-12-25T030000Z`. It touches nothing else there,
-/// nor those that another store has made under the same node id.
-/// Units: s since 1970.
+/// Manages the scheduled backups of one node in one directory. It recognizes
+/// them by their names, such as `node-1-2026-12-25T030000Z`. It never touches
+/// other files in the directory, or complete backups that another store has
+/// made under the same node id. A backup is *good* if it is complete and not
+/// marked as suspect.
+/// Units: times are seconds since 1970.
 class backup_series {
 public:
   backup_series(std::string dir, node_id node, store_lineage store);
 
-  /// Returns where one belongs that begins now.
+  /// Returns the path for a backup that starts at `now`. The path of a suspect
+  /// backup ends in `.doubtful`.
   std::string path_at(std::int64_t now, bool doubtful) const;
 
-  /// When the last whole one began, and the last good one; 0: there is none.
+  /// The start times of this store's newest complete backup (`whole`) and
+  /// newest good backup (`good`). A time is 0 if there is no such backup.
   struct newest {
     std::int64_t whole = 0, good = 0;
-    /// The path of the last good one of all, if it is of another store.
+    /// The path of the newest good backup in the directory if another store
+    /// made it. Otherwise empty.
     std::string foreign;
   };
 
-  /// Those dated after `now`, by a clock that was wrong, do not count.
+  /// Finds the newest backups. Backups dated after `now` are ignored, because
+  /// they were named while the clock was wrong.
   newest look(std::int64_t now) const;
 
-  /// Marks one that is of a damaged store or may lack messages, so that it
-  /// never takes the place of a good one.
+  /// Marks a backup as suspect by adding `.doubtful` to its name. This is for a
+  /// backup that may lack messages or was made from a corrupt store. `prune`
+  /// never removes a good backup in favor of a suspect one.
   static result<void> doubt(const std::string& path);
 
-  /// Removes unfinished ones, and those that have `keep` newer ones which are
-  /// at least as good. Shape: none is being made.
+  /// Removes unfinished backups, and each backup for which `keep` newer ones
+  /// exist. For a good backup, only newer good backups count.
+  /// Shape: this node is not making a backup during the call.
   result<void> prune(std::size_t keep, std::int64_t now) const;
 
 private:

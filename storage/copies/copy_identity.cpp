@@ -19,8 +19,10 @@ bool has_company(const replica_start& x) {
   return x.healthy() && x.members().all.size() != 1;
 }
 
-/// Says whether no message behind the cut is left to the options of who applies
-/// it.
+/// True if the state checkpoint or the log sets the duplicate window before the
+/// first message after the checkpoint. Otherwise each node would apply that
+/// message with the window from its own options, and the replicas could
+/// diverge.
 bool says_its_window(const replica_start& x) {
   if (x.cut.window.known())
     return true;
@@ -66,8 +68,11 @@ std::string objection_to(const start_report& copy, const restore_target& to) {
   return joins(to) ? objection_to_joining(copy, to) : "";
 }
 
-/// Nobody may meet the founding entry of the former cluster again: neither this
-/// replica in its tail, nor a later guest in the log.
+/// Hides the membership entry that bootstrapped the former cluster. If the
+/// entry comes after the state checkpoint, it is replaced with a no-op, so that
+/// this replica does not apply it. If the state checkpoint covers it, new
+/// members must start from a copy of the store, so that they do not read it in
+/// the log.
 void leave_cluster(replica_start& x, state_change& out) {
   if (x.cut.members.at > x.row.first_index)
     x.cut.apply_schema = state_by_copy;
@@ -114,13 +119,15 @@ result<state_change> new_identity(const start_report& copy,
   put("origin_uuid", lineage_of(copy).origin_uuid);
   put("node_id", number(as.node));
   res.puts.push_back(founder_row(as.guest ? copy.data_uuid : ""));
-  if (!as.guest) // who follows the founder takes back nothing that clients saw
+  // A learner catches up with the bootstrap node, so its restore does not roll
+  // back anything that clients have seen.
+  if (!as.guest)
     put("restored_at", now_ms);
   if (to.alone)
     put("cluster_id", to.cluster_id.empty() ? data_uuid : to.cluster_id);
   for (auto x : copy.replicas) {
     if (!x.healthy())
-      continue; // stays what it is: damaged
+      continue; // A corrupt replica is left unchanged.
     leave_cluster(x, res);
     name_replica(x, as);
     res.puts.push_back(put_of(x.row));

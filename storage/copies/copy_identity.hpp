@@ -10,38 +10,48 @@
 
 namespace jindou::storage {
 
-/// Where a store comes from. Ids of node and cluster do not tell: an empty
-/// directory gets the same from the options.
+/// Identifies a store and the store that it descends from. The node id and the
+/// cluster id are not enough for that, because an empty data directory gets the
+/// same ids from the options.
 struct store_lineage {
   std::string data_uuid;
-  /// Of the directory in which its history began; restores keep it.
+  /// The UUID of the data directory in which the store's history began. A
+  /// restore keeps this value.
   std::string origin_uuid;
-  /// Units: ms since 1970; 0: never.
+  /// The time when the store was restored from a backup, or 0 if it never was.
+  /// Units: ms since 1970.
   std::uint64_t restored_at = 0;
 
-  /// Says whether a backup is of this store, or of one whose place it has
-  /// taken since. Units: `begun` in s since 1970.
+  /// True if this store made the backup. Also true if the backup has the same
+  /// origin and was started before this store was restored.
+  /// Units: `begun` is the start of the backup in seconds since 1970.
   bool owns(const store_lineage& backup, std::int64_t begun) const;
 };
 
-/// Returns that of a store whose identity was read.
+/// Returns the lineage of a store.
+/// Shape: `read_identity` has filled `x`.
 store_lineage lineage_of(const start_report& x);
 
-/// Whom a backup is restored for. With members of which another one founds, it
-/// becomes a guest that gets the log behind the copy.
+/// Describes the node for which a backup is restored. If `members` lists
+/// another node as the bootstrap node, the restored node becomes a learner. It
+/// then receives the log entries that are newer than the backup.
 struct restore_target {
   node_id node = 1;
-  /// As configured; may be empty.
+  /// The option `cluster.id`. May be empty.
   std::string cluster_id = {};
-  /// The founder first; nobody for a node alone.
+  /// The ids of the cluster's nodes, with the bootstrap node first. Empty for a
+  /// single node.
   std::vector<node_id> members = {};
-  /// It leaves the cluster of the backup and becomes a new one.
+  /// True if the restored node leaves the backup's cluster and starts a new
+  /// cluster (`--alone`).
   bool alone = false;
 };
 
-/// Returns what makes of a copy the directory `data_uuid`, with replicas that
-/// cannot vote as those that it was made from.
-/// Errors: `fault::membership`, with what to do instead.
+/// Returns the row changes that turn a copied store into the data directory
+/// `data_uuid`. The replicas get new ids, so they cannot vote in the name of
+/// the replicas that they were copied from.
+/// Errors: `fault::membership` if the backup does not fit `to`. The error text
+/// has advice for the operator.
 result<state_change> new_identity(const start_report& copy,
                                   const restore_target& to,
                                   const std::string& data_uuid,

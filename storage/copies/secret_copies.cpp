@@ -14,7 +14,7 @@ namespace {
 constexpr const char* names[]
   = {"/manager.token", "/look.secret", "/operate.secret"};
 
-/// Far above what a secret may have.
+/// The size of the read buffer. It is much larger than any valid secret file.
 constexpr std::size_t bytes_max = 64 << 10;
 
 result<void> copy_one(const std::string& from, const std::string& to) {
@@ -28,7 +28,8 @@ result<void> copy_one(const std::string& from, const std::string& to) {
   if (!n)
     return n.error();
   auto draft = to + ".new";
-  ::unlink(draft.c_str()); // of a copy that was interrupted
+  // An interrupted copy may have left this temporary file.
+  ::unlink(draft.c_str());
   auto target = plain_file::open(draft, plain_file::mode::create);
   if (!target)
     return target.error();

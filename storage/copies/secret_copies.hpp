@@ -6,13 +6,13 @@
 
 namespace jindou::storage {
 
-/// Copies the secrets that a node keeps beside its store (manager token, those
-/// of the shell) from one directory into another, each whole or not at all. One
-/// that is there stays as it is.
-/// Errors: those of the disk.
+/// Copies the node's secret files (the manager token and the shell's secrets)
+/// from one directory to another. Each file is copied atomically. A file that
+/// already exists in `to` is not overwritten.
+/// Errors: disk I/O errors.
 result<void> copy_secrets(const std::string& from, const std::string& to);
 
-/// Removes them.
+/// Deletes from `dir` the secret files that `copy_secrets` copies.
 void drop_secrets(const std::string& dir);
 
 } // namespace jindou::storage

@@ -16,7 +16,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Does what the node has left to its eraser.
+/// Deletes the log rows that retention has removed but the node's eraser has
+/// not deleted yet.
 result<void> erase_rest(connection& db) {
   start_report known;
   auto done = read_identity(db, known);
@@ -33,7 +34,9 @@ result<void> erase_rest(connection& db) {
   return done;
 }
 
-/// Leaves the write-ahead log empty: it must not meet the new file.
+/// Writes a compacted copy of the store `from` to the file `to`. It first
+/// empties the write-ahead log, because SQLite must never apply the old log to
+/// the new file.
 result<void> write_compacted(const std::string& from, const std::string& to) {
   auto db = connection::open({.path = from});
   auto ours = db ? schema::check(*db) : result<std::int64_t>{db.error()};
@@ -56,7 +59,8 @@ result<std::uint64_t> make_draft(const std::string& path,
   auto file = plain_file::open(draft, plain_file::mode::create);
   if (!file)
     return file.error();
-  // Who shrinks may be another user than who runs the node.
+  // The new file gets the owner and mode of the old one, because `shrink` may
+  // run as a different user than the node.
   if (::chown(draft.c_str(), old.st_uid, old.st_gid) != 0
       || ::chmod(draft.c_str(), old.st_mode & ACCESSPERMS) != 0)
     return system_error(errno, "give its owner to " + draft);
@@ -80,7 +84,8 @@ result<shrunk_store> shrink(const std::string& data_dir) {
   if (!folder)
     return folder.error();
   auto draft = data_dir + "/store.shrinking";
-  for (const auto* x : {"", "-journal"}) // of one that was interrupted
+  // An interrupted run may have left these temporary files.
+  for (const auto* x : {"", "-journal"})
     ::unlink((draft + x).c_str());
   auto size = make_draft(path, draft, old);
   auto done = size ? sync_folder(data_dir) : result<void>{size.error()};

@@ -7,16 +7,18 @@
 
 namespace jindou::storage {
 
+/// The size of the store file before and after `shrink`.
 /// Units: bytes.
 struct shrunk_store {
   std::uint64_t before = 0;
   std::uint64_t after = 0;
 };
 
-/// Writes the store of a directory anew without its free pages, and so without
-/// a trace of what was removed. The old file stays until the new one is whole.
-/// Errors: `fault::locked` while a node runs, `not_found`, `full` and those of
-///         the disk.
+/// Rewrites the store of a data directory without its free pages, so the new
+/// file contains no remains of deleted data. The old file is replaced only when
+/// the new one is complete.
+/// Errors: `fault::locked` while a node uses the directory, `fault::not_found`,
+/// `fault::full` and disk I/O errors.
 result<shrunk_store> shrink(const std::string& data_dir);
 
 } // namespace jindou::storage

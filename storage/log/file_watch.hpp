@@ -8,17 +8,19 @@
 
 namespace jindou::storage {
 
-/// Notices when the files of a store that is open are no longer what their
-/// names stand for: removed, replaced, or on a disk that went away. What is
-/// written to them then is written to nobody.
+/// Detects that the files of an open store were removed or replaced, or that
+/// their disk was unmounted. Writes to such files can still succeed, but the
+/// data would be missing at the next start.
 class file_watch {
 public:
-  /// Notes which files a store and its write-ahead log are.
-  /// Errors: `fault::gone`.
+  /// Records the device and inode numbers of the file `store` and its
+  /// write-ahead log.
+  /// Errors: `fault::gone` if a file is missing.
   result<void> add(const std::string& store);
 
-  /// Looks whether they are still there.
-  /// Errors: `fault::gone`, with the name of the first that is not.
+  /// Checks that each path still refers to the file that `add` recorded.
+  /// Errors: `fault::gone`, with the path of the first missing or replaced
+  /// file.
   result<void> look() const;
 
 private:

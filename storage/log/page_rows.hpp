@@ -5,8 +5,9 @@
 
 namespace jindou::storage {
 
-/// Fetches the records of a page, and shortens it if they are large: to half a
-/// MiB, so that its JSON passes the 1 MiB that proxies take, or to one message.
+/// Reads the log records for the rows of a page. If they exceed 512 KiB, it
+/// shortens the page until they fit or only one message is left. This keeps the
+/// page's JSON under the 1 MiB body limit that is common in proxies.
 result<void> read_page_rows(reader& from, log_page_request& x);
 
 } // namespace jindou::storage

@@ -8,18 +8,20 @@
 
 namespace jindou::storage {
 
-/// Events that were set aside, as an operator looks at them.
+/// Lets an operator list and delete the quarantined events that are stored in
+/// the table `quarantine`.
 class quarantine_table {
 public:
-  /// Lives no longer than `db`.
+  /// Shape: `db` outlives this object.
   explicit quarantine_table(connection& db) : db_(db) {
     // nop
   }
 
-  /// Returns the event with that number, or for 0 all, the newest first.
+  /// Returns the event with the number `no`. If `no` is 0, returns all events,
+  /// newest first.
   result<std::vector<quarantined_event>> list(std::int64_t no);
 
-  /// Gives up one event, or for 0 all.
+  /// Deletes the event with the number `no`, or all events if `no` is 0.
   result<void> drop(std::int64_t no);
 
 private:

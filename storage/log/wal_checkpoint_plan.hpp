@@ -9,22 +9,28 @@
 
 namespace jindou::storage {
 
-/// Says when the write-ahead log is to be moved into the main file, from how
-/// long it is. Units: pages.
+/// Decides from the length of the write-ahead log (WAL) when a WAL checkpoint
+/// is due. A WAL checkpoint copies the WAL into the main database file.
+/// Units: pages.
 class wal_checkpoint_plan {
 public:
-  /// `step` makes a checkpoint due, `long_log` one that waits for the readers
-  /// which keep the log from beginning anew.
+  /// A passive WAL checkpoint is due when the WAL has `step` pages. At
+  /// `long_log` pages, the WAL checkpoint truncates the WAL and waits for the
+  /// readers that prevent this.
   wal_checkpoint_plan(std::uint32_t step, std::uint32_t long_log)
       : step_(step), long_(std::max(long_log, 2 * step)) {
     // nop
   }
 
-  /// What is due now; the next one a while later, whatever becomes of it: one
-  /// that is held up by a reader is not tried again after every flush.
+  /// Returns the kind of WAL checkpoint that is due for a WAL of `pages` pages,
+  /// if any. The next one is due only after the WAL has grown further or
+  /// restarted. So a WAL checkpoint that a reader blocks is not retried after
+  /// every flush.
   std::optional<checkpoint_mode> take(std::uint32_t pages) {
     auto before = std::exchange(before_, pages);
-    if (pages < before) { // the log began anew; a long one has kept its file
+    // The WAL has restarted. If it was long, its file is still large, so the
+    // next WAL checkpoint truncates it.
+    if (pages < before) {
       due_ = step_;
       wait_due_ = before >= long_ ? step_ : long_;
     }

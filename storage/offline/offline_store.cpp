@@ -22,7 +22,8 @@ result<connection> open_unchanged(const std::string& dir) {
   std::error_code code;
   if (!std::filesystem::exists(path, code) && !code)
     return error{fault::not_found, 0, 0, path + " is not there"};
-  // SQLite would leave a write-ahead log in a backup, or fail to.
+  // A store without a write-ahead log is opened as immutable. Otherwise SQLite
+  // would create that file in a backup directory, or fail if it cannot.
   auto db = connection::open(
     {.path = path,
      .read_only = true,
@@ -76,8 +77,9 @@ result<void> offline_store::read(duplicate_window window) {
   return {};
 }
 
-/// Heads, journal and blocks have checksums of their own, so they say where
-/// messages lie whatever else of a replica is damaged.
+/// Loads the channels of a corrupt replica. Channel heads, the journal and
+/// position blocks have their own checksums. So they can still locate messages
+/// when other data of the replica is corrupt.
 result<void> offline_store::salvage(replica_store& x) {
   auto last = tables_.last_channel(x.rep());
   x.mark().cut_no = UINT64_MAX;
@@ -102,7 +104,8 @@ result<void> offline_store::load(replica_start& x, duplicate_window window) {
   for (const auto& t : std::exchange(x.tail, {}))
     if (auto done = apply(to, t.entry.bytes.span(), t.pos, changed); !done)
       return done.error();
-  // Nothing more is applied, and the windows of all groups are most of a node.
+  // Free the duplicate window, because no more entries are applied. The windows
+  // of all groups would take most of the memory that a node needs.
   to.ring() = dedupe_ring{window, 0};
   return {};
 }

@@ -10,41 +10,48 @@
 
 namespace jindou::storage {
 
-/// Hears of one piece of damage, in words.
+/// Receives the description of one piece of corrupt data.
 using finding_fun = std::function<void(const std::string&)>;
 
-/// Opens the store of a directory for one read transaction, with the tables of
-/// the present format.
-/// Errors: `fault::not_found`, `foreign`, `newer_schema`, `corrupt`, and those
-///         of the disk.
+/// Opens the store in `dir` read-only and starts one read transaction. For an
+/// older store format, temporary views present the tables in the current
+/// format.
+/// Errors: `fault::not_found`, `foreign`, `newer_schema`, `corrupt` and disk
+/// I/O errors.
 result<connection> open_unchanged(const std::string& dir);
 
-/// The store of a data directory or backup, of any format, as a start would
-/// find it: the log behind the cuts is applied in memory. Writes nothing, and
-/// sees one moment of a store that a node is writing.
+/// A read-only view of the store in a data directory or backup, in any store
+/// format. Log entries after the last state checkpoints are applied in memory,
+/// so the view shows what a starting node would find. If a running node writes
+/// to the store, the view is a consistent snapshot.
 class offline_store {
 public:
   using channel_fun = std::function<result<void>(replica_store&, channel&)>;
 
-  /// Damaged groups are told to `found`, and show what can be read of them.
-  /// `window` is for logs that do not say theirs.
-  /// Errors: those of `open_unchanged`.
+  /// Opens the store in `dir`. A corrupt group is reported to `found`, and its
+  /// readable data stays available. `window` is the duplicate window for logs
+  /// that do not set their own.
+  /// Errors: see `open_unchanged`.
   static result<std::unique_ptr<offline_store>>
   open(const std::string& dir, duplicate_window window, finding_fun found);
 
   offline_store(const offline_store&) = delete;
   offline_store& operator=(const offline_store&) = delete;
 
-  /// Calls `f` for each channel that can be read.
+  /// Calls `f` for each readable channel. Corrupt channels are reported to
+  /// `found`.
   result<void> each_channel(const channel_fun& f);
 
-  /// The same for one of them.
+  /// Calls `f` for the channel with the number `no`. If the channel is corrupt,
+  /// this is reported to `found` and is not an error.
   result<void> visit(replica_store& in, chan_t no, const channel_fun& f) const;
 
-  /// Returns the replica of a whole record; null if there is none.
+  /// Returns the replica that owns a valid log record, or null if there is
+  /// none.
   replica_store* replica_of(const record::head& x);
 
-  /// Tells of damage in `what` and returns success; passes other errors on.
+  /// If `why` is a corruption error, reports it to `found` with the label
+  /// `what` and returns success. Returns any other error unchanged.
   result<void> bear(const std::string& what, const error& why) const;
 
   std::map<group_id, replica_store>& replicas() {

@@ -6,8 +6,10 @@ namespace jindou::storage {
 
 namespace {
 
-/// The log is what the others leave, which spares a pass over it. Pages are
-/// counted because the bytes of dbstat overflow at 2 GiB.
+/// Selects the sizes of the six largest tables and indexes. The size of `log`
+/// is computed from the pages that the others do not use, which avoids scanning
+/// it. The query counts pages because the byte counts of `dbstat` overflow at 2
+/// GiB.
 constexpr auto table_sizes_sql
   = "WITH other AS MATERIALIZED (SELECT name, (SELECT pageno FROM "
     "dbstat('main', 1) WHERE name = x.name) AS pages FROM (SELECT name FROM "

@@ -9,17 +9,18 @@
 
 namespace jindou::storage {
 
-/// What SQLite finds in the file of a store.
+/// The result of SQLite's own check of a store file.
 struct page_census {
-  /// In words.
+  /// SQLite's description of each problem that it found.
   std::vector<std::string> damage;
-  /// Bytes of the largest tables, descending; none where SQLite cannot tell.
+  /// The names and sizes in bytes of the largest tables, largest first. Empty
+  /// if the file is corrupt or SQLite cannot measure them.
   std::vector<std::pair<std::string, std::uint64_t>> tables;
 };
 
-/// Looks at the structure of every page. It has a connection of its own, so it
-/// can run beside `check_store`.
-/// Errors: those of `open_unchanged`.
+/// Checks the structure of every page with SQLite's `quick_check`. It opens its
+/// own connection, so it can run in parallel with `check_store`.
+/// Errors: see `open_unchanged`.
 result<page_census> check_pages(const std::string& dir);
 
 } // namespace jindou::storage

@@ -50,7 +50,8 @@ private:
     });
   }
 
-  /// Those of the logs, which a member needs to help another one catch up.
+  /// Checks the position blocks of the Raft logs. A node needs these blocks to
+  /// send old entries to a member that is catching up.
   result<void> check_blocks() {
     for (auto& [group, x] : store_.replicas()) {
       for (auto i = x.mark().keep_from + 1; x.loaded() && i <= x.mark().applied;
@@ -66,7 +67,8 @@ private:
     return {};
   }
 
-  /// The scan ends at a damaged page, so what it has not seen is asked for.
+  /// True if the row at `pos` is a valid record of the replica `in`. `scan_log`
+  /// stops at a corrupt page, so a row that it has not seen is read directly.
   bool is_whole(replica_store& in, position pos) {
     if (auto i = whole_.find(pos / chunk);
         i != whole_.end() && i->second.test(pos % chunk))
@@ -115,7 +117,9 @@ private:
 
   offline_store& store_;
   std::unordered_map<position, std::bitset<chunk>> whole_;
-  std::set<position> unnamed_; // damaged, and so far no message
+  // The positions of corrupt rows that have not been matched to a message so
+  // far.
+  std::set<position> unnamed_;
   store_census census_;
 };
 

@@ -14,8 +14,9 @@ namespace jindou::storage {
 
 namespace {
 
-/// How far the export of a channel is. The log goes from channel to channel,
-/// and a million of these fit where their rows and heads would not.
+/// The export progress of one channel. The log interleaves all channels, so all
+/// cursors stay in memory. A million cursors fit in memory, whereas a million
+/// channel rows and heads would not.
 struct export_cursor {
   export_cursor() = default;
 
@@ -28,16 +29,18 @@ struct export_cursor {
   }
 
   std::string id;
-  /// Rows in front of this one are hidden; 0 if that is not known.
+  /// The position of the channel's first visible message. Its rows before this
+  /// position are hidden by retention. 0 if the position is unknown.
   position first_at = 1;
   std::uint32_t given = 0;
   std::uint32_t last = 0;
-  /// None behind `given` and up to here has expired.
+  /// No message with a sequence number in (`given`, `kept_to`] has expired.
   std::uint32_t kept_to = 0;
 };
 
-/// Follows the log, and reads by position whatever that has passed over: so a
-/// damaged page or block costs no message but its own.
+/// Exports messages by scanning the log in file order. Messages that the scan
+/// misses are read by position. So a corrupt page or position block loses only
+/// the messages that it holds.
 class message_exporter {
 public:
   message_exporter(offline_store& store, const export_fun& to)
@@ -53,14 +56,17 @@ public:
     return done ? read_rest() : done;
   }
 
-  /// Gives the messages up to `last` that were not given yet.
+  /// Exports the channel's messages up to the sequence number `last` that have
+  /// not been exported yet.
   result<void> read_up_to(replica_store& in, channel& x, export_cursor& at,
                           message_seq last) const {
     expired_seqs expired{in.messages(), x.row};
     while (at.given < last) {
       auto gone = expired.contains(++at.given);
       if (!gone) {
-        at.given = at.last; // told once
+        // Skip the rest of the channel, so that the error is reported only
+        // once.
+        at.given = at.last;
         return gone.error();
       }
       if (auto done = *gone ? result<void>{} : read_one(in, x, at); !done)
@@ -77,9 +83,9 @@ private:
   static constexpr position log_end = UINT64_MAX;
 
   struct group {
-    /// By number of the channel.
+    /// The export cursors, indexed by channel number.
     std::vector<export_cursor> cursors;
-    /// The one of the log that was used last.
+    /// The number of the Raft log's position block that is cached in `block`.
     std::optional<std::uint64_t> block_no;
     position_block block;
   };
@@ -113,8 +119,10 @@ private:
     return {};
   }
 
-  /// Goes by the blocks of the channel. Those of a damaged one are left to the
-  /// hints, unless a later message is due.
+  /// Returns the sequence number of the channel's last message at or before
+  /// `pos`, according to the channel's position blocks. Messages of a corrupt
+  /// block are included only if a later message is. Otherwise `on_row` can
+  /// still identify them by the hints in the Raft log's blocks.
   static message_seq last_up_to(replica_store& in, channel& x,
                                 const export_cursor& at, position pos) {
     message_seq res = at.given;
@@ -127,7 +135,8 @@ private:
     return res;
   }
 
-  /// Gives the messages of a channel that lie up to `pos`.
+  /// Exports the channel's remaining messages that are stored at or before
+  /// `pos`.
   result<void> catch_up(replica_store& of, chan_t no, export_cursor& at,
                         position pos) const {
     if (at.given >= at.last)
@@ -158,8 +167,9 @@ private:
     return gone ? result<void>{} : to_({at.id, at.given, rec});
   }
 
-  /// Says whether the log's own block names `seq` for an entry. That one is at
-  /// hand, while the block of the channel would have to be read.
+  /// True if the hint for the entry `index` in the Raft log's position block
+  /// matches `seq`. That block is usually cached, whereas the channel's own
+  /// block would have to be read.
   static bool hints_at(replica_store& in, group& of, raft::log_index index,
                        message_seq seq) {
     auto no = (index - 1) / position_block::capacity;
@@ -192,7 +202,8 @@ private:
     auto& at = of.cursors[no];
     if (pos < at.first_at || at.given >= at.last)
       return {};
-    // Hints repeat, so they say nothing where any number of seqs is left out.
+    // A hint is a sequence number modulo 65,535, so it is ambiguous after a gap
+    // of unknown length. In that case, use the channel's position blocks.
     if (at.first_at == 0 || at.given >= at.kept_to
         || !hints_at(*in, of, head->index, at.given + 1))
       return catch_up(*in, no, at, pos);

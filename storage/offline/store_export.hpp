@@ -7,23 +7,27 @@
 
 namespace jindou::storage {
 
-/// A message for the time of one call.
+/// One exported message. The views are valid only during the call of the
+/// `export_fun`.
 struct exported_message {
   std::string_view channel_id;
   message_seq seq = 0;
-  /// Whole, and a `command::append_message`.
+  /// The log record. Its checksum is valid, and it holds a
+  /// `command::append_message`.
   byte_span record;
 };
 
-/// An error ends the export.
+/// Receives each exported message. Returning an error stops the export.
 using export_fun = std::function<result<void>(const exported_message&)>;
 
-/// Gives all messages that history would show, in the order of the file, which
-/// within a channel is that of their seqs. Damage is told and passed over.
+/// Exports all messages that a history request could return. They come in file
+/// order, which is sequence number order within each channel. Corrupt messages
+/// are reported to `store.found` and skipped.
 result<void> export_all(offline_store& store, const export_fun& to);
 
-/// The same for one channel, without reading the others.
-/// Errors: `fault::not_found`.
+/// Exports the messages of one channel in sequence number order, without
+/// reading other channels.
+/// Errors: `fault::not_found` if the channel does not exist.
 result<void> export_channel(offline_store& store, const channel_key& key,
                             const export_fun& to);
 

@@ -25,7 +25,8 @@ result<std::vector<covered_log::replica>> covered_log::replicas() {
   return res;
 }
 
-/// Returns 0 if nothing says it.
+/// Returns the position of the log entry `index`, or 0 if no readable position
+/// block on disk lists it.
 result<position> covered_log::position_of(const replica& in,
                                           raft::log_index index) {
   if (index == 0 || index > in.applied)
@@ -40,7 +41,8 @@ result<position> covered_log::position_of(const replica& in,
   return block && *block && (*block)->full() ? (*block)->at(i) : 0;
 }
 
-/// Positions rise along a log. Returns 0 for a row of another one.
+/// Returns the index of the replica's entry at `pos`, or 0 if that row belongs
+/// to another log. Positions increase with the index, so a binary search works.
 result<raft::log_index> covered_log::index_of(const replica& in, position pos) {
   for (raft::log_index low = 2, high = in.applied; low <= high;) {
     auto middle = low + (high - low) / 2;

@@ -8,14 +8,16 @@
 
 namespace jindou::storage {
 
-/// An entry, and whose row it is on this node.
+/// Identifies a log entry and the local replica that stores it.
 struct own_entry {
   entry_name name;
   rep_t rep = 0;
 };
 
-/// The entries that cuts on disk cover: committed, so equal on all members.
-/// Needs nothing of the applier, and nothing of a damaged row to name it.
+/// Reads the log entries that the state checkpoints on disk cover. These
+/// entries are committed, so they are the same on all members. The class does
+/// not use the applier. It identifies an entry from the position blocks, so the
+/// entry's own row may be corrupt.
 class covered_log {
 public:
   explicit covered_log(connection db);
@@ -23,13 +25,15 @@ public:
   covered_log(const covered_log&) = delete;
   covered_log& operator=(const covered_log&) = delete;
 
-  /// Returns which entry lies at a position, if a cut says so.
+  /// Returns which entry is stored at `pos`, or nothing if no state checkpoint
+  /// covers that position.
   result<std::optional<own_entry>> entry_at(position pos);
 
-  /// Says whether the row there is that entry.
+  /// True if the row at `pos` is an intact record of the entry `x`.
   result<bool> is_whole(position pos, const own_entry& x);
 
-  /// Returns an entry; empty if it is not covered, or damaged.
+  /// Returns the record of an entry. The result is empty if no state checkpoint
+  /// covers the entry or its row is corrupt.
   result<byte_vector> read(entry_name name);
 
 private:

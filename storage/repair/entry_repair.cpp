@@ -11,10 +11,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// Ticks between two questions for an entry that nobody has.
+/// The maximum number of ticks between two requests for an entry that no member
+/// could supply.
 constexpr std::uint64_t repair_pause_max = 60;
 
-/// So often it is asked for at every tick: once of each of four other members.
+/// The number of requests for an entry that are sent one tick apart before the
+/// back-off starts. That is one request for each other member of a five-node
+/// cluster.
 constexpr std::uint64_t quick_questions = 4;
 
 } // namespace
@@ -29,7 +32,8 @@ void entry_repair::on_link(const peer::link_state& x) {
     links_.erase(x.node);
   else if (links_.insert_or_assign(x.node, x).second)
     for (auto& [pos, row] : rows_)
-      row.due = row.asked = 0; // this one may have it
+      // The newly connected member may have the entry, so reset the back-off.
+      row.due = row.asked = 0;
 }
 
 result<void> entry_repair::on_tick() {
@@ -46,7 +50,8 @@ result<void> entry_repair::on_tick() {
       log().info("[message-repaired] store has entry {} of group {} again",
                  row.entry->name.index, row.entry->name.group);
     }
-    // Retention may erase the row before a start can find it whole.
+    // Delete the stored corruption note now. The next start would also clear
+    // it, but only if retention has not erased the repaired row by then.
     state_change note;
     note.what = state_change::kind::note;
     note.drops.push_back(
@@ -59,7 +64,9 @@ result<void> entry_repair::on_tick() {
   return {};
 }
 
-/// What retention has removed meanwhile must not come back.
+/// Returns the positions of the corrupt log rows and stops tracking all other
+/// rows. This prevents a repair from restoring a row that retention has
+/// removed.
 std::vector<position> entry_repair::still_damaged() {
   auto res = options_.damage->positions();
   std::erase_if(rows_, [&res](const auto& x) {
@@ -68,7 +75,8 @@ std::vector<position> entry_repair::still_damaged() {
   return res;
 }
 
-/// Finds out which entry a row is. Returns whether it is whole by now.
+/// Identifies the log entry that belongs at `pos`. Returns true if the row is
+/// intact now.
 result<bool> entry_repair::look_at(position pos, lost_row& row) {
   if (row.due > ticks_ && !row.fetched)
     return false;
@@ -80,7 +88,8 @@ result<bool> entry_repair::look_at(position pos, lost_row& row) {
   }
   if (row.entry)
     return log_.is_whole(pos, *row.entry);
-  row.due = ticks_ + std::min(++row.asked, repair_pause_max); // awaits a cut
+  // No state checkpoint covers the row yet, so try again later.
+  row.due = ticks_ + std::min(++row.asked, repair_pause_max);
   return false;
 }
 
@@ -106,7 +115,9 @@ result<void> entry_repair::on_batch(const peer::batch& x) {
   auto from = links_.find(x.node);
   if (from == links_.end() || from->second.epoch != x.epoch)
     return {};
-  std::optional<entry_name> wanted; // it has given up all but its last question
+  // Only the last request in the batch gets a response, because the peer has
+  // abandoned the earlier ones.
+  std::optional<entry_name> wanted;
   for (const auto& one : x.records) {
     auto said = decode_repair(one.kind, one.body.span());
     if (said && said->what == repair_record::kind::wanted)
@@ -154,7 +165,8 @@ void entry_repair::on_answer(const repair_record& x) {
     ask_next();
 }
 
-/// What has no credit is dropped: the question comes again.
+/// Sends a record to a peer, or drops it if the link has no flow-control
+/// credit. Dropping is safe because requests are retried.
 void entry_repair::send(const peer::link_state& to,
                         const repair_record& x) const {
   auto one = encode_repair(x);

@@ -17,14 +17,16 @@ struct repair_options {
   std::shared_ptr<damage_list> damage;
   metrics_ptr counters;
   peer::sender send;
-  /// The way to the log writer, which keeps a change until it is written.
+  /// Passes a change to the log writer, which keeps the change until it is
+  /// written.
   std::function<void(state_change)> write;
 };
 
-/// Fetches the damaged entries of this store anew from other members, and
-/// answers those. One question is open at a time, so it needs no credit of its
-/// own; what gets no answer is asked of the next member. For one thread.
-/// Errors: those of reading the store.
+/// Replaces corrupt log entries of this store with copies from other members,
+/// and serves the same requests from them. Only one request is outstanding at a
+/// time, so the class needs no flow control of its own. A request without a
+/// response is retried with the next member. Not thread-safe.
+/// Errors: errors from reading the store.
 class entry_repair {
 public:
   entry_repair(connection db, repair_options options);
@@ -32,16 +34,18 @@ public:
   void on_link(const peer::link_state& x);
   result<void> on_batch(const peer::batch& x);
 
-  /// Once a second.
+  /// Checks the corrupt rows and requests the next one that is due. Call it
+  /// once per second.
   result<void> on_tick();
 
 private:
   struct lost_row {
     std::optional<own_entry> entry;
-    /// The tick from which it is looked at again.
+    /// The tick at which the row is next checked or requested.
     std::uint64_t due = 0;
     std::uint64_t asked = 0;
-    /// The log writer has its bytes.
+    /// True if a copy of the entry has arrived and was passed to the log
+    /// writer.
     bool fetched = false;
     bool reported = false;
   };

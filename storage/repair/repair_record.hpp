@@ -8,7 +8,8 @@
 
 namespace jindou::storage {
 
-/// Names an entry on every member.
+/// Identifies a log entry by group and index, which are the same on every
+/// member.
 struct entry_name {
   group_id group = 0;
   record::log_index index = 0;
@@ -16,10 +17,11 @@ struct entry_name {
   bool operator==(const entry_name&) const = default;
 };
 
-/// What members say to each other about a damaged entry.
-/// Shape: group u32, index u64, then the record if it is `found`.
+/// A request or response that members exchange to repair a corrupt log entry.
+/// Shape: group u32, index u64, then the entry's log record if the kind is
+/// `found`.
 struct repair_record {
-  /// Wire values.
+  /// These values are sent to peers, so they must not change.
   enum class kind : std::uint8_t { wanted = 1, found = 2, missing = 3 };
 
   repair_record::kind what = kind::wanted;
@@ -27,12 +29,13 @@ struct repair_record {
   byte_span entry = {};
 };
 
-/// Says whether these bytes are that entry, whole.
+/// True if `bytes` is an intact log record of the entry `name`.
 bool is_entry(byte_span bytes, entry_name name);
 
 peer::record encode_repair(const repair_record& x);
 
-/// Returns nothing for an unknown kind, and unless what was found `is_entry`.
+/// Decodes a repair record. Returns nothing if the kind is unknown, the body is
+/// malformed, or a `found` record does not contain the entry that it names.
 std::optional<repair_record> decode_repair(std::uint8_t kind, byte_span body);
 
 } // namespace jindou::storage

@@ -9,11 +9,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// Channels that one statement looks through, and what that counts as.
+/// One SQL query scans `channels_per_scan` channels. It counts as
+/// `reads_per_scan` row reads in the work limit of a retention step.
 constexpr chan_t channels_per_scan = 1'024;
 constexpr std::size_t reads_per_scan = 16;
 
-/// A message so far ahead got its time from a wrong clock.
+/// A message dated further than this (one day) in the future got its time from
+/// a wrong clock. Its age counts as unknown.
 constexpr std::uint64_t ahead_ms_max = 86'400'000;
 
 enum class message_age { over, young, unknown };
@@ -43,9 +45,11 @@ void policy_walk::go_on(stored_history& in, const retention_terms& by,
     next_ = 0;
 }
 
-/// Returns whether the channel is done. It looks at each message in turn: by
-/// bisection one with a wrong time could cost all in front of it. One of
-/// unknown age goes with the next that does.
+/// Hides the messages of the current channel that its policy does not keep.
+/// Returns true if the channel is finished.
+/// Messages are checked one by one. With a binary search, one message with a
+/// wrong time could cause all earlier messages to be hidden. A message of
+/// unknown age is hidden together with the next later message that is hidden.
 bool policy_walk::visit(stored_history& in, const retention_terms& by,
                         retention_step& out) {
   out.reads += 4;
@@ -107,18 +111,24 @@ void removal_walk::go_on(stored_history& in, retention_step& out) {
     next_ = 0;
 }
 
-/// Returns whether the channel is done.
+/// Adds a command that removes the channel's hidden messages, as far as that is
+/// allowed. Returns true if the channel is finished, and false if the step is
+/// full.
 bool removal_walk::visit(stored_history& in, const channel& x,
                          retention_step& out) {
   auto before = std::max(removed_to_, x.row.removed_to);
   command::messages_remove res{x.row.chan_no, before, {}};
   awaits_fold_ = awaits_fold_ || x.head.last_seq < x.row.hidden_to;
   auto last = std::min<message_seq>(x.row.hidden_to, x.head.last_seq);
-  // Else no row is read: old ones are cold, and each in a page of its own.
+  // Message rows are read only if the channel has streams. Old rows are
+  // expensive to read, because they are not cached and each is in a different
+  // page.
   auto streamed = in.has_streams(x.row.chan_no);
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
-    // Where its place is lost here, other members still know theirs.
+    // If this node has lost the message's position, other members may still
+    // need the message. So the check uses the position of the entry before the
+    // last hide command instead.
     if (!may_go(pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
       break;
     if (!streamed)
@@ -136,7 +146,8 @@ bool removal_walk::visit(stored_history& in, const channel& x,
 bool removal_walk::may_go(position pos) {
   if (pos == 0 || pos > bounds_.trimmed_at)
     return false;
-  // Also an imported one: only its row tells a webhook that nothing is lost.
+  // A row stays until all webhooks have passed it. This includes imported
+  // messages, because a webhook would count a missing row as a lost message.
   auto reported = pos <= bounds_.reported_at;
   awaits_webhook_ = awaits_webhook_ || !reported;
   return reported;

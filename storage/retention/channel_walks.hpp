@@ -4,11 +4,11 @@
 
 namespace jindou::storage {
 
-/// Goes through the channels of a group and hides what their policies do not
-/// keep.
+/// Iterates over the channels of a group and creates commands that hide the
+/// messages which the retention policies do not keep.
 class policy_walk {
 public:
-  /// Unless it is under way.
+  /// Starts a pass over all channels, unless one is already running.
   void begin() {
     next_ = busy() ? next_ : 1;
   }
@@ -25,23 +25,26 @@ private:
              retention_step& out);
 
   chan_t next_ = 0;
-  /// Of that channel, and by what.
+  /// The last sequence number that was checked in the channel `next_`. The
+  /// check used `policy_` and restarts if the policy changes.
   message_seq looked_to_ = 0;
   retention_policy policy_;
 };
 
-/// Goes through the channels that have hidden messages and removes those which
-/// neither a member nor a webhook can ask for any more.
+/// Iterates over the channels that have hidden messages. It creates commands
+/// that remove the messages which no cluster member and no webhook still needs.
 class removal_walk {
 public:
-  /// Begins unless it is under way, or nothing has changed since the last time.
+  /// Starts a pass, unless one is already running or nothing has changed since
+  /// the last pass.
   void begin(stored_history& in, raft::log_index trimmed);
 
   bool busy() const {
     return next_ != 0;
   }
 
-  /// Says whether the last walk has left something for a webhook.
+  /// True if the last pass kept some messages because a webhook has not
+  /// processed them yet.
   bool awaits_webhook() const {
     return awaits_webhook_;
   }
@@ -63,7 +66,8 @@ private:
 
   bounds bounds_;
   chan_t next_ = 0;
-  /// Of that channel; its row on disk may not say so yet.
+  /// The sequence number up to which removal has been proposed for the channel
+  /// `next_`. The channel's row on disk may still have an older value.
   std::uint32_t removed_to_ = 0;
   bool awaits_fold_ = false;
   bool awaits_webhook_ = false;

@@ -13,11 +13,14 @@ namespace {
 
 constexpr std::size_t erased_page_bytes = 8'192;
 
-/// What reading a row counts as, and dropping one of `erasure`.
+/// The costs, in bytes of a step's budget, of reading one log row and of
+/// deleting one row of the table `erasure`.
 constexpr std::size_t erasure_read_bytes = 32;
 constexpr std::size_t erasure_drop_bytes = 256;
 
-/// Rows of `erasure` in one read: no checkpoint waits for it.
+/// The maximum number of `erasure` rows that one read transaction loads. The
+/// limit keeps the transaction short, so that it does not block WAL
+/// checkpoints.
 constexpr std::size_t erasure_rows_per_load = 1'024;
 
 } // namespace
@@ -49,7 +52,10 @@ result<erasure_step> eraser::step(std::size_t bytes) {
     return done.error();
   while (!loading_ && !keys_.empty() && res.bytes < bytes) {
     if (left_.empty() && res.rows != 0)
-      break; // the writer may refuse these, and the sweep must end all the same
+      // The `erasure` rows are deleted in a later step than the log rows. The
+      // log writer may reject a step with log rows, and the sweep must still
+      // finish.
+      break;
     if (left_.empty()) {
       res.change.drops.push_back({table::erasure, {keys_.back()}});
       res.bytes += erasure_drop_bytes;
@@ -109,7 +115,8 @@ result<void> eraser::erase(position pos, erasure_step& out) {
   auto size = *there ? row_.blob(0).size() : 0;
   auto head = *there ? record::read(row_.blob(0)) : errc::not_found;
   row_.reset();
-  // A log that has lost its end gives positions out again.
+  // Never delete an entry that has not been trimmed. If the log has lost its
+  // last rows, their positions are reused for new entries.
   if (head && head->index > trimmed_[head->group])
     return {};
   auto& drops = out.change.drops;
@@ -120,7 +127,8 @@ result<void> eraser::erase(position pos, erasure_step& out) {
     return {};
   drops.push_back({table::log, {number(pos)}});
   ++out.rows;
-  // The rows in between are taken to be like this one, or a short message.
+  // Estimate the rewritten bytes. Each row between this one and the previously
+  // erased one is assumed to be as large as this one, and at least 256 bytes.
   auto between = std::min(pos - std::exchange(erased_, pos) - 1, chunk)
                  * std::max<std::size_t>(size, 256);
   out.bytes += size + std::min<std::size_t>(between, erased_page_bytes);

@@ -11,36 +11,41 @@
 
 namespace jindou::storage {
 
-/// What to delete in one flush.
+/// The rows that the log writer deletes in one flush.
 struct erasure_step {
   state_change change;
-  /// Of the log.
+  /// The number of log rows that `change` deletes.
   std::size_t rows = 0;
-  /// What that rewrites of the file, roughly.
+  /// An estimate of how many bytes of the file the deletions rewrite.
   std::size_t bytes = 0;
 };
 
-/// Deletes the rows of the log that cuts have given up, in sweeps through the
-/// file. Channels and groups share each page, so in their order a row would
-/// cost a page. The further it falls behind, the more rows a page takes along.
-/// It only reads, and keeps a bit for each position. A sweep that is broken off
-/// is repeated.
+/// Plans the deletion of the log rows that state checkpoints have listed in the
+/// table `erasure`. It works in sweeps, and each sweep goes through the rows in
+/// file order. Each page holds rows of many channels and groups, so deleting
+/// channel by channel would rewrite one page per row. The larger the backlog,
+/// the more rows one page write deletes.
+/// The eraser only reads the store and returns the deletions for the caller to
+/// write. It needs one bit of memory per position. The next sweep repeats the
+/// work of an interrupted one.
 class eraser {
 public:
-  /// `damage` may be null.
+  /// `damage` is the list of corrupt rows, from which erased rows are removed.
+  /// It may be null.
   eraser(connection& db, damage_list* damage);
 
-  /// Begins a sweep over all that is given up by now.
+  /// Starts a sweep over all rows that the table `erasure` lists now.
   void begin();
 
   bool busy() const {
     return loading_ || !keys_.empty();
   }
 
-  /// Returns the next rows, until they pass `bytes`. Has read their pages, so
-  /// the writer does not wait for the disk.
-  /// Shape:  `busy`; steps are written in their order.
-  /// Errors: those of reading the store; then it must `begin` again.
+  /// Returns the next deletions, up to an estimated cost of `bytes`. The
+  /// affected pages have just been read, so the log writer does not wait for
+  /// disk reads.
+  /// Shape: `busy()` is true. The caller writes the steps in order.
+  /// Errors: errors from reading the store. After an error, call `begin` again.
   result<erasure_step> step(std::size_t bytes);
 
 private:
@@ -55,7 +60,8 @@ private:
   damage_list* damage_;
   statement given_up_;
   statement row_;
-  /// Of the rows of `erasure` that this sweep has read; they go last.
+  /// The keys of the `erasure` rows that this sweep has loaded. These rows are
+  /// deleted at the end of the sweep.
   std::vector<std::int64_t> keys_;
   std::map<position, std::bitset<chunk>> left_;
   std::map<group_id, raft::log_index> trimmed_;

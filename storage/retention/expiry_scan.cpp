@@ -9,8 +9,9 @@ namespace jindou::storage {
 
 namespace {
 
-/// Returns the seq of the message at a position; 0 if it is hidden, or not yet
-/// folded. Positions rise with seqs.
+/// Returns the sequence number of the channel's message at `pos`. Returns 0 if
+/// the message is hidden or journal compaction has not reached it yet.
+/// Positions increase with sequence numbers, so a binary search works.
 message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
   auto low = message_seq{x.row.hidden_to} + 1;
   for (auto end = x.head.last_seq + 1; low < end;) {
@@ -26,8 +27,10 @@ message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
   return 0;
 }
 
-/// Returns what one more message costs the cut, in rows. The log goes from
-/// channel to channel, and only neighbours share the pages of their tables.
+/// Returns the cost, in rows, that one more expired message adds to the next
+/// state checkpoint. The log interleaves channels, and only channels with
+/// nearby numbers share table pages. So a channel far from all others in the
+/// step costs more.
 std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
   auto near = std::ranges::any_of(in.commands, [=](const command::any& x) {
     return std::get<command::message_expire>(x).chan_no / 64 == chan_no / 64;
@@ -40,7 +43,8 @@ std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
 void expiry_scan::go_on(stored_history& in, std::uint64_t now,
                         raft::log_index removable, retention_step& out) {
   if (next_ == 0 && end_ != in.cut().applied) {
-    due_.resize(end_ / position_block::capacity); // the open one has grown
+    // The last block may have gained entries, so forget its due time.
+    due_.resize(end_ / position_block::capacity);
     end_ = in.cut().applied;
     due_.resize(end_ / position_block::capacity + 1);
   }
@@ -52,8 +56,9 @@ void expiry_scan::go_on(stored_history& in, std::uint64_t now,
   next_ = busy_ ? next_ : 0;
 }
 
-/// Returns whether the block is done. It stays due until a later look finds its
-/// messages gone.
+/// Scans the current position block of the log for expired messages. Returns
+/// true if the block is finished. A block stays due until a later scan finds
+/// that its expired messages have been removed.
 bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
                              raft::log_index removable, retention_step& out) {
   auto block = in.log_block(next_);
@@ -75,7 +80,9 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
   return true;
 }
 
-/// Returns false if that is done, and only the row waits to be erased.
+/// Adds a command that expires an overdue message, if that is possible yet.
+/// Returns false if the message is already marked as expired and only its row
+/// waits to be erased.
 bool expiry_scan::expire(stored_history& in, const overdue& found,
                          std::uint64_t now, raft::log_index removable,
                          retention_step& out) {

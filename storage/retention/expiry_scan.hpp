@@ -7,11 +7,12 @@
 
 namespace jindou::storage {
 
-/// Finds messages whose own `expire` is over. It reads the log once, and keeps
-/// for each of its blocks when to look again: no index costs a SEND anything.
+/// Finds messages whose own lifetime (the field `expire`) has ended. It reads
+/// the log once and remembers for each position block when the next message in
+/// it expires. This needs no index on disk, so it adds no cost to sending.
 class expiry_scan {
 public:
-  /// Unless it is under way.
+  /// Starts a scan, unless one is already running.
   void begin() {
     busy_ = true;
   }
@@ -20,12 +21,15 @@ public:
     return busy_;
   }
 
-  /// Returns up to where it wants the log trimmed.
+  /// Returns the log index up to which the log must be trimmed before the
+  /// overdue messages found so far can be removed.
   raft::log_index wanted() const {
     return wanted_;
   }
 
-  /// Entries up to `removable` may go. Units: `now` in ms since 1970.
+  /// Continues the scan and adds expire commands to `out`. Only messages with a
+  /// log index up to `removable` get a command.
+  /// Units: `now` is in ms since 1970.
   void go_on(stored_history& in, std::uint64_t now, raft::log_index removable,
              retention_step& out);
 
@@ -41,13 +45,16 @@ private:
   bool scan_block(stored_history& in, std::uint64_t now,
                   raft::log_index removable, retention_step& out);
 
-  /// By block. Units: s since 1970.
+  /// For each position block of the log, the time at which it must be scanned
+  /// again.
+  /// Units: seconds since 1970.
   std::vector<std::uint32_t> due_;
-  /// The log ended here when `due_` was last made longer.
+  /// The applied log index at the time when `due_` was last resized.
   raft::log_index end_ = 0;
   raft::log_index wanted_ = 0;
   std::size_t next_ = 0;
-  /// So many entries of that block are done, and the first of them is due then.
+  /// The number of entries of the block `next_` that have been scanned.
+  /// `earliest_` is the earliest expiry time among them.
   unsigned scanned_ = 0;
   std::uint64_t earliest_ = UINT32_MAX;
   bool busy_ = false;

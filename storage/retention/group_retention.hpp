@@ -5,30 +5,33 @@
 
 namespace jindou::storage {
 
-/// Decides, at the leader of one group, what goes next. It only proposes: every
-/// replica hides and removes the same, at the same index. All that it must
-/// remember stands in the store, so another leader goes on from there.
+/// Runs on the leader of one group and decides which messages to hide or remove
+/// next. It only proposes commands, so every replica makes the same change at
+/// the same log index. All lasting progress is in the store, so a new leader
+/// can continue the work.
 class group_retention {
 public:
   explicit group_retention(group_id group) : group_(group) {
     // nop
   }
 
-  /// Looks whether there is new work; with `policies`, at all channels.
-  /// Errors: those of reading the store.
+  /// Checks for new work. If `policies` is true, it also starts checking all
+  /// channels against their retention policies.
+  /// Errors: errors from reading the store.
   result<void> look(stored_history& in, const retention_terms& by,
                     bool policies);
 
-  /// Says whether `step` has something to do.
+  /// True if `step` has work to do.
   bool busy() const;
 
-  /// Returns what to propose next. Shape: the last one was applied, or
-  /// `failed`.
+  /// Returns the commands to propose next.
+  /// Shape: the previous step has been applied, or `failed` has been called.
   result<retention_step> step(stored_history& in, const retention_terms& by);
 
   void failed();
 
-  /// Says whether something stays on disk for a member or a webhook.
+  /// True if removal is delayed because a member is unreachable or a webhook
+  /// has not processed the messages yet.
   bool held() const {
     return held_;
   }
@@ -40,7 +43,8 @@ private:
   policy_walk policies_;
   removal_walk removal_;
   expiry_scan expiry_;
-  /// The cut on disk may not say so yet.
+  /// The log index up to which trimming has been proposed. The state checkpoint
+  /// on disk may still have an older value.
   raft::log_index trimmed_ = 0;
   raft::log_index trim_to_ = 0;
   unsigned turn_ = 0;

@@ -9,28 +9,30 @@
 
 namespace jindou::storage {
 
-/// What a leader goes by.
+/// The inputs from which a leader makes its retention decisions.
 struct retention_terms {
-  /// Units: ms since 1970.
+  /// The current time in ms since 1970.
   std::uint64_t now = 0;
-  /// Every member has applied the log up to here; 0 while one is away.
+  /// The log index that every member has applied. 0 while a member is
+  /// unreachable.
   raft::log_index held_by_all = 0;
-  /// For channels that have no policy, nor their types.
+  /// The policy for a channel when neither the channel nor its type has one.
   retention_policy by_default = {};
-  /// Whether the `expire` of a message counts.
+  /// True if messages are removed when their own `expire` time has passed.
   bool expire = false;
 };
 
-/// One proposal in the making, and the work that it stands for.
+/// The commands collected for one retention proposal, and the number of rows
+/// that they change or that were read to find them.
 struct retention_step {
-  /// Reading a row takes about this part of deleting one.
+  /// This many row reads cost about as much as deleting one row.
   static constexpr std::size_t reads_per_row = 16;
 
   std::vector<command::any> commands;
   std::size_t rows = 0;
   std::size_t reads = 0;
 
-  /// Units: rows.
+  /// Returns the cost of the step as an equivalent number of deleted rows.
   std::size_t work() const {
     return rows + reads / reads_per_row;
   }

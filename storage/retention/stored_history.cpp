@@ -11,7 +11,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Counted from 1, as seqs and indexes are.
+/// Returns the position that the block holds for the sequence number or log
+/// index `n`, or 0 if it has none. `n` starts at 1.
 position nth_position(const position_block& in, std::uint64_t n) {
   auto i = static_cast<unsigned>((n - 1) % position_block::capacity);
   return i < in.size() ? in.at(i) : 0;
@@ -147,7 +148,9 @@ std::vector<journal_entry> stored_history::unfolded() {
 message_facts stored_history::message_at(position pos) {
   auto row = tables_.record_at(pos);
   if (!row && is_malformed_page(row.error()))
-    return {}; // every start would come upon it again
+    // Treat the message as unreadable. An error would stop the node, and each
+    // restart would hit the same corrupt page.
+    return {};
   auto rec = or_absent(std::move(row));
   auto head = record::read(rec);
   auto x = command::decode_append(rec);

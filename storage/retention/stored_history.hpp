@@ -11,24 +11,28 @@
 
 namespace jindou::storage {
 
-/// What retention needs to know of a message.
+/// The properties of a message that retention needs.
 struct message_facts {
-  /// False: its row is damaged or gone, and the rest says nothing.
+  /// False if the message's row is corrupt or missing. The other fields then
+  /// have no meaning.
   bool readable = false;
-  /// Histories show the streams of its number with it.
+  /// True if the message has the stream setting. History responses then include
+  /// the streams stored under its `client_msg_no`.
   bool streamed = false;
-  /// Units: ms since 1970.
+  /// The time of the message in ms since 1970.
   std::uint64_t time = 0;
-  /// Likewise; 0: never.
+  /// The time when the message expires in ms since 1970, or 0 if it never does.
   std::uint64_t expires = 0;
   message_id id = 0;
   chan_t chan_no = 0;
   std::string client_msg_no;
 };
 
-/// One replica as cuts and folds have left it on disk: behind the applier,
-/// never ahead, and read without keeping it waiting. What is damaged reads as
-/// absent. So does everything behind a fault of the disk, which sticks.
+/// Reads one replica from disk, as the last state checkpoint and journal
+/// compaction left it. This state may be older than the applier's, but never
+/// newer. The class has its own connection, so it never blocks the applier.
+/// Corrupt data is returned as absent. A read that fails with a disk error also
+/// returns absent data, and `outcome` keeps that error.
 class stored_history {
 public:
   explicit stored_history(connection db);
@@ -36,53 +40,64 @@ public:
   stored_history(const stored_history&) = delete;
   stored_history& operator=(const stored_history&) = delete;
 
-  /// Turns to the last cut of a group; false if it has no healthy replica.
+  /// Selects a group and loads its last state checkpoint. Returns false if the
+  /// group has no healthy replica.
   bool open(group_id group);
 
   const cut_row& cut() const {
     return cut_;
   }
 
-  /// Returns the first fault since `open`.
+  /// Returns the first error since `open`, or success if there was none.
   const result<void>& outcome() const {
     return outcome_;
   }
 
-  /// Says whether any type or channel has a policy.
+  /// True if any channel or channel type has a retention policy.
   bool has_policies();
 
-  /// Returns the value of the policy of a channel, else of its type.
+  /// Returns the encoded retention policy of a channel. If it has none, returns
+  /// the policy of its channel type, or an empty string.
   std::string policy_of(const channel_key& key);
 
-  /// Returns how far all webhooks have reported; everything if there are none.
+  /// Returns the log index up to which all webhooks have processed the log.
+  /// Returns `index_max` if there are no webhooks.
   raft::log_index reported();
 
-  /// Returns a channel with its head as of the last fold.
+  /// Returns a channel. Its head is the one that the last journal compaction
+  /// wrote.
   std::optional<channel> channel_at(chan_t chan_no);
 
-  /// Returns the first channel of `first`...`last` that has hidden messages on
-  /// disk; 0: none.
+  /// Returns the first channel number from `first` to `last` that has hidden
+  /// messages which are not removed yet. Returns 0 if there is none.
   chan_t first_with_hidden(chan_t first, chan_t last);
 
-  /// Says no if the channel has changed since it was read.
+  /// True if the message `seq` is marked as expired. It may return false if the
+  /// channel has changed on disk since `in` was read.
   bool has_expired(channel& in, message_seq seq);
 
   bool has_streams(chan_t chan_no);
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
 
-  /// Returns block `no` of the log; empty if it is lost.
+  /// Returns the position block `no` of the Raft log, or an empty block if it
+  /// is missing or corrupt.
   position_block log_block(std::uint64_t no);
 
-  /// Returns where an entry lies; 0 if that is lost.
+  /// Returns the position of a log entry, or 0 if its position block is missing
+  /// or corrupt.
   position entry_position(raft::log_index index);
 
-  /// Likewise. Shape: `1 <= seq <= last_seq`.
+  /// Returns the position of a message, or 0 if its position block is missing
+  /// or corrupt.
+  /// Shape: `1 <= seq <= last_seq`.
   position position_of(const channel& in, message_seq seq);
 
-  /// Returns the block that says so; empty if it is lost.
+  /// Returns the position block that covers the message `seq`, or an empty
+  /// block if it is missing or corrupt.
   position_block block_of(const channel& in, message_seq seq);
 
-  /// Returns the messages of all channels that await a fold.
+  /// Returns the journal entries of all channels. These are the messages that
+  /// wait for journal compaction.
   std::vector<journal_entry> unfolded();
 
   message_facts message_at(position pos);

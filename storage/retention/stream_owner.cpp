@@ -9,10 +9,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// So far to either side a number is looked for: 64 blocks.
+/// The search for another message with the same `client_msg_no` covers this
+/// many messages (64 position blocks) in each direction.
 constexpr message_seq same_number_reach = 4'096;
 
-/// Adds where the folded messages around `seq` lie.
+/// Adds the positions of the messages around `seq` to `to`. It reads the
+/// channel's position blocks, so it misses messages that are only in the
+/// journal.
 void add_neighbours(stored_history& in, const channel& of, message_seq seq,
                     std::vector<journal_entry>& to) {
   constexpr auto capacity = position_block::capacity;
@@ -34,7 +37,10 @@ bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
                    std::uint64_t now, retention_step& out) {
   if (!in.has_streams(x.chan_no, x.client_msg_no))
     return false;
-  auto others = in.unfolded(); // before the head, into which a fold moves them
+  // Read the journal before the channel head. In the other order, a concurrent
+  // journal compaction could move entries from the journal to the head, and
+  // both reads would miss them.
+  auto others = in.unfolded();
   auto of = in.channel_at(x.chan_no).value_or(channel{});
   add_neighbours(in, of, seq, others);
   out.reads += others.size() / position_block::capacity;

@@ -4,10 +4,11 @@
 
 namespace jindou::storage {
 
-/// Says whether streams go with the message `x` at `seq`. They are kept by
-/// client message number, which any sender can use again: so they stay while
-/// another message of the channel shows them. One that has expired at `now`
-/// does not; 0 leaves expiry aside. Adds its reads to `out`.
+/// True if removing the message `x` at `seq` must also remove its streams.
+/// Streams are stored by `client_msg_no`, which any sender can reuse. So they
+/// are kept while another visible message of the channel has the same number
+/// and shows them. A message that has expired by `now` does not count. Pass 0
+/// for `now` to ignore expiry. The number of reads is added to `out`.
 bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
                    std::uint64_t now, retention_step& out);
 

@@ -57,7 +57,9 @@ void damage_list::add(damaged_row x) {
     if (known == rows_.end() ? rows_.size() >= damaged_rows_max
                              : known->second == x.what)
       return;
-    rows_.insert_or_assign(key, x.what); // a start knows no better name
+    // Replace an existing description too. The check at startup can name only
+    // the group, whereas a later read can name the message.
+    rows_.insert_or_assign(key, x.what);
   }
   log().error("[message-damaged] store has lost {}; everything else goes on",
               x.what);

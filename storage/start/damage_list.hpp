@@ -16,57 +16,67 @@
 
 namespace jindou::storage {
 
-/// Damaged rows that are remembered; more are passed over all the same.
+/// The maximum number of corrupt rows that are remembered. Further corrupt rows
+/// are still skipped, but are not listed.
 constexpr std::size_t damaged_rows_max = 1'000;
 
-/// Names a message for people.
+/// Returns a description of a message for people, such as `message 5 of channel
+/// 2/g`.
 std::string words_of(const channel_key& channel, message_seq seq);
 
-/// What the store keeps of a damaged row: a row of `store_meta`.
+/// Returns the row of `store_meta` that records a corrupt row on disk.
 row_put put_of(const damaged_row& x);
 
-/// The key of that row.
+/// Returns the key under which `store_meta` records a corrupt row.
 std::string name_of(const damaged_row& x);
 
-/// Reads such a row; nothing if it is another one.
+/// Parses a row of `store_meta`. Returns nothing if the row does not record a
+/// corrupt row.
 std::optional<damaged_row> damaged_row_of(std::string_view name,
                                           std::string_view what);
 
-/// The damaged rows of the store that cost only themselves. Whoever meets one
-/// says so here. Any thread.
+/// The list of corrupt rows that are skipped without quarantining their
+/// replica. Any code that finds such a row adds it here. Thread-safe.
 class damage_list {
 public:
   using listener = std::function<void(const damaged_row&)>;
 
-  /// `known`: found by earlier starts. `on_new` has each other one noted in the
-  /// store; it must not block.
+  /// `known` holds the rows found at or before startup. `on_new` is called for
+  /// each later finding, so that it can be recorded in the store. `on_new` must
+  /// not block.
   explicit damage_list(const std::vector<damaged_row>& known = {},
                        listener on_new = {});
 
-  /// Notes a row, and logs it if nobody knew.
+  /// Adds a corrupt row and logs it, unless it is already listed with the same
+  /// description or the list is full.
   void add(damaged_row x);
 
-  /// Returns where the damaged rows of the log lie.
+  /// Returns the positions of the corrupt log rows in ascending order.
   std::vector<position> positions() const;
 
-  /// That row of the log is whole again; the caller drops its note.
+  /// Removes a repaired log row from the list. The caller must delete its
+  /// record in `store_meta`.
   void forget(position pos);
 
-  /// Retention is about to take that row. Returns whether it was damaged.
+  /// Removes a log row from the list because retention is about to delete it.
+  /// Returns true if the row was listed.
   bool removed(position pos);
 
-  /// Counts those. A row that is missed may be no damage if this has moved
-  /// since its position was looked up.
+  /// Returns the number of log rows that retention has passed to `removed`. If
+  /// this number has changed since a reader looked up a position, a missing row
+  /// may have been deleted and need not be corrupt.
   std::uint64_t removals() const {
     return removals_;
   }
 
-  /// Retention is about to take these blocks. Returns the damaged ones.
+  /// Removes a range of position blocks from the list because retention is
+  /// about to delete them. Returns the blocks that were listed.
   std::vector<damaged_row> removed(const row_drop_range& blocks);
 
   std::size_t size() const;
 
-  /// Names one of them; empty if there is none.
+  /// Returns the description of the first corrupt row, or an empty string if
+  /// there is none.
   std::string first() const;
 
 private:

@@ -7,26 +7,30 @@
 
 namespace jindou::storage {
 
-/// Who a new replica is.
+/// The identity that new replicas get.
 struct replica_origin {
   node_id node = 0;
-  /// Has no members until the log of a founder names them.
+  /// True for a learner. A learner's member list is empty until it receives one
+  /// in the log of the bootstrap node.
   bool guest = false;
-  /// Added to the ids of its replicas.
+  /// This offset is added to the id of each replica. See `replica_offset_of`.
   raft::replica_id offset = 0;
 };
 
-/// Returns an offset for the replicas of a directory that no other one has: who
-/// lost a disk, or was copied, must not vote as the one that it was.
+/// Derives an offset for replica ids from the UUID of a data directory, so that
+/// each directory has its own ids. A node that lost its disk or was restored
+/// from a copy must not vote under its former replica ids.
 raft::replica_id replica_offset_of(std::string_view data_uuid);
 
-/// Gives a replica its id, no vote, and as members itself or nobody.
+/// Gives a replica a new id and clears its vote. The replica becomes the only
+/// member of its group. A learner gets an empty member list instead.
 void name_replica(replica_start& x, const replica_origin& as);
 
-/// Returns a replica without entries. Every node begins at index 1, term 1.
+/// Returns a new replica without log entries. Every node starts at index 1 and
+/// term 1.
 replica_start first_replica(group_id group, const replica_origin& as);
 
-/// Returns the row that keeps `start_report::founder_uuid`.
+/// Returns the row of `store_meta` that stores `start_report::founder_uuid`.
 row_put founder_row(std::string_view data_uuid);
 
 } // namespace jindou::storage

@@ -8,13 +8,16 @@
 
 namespace jindou::storage {
 
-/// Says why a store must not run with this list of members, and what to do;
-/// empty = it may. Shape: the founder is listed first; nobody for a node alone.
+/// Checks that a store may run with the members in `listed`. Returns an empty
+/// string if it may. Otherwise returns the reason and advice for the operator.
+/// Shape: `listed` has the bootstrap node first, and is empty for a single
+/// node.
 std::string misfit_of(const start_report& found,
                       const std::vector<node_id>& listed);
 
-/// Returns the number of the next start: above the last one, and above all in
-/// which this node has proposed, or its proposals would be taken for old ones.
+/// Returns the boot number for the next start. It is higher than the stored one
+/// and than every boot number in this node's proposals in the store. Otherwise
+/// new proposals would be ignored as old ones.
 std::uint64_t next_boot(const start_report& found);
 
 } // namespace jindou::storage

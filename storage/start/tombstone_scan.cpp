@@ -16,9 +16,10 @@ namespace jindou::storage {
 
 namespace {
 
-/// Those of one channel. A tombstone does not know its seq.
+/// The tombstones of one channel. A tombstone does not contain its sequence
+/// number, so `match` finds that by the tombstone's position.
 struct tombstones {
-  /// Ascending.
+  /// The positions of the tombstones in ascending order.
   std::vector<position> positions;
   std::vector<message_seq> seqs;
 
@@ -35,7 +36,8 @@ struct tombstones {
 
 using tombstones_by_channel = std::map<chan_t, tombstones>;
 
-/// A follower may not have folded what its leader had.
+/// Matches tombstones against the journal. On a follower, a message can still
+/// be in the journal although the leader had already compacted it.
 result<void> match_journal(connection& db, rep_t rep,
                            tombstones_by_channel& all) {
   statement rows{db, "SELECT b FROM journal WHERE k >= ? AND k < ?"};

@@ -4,10 +4,11 @@
 
 namespace jindou::storage {
 
-/// Fills the `expired_seqs` of all channels from their tombstones, which alone
-/// said so in format 5. Reads the log once if retention has ever trimmed it,
-/// and passes over what is damaged.
-/// Shape: inside the transaction of the migration.
+/// Fills the `expired_seqs` of all channels when a store is upgraded from
+/// format 5. That format marked an expired message only by a tombstone in its
+/// log row. The function reads the whole log once, but only if retention has
+/// ever trimmed it. It skips corrupt rows.
+/// Shape: the caller has started the transaction of the migration.
 result<void> count_tombstones(connection& db);
 
 } // namespace jindou::storage

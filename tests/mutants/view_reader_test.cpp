@@ -11,7 +11,8 @@ namespace {
 
 class view_reader_test : public actor_fixture {
 protected:
-  /// Ben's lists change while the answer about them is on its way.
+  /// Changes Ben's allow and deny lists while the response to a read of them is
+  /// in flight. The outdated response must not be served from the cache.
   void change_behind_a_read() {
     auto slots = fake_slots(sys, std::make_shared<replica_script>());
     actors::view_reader aut;

@@ -4,8 +4,8 @@
 
 namespace jindou::test {
 
-/// Changes options at the end of a statement, as SIGHUP does:
-/// `edit(config)->rates.user_burst = 3;`.
+/// Changes options in a test, as a reload by SIGHUP does. The change takes
+/// effect at the end of the statement: `edit(config)->rates.user_burst = 3;`.
 class edit {
 public:
   explicit edit(shared_options& config) : config_(config), draft_(*config) {

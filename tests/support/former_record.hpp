@@ -7,8 +7,9 @@
 
 namespace jindou::test {
 
-/// Makes of a record the one that a program of store format 3 would have
-/// written. Shape: a message has neither a stream number nor an id as sent.
+/// Converts a log record to the layout that store format 3 used.
+/// Shape: a message has no stream number and no separate "as sent" channel id,
+/// because that layout cannot store them.
 inline byte_vector former_record(byte_span rec) {
   auto body = record::body_of(rec);
   byte_vector res{rec.begin(), rec.begin() + record::former_head_bytes};

@@ -10,9 +10,11 @@ namespace jindou::storage {
 
 namespace {
 
-// A replica is cut at once when this much waits, and takes no more until a
-// cut is durable when that much waits. A cut stops the applier and the log
-// writer (5 ms for 65,000 messages) and with them everybody: small ones, often.
+// A replica gets a state checkpoint immediately when its unsaved rows or
+// messages reach a `_due` limit. At a `_max` limit, it stops applying entries
+// until its previous state checkpoint is durable. A state checkpoint blocks the
+// applier and the log writer (5 ms for 65,000 messages), and so delays all
+// clients. That is why state checkpoints are small and frequent.
 constexpr std::size_t rows_due = 256;
 constexpr std::size_t rows_max = 512;
 constexpr std::size_t messages_due = 1 << 12;
@@ -55,7 +57,9 @@ void applier_checkpoints::cut_last(std::size_t i) {
     cut(i, true);
 }
 
-/// `in_turn`: it was due by its age; else the others keep their time.
+/// Seals a state checkpoint and sends it to the log writer. `in_turn` is true
+/// if it was due by age. An early one does not delay the state checkpoints of
+/// the other replicas.
 void applier_checkpoints::cut(std::size_t i, bool in_turn) {
   hand_over(i, replicas_[i].seal());
   if (in_turn)
@@ -83,7 +87,9 @@ void applier_checkpoints::hand_over(std::size_t i, state_change&& x) {
 
 std::optional<std::size_t>
 applier_checkpoints::on_durable(const cut_work& work) {
-  if (work.what == state_change::kind::aside) { // others may have found it
+  // The log writer confirms a quarantine, which another actor may have
+  // requested.
+  if (work.what == state_change::kind::aside) {
     auto i = replicas_.find(work.group);
     if (i && replicas_.take_out(*i))
       forget(*i);
@@ -101,13 +107,16 @@ applier_checkpoints::on_durable(const cut_work& work) {
   if (folded)
     fold_under_way_ = false;
   if (replicas_.broken(i))
-    return i; // it is the turn of another, and stays so
+    // A corrupt replica is not scheduled for journal compaction again.
+    return i;
   if (folded)
     folds_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
   auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
   auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
   folds_.waits(i, {left, overdue}, now);
-  fold_if_due(now); // at once, since what waits may make the next cut at once
+  // Start a due compaction step now. The waiting entries may trigger the next
+  // state checkpoint immediately, which would block the step.
+  fold_if_due(now);
   return i;
 }
 
@@ -115,7 +124,9 @@ void applier_checkpoints::on_tick() {
   if (replicas_.dead())
     return;
   auto now = self_->clock().now();
-  if (next_tick_ && *next_tick_ <= now) // else an earlier one, or a later one
+  // A tick that arrives before the planned time is an extra one, and the
+  // planned tick is still pending.
+  if (next_tick_ && *next_tick_ <= now)
     next_tick_.reset();
   if (next_to_load_ < replicas_.size())
     load_next();
@@ -126,7 +137,9 @@ void applier_checkpoints::on_tick() {
   plan_tick();
 }
 
-/// A fold takes heads as of a durable cut, so it waits for one on its way.
+/// Starts the next journal compaction step if one is due. A step writes channel
+/// heads as of a durable state checkpoint, so it waits while the replica has
+/// one in flight.
 void applier_checkpoints::fold_if_due(clock_type::time_point now) {
   if (auto i = folds_.due(now);
       i && !fold_under_way_ && has_no_cut_under_way(*i))
@@ -137,7 +150,8 @@ bool applier_checkpoints::has_no_cut_under_way(std::size_t i) const {
   return !replicas_.broken(i) && !replicas_[i].cut_under_way();
 }
 
-/// Loads one replica more; those that are asked first load themselves.
+/// Loads the next replica in the background. A replica that gets a request
+/// earlier is loaded on demand.
 void applier_checkpoints::load_next() {
   auto i = next_to_load_++;
   if (replicas_.usable(i))
@@ -146,7 +160,8 @@ void applier_checkpoints::load_next() {
 
 void applier_checkpoints::plan_tick() {
   auto now = self_->clock().now();
-  // A fold that is due may wait for a cut; looking now and then is enough.
+  // A due journal compaction may be waiting for a state checkpoint. Polling at
+  // this interval is often enough.
   auto soon = now + options_.config->storage.cut_age / 64;
   std::optional<clock_type::time_point> at;
   if (next_to_load_ < replicas_.size())

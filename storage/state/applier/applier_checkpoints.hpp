@@ -12,8 +12,9 @@
 
 namespace jindou::storage {
 
-/// Has cuts and folds of the APPLIER sealed when they are due, and hands them
-/// to the log writer.
+/// Schedules the applier's state checkpoints and journal compaction steps. When
+/// one is due, this class seals it (collects its row changes) and sends it to
+/// the log writer.
 class applier_checkpoints {
 public:
   applier_checkpoints(applier_actor::pointer self,
@@ -22,30 +23,39 @@ public:
     // nop
   }
 
-  /// Shape: the replicas are open.
+  /// Starts the scheduling.
+  /// Shape: `served_replicas::open` has been called.
   void start();
 
-  /// Something was applied to a replica.
+  /// Records that entries were applied to the replica `i`, so it needs a state
+  /// checkpoint.
   void changed(std::size_t i);
 
-  /// A replica has something to fold that no cut has brought.
+  /// Schedules a journal compaction for data of the replica `i` that did not
+  /// come from a new state checkpoint, such as the journal loaded at startup.
   void awaits_fold(std::size_t i);
 
-  /// Cuts early when much waits. False = the replica must wait for its cut.
+  /// Starts a state checkpoint early if the replica has many unsaved changes.
+  /// Returns false if the replica must stop applying entries until its previous
+  /// state checkpoint is durable.
   bool cut_if_due(std::size_t i);
 
-  /// Cuts what is left of a replica before the end.
+  /// Starts a final state checkpoint for the replica's unsaved changes at
+  /// shutdown.
   void cut_last(std::size_t i);
 
-  /// Has the store remember that a replica is damaged.
+  /// Asks the log writer to mark a corrupt replica as quarantined in the store.
   void set_aside(std::size_t i);
 
-  /// Returns the replica whose work it was, if it is one of ours.
+  /// Handles the log writer's confirmation that `work` is durable. Returns the
+  /// index of the affected replica, or nothing if the work is unknown to this
+  /// applier.
   std::optional<std::size_t> on_durable(const cut_work& work);
 
   void on_tick();
 
-  /// Sends the applier the next tick: none while there is nothing to do.
+  /// Schedules the applier's next tick. No tick is scheduled while there is no
+  /// work.
   void plan_tick();
 
   std::size_t to_cut() const {

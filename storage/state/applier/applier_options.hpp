@@ -15,28 +15,32 @@
 
 namespace jindou::storage {
 
-/// Group of each slot.
+/// Maps each slot to the Raft group that stores it.
 using group_map = std::array<group_id, limits::slots>;
 
 struct applier_options {
   shared_options config;
-  /// Its duplicate window is that of `config`.
+  /// The options of the state store. The applier overwrites their duplicate
+  /// window with the one from `config`.
   state_options state;
-  /// What the start of the store found; only read when the applier starts.
+  /// The data that was read when the store was opened. The applier uses it only
+  /// during its own start.
   std::shared_ptr<const start_report> report;
   std::shared_ptr<const group_map> groups;
   std::shared_ptr<jindou::cache_validity> cache_validity;
   metrics_ptr counters;
   log_writer_actor writer;
   std::vector<reader_actor> readers;
-  /// Hears what is applied; may be null.
+  /// Receives notifications about applied entries. May be null.
   std::shared_ptr<applied_listener> listener;
-  /// Called once when the disk failed or a handler threw, and nothing may be
-  /// answered any more; the node ends the process in it.
+  /// Called once after a disk failure or an exception in a handler. The applier
+  /// must not respond to any request after that, and the node ends the process
+  /// in this callback.
   std::function<void(const error&)> fatal;
 };
 
-/// Says what is missing; empty = nothing.
+/// Returns a description of the missing options, or an empty string if none are
+/// missing.
 std::string validate(const applier_options& x);
 
 } // namespace jindou::storage

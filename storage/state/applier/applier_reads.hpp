@@ -7,7 +7,8 @@
 
 namespace jindou::storage {
 
-/// Answers reads of the applied state, each exactly once.
+/// Handles the applier's read requests for the applied state. Each request gets
+/// exactly one response.
 class applier_reads {
 public:
   applier_reads(applier_actor::pointer self, const applier_options& options,

@@ -31,7 +31,7 @@ void applier_requests::start() {
 void applier_requests::on_order(const apply_order_ptr& order) {
   using namespace std::chrono;
   if (replicas_.dead())
-    return; // nothing may be answered any more
+    return; // After a fatal error, the applier sends no responses.
   auto i = replicas_.find(order->group);
   if (!i)
     return refuse(*order, errc::unavailable);
@@ -53,7 +53,9 @@ void applier_requests::carry_out(std::size_t i) {
     }
     auto& x = orders.front();
     auto done = replicas_.usable(i) && apply_items(i, x);
-    if (replicas_.usable(i)) // also before it waits, and answers reads
+    // Report the applied entries even if the request now has to wait, because
+    // reads can already see them.
+    if (replicas_.usable(i))
       answer(x, queues_[i].parts);
     if (replicas_.broken(i))
       return refuse_all(i);
@@ -64,14 +66,16 @@ void applier_requests::carry_out(std::size_t i) {
   }
 }
 
-/// Begins behind the replica that had the last turn.
+/// Starts with the replica after the one that was paused first, so that all
+/// replicas get a fair share.
 void applier_requests::resume() {
   auto last = std::exchange(paused_at_, std::nullopt);
   for (std::size_t n = 1; last && n <= queues_.size(); ++n)
     carry_out((*last + n) % queues_.size());
 }
 
-/// Returns false if the order has to wait.
+/// Applies the remaining entries of a request. Returns false if it had to stop
+/// early, to wait for a state checkpoint or because of an error.
 bool applier_requests::apply_items(std::size_t i, open_order& order) {
   auto& x = order.progress;
   auto& to = replicas_[i];
@@ -103,7 +107,8 @@ bool applier_requests::apply_items(std::size_t i, open_order& order) {
   return x.done();
 }
 
-/// Channels and origins hear of what is applied so far.
+/// Sends change notifications to the channel actors and responses to the
+/// proposers for the entries applied so far.
 void applier_requests::answer(open_order& x, proposal_parts& parts) {
   while (const auto* origin = notifier_.tell(x.progress, x.told))
     if (auto batch = parts.add(x.progress, *origin); batch && origin->from)

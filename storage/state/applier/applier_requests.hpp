@@ -12,7 +12,8 @@
 
 namespace jindou::storage {
 
-/// Applies the orders of the raft host, and answers it and the proposers.
+/// Applies the committed entries that the Raft host sends in `apply_order`
+/// requests. It reports progress to the Raft host and results to the proposers.
 class applier_requests {
 public:
   applier_requests(applier_actor::pointer self, const applier_options& options,
@@ -21,31 +22,39 @@ public:
     // nop
   }
 
-  /// Shape: the replicas are open, and the options still have their report.
+  /// Creates the queues and the change notifier.
+  /// Shape: `served_replicas::open` has been called, and
+  /// `applier_options::report` is still set.
   void start();
 
   void on_order(const apply_order_ptr& order);
 
-  /// Works off what waits for one replica, until that must wait for its cut.
+  /// Applies the queued requests of the replica `i`. It stops early if the
+  /// replica must wait for a state checkpoint or too many change notifications
+  /// are pending.
   void carry_out(std::size_t i);
 
-  /// Goes on if channels had too much news, and have worked it off.
+  /// Continues applying after a pause that was caused by too many pending
+  /// change notifications.
   void resume();
 
-  /// What was committed and is not applied here has an outcome nobody knows.
+  /// Fails all queued requests of the replica `i`. The proposers get
+  /// `errc::unknown`, because their entries are committed but this node does
+  /// not know the results.
   void refuse_all(std::size_t i);
 
   std::size_t waiting() const;
 
 private:
-  /// An order that has not been carried out to its end.
+  /// An apply request whose entries have not all been applied yet.
   struct open_order {
     apply_progress progress;
     raft_host_actor host;
     change_notifier::cursor told = {};
   };
 
-  /// What waits for one replica.
+  /// The pending apply requests of one replica and its partly collected
+  /// response.
   struct queue {
     std::deque<open_order> orders;
     proposal_parts parts;
@@ -64,7 +73,8 @@ private:
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
   change_notifier notifier_;
-  /// The replica that found the teller crowded first.
+  /// The first replica that paused because too many change notifications were
+  /// pending.
   std::optional<std::size_t> paused_at_;
 };
 

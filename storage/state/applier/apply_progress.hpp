@@ -8,17 +8,19 @@
 
 namespace jindou::storage {
 
-/// An `apply_order` and what its items have come to so far.
+/// Holds an `apply_order` and the results of the entries that have been applied
+/// so far.
 class apply_progress {
 public:
-  /// Units: `committed_us` as in `applied_batch`.
+  /// `committed_us` is the time that is reported in each `applied_batch`.
+  /// Units: microseconds of the steady clock.
   explicit apply_progress(apply_order_ptr order, std::int64_t committed_us = 0);
 
   const apply_order_ptr& order() const {
     return order_;
   }
 
-  /// Returns the place of the item to be applied next.
+  /// Returns the index, within the request, of the next item to apply.
   std::size_t next() const {
     return results_.size();
   }
@@ -31,15 +33,17 @@ public:
     return next() == order_->items.size();
   }
 
-  /// That item is applied and has left the state with this digest.
+  /// Records the result of the item that was just applied. `digest` is the
+  /// digest of the state after that item.
   void note(const command::applied& x, std::uint64_t digest);
 
-  /// Returns what the raft host is told.
+  /// Returns the progress report for the Raft host.
   const applied_to& reached() const {
     return reached_;
   }
 
-  /// Returns what became of the items of one origin. Shape: they are applied.
+  /// Returns the results of the items that belong to one proposal.
+  /// Shape: these items have been applied.
   applied_batch share_of(const apply_order::origin& x) const;
 
 private:
@@ -49,11 +53,13 @@ private:
   applied_to reached_;
 };
 
-/// Puts together the answer to a proposal that is applied in parts. One for
-/// each group, which carries out the proposals of a node in their order.
+/// Assembles the response to a proposal whose entries are applied in several
+/// parts. One object per group is enough, because a group applies a node's
+/// proposals in order.
 class proposal_parts {
 public:
-  /// Returns the answer to the whole proposal; null while parts are to come.
+  /// Adds one part. Returns the response to the whole proposal, or null if more
+  /// parts will follow.
   applied_ptr add(const apply_progress& of, const apply_order::origin& x);
 
 private:

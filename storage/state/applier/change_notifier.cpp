@@ -10,28 +10,30 @@ namespace jindou::storage {
 
 namespace {
 
-/// What an entry means to its channel.
+/// Describes whether and how a channel actor is notified of a log entry.
 struct news_kind {
   bool told = false;
   bool changes = false;
   bool pushed = false;
-  /// Only the CHANNEL proposes such entries.
+  /// True if only channel actors propose entries of this kind.
   bool by_channel = false;
 
   bool operator==(const news_kind&) const = default;
 };
 
-/// Of an entry that is no command, none of the codes.
+/// Returns the op code of an entry. If the entry is not a command, returns 0,
+/// which is no valid op code.
 command::op op_in(const apply_item& x) {
   auto head = record::peek(x.record.span());
   return static_cast<command::op>(head.kind == record::kind::command ? head.op
                                                                      : 0);
 }
 
-/// What a command changes of the things that actors cache or push.
+/// The kind of cached or pushed data that a command changes.
 enum class effect : std::uint8_t { none, stream, channel, user };
 
-/// The switch has no default, so a new op does not compile until it is listed.
+/// Classifies an op code. The switch has no default, so a new op code does not
+/// compile until it is listed here.
 effect effect_of(command::op x) {
   using command::op;
   switch (x) {
@@ -46,7 +48,8 @@ effect effect_of(command::op x) {
   case op::user_put:
   case op::device_put:
     return effect::user;
-  case op::append_message: // its flags decide, so callers decode it first
+  // The effect of a message depends on its flags, so callers decode it first.
+  case op::append_message:
   case op::conversation_put:
   case op::conversation_drop:
   case op::control_put:
@@ -79,7 +82,9 @@ news_kind news_kind_of(const apply_item& x) {
   return {};
 }
 
-/// The same, now that it is known what apply has made of it.
+/// Classifies an entry after it has been applied. A rejected or duplicate entry
+/// causes no notification. An entry that was in the log before this process
+/// started is not pushed to clients.
 news_kind news_kind_of(const apply_item& x, const command::applied& result,
                        position first_fresh) {
   if (result.error != errc::none || result.duplicate || result.chan_no == 0)
@@ -135,7 +140,8 @@ const apply_order::origin* change_notifier::tell(const apply_progress& x,
   return &own;
 }
 
-/// Neighbours of one channel and kind are told together.
+/// Sends the notifications for the items from `at` up to `end`. Consecutive
+/// items of the same channel and kind share one notification.
 void change_notifier::tell_items(const apply_progress& x, cursor& at,
                                  std::size_t end,
                                  const apply_order::origin* own) {

@@ -13,31 +13,38 @@
 namespace jindou::storage {
 
 struct notifier_options {
-  /// Null: nobody hears anything but answers.
+  /// Receives the change notifications. If it is null, none are sent, and only
+  /// the proposers get responses.
   std::shared_ptr<applied_listener> listener;
-  /// Names a channel of a group; nothing if that cannot be read.
+  /// Returns the key of a channel from its group and channel number, or nothing
+  /// if the channel cannot be read.
   std::function<std::optional<channel_key>(group_id, std::uint32_t chan_no)>
     key_of;
   applied_listener::read_fun read;
-  /// Called from any thread when it is no longer `crowded`.
+  /// Called, from any thread, when the weight of the pending notifications has
+  /// dropped to half of `change_notifier::weight_max`.
   std::function<void()> wake;
-  /// Entries in front of this stood in the log when the process started: nobody
-  /// who is connected now was so when they were sent.
+  /// Entries before this position were already in the log when the process
+  /// started. They are not pushed, because no current connection existed when
+  /// they were sent.
   position first_fresh = 0;
 };
 
-/// Tells what the applier has carried out, so that each CHANNEL hears of its
-/// entries once and in the order of the log: of a whole proposal of its own by
-/// the answer, of all else by news.
+/// Notifies the channel actors of applied entries. Each channel actor learns of
+/// each of its entries once and in log order. For its own proposal that was
+/// applied in one piece, the response is enough. For all other entries it gets
+/// a `channel_news`.
 class change_notifier {
 public:
-  /// Of news that no channel has worked off yet. Each counts as 64 KiB more
-  /// than it is, so that a node that catches up has fewer under way than the
-  /// queue of a pusher holds.
+  /// The limit for the total weight, in bytes, of the notifications that
+  /// channel actors have not processed yet. A notification weighs the size of
+  /// its entries plus `weight_of_one`. So a node that catches up has fewer
+  /// notifications in flight than a pusher's queue can hold.
   static constexpr std::size_t weight_max = 32 << 20;
   static constexpr std::size_t weight_of_one = 64 << 10;
 
-  /// How much of an order has been told.
+  /// Tracks for which items and proposals of an apply request the notifications
+  /// have been sent.
   struct cursor {
     std::size_t item = 0;
     std::size_t origin = 0;
@@ -46,18 +53,23 @@ public:
   change_notifier() = default;
   explicit change_notifier(notifier_options options);
 
-  /// Whether what is applied must be told before the next item is: the lists
-  /// that go along with messages are those of their time.
+  /// True if pending notifications must be sent before the next item is
+  /// applied, because that item changes a channel. A message must be delivered
+  /// with the member lists that were valid at its place in the log.
   static bool due_before_next(const apply_progress& x);
 
-  /// Passes the item that was applied last to `applied_listener::on_command`.
+  /// Passes the last applied item to `applied_listener::on_command` if it
+  /// changed a channel, a user or the state of group 0.
   void note(const apply_progress& x) const;
 
-  /// Tells what is applied, up to the end of the next origin. Returns that, to
-  /// be answered before the next call; null: all is told.
+  /// Sends notifications for the applied items up to the end of the next
+  /// proposal, and returns that proposal. The caller must respond to it before
+  /// the next call. Returns null when all items applied so far have been
+  /// handled.
   const apply_order::origin* tell(const apply_progress& x, cursor& at);
 
-  /// Whether the applier is to begin no further order for now.
+  /// True if so many notifications are pending that the applier must not start
+  /// another apply request.
   bool crowded() const {
     return load_ && load_->weight > weight_max;
   }
@@ -68,7 +80,8 @@ private:
     std::function<void()> wake;
   };
 
-  /// Shape: `own` is null unless a CHANNEL of this node has proposed them.
+  /// Shape: `own` is the proposal of the items if a channel actor of this node
+  /// proposed them, and null otherwise.
   void tell_items(const apply_progress& x, cursor& at, std::size_t end,
                   const apply_order::origin* own);
   void send(group_id group, channel_news x);

@@ -12,14 +12,15 @@
 
 namespace jindou::storage {
 
-/// The replicas of the APPLIER, numbered from 0, and what their faults cost.
+/// Holds the applier's replicas, indexed from 0, and handles their errors.
 class served_replicas {
 public:
-  /// `on_damage` hears once of each replica that is found damaged here.
+  /// `on_damage` is called once for each replica in which the applier finds
+  /// corrupt data.
   served_replicas(const applier_options& options,
                   std::function<void(std::size_t)> on_damage);
 
-  /// Opens the state of the healthy ones; a failure is fatal.
+  /// Opens the state of all healthy replicas. A failure stops the node.
   void open();
 
   std::size_t size() const {
@@ -32,33 +33,37 @@ public:
 
   std::optional<std::size_t> find(group_id group) const;
 
-  /// Returns the replica of a group, ready to be asked.
+  /// Returns the index of a group's replica, and loads the replica if
+  /// necessary.
   jindou::result<std::size_t> of_group(group_id group);
 
-  /// Likewise, the one that keeps a key.
+  /// Returns the index of the replica that stores the key with this hash, and
+  /// loads the replica if necessary.
   jindou::result<std::size_t> of_hash(std::uint64_t hash);
 
-  /// Loads a replica that is asked for the first time.
+  /// True if the replica can serve requests. Loads the replica on first use.
   bool usable(std::size_t i);
 
-  /// A damaged row costs its replica, a fault of the disk the process. Returns
-  /// what a reader hears.
+  /// Handles an error of the replica `i`. A corrupt row quarantines the
+  /// replica, and any other error stops the node. Returns the error code for
+  /// the response to the failed request.
   errc failed(std::size_t i, const error& why);
 
-  /// Says whether a replica is damaged: it applies and answers nothing.
+  /// True if the replica is corrupt. It then applies no entries and serves no
+  /// reads.
   bool broken(std::size_t i) const {
     return broken_[i];
   }
 
-  /// Makes it so; false if it was.
+  /// Marks the replica as corrupt. Returns false if it was already marked.
   bool take_out(std::size_t i);
 
-  /// Says whether nothing may be answered any more.
+  /// True after a fatal error. The applier then serves no more requests.
   bool dead() const {
     return dead_;
   }
 
-  /// Makes it so, and tells the node once.
+  /// Records a fatal error and calls `applier_options::fatal` the first time.
   void give_up(const error& why);
 
   std::size_t clean_bytes() const {

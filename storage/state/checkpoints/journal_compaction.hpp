@@ -8,15 +8,16 @@
 
 namespace jindou::storage {
 
-/// Rows of one fold step.
+/// The maximum number of rows that one journal compaction step writes.
 constexpr std::size_t fold_rows_max = 96;
 
-/// Moves the journal of one replica into heads and position blocks, a few rows
-/// at a time. Until the last step the journal says the same once more, so a
-/// fold may end anywhere.
+/// Moves the journal of one replica into channel heads and position blocks, a
+/// few rows per step. Only the last step deletes the journal rows. Until then
+/// the journal still has all the data, so a compaction can safely be
+/// interrupted after any step.
 class journal_compaction {
 public:
-  /// What the channels have added and no fold has moved yet.
+  /// The amount of data that waits for journal compaction.
   struct backlog {
     std::size_t journal_bytes = 0;
     std::size_t full_blocks = 0;
@@ -32,10 +33,10 @@ public:
     return left_;
   }
 
-  /// Has the next fold take this channel.
+  /// Adds a channel to the next compaction.
   void await(cached_channel& x);
 
-  /// Channels whose heads the journal is ahead of.
+  /// Returns the number of channels that wait for the next compaction.
   std::size_t waiting() const {
     return awaiting_.size();
   }
@@ -44,20 +45,23 @@ public:
     return fold_.active;
   }
 
-  /// Steps that the fold will still take, about.
+  /// Returns an estimate of the number of steps left in the current compaction.
   std::size_t steps_left() const;
 
-  /// Begins a fold of all channels that wait, as of a cut that is durable.
+  /// Starts a compaction of all waiting channels, up to the state checkpoint
+  /// `cut_no`.
+  /// Shape: that state checkpoint is durable.
   void begin(std::uint64_t cut_no);
 
-  /// Seals the next step. Shape: `active()`, no step is on its way.
+  /// Returns the row changes of the next step.
+  /// Shape: `active()` is true, and the previous step is durable.
   state_change next_step();
 
-  /// That step is durable.
+  /// Records that the step from `next_step` is durable.
   void done();
 
 private:
-  /// One channel's share of a fold step.
+  /// Describes what one compaction step writes for one channel.
   struct folded_part {
     chan_t chan_no = 0;
     std::size_t blocks = 0;

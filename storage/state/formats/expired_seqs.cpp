@@ -19,7 +19,9 @@ constexpr std::uint8_t child_at(unsigned level, std::uint64_t index) {
   return static_cast<std::uint8_t>(index / seqs_per_child(level));
 }
 
-/// Level 2 bits, place in it 24. Written to disk, never change.
+/// Returns the number of a tree node: 2 bits for the level, then 24 bits for
+/// the node's index in that level. The number is stored on disk, so this layout
+/// must never change.
 constexpr std::uint32_t node_no_at(unsigned level, std::uint64_t index) {
   return level << 24
          | static_cast<std::uint32_t>(index / seqs_per_child(level + 1));
@@ -29,7 +31,8 @@ constexpr bool needs_row(unsigned level, std::uint64_t total) {
   return total != 0 && total != seqs_per_child(level + 1);
 }
 
-/// Returns their sum; 0 if the bytes are no counts of at most `most` each.
+/// Decodes a tree node's counts into `to` and returns their sum. Returns 0 if
+/// the bytes are malformed or a count exceeds `most`.
 std::uint64_t decode_counts(byte_span bytes, std::uint64_t most,
                             std::span<std::uint32_t> to) {
   std::size_t at = 0;
@@ -110,7 +113,8 @@ result<void> expired_seqs::mark(message_seq seq, bool expired) {
   return {};
 }
 
-/// `total` is what the parent counts for that node.
+/// Loads the tree node of `level` that covers `index`. `total` is the count
+/// that the parent holds for this node.
 result<void> expired_seqs::load(unsigned level, std::uint64_t index,
                                 std::uint64_t total) {
   auto& to = path_[level];

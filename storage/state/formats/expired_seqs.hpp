@@ -7,14 +7,21 @@
 
 namespace jindou::storage {
 
-/// The seqs of one channel whose messages have expired; all others are *kept*.
-/// A tree of counts over the four bytes of `seq - 1`: passing or counting any
-/// number of them reads four nodes, however they are spread. Its total stands
-/// in the channel's row. A node that counts none or all of its seqs has no row,
-/// so a channel without any costs no look-up, and a long run no space.
-/// On disk: a varint for each child, without the zeros at the end.
-/// Shape: it remembers the nodes it has read, so it serves one request.
-/// Errors: of the tables; damage if a node contradicts its parent.
+/// The set of sequence numbers in one channel whose messages have expired. All
+/// other sequence numbers are called *kept*.
+///
+/// The set is a tree of counts with one level for each of the four bytes of
+/// `seq - 1`. Skipping or counting any number of expired messages reads four
+/// tree nodes, however the messages are spread. The total is stored in the
+/// channel's row. A tree node has no row if none or all of its messages have
+/// expired. So a channel without expired messages needs no lookup, and a long
+/// run of them needs almost no space.
+///
+/// On disk: one varint for each child, without trailing zeros.
+/// Shape: an object caches the tree nodes that it reads, so use it for one
+/// request only.
+/// Errors: errors from the tables, and a corruption error if a tree node
+/// contradicts its parent.
 class expired_seqs {
 public:
   expired_seqs(message_tables& tables, channel_row& of)
@@ -22,19 +29,26 @@ public:
     // nop
   }
 
+  /// True if the message `seq` has expired.
   /// Shape: `1 <= seq <= seq_max`.
   result<bool> contains(message_seq seq);
 
-  /// Counts the kept seqs of 1...`seq`. Shape: `seq <= seq_max`.
+  /// Returns how many messages from 1 to `seq` have not expired.
+  /// Shape: `seq <= seq_max`.
   result<message_seq> kept_to(message_seq seq);
 
-  /// Returns the `n`th kept seq; 0 for 0. Shape: there are so many.
+  /// Returns the sequence number of the `n`th message that has not expired, or
+  /// 0 if `n` is 0.
+  /// Shape: at least `n` such messages exist.
   result<message_seq> nth_kept(message_seq n);
 
-  /// Returns the last kept seq of 1...`seq` but `skipped`; 0: there is none.
+  /// Returns the highest sequence number up to `seq` that has not expired,
+  /// after skipping the `skipped` highest ones. Returns 0 if there is none.
   result<message_seq> last_kept(message_seq seq, message_seq skipped = 0);
 
-  /// Shape: `1 <= seq <= seq_max`; the caller has the channel's row written.
+  /// Sets or clears the expired mark of a message. This changes the total in
+  /// the channel's row, so the caller must have that row written.
+  /// Shape: `1 <= seq <= seq_max`.
   result<void> mark(message_seq seq, bool expired);
 
 private:
@@ -51,7 +65,7 @@ private:
 
   message_tables& tables_;
   channel_row& of_;
-  /// From the leaf to the root.
+  /// The cached tree nodes, one per level, from the leaf (index 0) to the root.
   std::array<tree_node, levels> path_;
 };
 

@@ -49,13 +49,15 @@ result<channel*> channel_overlay::find(chan_t chan_no) {
   return take(shared_.tables.channel(mark_.rep, chan_no));
 }
 
-/// Brings a channel into memory whose row was read.
+/// Reads the head of the channel in `row` and adds the channel to the cache.
+/// Returns null if there is no row.
 result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
   if (!row)
     return row.error();
   if (!*row)
     return nullptr;
-  if (cache_.find((*row)->chan_no)) // is known by another name
+  // The cache has this channel number under another key, so a row is corrupt.
+  if (cache_.find((*row)->chan_no))
     return damaged("row of a channel");
   auto head = shared_.tables.head(mark_.rep, (*row)->chan_no);
   if (!head)
@@ -102,7 +104,8 @@ void channel_overlay::append(channel& x, position pos, std::uint16_t hint,
   if (!sender.empty() && notes_of(c).sent(sender, head.last_seq))
     ++fold_.left().senders;
   if (c.listed)
-    cache_.used(c); // no longer clean
+    // The channel now has unsaved changes, so take it off the eviction list.
+    cache_.used(c);
 }
 
 result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
@@ -121,14 +124,17 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   return last_sent{*seq, *seq == 0};
 }
 
-/// The last message whose sender nobody has noted: positions rise with seqs.
+/// Returns the sequence number of the last message that was stored before the
+/// store began to record senders. Positions increase with sequence numbers, so
+/// a binary search works.
 result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
   if (x.unnoted)
     return *x.unnoted;
   message_seq low = 0;
   auto high = shared_.unnoted_to == 0 ? low : x.head.last_seq;
   while (low < high) {
-    auto middle = low == 0 ? 1 : high - (high - low) / 2; // most have none
+    // Test the first message first, because most channels have no such message.
+    auto middle = low == 0 ? 1 : high - (high - low) / 2;
     auto at = locate(x, middle);
     if (!at)
       return at.error();
@@ -277,8 +283,10 @@ result<void> channel_overlay::load() {
   }
 }
 
-/// A cut writes each channel that it counts, and none is ever deleted. One that
-/// is not counted would lose its row to the next new channel.
+/// Checks that the highest stored channel number matches `next_chan` of the
+/// state checkpoint. A state checkpoint writes every channel that it counts,
+/// and channels are never deleted. If a channel were not counted, the next new
+/// channel would overwrite its row.
 result<void> channel_overlay::check_channels() {
   auto last = shared_.tables.last_channel(mark_.rep);
   if (!last)
@@ -288,8 +296,9 @@ result<void> channel_overlay::check_channels() {
   return {};
 }
 
-/// Brings heads to where the cut had them. A fold may have been half done, so
-/// a head may already be further than these entries.
+/// Replays one journal row to bring the channel heads up to its state
+/// checkpoint. After an interrupted journal compaction, a head may already
+/// contain some of the entries.
 result<void> channel_overlay::replay(const journal& from) {
   cached_channel* x = nullptr;
   for (auto& entry : from.entries) {
@@ -307,7 +316,8 @@ result<void> channel_overlay::replay(const journal& from) {
     append(*x, entry.pos, entry.hint, {});
     x->cut_seq = head.last_seq;
   }
-  pending_.clear(); // they are in the journal already
+  // These entries came from the journal, so do not write them to it again.
+  pending_.clear();
   return replay_senders(from);
 }
 

@@ -9,25 +9,27 @@
 
 namespace jindou::storage {
 
-/// What the replicas of one applier share.
+/// The objects that all replicas of one applier share.
 struct replica_context {
   state_tables& tables;
   clean_channels& clean;
-  /// See `start_report`.
+  /// Log rows up to this position were written before the store began to record
+  /// the senders of messages.
   position unnoted_to;
-  /// May be null.
+  /// The list to which corrupt rows are reported. May be null.
   damage_list* damage;
 };
 
-/// The channels of one replica: the tables, the journal and what is newer. A
-/// damaged message or position block costs only itself and is named in
-/// `damage`.
+/// The channels of one replica. It combines the tables on disk, the journal and
+/// the changes since the last state checkpoint. A corrupt message or position
+/// block is skipped and reported to `replica_context::damage`, and the replica
+/// keeps working.
 class channel_overlay final : public channel_tables {
 public:
-  /// Numbers new channels by `mark`.
+  /// New channels take their numbers from `mark.next_chan`.
   channel_overlay(const replica_context& shared, cut_row& mark);
 
-  /// Brings the journal back into memory.
+  /// Replays the journal from disk into the channel cache.
   result<void> load();
 
   result<channel*> find(std::uint8_t type, std::string_view id) override;
@@ -38,34 +40,38 @@ public:
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
 
-  /// Notes what the records of a channel said of its messages from before there
-  /// were notes of senders.
+  /// Records the result of a log search for the last message of `uid`. Such a
+  /// search is needed for messages that were stored before the store began to
+  /// record senders.
   void found_last(channel& x, std::string_view uid, last_sent found);
 
   result<position> locate(channel& x, message_seq seq) override;
   result<byte_vector> record_at(position pos) override;
   void pass_over(const channel& of, message_seq seq, position pos) override;
 
-  /// Returns the block that holds a seq, good until the next call.
+  /// Returns the position block that covers the message `seq`. The pointer is
+  /// valid until the next call.
   result<const position_block*> block_of(channel& x, message_seq seq);
 
-  /// Returns a row of `ix`, likewise.
+  /// Reads a position block from the table `ix`. The pointer is valid until the
+  /// next call.
   result<const position_block*> stored_block(std::int64_t key);
 
   void seal(state_change& to);
   void done();
 
-  /// Rows changed since the last cut.
+  /// Returns the number of channel rows changed since the last state
+  /// checkpoint.
   std::size_t open() const {
     return touched_.size();
   }
 
-  /// Messages since the last cut.
+  /// Returns the number of messages added since the last state checkpoint.
   std::size_t open_messages() const {
     return pending_.size();
   }
 
-  /// Channels in memory.
+  /// Returns the number of channels in memory.
   std::size_t size() const {
     return cache_.size();
   }
@@ -87,10 +93,14 @@ private:
   cut_row& mark_;
   channel_cache cache_;
   journal_compaction fold_;
-  std::vector<chan_t> touched_;        // rows open for the next cut
-  std::vector<chan_t> sealed_;         // rows of the cut on its way
-  std::vector<journal_entry> pending_; // since the last cut
-  std::int64_t memo_key_ = -1;         // the stored block read last
+  // The channels whose rows the next state checkpoint must write.
+  std::vector<chan_t> touched_;
+  // The channels whose rows are in the state checkpoint that is being written.
+  std::vector<chan_t> sealed_;
+  // The messages added since the last state checkpoint.
+  std::vector<journal_entry> pending_;
+  // The key of `memo_`, which caches the last position block read from disk.
+  std::int64_t memo_key_ = -1;
   position_block memo_;
 };
 

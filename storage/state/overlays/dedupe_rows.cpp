@@ -6,12 +6,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// Rows of duplicates that one cut drops at most.
+/// The maximum number of `dedupe` rows that one state checkpoint deletes.
 constexpr std::size_t dedupe_drops_max = 64;
 
-/// A row of duplicates with fewer records is written again with those of the
-/// next cut, half a page at most: a node that cuts for every message would
-/// leave 259,200 rows of one record behind in three days.
+/// If the last `dedupe` row has fewer records than this (half a page), the next
+/// state checkpoint rewrites it with the new records added. Otherwise a node
+/// that writes a state checkpoint for each message, once a second, would create
+/// 259,200 rows of one record in three days.
 constexpr std::size_t dedupe_row_short = 256;
 
 } // namespace
@@ -64,8 +65,10 @@ void dedupe_rows::seal(state_change& to) {
   drop_old(to);
 }
 
-/// Where the rows of this cut begin: behind the last one, or in its place. That
-/// needs all its records, and hashes that cover what those of the next do.
+/// Returns the ordinal of the first record that this state checkpoint writes.
+/// That is the first new record, or the start of the last row if that row is
+/// short. A row can be extended only if the ring still has all its records, and
+/// their hashes cover the same fields as those of the new records.
 std::uint64_t dedupe_rows::begin_row() {
   auto next = std::max(sealed_, ring_.first());
   if (next == ring_.next() || rows_.empty())

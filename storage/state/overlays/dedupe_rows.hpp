@@ -7,17 +7,19 @@
 
 namespace jindou::storage {
 
-/// Keeps the duplicate window of one replica in rows of `dedupe`.
+/// Saves and loads the duplicate window of one replica in the table `dedupe`.
 class dedupe_rows {
 public:
   dedupe_rows(dedupe_ring& ring, rep_t rep) : ring_(ring), rep_(rep) {
     // nop
   }
 
-  /// Fills the ring as it was at that cut.
+  /// Fills the ring with the records that it had at the state checkpoint
+  /// `mark`.
   result<void> load(state_tables& tables, const cut_row& mark);
 
-  /// Writes what is new in the ring and drops rows that have left it.
+  /// Adds the ring's new records to the state checkpoint `to`, and deletes the
+  /// rows whose records have all left the ring.
   void seal(state_change& to);
 
 private:
@@ -27,8 +29,11 @@ private:
 
   dedupe_ring& ring_;
   rep_t rep_;
-  std::uint64_t sealed_ = 0;       // ordinals below are in rows
-  std::deque<std::uint64_t> rows_; // first ordinal of each
+  // Records with a lower ordinal than this are already part of a state
+  // checkpoint.
+  std::uint64_t sealed_ = 0;
+  // The ordinal of the first record of each `dedupe` row.
+  std::deque<std::uint64_t> rows_;
 };
 
 } // namespace jindou::storage

@@ -11,8 +11,9 @@
 
 namespace jindou::storage {
 
-/// What single messages of one replica have beside their records: the tables
-/// and what is newer.
+/// The per-message data that one replica stores outside the log: streams, ids
+/// of imported messages and expiry marks. It combines the tables on disk with
+/// the changes that are not durable yet.
 class message_overlay final : public message_tables {
 public:
   message_overlay(state_tables& tables, rep_t rep)
@@ -34,19 +35,21 @@ public:
   void seal(state_change& to);
   void done();
 
-  /// Rows changed since the last cut.
+  /// Returns the number of rows changed since the last state checkpoint.
   std::size_t open() const {
     return streams_.open() + dropped_.open() + moved_.open() + expired_.open();
   }
 
 private:
-  /// Channel, client message number, key.
+  /// Identifies a stream by channel number, `client_msg_no` and event key.
   using stream_key = std::tuple<chan_t, std::string, std::string>;
 
   state_tables& tables_;
   rep_t rep_;
   overlay<stream_key, stream_row> streams_;
-  /// Overrules the table, but not `streams_`.
+  /// The deleted streams, by channel number and `client_msg_no` (empty for the
+  /// whole channel). A deletion hides rows of the table, but not the newer rows
+  /// in `streams_`.
   overlay<std::pair<chan_t, std::string>, bool> dropped_;
   overlay<std::pair<chan_t, message_id>, moved_row> moved_;
   overlay<std::int64_t, byte_vector> expired_;

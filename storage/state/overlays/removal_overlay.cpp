@@ -14,7 +14,8 @@ result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
       return at.error();
     drop_row(*at);
   }
-  // From the first: a fold may have written one behind its removal.
+  // Delete the position blocks from block 0 on, because a journal compaction
+  // may have written a block after an earlier removal deleted it.
   if (auto full = static_cast<std::uint32_t>(to / position_block::capacity))
     blocks_.push_back({table::ix, ix_key(of_.rep(), x.row.chan_no, 0),
                        ix_key(of_.rep(), x.row.chan_no, full - 1)});
@@ -35,7 +36,8 @@ result<void> removal_overlay::drop_entries(raft::log_index to) {
   return {};
 }
 
-/// A row whose position is lost stays.
+/// Lists a log row for erasure. Position 0 means that the row's position is
+/// unknown, so that row stays in the file.
 void removal_overlay::drop_row(position pos) {
   if (pos != 0)
     rows_.push_back(pos);

@@ -10,11 +10,13 @@ namespace jindou::storage {
 
 class replica_store;
 
-/// The rows that the next cut of a replica leaves to the `eraser`, in one
-/// transaction with the state that says that they are gone.
+/// Collects the log rows that the `eraser` must delete. The replica's next
+/// state checkpoint writes this list in the same transaction as the state that
+/// marks the rows as removed.
 class removal_overlay final : public row_removal {
 public:
-  /// `damage` may be null.
+  /// `damage` is the list of corrupt rows, from which deleted position blocks
+  /// are removed. It may be null.
   removal_overlay(replica_store& of, damage_list* damage)
       : of_(of), damage_(damage) {
     // nop
@@ -26,7 +28,8 @@ public:
 
   void seal(state_change& to);
 
-  /// Counts as so many rows of other tables: a position takes a few bytes.
+  /// Returns the size of the pending changes as an equivalent number of table
+  /// rows. A position takes only a few bytes, so 16 of them count as one row.
   std::size_t open() const {
     return rows_.size() / 16 + blocks_.size();
   }

@@ -38,7 +38,9 @@ void sender_notes::folded() {
   for (auto i : written_) {
     auto& x = i->second;
     if (!x.written)
-      continue; // newer now
+      // The note changed after the step was sealed, so it must be written
+      // again.
+      continue;
     x.open = x.written = false;
     --open_;
     if (!x.fresh)

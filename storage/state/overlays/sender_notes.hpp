@@ -12,25 +12,30 @@
 
 namespace jindou::storage {
 
-/// Who sent which last message to one channel, as far as the table does not say
-/// it yet. A cut takes what is new into the journal; a fold moves what the last
-/// cut had into the table, never anything newer.
+/// Holds each sender's last message in one channel until the table `sender` has
+/// it. A state checkpoint writes new notes to the journal. A journal compaction
+/// then writes them to the table, with the values of the last state checkpoint
+/// and never with newer ones.
 class sender_notes {
 public:
-  /// Returns what is known of `uid`, nullptr = the table says it.
+  /// Returns the last message of `uid`, or null if the caller must read it from
+  /// the table.
   const last_sent* find(std::string_view uid) const {
     auto i = notes_.find(uid);
     return i == notes_.end() ? nullptr : &i->second.last;
   }
 
-  /// The newest message is of `uid`. Returns whether that makes a note more.
+  /// Records that `uid` sent the channel's newest message. Returns true if this
+  /// adds a new note.
   bool sent(std::string_view uid, message_seq seq);
 
-  /// Notes what journal or log say of `uid`, unless more is known. Returns
-  /// whether that makes a note more.
+  /// Records the last message of `uid` as found in the journal or the log,
+  /// unless the existing note is newer or more precise. Returns true if this
+  /// adds a new note.
   bool found(std::string_view uid, last_sent found);
 
-  /// Calls `f(uid, seq)` for whoever sent since the last cut.
+  /// Calls `f(uid, seq)` for each user who has sent a message since the last
+  /// state checkpoint.
   template <class F>
   void seal(F f) {
     for (auto i : fresh_) {
@@ -42,8 +47,8 @@ public:
     fresh_.clear();
   }
 
-  /// Calls `f(uid, last_sent)` for at most `limit` rows of the next fold step.
-  /// Returns false if there are more.
+  /// Calls `f(uid, last_sent)` for at most `limit` rows that the next journal
+  /// compaction step must write. Returns false if more rows remain.
   template <class F>
   bool fold(std::size_t limit, F f) {
     auto i = notes_.upper_bound(folded_to_);
@@ -62,14 +67,15 @@ public:
     return true;
   }
 
-  /// The step is on disk.
+  /// Records that the journal compaction step is durable, and drops the notes
+  /// that the table now has.
   void folded();
 
   std::size_t size() const {
     return notes_.size();
   }
 
-  /// Notes that wait for a fold.
+  /// Returns the number of notes that wait for journal compaction.
   std::size_t open() const {
     return open_;
   }
@@ -77,11 +83,13 @@ public:
 private:
   struct note {
     last_sent last;
-    /// As of the last cut; the table lacks it while the note is `open`.
+    /// The value at the last state checkpoint. While `open` is true, the table
+    /// does not have this value yet.
     last_sent cut = {};
     bool fresh = false;
     bool open = false;
-    bool written = false; // by the step on its way
+    // True if the compaction step in flight writes this note.
+    bool written = false;
   };
 
   using map_type = std::map<std::string, note, std::less<>>;
@@ -96,7 +104,9 @@ private:
   map_type notes_;
   std::vector<map_type::iterator> fresh_;
   std::vector<map_type::iterator> written_;
-  std::string folded_to_; // uids are never empty
+  // The last uid that the running compaction has written. An empty string means
+  // the start, because uids are never empty.
+  std::string folded_to_;
   std::size_t open_ = 0;
 };
 

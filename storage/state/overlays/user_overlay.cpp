@@ -35,7 +35,9 @@ result<std::vector<std::string>> user_overlay::tokens(const std::string& uid) {
   std::map<std::uint8_t, std::string> by_flag;
   for (auto& x : *rows)
     by_flag[x.flag] = std::move(x.token);
-  auto& changes = devices_.changes(); // newer; devices are never deleted
+  // Changes in memory override the table. Devices are never deleted, so each
+  // change has a row.
+  auto& changes = devices_.changes();
   for (auto i = changes.lower_bound(device_key{uid, 0});
        i != changes.end() && i->first.first == uid; ++i)
     by_flag[i->first.second] = i->second.row->token;
@@ -58,8 +60,8 @@ void user_overlay::put(const conversation_row& x) {
   conversations_.set({x.uid, x.channel.type, x.channel.id}, x);
 }
 
-/// What the table says, less what has changed since, and what is new: a row
-/// that was dropped makes space for one more of the table.
+/// Merges the rows of the table with the changes in memory. Each change may
+/// delete a row, so the query reads one extra row per change.
 result<std::vector<conversation_row>>
 user_overlay::conversations(std::string_view uid, std::uint8_t kind,
                             const channel_key& after, std::size_t limit) {

@@ -10,7 +10,8 @@
 
 namespace jindou::storage {
 
-/// The users of one replica: the tables and what is newer.
+/// The users, devices and conversations of one replica. It combines the tables
+/// on disk with the changes that are not durable yet.
 class user_overlay final : public user_tables {
 public:
   user_overlay(state_tables& tables, rep_t rep) : tables_(tables), rep_(rep) {
@@ -23,7 +24,7 @@ public:
                                            std::uint8_t flag) override;
   void put(const device_row& x) override;
 
-  /// Returns the tokens of all devices of a user that have one.
+  /// Returns the non-empty tokens of all devices of a user.
   result<std::vector<std::string>> tokens(const std::string& uid);
   result<std::optional<conversation_row>>
   conversation(std::string_view uid, const channel_key& channel) override;
@@ -37,7 +38,7 @@ public:
   void seal(state_change& to);
   void done();
 
-  /// Rows changed since the last cut.
+  /// Returns the number of rows changed since the last state checkpoint.
   std::size_t open() const {
     return users_.open() + devices_.open() + conversations_.open();
   }

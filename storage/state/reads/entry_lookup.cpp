@@ -6,16 +6,20 @@ namespace jindou::storage {
 
 namespace {
 
-/// Entries of one look-up: 256 KiB of short messages, 32 blocks.
+/// The maximum number of entries that one lookup locates. That is 32 position
+/// blocks, or about 256 KiB of short messages.
 constexpr raft::log_index located_entries_max = 2'048;
 
 unsigned place_in_block(raft::log_index index) {
   return static_cast<unsigned>((index - 1) % position_block::capacity);
 }
 
-/// A cut keeps the last runs only; 0 below them.
+/// Returns the term of the entry `index` according to the state checkpoint. A
+/// state checkpoint keeps only the most recent terms, so the result is 0 for
+/// older entries.
 raft::term_t known_term(const cut_row& mark, raft::log_index index) {
-  raft::term_t res = index == 1 ? 1 : 0; // where all logs begin, without a row
+  // Every log starts with index 1 in term 1, and that entry has no row.
+  raft::term_t res = index == 1 ? 1 : 0;
   for (const auto& run : mark.terms)
     if (run.first <= index)
       res = run.term;
@@ -51,7 +55,9 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
   for (auto index = first; index <= last;) {
     auto block = of.log_block_of(index);
     if (!block && index > first)
-      break; // who asks for the rest hears why
+      // Return the entries found so far. The request for the rest gets the
+      // error.
+      break;
     if (!block)
       return block.error();
     for (auto i = place_in_block(index); i < block->size() && index <= last;

@@ -5,9 +5,10 @@
 
 namespace jindou::storage {
 
-/// Returns where entry `first` lies, and some behind it up to `last`.
-/// Errors: `fault::not_found` unless `first` is applied and has a row; damage
-///         of the block that says where it lies; those of the disk.
+/// Returns the positions of the log entries from `first` on. The result ends at
+/// `last` or earlier.
+/// Errors: `fault::not_found` if `first` is not applied or has no row, a
+/// corruption error if its position block is corrupt, and disk I/O errors.
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
                                     raft::log_index last);
 

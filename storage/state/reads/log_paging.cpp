@@ -6,14 +6,16 @@ namespace jindou::storage {
 
 namespace {
 
-/// Of one page: all that is to be applied waits while they are looked at.
+/// The maximum number of position blocks that are scanned for one page. The
+/// applier cannot apply entries during the scan.
 constexpr std::size_t page_blocks_max = 256;
 
-/// `log_hint` comes round after so many seqs.
+/// The values of `log_hint` repeat after this many sequence numbers.
 constexpr message_seq seqs_per_hint = 65'535;
 static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
 
-/// Moves a cursor to the end of its block, or of the page.
+/// Advances a cursor to the end of its position block, or until the page is
+/// full. Adds the rows of the messages on the way to `x`.
 result<void> pass_block(replica_store& of, log_cursor& at,
                         log_page_request& x) {
   auto i = static_cast<unsigned>(at.passed % position_block::capacity);
@@ -53,7 +55,9 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
   return {};
 }
 
-/// Of the seqs that fit the hint, the last that does not lie behind the row.
+/// Returns the sequence number of the message in the row `x`. Several sequence
+/// numbers can match the row's hint. The right one is the highest whose
+/// position is not after the row.
 result<message_seq> seq_of_row(state& of, channel& in,
                                const log_page_request::row& x) {
   auto seq = in.head.last_seq - (in.head.last_seq - x.seq_hint) % seqs_per_hint;

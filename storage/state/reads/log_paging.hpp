@@ -3,15 +3,18 @@
 #include "messages/log/log_page.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 
-/// The applier's part of a `log_page_request`, before and behind the reader's.
-/// A group that cannot be read costs its cursor, not the page.
+/// The applier's two steps of a `log_page_request`. A reader actor reads the
+/// rows between them. If a group cannot be read, its cursor stays where it is,
+/// and the request still succeeds.
 namespace jindou::storage {
 
-/// Finds the rows of messages behind the cursors, and moves these past them.
+/// Finds the log rows of the messages after each cursor, and advances the
+/// cursors past these rows.
 void locate_page(served_replicas& replicas, log_page_request& x);
 
-/// Makes messages of the rows that were read: a record names neither its
-/// channel nor its seq.
+/// Turns the rows that were read into messages. This needs the applier's state,
+/// because a log record does not contain the sequence number and may identify
+/// its channel only by number.
 void name_page(served_replicas& replicas, log_page_request& x);
 
 } // namespace jindou::storage

@@ -11,17 +11,20 @@ namespace jindou::storage {
 
 namespace {
 
-/// Of one answer, so that each takes some 2 ms.
+/// These limits keep the work for one response at about 2 ms.
 constexpr std::size_t stream_bytes_enough = 1 << 20;
 constexpr std::size_t stream_rows_enough = 512;
 constexpr std::size_t hint_blocks_max = 256;
 
-/// Each is a record to be read.
+/// The maximum number of candidates in one response. The requester must read
+/// one log record for each candidate.
 constexpr std::size_t candidates_max = 16;
 
 using hint_set = std::bitset<1 << 16>;
 
-/// Goes on in the block that holds the seq `to.rest`.
+/// Searches the position block backwards from the sequence number `to.rest`.
+/// Adds each message that has a wanted hint and has not expired, and lowers
+/// `to.rest`.
 result<void> add_candidates(const result<const position_block*>& block,
                             const hint_set& wanted, expired_seqs& expired,
                             number_candidates& to) {

@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-/// What one replica answers to a `look_up`. No record of the log is read.
+/// Computes one replica's responses to `look_up` requests. These functions
+/// never read a log record.
 namespace jindou::storage {
 
 result<std::vector<std::vector<stream_state>>>
@@ -14,8 +15,9 @@ view_of(const fetch_streams& what, state& of);
 
 result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of);
 
-/// Goes by the fingerprints in the position blocks, and passes over a block
-/// that is damaged.
+/// Returns the messages that may have one of the wanted `client_msg_no` values,
+/// according to the 16-bit hashes in the position blocks. Corrupt blocks are
+/// skipped.
 result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of);
 

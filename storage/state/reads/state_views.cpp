@@ -10,11 +10,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// Records that are looked through at once for their sender: 32 blocks, so that
-/// nobody waits for a long channel.
+/// The maximum number of records (32 position blocks) that one search for a
+/// sender's last message reads. The limit keeps a long channel from delaying
+/// other requests.
 constexpr message_seq search_max = 2'048;
 
-/// Returns the seqs of a page: of what is there, and has not expired.
+/// Returns the sequence numbers for a page of history. Hidden and expired
+/// messages are left out.
 result<std::vector<message_seq>>
 seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
   std::vector<message_seq> res;
@@ -41,7 +43,8 @@ seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
   return res;
 }
 
-/// Adds what the unread messages of `own_of` are counted from.
+/// Adds the values needed for the unread count of the user `own_of`: the user's
+/// own last message and the number of unread messages that have expired.
 result<void> add_reading(state& of, channel& in, expired_seqs& expired,
                          read_rows& to) {
   const auto& range = to.request->range;
@@ -191,7 +194,8 @@ result<channel_end> end_of(const channel_key& key, state& of) {
     auto rec = of.channels().record_at(*last_at);
     if (!rec)
       return rec.error();
-    // Without its crc: a damaged payload does not move a chat.
+    // The checksum is not verified, so that a corrupt payload does not change
+    // the conversation's place in the conversation list.
     if (auto last = command::decode_append(*rec))
       res.last_id = last->message_id;
   }

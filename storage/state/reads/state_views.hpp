@@ -8,7 +8,7 @@
 
 namespace jindou::storage {
 
-/// Returns what one replica says to a read.
+/// Each `view_of` returns one replica's response to a read request.
 result<user_view> view_of(const fetch_user& what, replica_store& mine);
 result<channel_view> view_of(const fetch_channel& what, state& of);
 result<person_view> view_of(const fetch_person& what, state& of);
@@ -17,14 +17,17 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
 
-/// Returns the last seq of a channel, and where its newest message lies.
+/// Returns the last sequence number of a channel, and the position and id of
+/// its newest visible message.
 result<channel_end> end_of(const channel_key& key, state& of);
 
-/// Turns seqs into positions; never of what has expired or is not applied.
+/// Returns the log positions of the messages that a history request asks for.
+/// The result has only applied messages that are neither hidden nor expired.
 result<read_rows_ptr> resolve(const history_request_ptr& what, state& of);
 
-/// Says which records must be looked at before the last message of the one who
-/// asks is known: some of those that nobody has noted; null = none.
+/// Returns the next log records to search for the last message of the user
+/// `range.own_of`, or null if no search is needed. A search is needed only for
+/// messages that were stored before the store began to record senders.
 result<search_own_ptr> search_for(const history_request_ptr& what, state& of);
 
 } // namespace jindou::storage

@@ -1,12 +1,15 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
-// The rule of messages that another server has given their seqs and ids.
+// Applies imported messages, which got their sequence numbers and ids from
+// another server.
 
 namespace jindou::storage {
 
-/// They are the beginning of their channel. Their ids need not rise, so each
-/// has a row; those behind them are found by bisection.
+/// Stores an imported message. Imported messages must come before all other
+/// messages of their channel. Their ids need not increase, so each gets a row
+/// in the table `moved`. Later messages have increasing ids and are found by
+/// binary search.
 result<void> applying::move_in(const command::append_message& x) {
   if (x.channel_id.empty())
     return refuse(errc::invalid_argument);
@@ -26,7 +29,8 @@ result<void> applying::move_in(const command::append_message& x) {
           : expired_seqs{state_.messages(), to.row}.contains(x.moved_seq);
     if (!gone)
       return gone.error();
-    // The id of a removed one has gone with it.
+    // The id of a removed or expired message is no longer stored, so it cannot
+    // be compared.
     if (*seq != x.moved_seq && !*gone)
       return refuse(errc::not_allowed);
     repeats(to, x.moved_seq, x.message_id);

@@ -16,12 +16,15 @@ result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
   auto named = in.messages().moved_seq(of.row.chan_no, id);
   if (!named)
     return named.error();
-  if (*named == seq) // a later one may have the same id
+  // Keep the row if it now refers to a later message with the same id.
+  if (*named == seq)
     in.messages().drop_moved(of.row.chan_no, id);
   return {};
 }
 
-/// The id of one whose row or page is damaged stays; nobody asks for it again.
+/// Deletes the row of `moved` for the imported message `seq`. If the message's
+/// row or page is corrupt, its id cannot be read. The row of `moved` then
+/// stays, which is harmless.
 result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   auto at = in.channels().locate(of, seq);
   if (!at)
@@ -33,7 +36,8 @@ result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   return x ? drop_moved_id(in, of, seq, x->message_id) : result<void>{};
 }
 
-/// Drops the messages behind `removed_to` with what is noted of each.
+/// Removes the messages after `removed_to` up to `to`, together with their
+/// expiry marks and imported ids.
 result<void> remove_messages(state& in, channel& of, message_seq to) {
   expired_seqs expired{in.messages(), of.row};
   for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
@@ -109,7 +113,8 @@ result<void> applying::on(const command::messages_remove& x) {
   return {};
 }
 
-/// Goes by the command alone: the row may be damaged here.
+/// Marks a message as expired. It uses only the data in the command, because
+/// the message's row may be corrupt on this node.
 result<void> applying::on(const command::message_expire& x) {
   auto found = state_.channels().find(x.chan_no);
   if (!found)

@@ -2,13 +2,14 @@
 
 #include <algorithm>
 
-// The rule of message events.
+// Applies stream events to the streams of a message.
 
 namespace jindou::storage {
 
 namespace {
 
-/// The streams of a message as one event sees them.
+/// The stream that an event changes (`own`), and a summary of the other streams
+/// of the same message.
 struct message_streams {
   message_streams(std::vector<stream_state> all, const std::string& key) {
     own.key = key;
@@ -63,7 +64,8 @@ void record_event(stream_state event, std::uint64_t time, message_streams& to) {
   to.own = std::move(event);
 }
 
-/// False: the message would pass its bounds.
+/// Applies an event to `of.own`. Returns false if the message would exceed its
+/// limit of streams or bytes.
 bool change_stream(const command::event_put& x, std::uint64_t time,
                    message_streams& of) {
   if (is_delta(x.effect))
@@ -79,8 +81,9 @@ bool change_stream(const command::event_put& x, std::uint64_t time,
 
 } // namespace
 
-/// As in v2 a delta behind the end is refused only while another stream of the
-/// message runs. Else it is passed on, but what has ended stays as it is.
+/// Applies a stream event. As in v2, a delta for an ended stream is rejected
+/// only while another stream of the message is still open. Otherwise the delta
+/// is accepted and pushed, but the stored stream does not change.
 result<void> applying::on(const command::event_put& x) {
   if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
     return refuse(errc::invalid_argument);

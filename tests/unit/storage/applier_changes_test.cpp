@@ -5,7 +5,7 @@
 namespace jindou::storage {
 namespace {
 
-/// Writes down what channels would hear.
+/// Records the notifications that the channel actors would receive.
 struct recording_listener : applied_listener {
   void on_news(channel_news x, const read_fun& read) override {
     x.lists = read(x.channel);

@@ -6,7 +6,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Seq, position and digest of each item are its index.
+/// Returns a fully applied request for the log indexes `first` to `last`. The
+/// sequence number, position and digest of each item equal its index.
 apply_progress applied_range(raft::log_index first, raft::log_index last) {
   auto order = std::make_shared<apply_order>();
   order->first = first;

@@ -9,7 +9,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Entry i has term i and lies at position i - 1; 150 of 200 are in a cut.
+/// Creates a log of 200 entries, with a state checkpoint at entry 150. Entry i
+/// has term i and is stored at position i - 1.
 class entry_lookup_test : public testing::Test {
 protected:
   void SetUp() override {

@@ -11,7 +11,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Nodes 1 to 3 with the same 70 messages; on node n the first lies at n + 1.
+/// Creates nodes 1 to 3 with the same 70 messages. On node n, the first message
+/// is stored at position n + 1.
 class entry_repair_test : public testing::Test {
 protected:
   struct member : test::member_store {

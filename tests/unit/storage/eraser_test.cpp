@@ -10,7 +10,7 @@ namespace jindou::storage {
 
 namespace {
 
-/// A log of 3,000 rows in some 100 pages.
+/// Creates a log of 3,000 rows in about 100 pages.
 struct eraser_test : testing::Test {
   eraser_test() {
     EXPECT_EQ(node.open(), "");
@@ -23,7 +23,8 @@ struct eraser_test : testing::Test {
                        "log SELECT i, zeroblob(260) FROM n"));
   }
 
-  /// As the cut of a channel that has each `stride`th row.
+  /// Lists every `stride`th row from `first` on for erasure, as a state
+  /// checkpoint does when it removes a channel's messages.
   void give_up(position first, position stride) {
     std::vector<position> all;
     for (auto pos = first; pos <= 3'000; pos += stride)
@@ -32,7 +33,7 @@ struct eraser_test : testing::Test {
       row_writer{db}.put({table::erasure, {++cuts, encode_erasure(all)}}));
   }
 
-  /// Returns the pages that it has written.
+  /// Runs and commits one eraser step. Returns the number of pages written.
   std::uint32_t step(eraser& x) {
     auto before = db.wal_pages();
     auto next = x.step(32 << 10);

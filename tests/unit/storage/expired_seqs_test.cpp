@@ -28,7 +28,8 @@ struct expired_seqs_test : testing::Test {
       tables.nodes, [](const auto& x) { return !x.second.empty(); });
   }
 
-  /// `list[i]` says whether seq `base + i + 1` has expired.
+  /// Checks the tree against `list`, where `list[i]` is true if the sequence
+  /// number `base + i + 1` has expired.
   void expect_as(message_seq base, const std::vector<bool>& list) {
     auto all = fresh();
     auto seq = base;

@@ -14,7 +14,8 @@ namespace {
 using order = history_range::order;
 using message_seqs = std::vector<message_seq>;
 
-/// What was read of a page: these message_seqs, without those that are missing.
+/// Returns a part of a history page with the messages `first` to `last`, except
+/// those in `missing`.
 history part(message_seq first, message_seq last, message_seqs missing) {
   history res;
   for (auto seq = first; seq <= last; ++seq)
@@ -69,7 +70,8 @@ TEST(history_part_test, ends_where_nothing_more_was_asked_for) {
   EXPECT_FALSE(rest_behind(page(order::newest, 4, 9), part(4, 9, {5})));
   EXPECT_FALSE(rest_behind(page(order::oldest, 4, 9), part(4, 9, {9})));
   auto down = page(order::newest, 4, 9);
-  down.spare_from = 1; // the window of `first` is one of messages
+  // Allow messages older than `first` to replace corrupt ones.
+  down.spare_from = 1;
   EXPECT_EQ(rest_behind(down, part(4, 9, {5}))->first, 1U);
 }
 

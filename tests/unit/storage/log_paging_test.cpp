@@ -4,7 +4,7 @@
 
 namespace jindou::test {
 
-/// With a real READER.
+/// Tests log paging with the applier and a real reader actor.
 class log_paging_test : public applier_world {
 protected:
   log_paging_test() {
@@ -16,7 +16,8 @@ protected:
     start();
   }
 
-  /// Reads on; returns channel and seq of each message.
+  /// Reads the next page. Returns the channel id and sequence number of each
+  /// message as text.
   std::string next(std::size_t most, std::size_t least = 1) {
     page = *fetch<log_page>(
       log_page_request{{page.cursors}, least, most, "position"});

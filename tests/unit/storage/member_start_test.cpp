@@ -22,7 +22,8 @@ protected:
     return x.open();
   }
 
-  /// Restores a backup of the founder; returns why not.
+  /// Restores a backup of the bootstrap node into `into`. Returns the error
+  /// text, or an empty string on success.
   std::string copy(const test::member_store& into,
                    const restore_target& to) const {
     test::temp_folder backup;
@@ -137,7 +138,9 @@ TEST_F(member_start_test, refuses_a_copy_that_could_not_follow_or_would_vote) {
 TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
   founder.run(founder.bootstrap());
   founder.run(founder.message("1"));
-  for (auto schema : {state_by_log, state_by_copy}) { // in the tail, in the cut
+  // The membership entry comes after the state checkpoint in the first
+  // iteration, and before it in the second.
+  for (auto schema : {state_by_log, state_by_copy}) {
     test::member_store alone{7, ""};
     test::edit(alone.drv.options.config)->cluster.id = "";
     ASSERT_EQ(copy(alone, {7, "", {}, true}), "");

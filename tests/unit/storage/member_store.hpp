@@ -13,12 +13,13 @@
 
 namespace jindou::test {
 
-/// Log and state of one node with one data group, which the test leads.
+/// The log and state of one node with one data group. The test acts as the
+/// group's leader.
 class member_store {
 public:
   static constexpr auto three = "1@127.0.0.1:1,2@127.0.0.1:2,3@127.0.0.1:3";
 
-  /// Opens nothing yet.
+  /// Sets the options. The store is not opened until `open` is called.
   explicit member_store(node_id node = 1, const char* members = three) {
     edit(drv.options.config)->node.id = node;
     edit(drv.options.config)->cluster.id = "c";
@@ -27,7 +28,9 @@ public:
     tables.path = folder / "store.db";
   }
 
-  /// Starts as after a crash; returns why not. The tail is not applied.
+  /// Opens the store as after a crash. Returns the error text or quarantine
+  /// reason, or an empty string on success. Entries after the state checkpoint
+  /// are not applied.
   std::string open() {
     close();
     auto log = storage::log_store::open(drv.options, drv.report);
@@ -47,7 +50,7 @@ public:
     return *state_->find(1);
   }
 
-  /// Makes a record durable and applies it.
+  /// Writes a record to the log and applies it.
   command::applied run(const byte_vector& rec) {
     auto h = record::peek(rec);
     log_job job{1, 0, {}, {}, {{h.index, h.term, h.kind, shared_bytes{rec}}}};
@@ -62,7 +65,7 @@ public:
     replica().done(storage::state_change::kind::cut);
   }
 
-  /// Changes the store behind its back.
+  /// Runs SQL on a separate connection, bypassing the open store.
   void sql(const std::string& text) const {
     EXPECT_TRUE(connect().run(text));
   }
@@ -71,7 +74,7 @@ public:
     sql("UPDATE log SET rec = x'00' WHERE pos = " + std::to_string(pos));
   }
 
-  /// Makes the next entry a message, whose id is its index.
+  /// Returns the next log entry as a message whose id equals its log index.
   byte_vector message(std::string_view number) {
     command::append_message x;
     x.client_msg_no = number;
@@ -84,7 +87,8 @@ public:
     return make(*command::decode(record_of(x)));
   }
 
-  /// Makes the next entry one that has nodes 1 to 3 vote, this one among them.
+  /// Returns the next log entry as a membership entry that makes nodes 1 to 3
+  /// voters, including this node.
   byte_vector bootstrap() {
     auto me = drv.report.node_id;
     raft::membership all{
@@ -93,7 +97,7 @@ public:
     return make.other(record::kind::membership, encode(all));
   }
 
-  /// Cuts, and folds all that waits.
+  /// Writes a state checkpoint and then compacts the whole journal.
   void fold() {
     cut();
     for (replica().begin_fold(); replica().fold().active();) {
@@ -103,7 +107,7 @@ public:
     }
   }
 
-  /// Before `open`.
+  /// Selects the SQLite VFS. Call it before `open`.
   void use(const std::string& vfs) {
     drv.options.vfs = tables.vfs = vfs;
   }
@@ -127,7 +131,7 @@ private:
   std::unique_ptr<storage::state_store> state_;
 };
 
-/// Expects that a text has these words.
+/// Succeeds if `text` contains `words`.
 inline testing::AssertionResult says(const std::string& text,
                                      const char* words) {
   return testing::AssertionResult{text.find(words) != std::string::npos}

@@ -9,7 +9,8 @@ namespace {
 
 class message_lookup_test : public testing::Test {
 protected:
-  /// With a seq it is a moved one.
+  /// Returns the record of a message. If `seq` is not 0, it is an imported
+  /// message with that sequence number.
   byte_vector message(message_id id, std::uint32_t seq = 0) {
     auto client_msg_no = std::to_string(id);
     command::append_message x;

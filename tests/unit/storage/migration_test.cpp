@@ -9,13 +9,14 @@
 #include <fstream>
 #include <iterator>
 
-// Stores of released formats become stores of today's, whole or not at all.
+// Tests that a store of a released format is upgraded to the current format
+// atomically.
 
 namespace jindou::storage {
 
 namespace {
 
-/// A golden store on a disk that can lose its power.
+/// A store from `tests/golden` on a simulated disk that can lose power.
 class former_store {
 public:
   explicit former_store(std::string name) : name_(std::move(name)) {
@@ -28,7 +29,7 @@ public:
     put("store.db-wal", test::file_kind::wal);
   }
 
-  /// Opens it as a node would; false if that failed.
+  /// Opens the store as a starting node does. Returns false on failure.
   bool open() {
     report = {};
     return static_cast<bool>(log_store::open(options, report));
@@ -52,7 +53,7 @@ private:
                        + name_ + "/" + file,
                      std::ios::binary};
     if (!in)
-      return; // a node that was stopped leaves no write-ahead log
+      return; // A node that stopped cleanly leaves no write-ahead log.
     std::string bytes{std::istreambuf_iterator<char>{in}, {}};
     auto to = disk.open(options.dir + "/" + file, kind, true);
     ASSERT_EQ(disk.write(*to, 0, std::as_bytes(std::span{bytes})),
@@ -65,7 +66,8 @@ private:
   test::sim_vfs_ptr vfs_ = test::register_vfs(disk);
 };
 
-/// What a start finds, but for the number of starts.
+/// Expects that two starts found the same data. The boot numbers are not
+/// compared.
 void expect_same(const start_report& x, const start_report& y) {
   EXPECT_EQ(x.data_uuid, y.data_uuid);
   EXPECT_EQ(x.next_position, y.next_position);

@@ -16,7 +16,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// A leader, and a follower that never cuts and must agree with it.
+/// A leader and an in-memory follower that writes no state checkpoints. Both
+/// must get the same result for every command.
 struct retention_world {
   explicit retention_world(std::uint64_t seed = 1) : disk(seed) {
     node.use(disk.vfs());
@@ -49,7 +50,8 @@ struct retention_world {
     return run(x);
   }
 
-  /// Sends to a with the number "same", and adds to its stream.
+  /// Sends a stream message with the `client_msg_no` "same" to the channel "a",
+  /// and adds an event to its stream.
   void send_streamed(const char* from, std::uint32_t expire = 0) {
     command::append_message x;
     x.channel_type = 2;
@@ -62,7 +64,8 @@ struct retention_world {
     stream("a", "same");
   }
 
-  /// Sends to a and b in turn, a second apart.
+  /// Sends the messages `first` to `last` to the channels "a" and "b". The
+  /// clock advances by one second after each pair.
   void fill(int first, int last) {
     for (int i = first; i <= last; ++i, terms.now += 1'000)
       for (const auto* to : {"a", "b"})
@@ -84,7 +87,8 @@ struct retention_world {
     run(x);
   }
 
-  /// Returns whether the disk has taken a whole sweep.
+  /// Runs one sweep of the eraser. Returns true if all of its steps were
+  /// written.
   bool erase() {
     auto db = connection::open({.path = node.tables.path, .vfs = disk.vfs()});
     if (!db)
@@ -98,7 +102,8 @@ struct retention_world {
     return true;
   }
 
-  /// Returns the number of entries that it took.
+  /// Compacts the journal, erases rows and runs one round of retention. Returns
+  /// the number of commands that retention proposed.
   int round() {
     node.fold();
     EXPECT_TRUE(!erases || erase());
@@ -144,7 +149,8 @@ struct retention_world {
     return rows_of({{2, id}, 1, 0, 1'000})->seqs.size();
   }
 
-  /// Of 300 messages to a all expire but 1, 101 and 201.
+  /// Sends 300 messages to the channel "a" and lets all but 1, 101 and 201
+  /// expire.
   void leave_three() {
     terms.expire = true;
     for (int i = 1; i <= 300; ++i)
@@ -495,7 +501,8 @@ TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
     retention_world x{calls};
     x.fill(1, 20);
     x.policy("a", {0, 3});
-    for (int i = 0; i < 3; ++i) // hides, trims, removes
+    // The three rounds hide the messages, trim the log and remove the messages.
+    for (int i = 0; i < 3; ++i)
       x.round();
     ASSERT_EQ(x.on_disk("a"), 20);
     x.disk.cut_after(calls);

@@ -18,7 +18,7 @@ note_rows cut_of(sender_notes& notes) {
   return res;
 }
 
-/// One step of a fold.
+/// Returns the rows that one journal compaction step would write.
 note_rows fold_of(sender_notes& notes, std::size_t limit = 100) {
   note_rows res;
   notes.fold(limit, [&](auto& uid, auto& x) { res[uid] = x; });
@@ -100,7 +100,7 @@ TEST(sender_notes_test, believes_who_knows_more) {
   aut.found("a", {3, true});
   aut.found("a", {2, false});
   EXPECT_EQ(*aut.find("a"), (last_sent{3, true}));
-  aut.found("a", {4, true}); // a later journal
+  aut.found("a", {4, true}); // A later journal row has a newer message.
   EXPECT_EQ(*aut.find("a"), (last_sent{4, true}));
   EXPECT_EQ(fold_of(aut), (note_rows{{"a", {4, true}}}));
 }

@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <fstream>
 
-// Whether the files of a store are where they were left.
+// Tests that the node detects missing or replaced store files.
 
 namespace jindou::storage {
 
@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 
 class store_place_test : public testing::Test {
 protected:
-  /// Opens the store; returns what is wrong with it.
+  /// Opens the store. Returns the error, which is `fault::none` on success.
   error try_open() {
     auto res = log_store::open(drv.options, drv.report);
     if (!res)
@@ -30,7 +30,7 @@ protected:
     return {};
   }
 
-  /// A store that was made, written and closed.
+  /// Creates a store and closes it cleanly.
   void leave_a_store() {
     drv.open();
     ASSERT_TRUE(drv.store->close());
@@ -113,7 +113,8 @@ TEST_F(store_place_test, adds_the_sign_to_an_older_store) {
 
 TEST_F(store_place_test, makes_a_store_beside_files_put_there_beforehand) {
   std::ofstream{folder / "manager.token"} << "secret";
-  std::ofstream{folder / "store.db"}.close(); // of a start that came to nothing
+  // A failed first start can leave an empty file.
+  std::ofstream{folder / "store.db"}.close();
   EXPECT_EQ(try_open().what, fault::none);
   EXPECT_TRUE(drv.report.created);
 }

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Other programs that read or write the store.
+// Tests the store while other programs read or write it.
 
 namespace jindou::storage {
 
@@ -15,7 +15,7 @@ using texts = std::vector<std::string>;
 
 class store_readers_test : public testing::Test {
 protected:
-  /// Somebody who reads what is there now, for as long as they live.
+  /// Returns a connection that holds a read transaction until it is destroyed.
   connection reader() const {
     auto db
       = connection::open({.path = folder / "store.db", .vfs = drv.options.vfs});
@@ -34,7 +34,7 @@ protected:
 TEST_F(store_readers_test, refused_to_start_while_somebody_read_the_store) {
   drv.open();
   ASSERT_TRUE(drv.flush({drv.append(1, {"a"})}));
-  drv.store.reset(); // as after a kill: the log is not empty
+  drv.store.reset(); // As after a kill, the write-ahead log is not empty.
   auto dump = reader();
   drv.open();
   EXPECT_EQ(drv.tail(1), texts{"a"});
@@ -53,7 +53,8 @@ TEST_F(store_readers_test, built_on_a_log_that_had_never_reached_the_disk) {
   ASSERT_FALSE(drv.flush({drv.append(1, {"seen after the failed sync"})}));
   drv.store.reset();
   {
-    auto dump = reader(); // keeps the log as it is
+    // This reader prevents truncating the write-ahead log.
+    auto dump = reader();
     drv.open();
     ASSERT_EQ(drv.tail(1).size(), 2U);
     ASSERT_TRUE(drv.flush({drv.append(1, {"b"})}));
