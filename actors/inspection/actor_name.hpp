@@ -9,23 +9,25 @@
 
 namespace jindou::actors::inspection {
 
-/// How people call a user.
+/// Identifies a user actor in a shell command.
 struct user_name {
   std::string uid;
 };
 
-/// `user:ID` or `channel:ID/TYPE`.
+/// An actor as a shell command names it: `user:ID` or `channel:ID/TYPE`.
 using actor_name = std::variant<user_name, channel_key>;
 
-/// Errors: what is wrong with it, for people.
+/// Parses `user:ID` or `channel:ID/TYPE`.
+/// Errors: a message for the operator that explains the correct form.
 result<actor_name, std::string> read_actor_name(std::string_view text);
 
-/// Reads `ID/TYPE`, with or without `channel:` before it. The two ends of a
-/// person channel may stand in any order.
-/// Errors: what is wrong with it, for people.
+/// Parses `ID/TYPE`, with or without the prefix `channel:`. In a one-to-one
+/// chat, the two uids may be given in either order.
+/// Errors: a message for the operator that explains the correct form.
 result<channel_key, std::string> read_channel_name(std::string_view text);
 
-/// Writes what `read_actor_name` reads.
+/// Formats a name so that `read_channel_name` or `read_actor_name` can parse
+/// it.
 std::string spell(const channel_key& x);
 std::string spell(const actor_name& x);
 

@@ -13,15 +13,15 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// A turn that runs for so long does not end as turns do.
+/// An actor is shown as "stuck" if one scheduler run takes longer than this.
 constexpr std::int64_t stuck_ns = 1'000'000'000;
 
-/// What is ranked by, the most first.
+/// Returns the value by which an actor is ranked. Larger values come first.
 double value_of(ranking by, const lease& x, std::int64_t now_ns) {
   switch (by) {
   case ranking::name:
     return 0;
-  case ranking::queue: // and among equals who is busy
+  case ranking::queue: // If queues are equally long, the busier actor wins.
     return static_cast<double>(x.depth()) + 0.99 * x.recent(now_ns).busy;
   case ranking::age:
     return x.oldest_ns() == 0 ? 0 : static_cast<double>(now_ns - x.oldest_ns());

@@ -8,45 +8,51 @@
 #include <string_view>
 #include <vector>
 
-/// Who lives here and how much each has to do, read from leases: no actor is
-/// asked, so one that hangs is seen like all others.
+/// Lists the actors in memory and their load. The values come from the shared
+/// queue state of each actor (`lease`). No request is sent to the actors, so a
+/// stuck actor appears in the list like any other.
 namespace jindou::actors::inspection {
 
-/// Kinds of actors that have a lease.
+/// The kinds of actors that have a shared queue state.
 enum class population : std::uint8_t { user, channel, pusher };
 
-/// One living actor.
+/// The load and state of one actor that is in memory.
 struct actor_look {
   population kind = population::user;
-  /// As its directory knows it.
+  /// The key of the actor in its directory, or the number of a pusher.
   std::string key;
-  /// Events without an answer, and for how long the oldest is there.
+  /// The number of unfinished events, and the age of the oldest one.
   std::int64_t queue = 0;
   std::int64_t age_ns = 0;
-  /// Events in one second, and share of the time, 0 to 1.
+  /// `rate` is in events per second. `busy` is the fraction of time in which
+  /// the actor runs, from 0 to 1.
   double rate = 0;
   double busy = 0;
   std::string_view state;
 };
 
-/// What comes first; actors that are alike stand in the order of their names.
+/// The sort order of a list of actors. Actors with equal values are sorted by
+/// name.
 enum class ranking : std::uint8_t { name, queue, age, rate, busy };
 
 struct census {
-  /// The first of them, in order.
+  /// The highest-ranked actors, in sort order.
   std::vector<actor_look> first;
   std::uint64_t total = 0;
 };
 
-/// Looks at all actors of some kinds and keeps the first `most`.
+/// Counts all actors of the given kinds, and returns the first `most` of them
+/// in the order `by`.
 census take_census(const node_parts& of, const std::vector<population>& kinds,
                    ranking by, std::size_t most);
 
-/// Reads one lease. `now_ns` is the steady clock.
+/// Returns the load and state of one actor, read from its queue state. `now_ns`
+/// is the current time on the steady clock.
 actor_look look_at(population kind, std::string_view key, const lease& lease,
                    std::int64_t now_ns);
 
-/// `user:alice`, `channel:g1/2`, `pusher:0`: what shells are told and tell.
+/// Returns the name of the actor as the shell shows and accepts it, for example
+/// `user:alice`, `channel:g1/2` or `pusher:0`.
 std::string name_of(const actor_look& x);
 
 } // namespace jindou::actors::inspection

@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <string>
 
-/// Numbers as tables hold them.
+/// Functions that format numbers for the cells of a `table`.
 namespace jindou::actors::inspection {
 
 inline std::string with_one_decimal(double x) {
@@ -15,7 +15,8 @@ inline std::string with_one_decimal(double x) {
   return text.data();
 }
 
-/// Seconds as a duration; nothing for 0, which stands for "none were there".
+/// Converts seconds to a duration cell, which is in nanoseconds. 0 means that
+/// there were no measurements, and gives an empty cell.
 inline std::string duration_of(double seconds) {
   return seconds > 0 ? std::to_string(std::llround(seconds * 1e9))
                      : std::string{};

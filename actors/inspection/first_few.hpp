@@ -7,9 +7,9 @@
 
 namespace jindou::actors::inspection {
 
-/// Keeps the first few of many in one pass: a heap whose front is the last of
-/// them, so that nearly everybody costs one comparison. The smallest `Rank`
-/// comes first.
+/// Selects the items with the smallest `Rank` in one pass over many items. It
+/// uses a heap whose top is the worst item kept, so most items cost only one
+/// comparison.
 template <class Rank, class T>
 class first_few {
 public:
@@ -17,13 +17,14 @@ public:
     // nop
   }
 
-  /// Says whether somebody of this rank is among the first so far.
+  /// True if an item with this rank belongs among the best items seen so far.
   template <class R>
   bool wants(const R& rank) const {
     return all_.size() < most_ || (most_ > 0 && rank < all_.front().first);
   }
 
-  /// Adds who is wanted.
+  /// Adds an item, and drops the worst one if the heap is full. Call this only
+  /// if `wants` returned true for the rank.
   void add(Rank rank, T x) {
     if (all_.size() == most_) {
       std::pop_heap(all_.begin(), all_.end(), comes_before);

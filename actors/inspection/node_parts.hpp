@@ -25,27 +25,28 @@ namespace jindou::actors::inspection {
 
 class shell_relay;
 
-/// An option of the node as it is in force; secrets are none of them.
+/// The current value and the default value of one option. The value never
+/// contains a secret.
 struct option_value {
   std::string name;
   std::string value;
   std::string by_default;
 };
 
-/// What the store says of itself.
+/// The health of the store, as the shell shows it.
 struct store_state {
   std::uint64_t free_bytes = 0;
-  /// Takes no new messages.
+  /// True if the store rejects new messages because the disk is full.
   bool full = false;
   std::vector<std::uint32_t> damaged_groups;
-  /// Of the last good backup; -1: none is known.
+  /// The age of the last good backup, or -1 if no backup is known.
   std::int64_t backup_age_s = -1;
 };
 
-/// What commands see of their node; `apps/node` fills it. All of it may be used
-/// from any thread for as long as the inspector lives. What a command needs
-/// beyond this becomes a member here, a function where the thing itself stands
-/// in another room.
+/// The parts of the node that shell commands can access. `apps/node` fills in
+/// the members. Any thread may use them for as long as the inspector exists. If
+/// a command needs something else, add a member here. Use a function as the
+/// member if the object belongs to another module.
 struct node_parts {
   std::string version;
   std::uint32_t node = 0;
@@ -57,27 +58,31 @@ struct node_parts {
   metrics_ptr stats;
   traces_ptr traces = no_traces();
   shared_options config;
-  /// Read what is applied, past the queue of the channel.
+  /// These two functions read the applied state directly. They bypass the queue
+  /// of the channel actor.
   std::function<void(fetch_channel_ptr)> fetch_channel;
   std::function<void(history_request_ptr)> fetch_history;
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);
   slot_map_ptr slots;
-  /// Asks an actor of the node what it is; one that does not answer within a
-  /// second says `errc::unknown`.
+  /// Requests the status text of an actor. The result is `errc::unknown` if the
+  /// actor does not respond within one second.
   std::function<void(status_actor, reply_ptr<std::string>)> ask_status;
-  /// Those that are there once or a few times, by name: `log-writer`.
+  /// The actors that exist only once or a few times, each with its name in the
+  /// shell, for example `log-writer`.
   std::vector<std::pair<std::string, status_actor>> others;
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
-  /// Lists or drops events that were set aside.
+  /// Lists or deletes quarantined events.
   std::function<void(quarantine_order_ptr)> quarantine;
-  /// Why the node takes no traffic, or an empty text.
+  /// Returns the reason why the node is not ready for traffic, or an empty
+  /// string if it is ready.
   std::function<std::string()> not_ready;
   std::function<std::shared_ptr<const raft_snapshot>()> raft;
   std::function<void(group_id, node_id, reply_ptr<void>)> transfer;
   std::function<peer::transport_status()> links
     = [] { return peer::transport_status{}; };
-  /// Null on a node alone.
+  /// Forwards shell commands to the other cluster members. Null on a single
+  /// node.
   std::shared_ptr<shell_relay> relay;
 };
 

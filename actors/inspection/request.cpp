@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t words_max = 64;
 
-/// What every command takes.
+/// The options that every command accepts.
 constexpr std::array<option, 2> general_options{{
   {"limit", option::type::number, 1, rows_max, "Rows at most"},
   {"sort", option::type::text, 1, 40, "Column to sort by"},
@@ -26,7 +26,7 @@ std::optional<std::int64_t> whole_number(std::string_view text) {
   return x;
 }
 
-/// Nanoseconds of `500ms`, `60s`, `5m`, `1h`.
+/// Parses a duration such as `500ms`, `60s`, `5m` or `1h` into nanoseconds.
 std::optional<std::int64_t> nanoseconds_of(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, std::int64_t>, 4> units{{
     {"ms", 1'000'000},
@@ -52,7 +52,8 @@ std::string bound(const option& x, std::int64_t value) {
                         : std::to_string(value / 1'000'000) + "ms";
 }
 
-/// Says what is wrong with the value of an option, or nothing.
+/// Checks `text` as the value of option `x`. Returns an error message, or an
+/// empty string if the value is valid.
 std::string fault_of(const option& x, const std::string& text) {
   std::optional<std::int64_t> value;
   std::string wanted = "a whole number";
@@ -77,7 +78,8 @@ const option* find(std::span<const option> all, std::string_view name) {
   return i == all.end() ? nullptr : &*i;
 }
 
-/// Puts an option into the request. Returns what is wrong, or an empty text.
+/// Checks an option and adds it to the request `to`. Returns an error message,
+/// or an empty string on success.
 std::string take(const std::string& name, const std::string& text,
                  std::span<const option> known, request& to) {
   auto* found = find(general_options, name);
@@ -112,7 +114,7 @@ request::time(std::string_view name, std::chrono::nanoseconds otherwise) const {
 result<std::vector<std::string>, std::string> words_of(std::string_view line) {
   std::vector<std::string> words;
   char quote = 0;
-  bool open = false; // a word has begun
+  bool open = false; // True while the loop is inside a word.
   for (auto c : line) {
     auto blank = c == ' ' || c == '\t' || c == '\r' || c == '\n';
     if (quote == 0 && blank) {

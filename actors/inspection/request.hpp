@@ -14,18 +14,20 @@
 
 namespace jindou::actors::inspection {
 
-/// What a secret allows. Who may operate may look, too.
+/// The access level that a secret grants. `look` allows read-only commands, and
+/// `operate` allows all commands.
 enum class role : std::uint8_t { look, operate };
 
-/// An option that one command takes beside `--limit` and `--sort`:
-/// `--for 60s`.
+/// Describes an option of a shell command, such as `--for 60s`. Commands need
+/// not declare `--limit` and `--sort`.
 struct option {
   enum class type : std::uint8_t {
-    /// Whole digits.
+    /// A non-negative integer.
     number,
-    /// `500ms`, `60s`, `5m`; bounds in nanoseconds.
+    /// A duration such as `500ms`, `60s` or `5m`. `min` and `max` are in
+    /// nanoseconds.
     time,
-    /// Anything; bounds in bytes.
+    /// Any string. `min` and `max` limit its length in bytes.
     text,
   };
 
@@ -33,52 +35,59 @@ struct option {
   type is = type::number;
   std::int64_t min = 0;
   std::int64_t max = 0;
-  /// What it means, for `help`; no dot at the end.
+  /// The description that `help` shows, without a final full stop.
   std::string_view sentence;
 };
 
 using later_fun
   = std::function<void(std::chrono::nanoseconds, std::function<void()>)>;
 
-/// A command as its function gets it: everything is checked, bounds too.
+/// A parsed command line, as the command's function receives it. The number of
+/// arguments and the values of the options have already been checked.
 struct request {
-  /// As it was typed.
+  /// The command line as the shell sent it.
   std::string line;
   std::string command;
-  /// What stands behind the command, without options: `user:u1`.
+  /// The words after the command name, without the options, for example
+  /// `user:u1`.
   std::vector<std::string> arguments;
-  /// Rows asked for. The inspector cuts what is longer.
+  /// The maximum number of rows in the response. The dispatcher drops further
+  /// rows.
   std::size_t limit = 20;
-  /// Name of a column, or empty: the command's own order.
+  /// The column to sort by. If empty, the command uses its default order.
   std::string sort;
-  /// Options of this command that were given.
+  /// The options on the command line, by name without the leading `--`.
   std::map<std::string, std::string, std::less<>> options;
   role as = role::look;
-  /// Who asks, by his own account.
+  /// The name of the caller, as reported by the shell. It is not verified.
   std::string who;
-  /// The inspector answers for the function then; what comes later is dropped.
+  /// If the command has not responded by this time, the inspector sends a
+  /// timeout error and drops any later response.
   std::chrono::steady_clock::time_point deadline;
-  /// Runs something on the inspector's thread after a while. Only from there.
+  /// Runs a function on the inspector's thread after a delay. Call it only from
+  /// that thread.
   later_fun later;
 
-  /// The value of an option of type `number`, or `otherwise`.
+  /// Returns the value of a `number` option, or `otherwise` if it was not
+  /// given.
   std::int64_t number(std::string_view option, std::int64_t otherwise) const;
 
-  /// The value of an option of type `time`, or `otherwise`.
+  /// Returns the value of a `time` option, or `otherwise` if it was not given.
   std::chrono::nanoseconds time(std::string_view option,
                                 std::chrono::nanoseconds otherwise) const;
 };
 
-/// Rows that one answer may have at most.
+/// The maximum number of rows in one response.
 constexpr std::size_t rows_max = 1'000;
 
-/// Cuts a line into words; a quoted one may hold blanks.
-/// Errors: what is wrong with it, for people.
+/// Splits a command line into words. A word in quotes may contain spaces.
+/// Errors: a message for the operator if a quote is not closed or there are too
+/// many words.
 result<std::vector<std::string>, std::string> words_of(std::string_view line);
 
-/// Reads what stands behind a command into `arguments`, `limit`, `sort` and
-/// `options`.
-/// Errors: what is wrong with it, for people.
+/// Parses the words after the command name into `arguments`, `limit`, `sort`
+/// and `options`. `known` lists the options of the command.
+/// Errors: a message for the operator that names the invalid option.
 result<request, std::string> read_request(std::span<const std::string> words,
                                           std::span<const option> known);
 

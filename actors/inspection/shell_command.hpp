@@ -11,44 +11,49 @@
 
 namespace jindou::actors::inspection {
 
-/// What a shell may ask of a node, one row per command.
+/// The definition of one shell command: its syntax, its help text and the
+/// function that runs it.
 struct shell_command {
-  /// One word: `top`.
+  /// The command name. It is a single word, such as `top`.
   std::string_view name;
   role needs = role::look;
-  /// First argument with which it operates though it looks else: `drop`.
+  /// A first argument that requires `role::operate` although the command is
+  /// otherwise read-only, such as `drop` in `quarantine drop`.
   std::string_view order;
-  /// What stands behind the name: `user:ID|channel:ID/TYPE`; empty: nothing.
+  /// The syntax of the arguments, such as `user:ID|channel:ID/TYPE`. Empty if
+  /// the command has no arguments.
   std::string_view usage;
-  /// What it does, for `help`; no dot at the end.
+  /// The description that `help` shows, without a final full stop.
   std::string_view sentence;
-  /// A whole line that works: `top channel --limit 5`.
+  /// A complete, valid command line, such as `top channel --limit 5`.
   std::string_view example;
   std::size_t arguments_min = 0;
   std::size_t arguments_max = 0;
   std::vector<option> options;
-  /// Rows of the answer unless `--limit` says another number.
+  /// The maximum number of rows in the response if `--limit` is not given.
   std::size_t limit = 20;
 
-  /// Answers exactly once, at once or later, from any thread; a reply that is
-  /// dropped says that the command got lost. Runs on the one thread of the
-  /// inspector: what it asks of actors goes by `caf::anon_send` with the reply
-  /// on board, and nothing waits. What it throws answers "failed".
+  /// Runs the command. The function must reply exactly once, either immediately
+  /// or later from any thread. If it drops the reply or throws, the shell gets
+  /// the outcome `failed`.
+  /// It runs on the inspector's only thread, so it must not block. To query an
+  /// actor, use `caf::anon_send` with a message that carries the reply.
   std::function<void(const request&, const reply_ptr<table>&)> run;
 
-  /// Returns what an argument that begins so may become, at most `limit`
-  /// texts: names of live actors, of rooms. None: nothing completes it.
+  /// Returns at most `limit` completions for an argument that starts with
+  /// `begin`, for example names of actors or modules. If this member is empty,
+  /// the arguments have no tab completion.
   std::function<std::vector<std::string>(std::string_view begin,
                                          std::size_t limit)>
     complete;
 };
 
-/// All commands of a node, in the order of `help`.
+/// The list of all shell commands, in the order in which `help` shows them.
 class registry {
 public:
   void add(shell_command x);
 
-  /// Returns nullptr if there is none of that name.
+  /// Returns the command with this name, or nullptr if there is none.
   const shell_command* find(std::string_view name) const;
 
   const std::vector<shell_command>& all() const {
@@ -65,10 +70,12 @@ private:
 
 struct node_parts;
 
-/// Puts all commands together: one line for each file that has some.
+/// Builds the registry with all shell commands. Each source file that defines
+/// commands is registered here.
 registry all_commands(const node_parts& of);
 
-/// The same without a node, for help and completion: none of them runs.
+/// Builds the registry without a node, to generate `--help` and the man page.
+/// These commands must not be run.
 registry known_commands();
 
 } // namespace jindou::actors::inspection

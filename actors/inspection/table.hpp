@@ -6,72 +6,78 @@
 #include <utility>
 #include <vector>
 
-/// The remote shell's side of a node: what commands there are, who may give
-/// them, and what they answer.
+/// The server side of `jindou-shell`: the commands, their access control and
+/// their responses.
 namespace jindou::actors::inspection {
 
-/// How a text of a table is to be read. All but `text` are decimal digits, so
-/// that a shell can sort and write them for people or programs.
+/// The type of a value in a `table`. All types except `text` are sent as plain
+/// decimal numbers, so that they can be sorted and then formatted for people or
+/// for programs.
 enum class kind : std::uint8_t {
   text,
-  /// A count or a rate; may have decimals.
+  /// A count or a rate. It may have decimals.
   number,
   bytes,
-  /// Nanoseconds.
+  /// A duration in nanoseconds.
   duration,
-  /// Milliseconds since 1970.
+  /// A point in time, in milliseconds since the Unix epoch.
   time,
-  /// 0 to 100, may have decimals.
+  /// A percentage from 0 to 100. It may have decimals.
   percent,
 };
 
 struct column {
-  /// One word in lower case: also its name in JSON and for `--sort`.
+  /// One word in lower case. JSON output and `--sort` use the same name.
   std::string name;
   kind is = kind::text;
 };
 
-/// One value with a name of its own: `uptime`.
+/// A single named value in a response, such as `uptime`.
 struct fact {
   std::string name;
   std::string text;
   kind is = kind::text;
 };
 
-/// How a command ended; the exit code of a shell follows from it.
+/// The result of a command. It determines the exit code of the shell.
 enum class outcome : std::uint8_t {
   ok,
-  /// Could not be done now.
+  /// The command was valid, but the node could not execute it.
   failed,
-  /// Was given wrongly.
+  /// The command line was invalid.
   usage,
-  /// Whoever asked may not.
+  /// The secret is wrong, or it does not allow this command.
   refused,
-  /// Was answered, and the answer is that something is wrong with the node.
+  /// The command succeeded and reports a problem with the node.
   unhealthy,
 };
 
-/// What a command answers.
-/// Shape: facts, then rows, then notes; each may be empty. Texts of users may
-///        hold any byte; the shell shows them harmlessly.
+/// The response to a shell command.
+/// Shape: the shell prints facts, then rows, then notes. Each part may be
+/// empty. Strings from users may contain any byte, so the shell escapes control
+/// characters in its tables.
 struct table {
   outcome end = outcome::ok;
   std::vector<fact> facts;
   std::vector<column> columns;
-  /// One text per column; an empty one means "not known" or "none".
+  /// Each row has one string per column. An empty string means "unknown" or
+  /// "none".
   std::vector<std::vector<std::string>> rows;
-  /// How many rows there would be without a limit; 0: those that are here.
+  /// The number of rows before the limit was applied. 0 means that `rows` is
+  /// complete.
   std::uint64_t total = 0;
-  /// Whole sentences for people, or what went wrong.
+  /// Explanations for the operator, or the error message if the command failed.
   std::vector<std::string> notes;
-  /// Command line that brings what comes next, for what is followed live: the
-  /// shell gives it as soon as it has shown this answer. Empty: this is all.
+  /// For a live command such as `tap`, the command line that fetches the next
+  /// rows. The shell sends it after it has printed this response. Empty if no
+  /// more rows follow.
   std::string next;
-  /// Sorted and cut as was asked already. Does not travel.
+  /// True if the rows are already sorted and limited as requested. This member
+  /// is not sent to the shell.
   bool arranged = false;
 };
 
-/// The answer of a command that brings nothing but its reason.
+/// Returns a response that has only an outcome and a message.
 inline table ended(outcome how, std::string why) {
   table res;
   res.end = how;
@@ -79,7 +85,7 @@ inline table ended(outcome how, std::string why) {
   return res;
 }
 
-/// A duration as a table holds it.
+/// Formats a duration as a table cell, in nanoseconds.
 inline std::string digits(std::chrono::nanoseconds x) {
   return std::to_string(x.count());
 }

@@ -6,18 +6,19 @@
 #include <chrono>
 #include <cstdint>
 
-/// An operator stops one actor in front of its next event. Nothing is sent to
-/// it for that: it looks at its own `hold_state`, and a hold ends by itself.
+/// A hold pauses one actor before its next event (shell command `hold`). The
+/// hold is not sent as a message. Instead, the actor checks its own
+/// `hold_state` before each event. Every hold expires after a set time.
 namespace jindou::actors {
 
 constexpr std::chrono::minutes hold_time_max{10};
 
-/// What a held actor may do.
+/// Specifies whether an actor may handle its next event.
 enum class pace : std::uint8_t {
-  free, ///< nobody holds it
-  step, ///< one event, and not more with it
+  free, ///< The actor is not held.
+  step, ///< The actor may handle exactly one event.
   none,
-  late, ///< the next event has waited too long: it is answered
+  late, ///< The next event has waited too long and gets an error response.
 };
 
 inline bool is_held(const hold_state& x) {
@@ -25,7 +26,9 @@ inline bool is_held(const hold_state& x) {
   return until != 0 && steady_ns() < until;
 }
 
-/// For the actor, in front of each event: takes one of the steps if it is held.
+/// Returns whether the actor may handle its next event. The actor calls this
+/// before each event. If the actor is held and has steps left, the call uses up
+/// one step.
 inline pace pace_of(hold_state& x) {
   auto until = x.held_until_ns.load(std::memory_order_relaxed);
   if (until == 0)
@@ -40,7 +43,8 @@ inline pace pace_of(hold_state& x) {
   return left > 0 ? pace::step : pace::none;
 }
 
-/// Holds it from now on, or longer, or shorter.
+/// Holds the actor for `time`, starting now. This replaces an earlier hold and
+/// discards its unused steps.
 inline void hold(hold_state& x, std::chrono::nanoseconds time) {
   x.steps = 0;
   x.held_until_ns = steady_ns() + time.count();

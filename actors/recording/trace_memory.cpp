@@ -22,11 +22,12 @@ trace_memory::trace_memory(std::size_t bytes_max)
   // nop
 }
 
-/// Takes a fresh chunk. At the bound the oldest full one goes; whoever looks at
-/// it keeps it, so nothing is written over.
+/// Gives the calling thread a new chunk to write to. At the memory limit, the
+/// oldest full chunk is dropped. Chunks are never reused, so a reader that
+/// still holds the dropped chunk can keep reading it.
 void trace_memory::turn_over(cursor& x) {
   auto fresh = std::make_shared_for_overwrite<chunk>();
-  chunk_ptr gone; // dies behind the lock
+  chunk_ptr gone; // Declared before the lock, so it is freed after the unlock.
   std::lock_guard guard{mx_};
   if (x.owner == number_) {
     std::erase(open_, x.to);

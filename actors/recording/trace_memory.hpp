@@ -13,52 +13,56 @@
 
 namespace jindou::actors {
 
-/// What happened. Only in memory: may be renumbered.
+/// The type of a trace record. The values exist only in memory, so they can be
+/// renumbered.
 enum class trace_event : std::uint8_t {
-  read,      ///< a SEND came from a socket, or a message over HTTP
-  submitted, ///< its user handed it to the channel
-  proposed,  ///< the channel gave it to the log
-  answered,  ///< the sender has its answer
-  pushed,    ///< a pusher wrote it for these connections
-  push_full, ///< the queue of a pusher was full
-  written,   ///< a connection has nothing left to write
-  too_slow,  ///< a connection is closed since it reads too slowly
-  acked,     ///< a RECVACK came
-  resent,    ///< a RECV was written once more
-  opened,    ///< a connection logged in
-  closed,    ///< a connection ended
-  joined,    ///< users became subscribers
-  left,      ///< users are subscribers no more
-  left_all,  ///< the list of subscribers was emptied
-  late,      ///< stored after its sender was answered with another id
+  read,      ///< A SEND arrived on a socket, or a message arrived over HTTP.
+  submitted, ///< The user actor passed the message to the channel actor.
+  proposed,  ///< The channel actor proposed the message to the Raft log.
+  answered,  ///< The sender got its response.
+  pushed,    ///< A pusher pushed the message to the listed connections.
+  push_full, ///< The queue of a pusher was full.
+  written,   ///< A connection has written all of its pending output.
+  too_slow,  ///< A connection is closed because its client reads too slowly.
+  acked,     ///< A RECVACK arrived.
+  resent,    ///< A RECV was sent again.
+  opened,    ///< A client logged in on a connection.
+  closed,    ///< A connection was closed.
+  joined,    ///< Users were added to the subscribers of a channel.
+  left,      ///< Users were removed from the subscribers of a channel.
+  left_all,  ///< All subscribers of a channel were removed.
+  late,      ///< A message was stored after its sender got an error.
 };
 
-/// One record, as it stands in memory.
+/// One trace record. Its content is a sequence of 64-bit words, whose meaning
+/// depends on the event type.
 struct trace {
   trace_event what = trace_event::read;
-  /// Steady clock.
+  /// The time of the event on the steady clock.
   std::int64_t at_us = 0;
   std::span<const std::uint64_t> words;
 };
 
-/// Rings of short records, one per thread that writes any. Their chunks are
-/// taken as they fill; when all together have as many bytes as they may, the
-/// chunk that was full first goes, whoever wrote it: so there is one moment
-/// since which everything is remembered.
+/// Stores short trace records within a memory limit. Each writing thread
+/// appends to its own chunk, and gets a new chunk when that one is full. At the
+/// limit, the chunk that became full first is dropped, no matter which thread
+/// wrote it. So there is one point in time after which no record is missing.
 class trace_memory {
 public:
-  /// 64 KiB with its head.
+  /// With this many words, a chunk takes 64 KiB including its other members.
   static constexpr std::size_t chunk_words = 8'190;
 
   struct chunk {
-    /// Words below it stand for good.
+    /// The number of words written. These words never change again.
     std::atomic<std::size_t> used{0};
     std::int64_t last_us = 0;
-    std::array<std::uint64_t, chunk_words> words; // not touched before
+    // Left uninitialised, so that the memory is not touched before its first
+    // use.
+    std::array<std::uint64_t, chunk_words> words;
   };
   using chunk_ptr = std::shared_ptr<chunk>;
 
-  /// 0 bytes: remembers nothing.
+  /// If `bytes_max` is 0, tracing is disabled.
   explicit trace_memory(std::size_t bytes_max);
   trace_memory(const trace_memory&) = delete;
   trace_memory& operator=(const trace_memory&) = delete;
@@ -67,8 +71,9 @@ public:
     return chunks_max_ > 0;
   }
 
-  /// Writes a record of `n` words, which `fill` writes. Any thread.
-  /// Shape: `is_on`, `n` is at most `words_max`.
+  /// Appends a record of `n` words. `fill` gets a pointer to the first word and
+  /// must write all of them. Any thread may call this.
+  /// Shape: `is_on()` is true, and `n` is at most `words_max`.
   template <class Fill>
   void put(trace_event what, std::int64_t at_us, std::size_t n, Fill fill) {
     auto& to = space_for(n + 1);
@@ -80,19 +85,21 @@ public:
     to.used.store(used + 1 + n, std::memory_order_release);
   }
 
-  /// Words of one record.
+  /// The maximum number of words in one record.
   static constexpr std::size_t words_max = 2'047;
 
-  /// What is remembered now. Chunks stay as long as they are held.
+  /// The chunks that existed at one point in time. The view keeps them alive,
+  /// even if the trace memory drops them.
   struct view {
     std::vector<std::shared_ptr<const chunk>> chunks;
-    /// The first of them that were not full.
+    /// The index in `chunks` of the first chunk that was not full yet.
     std::size_t open = 0;
-    /// Everything that happened later is there.
+    /// No record after this time (steady clock) has been dropped.
     std::int64_t exact_since_us = 0;
 
-    /// Calls `f(trace)` for each record: in order for each thread, chunk by
-    /// chunk. What is older than `since_us` may be left out.
+    /// Calls `f(trace)` for each record, chunk by chunk. The records of one
+    /// thread come in order, but there is no order between threads. Records
+    /// older than `since_us` may be skipped.
     template <class F>
     void for_each(F f, std::int64_t since_us = 0) const {
       for (std::size_t c = 0; c < chunks.size(); ++c) {
@@ -114,7 +121,8 @@ public:
   view look() const;
 
 private:
-  /// Where this thread writes, and for whom.
+  /// The chunk that a thread writes to. `owner` is the `number_` of the trace
+  /// memory that the chunk belongs to.
   struct cursor {
     std::uint64_t owner = 0;
     chunk_ptr to;
@@ -142,11 +150,12 @@ private:
   void turn_over(cursor& x);
 
   const std::size_t chunks_max_;
-  /// Names this memory in the threads; never given again.
+  /// Identifies this trace memory in the thread-local cursors. A number is
+  /// never reused.
   const std::uint64_t number_;
   mutable std::mutex mx_;
   std::vector<chunk_ptr> open_;
-  std::deque<chunk_ptr> full_; // in the order in which they became so
+  std::deque<chunk_ptr> full_; // Ordered by the time when they became full.
   std::int64_t exact_since_us_;
 };
 

@@ -13,25 +13,27 @@ namespace {
 
 using trace_word = std::uint64_t;
 
-/// Of connections, messages or users in one record.
+/// The maximum number of connections or messages in one record.
 constexpr std::size_t names_max = 600;
 
 constexpr trace_word http_bit = trace_word{1} << 63;
 
-/// The first byte of a connection id is the same in a whole node. A record of
-/// pushes has it once, in its head, and what became of each push in its stead.
+/// All connection ids of a node have the same first byte. A `pushed` record
+/// stores this byte once, in its first word. In each connection id of the
+/// record, the result of the push replaces that byte.
 constexpr trace_word below_first_byte = (trace_word{1} << 56) - 1;
 
 std::string_view clipped(std::string_view name) {
   return name.substr(0, traced_name_bytes);
 }
 
-/// Words that hold so many bytes; the last one may have some left.
+/// Returns the number of words needed to store `bytes` bytes.
 constexpr std::size_t words_for(std::size_t bytes) {
   return (bytes + sizeof(trace_word) - 1) / sizeof(trace_word);
 }
 
-/// Writes texts one behind the other; their sizes stand elsewhere.
+/// Copies `texts` into `n` words without separators. The caller stores their
+/// lengths separately.
 template <class... Texts>
 void write_texts(trace_word* to, std::size_t n, Texts... texts) {
   if (n == 0)
@@ -45,7 +47,8 @@ void write_texts(trace_word* to, std::size_t n, Texts... texts) {
   (write(texts), ...);
 }
 
-/// What is longer than a time of one word's half is not told apart.
+/// Limits a duration to 32 bits, so that it fits into half a word. The maximum
+/// is about 71 minutes.
 trace_word short_time(std::int64_t us) {
   return static_cast<trace_word>(std::clamp<std::int64_t>(us, 0, 0xffff'ffff));
 }
@@ -55,7 +58,8 @@ trip_id trip_of(const submit_batch& x, const submit_item& item) {
                 : trip_over_http(item.client_msg_no);
 }
 
-/// Calls `f` with as many of `all` as one record holds.
+/// Splits `all` into parts that each fit into one record, and calls `f` for
+/// each part.
 template <class T, class F>
 void in_pieces(std::span<T> all, F f) {
   while (!all.empty()) {
@@ -326,7 +330,7 @@ void traces::note_list(trace_event what, std::uint64_t channel_hash,
 
 namespace {
 
-/// Cuts a text of `n` bytes off the front.
+/// Removes the first `n` bytes from `from` and returns them.
 std::string_view cut(std::string_view& from, std::size_t n) {
   auto res = from.substr(0, n);
   from.remove_prefix(res.size());

@@ -15,57 +15,66 @@
 
 namespace jindou::actors {
 
-/// Longer names are remembered by their beginning.
+/// A trace record keeps at most this many bytes of a uid, channel id or client
+/// message number.
 constexpr std::size_t traced_name_bytes = 120;
 
-/// Names one SEND until it has its message id: connection and client seq, or
-/// what came over HTTP by its client message number. Of the connection it has
-/// the last 31 bits: it can be compared with one, but names none.
+/// Identifies a message in the traces until it has a message id. For a SEND, it
+/// consists of the lowest 31 bits of the connection id and the client seq. So
+/// it can be compared with a connection id, but the full connection id cannot
+/// be recovered. For an HTTP message, it is a hash of the client message
+/// number.
 using trip_id = std::uint64_t;
 trip_id trip_of(connection_id from, std::uint32_t client_seq);
 trip_id trip_over_http(std::string_view client_msg_no);
 
-/// Notes what becomes of every message, a few words for each step: one call
-/// where a message passes. Names and numbers only, never a payload, token or
-/// key. Any thread.
+/// Records the progress of every message. The code calls one function at each
+/// step of a message, and the function writes a short record. Records contain
+/// only names and numbers, never a payload, token or key. Any thread may call
+/// the functions.
 class traces {
 public:
   explicit traces(std::size_t bytes_max) : memory_(bytes_max) {
     // nop
   }
 
-  /// SENDs go into the queue of their user. `since_us`: when they were read.
+  /// Records that the SENDs in `x` enter the queue of the user actor.
+  /// `since_us` is the time when they were read from the socket.
   void read(connection_id from, const user_batch& x, std::int64_t since_us);
 
-  /// A message over HTTP goes into the queue of its channel.
+  /// Records that messages from the HTTP API enter the queue of the channel
+  /// actor.
   void read_over_http(const submit_batch& x);
 
-  /// They go into the queue of their channel. `taken_us`: when their user
-  /// turned to them.
+  /// Records that the messages in `x` enter the queue of the channel actor.
+  /// `taken_us` is the time when the user actor started to process them.
   void submitted(const submit_batch& x, std::int64_t taken_us);
 
-  /// They go into the log, or would if they were stored.
+  /// Records that the messages in `x` are proposed to the Raft log. Messages
+  /// that are not stored get this record at the same step.
   void proposed(const submit_batch& x);
 
-  /// A message was given up under the id `told`, and is stored after all.
+  /// Records that a message was stored with the id `stored`, although its
+  /// sender had already got an error response with the id `told`.
   void stored_late(message_id told, message_id stored);
 
-  /// The sender has the verdicts of `items`; see `submit_batch::committed_us`.
+  /// Records that the sender got the results of `items`. `committed_us` is the
+  /// time of the Raft commit, or 0 if it is unknown.
   void answered(connection_id from, std::span<const submit_item> items,
                 std::int64_t committed_us = 0);
 
   void answered_over_http(const submit_batch& x, errc outcome);
 
-  /// One that never got as far.
+  /// Records that a SEND was rejected before the user actor processed it.
   void refused(connection_id from, std::uint32_t client_seq, message_id id,
                errc why);
 
-  /// What a pusher did for one connection.
+  /// The result of a push to one connection.
   enum class push : std::uint8_t {
     done,
-    too_slow,  ///< too much waited for it already: it is closed
-    gone,      ///< it was about to end
-    set_aside, ///< it failed twice for this connection
+    too_slow,  ///< The outbox was full, so the connection is closed.
+    gone,      ///< The connection was already closing.
+    set_aside, ///< The push failed twice and was quarantined.
   };
   static push push_that(session::pushed how);
 
@@ -74,25 +83,27 @@ public:
     push how = push::done;
   };
 
-  /// A pusher is through with `x`, which it began at `since_us`; who is not in
-  /// `to` was off line.
+  /// Records that a pusher has finished `x`, which it started at `since_us`. A
+  /// receiver with no connection in `to` was offline.
   void pushed(const push_content& x, std::span<const push_to> to,
               std::int64_t since_us);
 
-  /// The queue of a pusher had no place for a part of the receivers.
+  /// Records that some receivers missed `x` because the queue of a pusher was
+  /// full.
   void push_full(const push_content& x);
 
   void acked(connection_id by, std::span<const message_id> ids);
   void resent(connection_id to, message_id id, unsigned attempts);
 
-  /// Of one connection: `written`, `too_slow`.
+  /// Records a `written` or `too_slow` event of a connection.
   void note(trace_event what, connection_id who);
 
-  /// `opened` and `closed`.
+  /// Records an `opened` or `closed` event of a connection.
   void note(trace_event what, connection_id who, std::string_view uid);
 
-  /// A command has changed the lists of a channel: notes who of the named uids
-  /// became a subscriber or ceased to be one.
+  /// Records which users became subscribers of a channel, or stopped being
+  /// subscribers, because of the command `x`. `is_news` returns true for a uid
+  /// whose membership has really changed.
   void listed(std::uint64_t channel_hash, const command::any& x,
               const std::function<bool(const std::string&)>& is_news);
 
@@ -110,27 +121,28 @@ private:
 
 using traces_ptr = std::shared_ptr<traces>;
 
-/// Remembers nothing: what a part has that nobody gave any.
+/// Returns a shared instance that records nothing. It is the default for
+/// components that were given no other instance.
 traces_ptr no_traces();
 
 // -- how the words of a record are to be read ---------------------------------
 
-/// `trace_event::read`.
+/// A decoded `trace_event::read` record.
 struct read_trace {
   explicit read_trace(const trace& x);
 
   trip_id trip = 0;
-  /// From the socket to the queue.
+  /// The time from the socket read until the message entered the queue.
   std::uint32_t waited_us = 0;
   std::uint8_t channel_type = 0;
   bool over_http = false;
   std::string_view from_uid;
-  /// As the sender gave it.
+  /// The channel id as the sender wrote it. It can differ from the stored id.
   std::string_view channel_id;
   std::string_view client_msg_no;
 };
 
-/// One message of `trace_event::answered`.
+/// One message of a decoded `trace_event::answered` record.
 struct answer_trace {
   trip_id trip = 0;
   message_id id = 0;
@@ -143,22 +155,22 @@ struct answer_trace {
 struct answers_trace {
   explicit answers_trace(const trace& x);
 
-  /// 0 = not known.
+  /// The time of the Raft commit, or 0 if it is unknown.
   std::int64_t committed_us = 0;
   std::vector<answer_trace> items;
 };
 
-/// `trace_event::pushed`.
+/// A decoded `trace_event::pushed` record.
 struct push_trace {
   explicit push_trace(const trace& x);
 
-  /// When the pusher turned to it.
+  /// The time when the pusher started this push.
   std::int64_t since_us = 0;
   std::span<const std::uint64_t> ids;
   std::vector<traces::push_to> to;
 };
 
-/// `trace_event::opened` and `closed`.
+/// A decoded `trace_event::opened` or `trace_event::closed` record.
 struct session_trace {
   explicit session_trace(const trace& x);
 

@@ -6,15 +6,15 @@
 
 namespace jindou::actors {
 
-/// What a webhook has not told yet.
+/// The events that a webhook has not yet delivered to the back end.
 struct webhook_backlog {
-  /// Entries of the log, and reports in memory.
+  /// The number of waiting items: Raft log entries and reports held in memory.
   std::uint64_t waiting = 0;
-  /// The age of the oldest.
+  /// The age of the oldest waiting item.
   std::int64_t lag_ms = 0;
 };
 
-/// How the back end does with one webhook of this node.
+/// The delivery status of one webhook on this node.
 struct webhook_state {
   std::string_view name;
   std::string origin;

@@ -19,7 +19,7 @@ namespace {
 using actors::inspection::outcome;
 using actors::inspection::table;
 
-/// Between two looks at what goes on.
+/// The pause between two requests of a live command such as `tap`.
 constexpr std::chrono::milliseconds live_pause{200};
 
 int complain(int code, const std::string& why) {
@@ -43,7 +43,8 @@ int code_of(outcome x) {
   }
 }
 
-/// Who sits here, for the log of the node: `root for alice at host`.
+/// Returns the caller's name for the log of the node. If alice runs the shell
+/// with sudo, it is `root for alice at host`.
 std::string who_asks() {
   std::array<char, 256> host{};
   ::gethostname(host.data(), host.size() - 1);

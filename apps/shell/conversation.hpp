@@ -12,36 +12,38 @@
 
 namespace jindou::shell {
 
-/// What the command line says of all commands.
+/// The command-line options that apply to all commands of a shell session.
 struct settings {
   address at;
   tls_files files;
-  /// Empty: the known folders are searched.
+  /// If this is empty, the shell searches `known_folders` for a secret.
   std::string secret_file;
   look how;
   std::chrono::milliseconds watch{0};
 };
 
-/// Carries lines to a node and shows what it answers.
+/// A shell session. It sends commands to a node and prints the responses.
 class conversation {
 public:
   explicit conversation(settings x);
 
-  /// Connects and finds the secret that the node takes. Returns an exit code;
-  /// the reason is on standard error.
+  /// Connects and finds a secret that the node accepts. Returns an exit code.
+  /// On failure, it prints the reason to standard error.
   int open();
 
-  /// Carries out a line; connects again if the node was lost. Returns an exit
-  /// code.
+  /// Runs one command line and returns an exit code. It reconnects first if the
+  /// connection was lost.
   int run(const std::string& line);
 
-  /// Returns what the last word of a line may become.
+  /// Returns the completions for the last word of `line`.
   std::vector<std::string> complete(const std::string& line);
 
-  /// Returns rows of a command, or nothing; without a word to anybody.
+  /// Runs a command and returns its rows, or no rows on failure. It prints
+  /// nothing.
   std::vector<std::vector<std::string>> rows_of(const std::string& line);
 
-  /// One line about the node.
+  /// Returns the version and id of the node, for the first line of an
+  /// interactive session.
   const std::string& greeting() const {
     return greeting_;
   }
@@ -49,8 +51,8 @@ public:
 private:
   node_link::answer ask(const std::string& line, bool complete);
   int choose_secret(const secret_search& all);
-  /// Shows an answer, and what comes after it until it ends or somebody ends
-  /// it.
+  /// Runs a command and prints its response. For a live command or with
+  /// `--watch`, it continues until the command ends or the user presses Ctrl-C.
   int follow(std::string text, look how, std::chrono::milliseconds pause);
   int show(const actors::inspection::table& x, const look& how) const;
 

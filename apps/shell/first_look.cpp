@@ -33,7 +33,8 @@ public:
       ::close(fd_);
   }
 
-  /// Returns an errno; ETIMEDOUT if nobody answers in time.
+  /// Returns 0 on success, or an errno value. The value is ETIMEDOUT if the
+  /// connection is not established within `limit`.
   int connect(const addrinfo& to, milliseconds limit) const {
     if (::connect(fd_, to.ai_addr, to.ai_addrlen) == 0)
       return 0;
@@ -49,7 +50,7 @@ public:
 
   enum class heard { nothing, end, something };
 
-  /// Appends the next bytes to `to`.
+  /// Waits at most `limit` for data, and appends the received bytes to `to`.
   heard read(std::string& to, milliseconds limit) const {
     std::array<char, 256> bytes{};
     if (!wait(POLLIN, limit))
@@ -86,7 +87,8 @@ std::string unreachable(const std::string& where, int error) {
          + " cannot be reached: " + std::generic_category().message(error);
 }
 
-/// What a peer is that has taken the connection.
+/// Finds out which kind of server accepted the connection. Returns an empty
+/// string if it looks like a node's shell port, or else an error message.
 std::string stranger(const tcp_socket& peer, const std::string& where) {
   using heard = tcp_socket::heard;
   constexpr auto other
@@ -94,7 +96,7 @@ std::string stranger(const tcp_socket& peer, const std::string& where) {
   std::string greeting;
   auto got = peer.read(greeting, 1s);
   if (got == heard::something && greeting.front() == '\0')
-    return {}; // CAF greets first
+    return {}; // A CAF server sends its handshake first.
   if (got == heard::something)
     return where + " speaks another protocol" + other;
   if (got == heard::nothing) {

@@ -6,10 +6,11 @@
 
 namespace jindou::shell {
 
-/// Looks who listens at an address before CAF connects to it: CAF waits for
-/// ever for a silent peer. Takes at most 2.5 s, unless a name server is silent.
-/// Returns an empty text if a node may be there, else what is, with the likely
-/// causes. Over TLS only the connection is tried.
+/// Probes an address before CAF connects to it, because CAF would wait forever
+/// for a peer that sends nothing. Returns an empty string if a node may be
+/// listening there. Otherwise returns an error message with the likely causes.
+/// With TLS, it tests only the TCP connection. The probe takes at most 2.5 s,
+/// unless the DNS server does not respond.
 std::string first_look(const address& at, bool tls);
 
 } // namespace jindou::shell

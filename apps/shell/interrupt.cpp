@@ -13,7 +13,8 @@ volatile std::sig_atomic_t noted = 0;
 
 void catch_interrupts() {
   struct sigaction x {};
-  x.sa_handler = [](int) { noted = 1; }; // no SA_RESTART: reads end as well
+  // SA_RESTART is not set, so the signal also interrupts a blocking read.
+  x.sa_handler = [](int) { noted = 1; };
   sigaction(SIGINT, &x, nullptr);
 }
 

@@ -2,18 +2,18 @@
 
 #include <chrono>
 
-/// Ctrl-C ends what is being done, not the shell.
+/// Handles Ctrl-C, so that it stops the current command and not the shell.
 namespace jindou::shell {
 
-/// From now on SIGINT is noted.
+/// Installs a SIGINT handler that only sets the flag for `interrupted`.
 void catch_interrupts();
 
-/// Says whether there was one since the last `forget_interrupt`.
+/// True if SIGINT has arrived since the last call of `forget_interrupt`.
 bool interrupted();
 
 void forget_interrupt();
 
-/// Waits, at most until the next interrupt.
+/// Sleeps for `time`. Returns early if SIGINT arrives.
 void wait_for(std::chrono::milliseconds time);
 
 } // namespace jindou::shell

@@ -21,7 +21,8 @@ struct line_editor::inner {
 
 namespace {
 
-/// libedit gives its functions nothing but the editor, which keeps this.
+/// Returns the state of the line editor. libedit passes only the `EditLine` to
+/// its callbacks, so the state is stored there as client data.
 template <class Inner>
 Inner& inner_of(EditLine* edit) {
   void* res = nullptr;
@@ -48,7 +49,8 @@ void show_choices(const std::vector<std::string>& all) {
   std::fflush(stdout);
 }
 
-/// Completes the last word, or shows what it may become.
+/// Handles the Tab key. It completes the last word, or lists the choices if
+/// there are several.
 template <class Inner>
 unsigned char on_tab(EditLine* edit, int) {
   auto line = line_to_cursor(edit);
@@ -69,7 +71,8 @@ unsigned char on_tab(EditLine* edit, int) {
   return CC_REDISPLAY;
 }
 
-/// A word has ended: what may follow is drawn anew.
+/// Handles the space key. It inserts the space and redraws the line, so that
+/// the usage hint is updated.
 unsigned char on_blank(EditLine* edit, int) {
   el_insertstr(edit, " ");
   return CC_REFRESH;
@@ -102,7 +105,7 @@ line_editor::line_editor(std::string prompt, std::string history, functions f)
   el_set(my.edit, EL_BIND, "\t", "jindou-tab", nullptr);
   el_set(my.edit, EL_BIND, " ", "jindou-blank", nullptr);
   el_set(my.edit, EL_BIND, "^R", "em-inc-search-prev", nullptr);
-  el_source(my.edit, nullptr); // ~/.editrc
+  el_source(my.edit, nullptr); // Loads the user's settings from ~/.editrc.
   ::history(my.past, &my.event, H_SETSIZE, 1'000);
   ::history(my.past, &my.event, H_SETUNIQUE, 1);
   if (!my.file.empty())

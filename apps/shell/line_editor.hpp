@@ -8,22 +8,25 @@
 
 namespace jindou::shell {
 
-/// Reads lines from a terminal, with history, completion and hints.
+/// Reads lines from a terminal, with history, tab completion and usage hints.
 class line_editor {
 public:
   struct functions {
-    /// What the last word of a line may become.
+    /// Returns the completions for the last word of the line.
     std::function<std::vector<std::string>(const std::string& line)> complete;
-    /// What may stand behind the first word, shown at the right.
+    /// Returns the argument syntax of the command in the line. The editor shows
+    /// it at the right edge.
     std::function<std::string(const std::string& line)> hint;
   };
 
-  /// `history` is the file that keeps the lines; empty: none does.
+  /// `history` is the path of the history file. If it is empty, the history is
+  /// not saved.
   line_editor(std::string prompt, std::string history, functions f);
   line_editor(const line_editor&) = delete;
   ~line_editor();
 
-  /// Returns the next line; empty after Ctrl-C, nothing at the end of input.
+  /// Returns the next line. Returns an empty string after Ctrl-C, and nullopt
+  /// at the end of the input.
   std::optional<std::string> read();
 
 private:
@@ -32,7 +35,7 @@ private:
   std::unique_ptr<inner> inner_;
 };
 
-/// Returns how far all of them begin alike.
+/// Returns the longest common prefix of the strings in `all`.
 std::string shared_begin(const std::vector<std::string>& all);
 
 } // namespace jindou::shell

@@ -11,7 +11,7 @@ namespace {
 
 namespace inspection = actors::inspection;
 
-/// A word as `words_of` reads it again.
+/// Quotes `word` if necessary, so that `words_of` parses it as one word again.
 std::string as_one_word(const std::string& word) {
   if (!word.empty() && word.find_first_of(" \t\r\n\"'") == word.npos)
     return word;
@@ -25,8 +25,8 @@ constexpr std::array<inspection::option, 1> watch_option{
   {{"watch", inspection::option::type::time, 100'000'000, 3'600'000'000'000,
     ""}}};
 
-/// Notes an option of the shell. Returns what is wrong with it, or an empty
-/// text.
+/// Stores `--watch`, `--json` or `-o` in `to`. Returns an error message, or an
+/// empty string if the value is valid.
 std::string take(const std::string& word, const std::string& value,
                  shell_line& to) {
   if (word == "--watch") {
@@ -55,7 +55,7 @@ result<shell_line, std::string> read_line(const std::string& line) {
   res.text = line;
   auto words = inspection::words_of(line);
   if (!words)
-    return res; // the node says what is wrong
+    return res; // Send the line unchanged. The node reports the syntax error.
   std::string rest;
   for (auto i = words->begin(); i != words->end(); ++i) {
     auto word = *i;

@@ -36,7 +36,8 @@ struct arguments {
   settings all;
 };
 
-/// What one may ask, an example for each.
+/// Returns the list of commands for `--help`, each with an example and a
+/// description.
 std::string examples() {
   std::string res = "Commands, by an example each; `help COMMAND` says more:\n";
   auto known = jindou::actors::inspection::known_commands();
@@ -74,7 +75,8 @@ void add_options(CLI::App& app, arguments& to) {
   ca->needs(cert);
 }
 
-/// Returns what is wrong with the words, or an empty text.
+/// Parses the address, output format and watch interval into `x.all`. Returns
+/// an error message, or an empty string on success.
 std::string read(arguments& x) {
   auto at = parse_address(x.address);
   if (!at)
@@ -93,22 +95,25 @@ std::string read(arguments& x) {
   return {};
 }
 
-/// A variable of the environment; empty if it is not set.
+/// Returns the value of an environment variable, or an empty string if it is
+/// not set.
 std::string variable(const char* name) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
   auto* text = std::getenv(name);
   return text == nullptr ? "" : text;
 }
 
-/// Whether escape sequences may go to standard output.
+/// True if standard output is a terminal on which the shell may use escape
+/// sequences.
 bool is_colourful() {
   auto terminal = variable("TERM");
   return isatty(STDOUT_FILENO) == 1 && variable("NO_COLOR").empty()
          && !terminal.empty() && terminal != "dumb";
 }
 
-/// Carries out lines until there are none. The first that fails says how it
-/// ended; the others are carried out all the same.
+/// Runs the lines that `next` supplies, and returns the exit code of the first
+/// line that failed. Later lines still run after a failure, unless the shell
+/// was interrupted or cannot connect.
 int run_all(conversation& node,
             const std::function<bool(std::string& line)>& next) {
   int res = exit_code::ok;
@@ -178,7 +183,7 @@ int run(arguments& args) {
 } // namespace
 
 int main(int argc, char** argv) {
-  umask(077); // the history is nobody else's
+  umask(077); // Only the owner may read the history file.
   // NOLINTBEGIN(concurrency-mt-unsafe): before any other thread
   std::setlocale(LC_CTYPE, "");
   if (std::strcmp(nl_langinfo(CODESET), "UTF-8") != 0)
@@ -190,7 +195,8 @@ int main(int argc, char** argv) {
   app.set_version_flag("--version",
                        "jindou-shell " + std::string{jindou::configs::version});
   add_options(app, args);
-  if (argc == 2 && std::strcmp(argv[1], "--man-page") == 0) { // for the package
+  // The build uses this hidden option to generate the man page.
+  if (argc == 2 && std::strcmp(argv[1], "--man-page") == 0) {
     std::cout << man_page(app, footer);
     return exit_code::ok;
   }
@@ -205,5 +211,7 @@ int main(int argc, char** argv) {
   }
   auto code = run(args);
   std::fflush(nullptr);
-  std::_Exit(code); // a link that failed would wait for its peer
+  // Skip the cleanup at exit, because a failed connection would wait for its
+  // peer.
+  std::_Exit(code);
 }

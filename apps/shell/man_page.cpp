@@ -7,7 +7,7 @@ namespace jindou::shell {
 
 namespace {
 
-/// Text that troff takes as it is.
+/// Escapes `text` so that troff prints it literally.
 std::string plain(std::string_view text) {
   std::string res;
   for (auto c : text) {

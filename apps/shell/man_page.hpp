@@ -7,8 +7,8 @@
 
 namespace jindou::shell {
 
-/// The page of the manual about a program, from its own description: what
-/// `--help` says, too.
+/// Returns the man page in troff format. It is generated from the same
+/// descriptions as `--help`.
 std::string man_page(const CLI::App& app, std::string_view notes);
 
 } // namespace jindou::shell

@@ -33,7 +33,7 @@ public:
     set("scheduler.policy", caf::atom("sharing"));
     set("scheduler.max-threads", std::size_t{1});
     set("middleman.workers", std::size_t{0});
-    // A side that says nothing is taken for dead.
+    // The connection counts as dead if the peer sends nothing for 3 s.
     set("middleman.heartbeat-interval", caf::timespan{500ms});
     set("middleman.connection-timeout", caf::timespan{3s});
     set("middleman.app-identifiers",
@@ -48,8 +48,8 @@ public:
   }
 };
 
-/// Ends the process if connecting takes too long: neither the name look-up nor
-/// CAF's connect can be given up.
+/// Exits the process if connecting takes too long. This is necessary because
+/// neither the DNS lookup nor CAF's connect can be cancelled.
 class watchdog {
 public:
   explicit watchdog(std::string what)
@@ -95,7 +95,7 @@ struct node_link::inner {
     // nop
   }
 
-  /// Returns why not, or an empty text.
+  /// Returns an error message, or an empty string on success.
   std::string connect(const address& at, bool tls);
 
   link_config config;
@@ -133,15 +133,17 @@ node_link::open(const address& at, const tls_files& files) {
   if (auto stranger = first_look(at, tls); !stranger.empty())
     return stranger;
   std::string why;
-  // CAF drops a connection whose first byte is late for a heartbeat. Two
-  // containers that share a network give their processes one name; a new system
-  // has the next one.
+  // Try twice, for two reasons. CAF drops a connection if a heartbeat is due
+  // before its first byte arrives. Also, processes in two containers that share
+  // a network can get the same CAF node id. A new actor system gets a different
+  // id.
   for (int i = 0; i < 2; ++i) {
     auto x = std::make_unique<inner>(files);
     why = x->connect(at, tls);
     if (why.empty())
       return std::unique_ptr<node_link>{new node_link{std::move(x)}};
-    std::ignore = x.release(); // its end would wait for the peer
+    // Leak it, because its destructor would wait for the peer.
+    std::ignore = x.release();
   }
   return where + ": " + why;
 }
@@ -158,9 +160,10 @@ bool node_link::lost() const {
 
 node_link::answer node_link::ask(const actors::inspection::question& x,
                                  const std::function<bool()>& given_up) {
-  constexpr auto limit = 8s; // more than the node gives its commands
+  constexpr auto limit = 8s; // Longer than the node's timeout for a command.
   auto end = std::chrono::steady_clock::now() + limit;
-  // An actor for each question: what comes late finds nobody.
+  // Each request uses a new actor, so that a late response to an earlier
+  // request is dropped.
   caf::scoped_actor self{inner_->system};
   self->monitor(inner_->inspector);
   self->send(inner_->inspector, encode(x));

@@ -10,28 +10,31 @@
 
 namespace jindou::shell {
 
-/// Certificate, key and CA for a node beyond this machine; empty: no TLS.
+/// The paths of the files for mutual TLS with a remote node. If they are empty,
+/// the shell does not use TLS.
 struct tls_files {
   std::string cert;
   std::string key;
   std::string ca;
 };
 
-/// A connection to a node.
+/// A connection to the shell port of a node.
 class node_link {
 public:
   using answer = result<actors::inspection::table, std::string>;
 
-  /// Errors: why not, for people, within 3 s.
+  /// Connects to a node. This takes at most 3 s.
+  /// Errors: a message for the operator with the likely cause.
   static result<std::unique_ptr<node_link>, std::string>
   open(const address& at, const tls_files& files);
 
   node_link(const node_link&) = delete;
   ~node_link();
 
-  /// Asks and waits until the answer is there or `given_up` says so.
-  /// Errors: why there is no answer, for people; then `lost` may tell that a
-  ///         new link is needed.
+  /// Sends a request and waits for the response. It stops waiting after 8 s, or
+  /// when `given_up` returns true.
+  /// Errors: a message for the operator that says why there is no response. If
+  /// `lost` is true afterwards, the caller must open a new connection.
   answer ask(const actors::inspection::question& x,
              const std::function<bool()>& given_up);
 

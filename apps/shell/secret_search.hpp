@@ -5,26 +5,27 @@
 
 namespace jindou::shell {
 
-/// A secret and where it stands.
+/// A secret and the path of the file that contains it.
 struct found_secret {
   std::string text;
   std::string path;
 };
 
-/// What was found, the one that allows most first, and what was not.
+/// The result of a search for secret files. In `found`, admin secrets come
+/// before read-only secrets.
 struct secret_search {
   std::vector<found_secret> found;
-  /// Files that are there but cannot be read.
+  /// The files that cannot be read, for example because of their permissions.
   std::vector<std::string> closed;
 };
 
-/// The folders in which a node of this machine keeps its data.
+/// Returns the usual data directories of a node on this machine.
 const std::vector<std::string>& known_folders();
 
-/// Looks for the secrets of a node in these folders.
+/// Searches `folders` for `operate.secret` and `look.secret`.
 secret_search search_secrets(const std::vector<std::string>& folders);
 
-/// Reads one named file.
+/// Reads the secret from the file that `--secret-file` names.
 secret_search read_secret_file(const std::string& path);
 
 } // namespace jindou::shell

@@ -15,13 +15,13 @@ namespace {
 
 using actors::inspection::kind;
 
-/// What is no number after all stays as it is.
+/// Parses `text` as a number. Returns false if it is not a number.
 bool read(std::string_view text, double& to) {
   auto end = text.data() + text.size();
   return std::from_chars(text.data(), end, to).ptr == end && !text.empty();
 }
 
-/// `1204.5` as `1,204.5`.
+/// Inserts thousands separators: `1204.5` becomes `1,204.5`.
 std::string with_commas(std::string text) {
   auto end = text.find('.');
   if (end == text.npos)
@@ -32,7 +32,8 @@ std::string with_commas(std::string text) {
   return text;
 }
 
-/// Three digits that count, no zeros behind the point.
+/// Formats `x` with about three significant digits, and without trailing zeros
+/// after the decimal point.
 std::string short_number(double x) {
   auto text = x >= 100  ? fmt::format("{:.0f}", x)
               : x >= 10 ? fmt::format("{:.1f}", x)
@@ -53,7 +54,8 @@ std::string bytes(double x) {
   return short_number(x) + " " + units[i];
 }
 
-/// Two units for what takes minutes: `3 h 5 min`.
+/// Formats a duration of a minute or more with at most two units, such as `3 h
+/// 5 min`.
 std::string long_duration(std::int64_t seconds) {
   constexpr std::array<std::pair<std::int64_t, const char*>, 4> units{
     {{86'400, "d"}, {3'600, "h"}, {60, "min"}, {1, "s"}}};
@@ -79,7 +81,8 @@ std::string duration(double ns) {
   return short_number(ns / 1e3) + " µs";
 }
 
-/// As in the log: `2026-01-31T12:00:00.123Z`.
+/// Formats a Unix time in milliseconds as the log does:
+/// `2026-01-31T12:00:00.123Z`.
 std::string utc(double ms) {
   auto all = static_cast<std::int64_t>(ms);
   auto seconds = static_cast<std::time_t>(all / 1'000);
@@ -132,7 +135,7 @@ std::string harmless(std::string_view text) {
   std::string res;
   for (std::size_t i = 0; i < text.size(); ++i) {
     auto c = static_cast<unsigned char>(text[i]);
-    // U+0080 to U+009F steer terminals as well.
+    // U+0080 to U+009F are also control characters for terminals.
     auto wide = c == 0xc2 && i + 1 < text.size()
                 && static_cast<unsigned char>(text[i + 1]) < 0xa0;
     if (c < 0x20 || c == 0x7f)
@@ -152,7 +155,8 @@ std::size_t width_of(const std::string& text) {
     wchar_t c = 0;
     // NOLINTNEXTLINE(concurrency-mt-unsafe): the state is its own
     auto n = std::mbrtowc(&c, text.data() + i, text.size() - i, &state);
-    if (n == 0 || n > text.size()) { // no character
+    // Count an invalid byte or a NUL as one column.
+    if (n == 0 || n > text.size()) {
       state = {};
       n = 1;
       c = L'?';

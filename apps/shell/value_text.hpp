@@ -5,22 +5,25 @@
 #include <string>
 #include <string_view>
 
-/// The program that looks inside a node.
+/// `jindou-shell`, the command-line client that inspects a running node.
 namespace jindou::shell {
 
-/// Writes a value for people: `1,204`, `3.4 ms`, `1.5 GiB`.
+/// Formats a value for table output, such as `1,204`, `3.4 ms` or `1.5 GiB`.
 std::string for_people(std::string_view text, actors::inspection::kind is);
 
-/// Writes a value for programs: a number without unit, a time as in the log.
+/// Formats a value for JSON or CSV output. Numbers have no unit, durations are
+/// in milliseconds, and times have the same format as in the log.
 std::string for_programs(std::string_view text, actors::inspection::kind is);
 
-/// Names a value for programs, with its unit: `age_ms`.
+/// Returns the field name for JSON or CSV output, which ends with the unit, as
+/// in `age_ms`.
 std::string name_with_unit(std::string_view name, actors::inspection::kind is);
 
-/// Shows what would steer a terminal as `\x1b`.
+/// Replaces control characters with escapes such as `\x1b`, so that the text
+/// cannot control the terminal.
 std::string harmless(std::string_view text);
 
-/// Columns that a text takes on a terminal.
+/// Returns the number of terminal columns that `text` occupies.
 std::size_t width_of(const std::string& text);
 
 } // namespace jindou::shell

@@ -50,7 +50,7 @@ std::string facts_of(const table& x) {
   return res;
 }
 
-/// The head, then the rows.
+/// Returns the formatted cells of the table. The first row is the header.
 std::vector<std::vector<std::string>> cells_of(const table& x) {
   std::vector<std::vector<std::string>> all(1);
   for (auto& c : x.columns)
@@ -146,7 +146,8 @@ void append_csv(std::string& to, const std::vector<std::string>& row) {
   to += '\n';
 }
 
-/// Facts where there are no rows, one a line.
+/// Formats the rows as CSV. If the response has no columns, it writes one line
+/// for each fact instead.
 std::string csv_of(const table& x, bool headless) {
   std::string res;
   if (x.columns.empty()) {

@@ -10,22 +10,25 @@ namespace jindou::shell {
 
 enum class format { table, json, csv };
 
-/// Returns nothing for a word that names none.
+/// Parses `table`, `json` or `csv`. Returns nullopt for any other word.
 std::optional<format> format_named(std::string_view word);
 
-/// How an answer is shown.
+/// The settings for printing a response.
 struct look {
   format as = format::table;
-  /// Heads stand out; for terminals only.
+  /// True if the header row is printed in bold. Use this only on a terminal.
   bool bold = false;
-  /// Goes on with a table that was begun.
+  /// True if the header row is left out, because the output continues an
+  /// earlier table.
   bool headless = false;
 };
 
-/// Writes an answer that is no refusal. JSON is one object in one line.
+/// Formats a response that is not an error. In JSON, the response is one object
+/// on one line.
 std::string written(const actors::inspection::table& x, const look& how);
 
-/// What went wrong, in one line; empty if nothing did.
+/// Returns the error message of a response as one line, or an empty string if
+/// the response is not an error.
 std::string complaint(const actors::inspection::table& x);
 
 } // namespace jindou::shell

@@ -9,8 +9,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// A slow event or a fault in a quiet minute is none of the node's state: those
-/// rules must be broken for longer than what they look at.
+/// Most rules must be violated for this long before their alert starts. The
+/// rules look at the last minute. Without this delay, a single slow event or
+/// error in a quiet minute would raise an alert.
 constexpr std::int64_t patience_ms = 60'000;
 
 std::int64_t patience_of(const alert& x) {

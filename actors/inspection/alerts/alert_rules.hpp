@@ -10,36 +10,39 @@
 #include <string_view>
 #include <vector>
 
-/// What is wrong with a node. The same rules, under the same names, stand in
-/// configs/alerts.rules.yml for Prometheus.
+/// The alert rules that a node evaluates itself. configs/alerts.rules.yml has
+/// the same rules with the same names for Prometheus.
 namespace jindou::actors::inspection {
 
-/// The queues of one pool at one moment.
+/// The queue lengths of one actor pool at one point in time.
 struct pool_load {
   std::uint64_t actors = 0;
-  /// Events of all queues together, and of the longest one.
+  /// `queue` is the number of events in all queues of the pool. `longest` is
+  /// the number in its longest queue.
   std::int64_t queue = 0;
   std::int64_t longest = 0;
-  /// The longest that a living actor has had.
+  /// The greatest queue length that any actor now in memory has ever had.
   std::int64_t peak = 0;
-  /// Places in one queue.
+  /// The maximum number of events in one queue.
   std::int64_t limit = 0;
 };
 
 using pool_loads = std::array<pool_load, 3>;
 
 struct alert {
-  /// As Prometheus names it.
+  /// The name of the rule. Prometheus uses the same name.
   std::string_view rule;
-  /// `channel Distribute`.
+  /// The affected part of the node, for example `channel Distribute`.
   std::string what;
-  /// What is the case, and the bound: a sentence without its dot.
+  /// An explanation with the measured value and the threshold, without a final
+  /// full stop.
   std::string text;
-  /// Wall clock, milliseconds since 1970.
+  /// The time when the rule was first violated, in milliseconds since the Unix
+  /// epoch.
   std::int64_t since_ms = 0;
 };
 
-/// Batches that met a full queue of this pool.
+/// Returns the counter of the batches that found a full queue in pool `x`.
 constexpr counter full_queue_of(pool x) {
   if (x == pool::user)
     return counter::user_queue_full;
@@ -47,26 +50,29 @@ constexpr counter full_queue_of(pool x) {
                             : counter::pusher_queue_full;
 }
 
-/// Messages of the store that are damaged, should be gone, or lack a backup.
+/// Problems of the store that raise alerts: corrupt messages, blocked retention
+/// and missing backups. `count` is the number of corrupt messages.
 struct lost_messages {
   std::size_t count = 0;
-  /// Names one of them.
+  /// A description of the first corrupt message.
   std::string first;
-  /// Groups in which retention waits.
+  /// The number of Raft groups in which the removal of old messages is blocked.
   std::size_t held_groups = 0;
-  /// What is wrong with the daily backups.
+  /// The problem with the daily backups, or an empty string if there is none.
   std::string backup_fault = {};
 };
 
-/// What the rules say of the last minute. Pure.
+/// Returns an alert for each rule about the pools or the store that is
+/// violated. `minute` holds the metrics of the last minute. Pure.
 std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                                 const std::array<double, 3>& usual_rates,
                                 const lost_messages& lost = {});
 
-/// What they say of the cluster now.
+/// Returns an alert for each rule about the cluster that is violated now.
 std::vector<alert> broken_rules(const cluster_figures& x);
 
-/// Notes since when each rule is broken, and for how long it must be.
+/// Tracks since when each rule has been violated. An alert becomes active when
+/// the violation has lasted for the delay of its rule.
 class alert_book {
 public:
   struct changes {
@@ -74,10 +80,11 @@ public:
     std::vector<alert> ended;
   };
 
-  /// `broken` are all that are broken at `now_ms`.
+  /// Returns the alerts that start or end at `now_ms`. `broken` must list all
+  /// rules that are violated at that time.
   changes note(std::vector<alert> broken, std::int64_t now_ms);
 
-  /// Those that count, the oldest first.
+  /// Returns the active alerts, oldest first.
   std::vector<alert> active() const;
 
 private:

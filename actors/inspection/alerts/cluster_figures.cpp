@@ -32,7 +32,8 @@ cluster_figures figures_of(const raft_snapshot& x) {
     res.leaderless += group.leader == 0 ? 1U : 0U;
     res.untrusted += group.has_read_lease ? 0U : 1U;
     res.waiting += group.waiting;
-    // Who catches up knows no commit beyond the end of its own log.
+    // A replica that is catching up knows no commit index beyond the end of its
+    // own log. So the applied indexes of its peers also count as committed.
     auto commit = group.commit;
     for (auto& other : group.peers)
       commit = std::max(commit, other.applied);

@@ -8,18 +8,20 @@
 
 namespace jindou::actors::inspection {
 
-/// How far one node is behind what is known to be committed.
+/// The number of committed Raft entries by which one node lags.
 struct node_lag {
-  /// Entries of all groups: not on its disk, and not applied there.
+  /// The committed entries that the node has not written to disk, and those
+  /// that it has not applied. Both are sums over all Raft groups.
   std::uint64_t unwritten = 0, unapplied = 0;
-  /// The group with most of the latter.
+  /// The Raft group with the most unapplied entries. `worst` is their number.
   group_id worst_group = 0;
   std::uint64_t worst = 0;
-  /// Since its last beat; -1: none.
+  /// The time since the node's last heartbeat, or -1 if none has arrived.
   std::int64_t age_ms = -1;
 };
 
-/// Sums over the groups of a node, for shell, metrics and alerts.
+/// Totals over all Raft groups of this node. The shell, the metrics and the
+/// alerts use them.
 struct cluster_figures {
   std::uint64_t led = 0, leaderless = 0, untrusted = 0, waiting = 0;
   node_lag own;

@@ -9,7 +9,7 @@
 
 namespace jindou::actors::inspection {
 
-/// Looks at the queues of a directory, once at each actor.
+/// Returns the queue lengths of one pool. It visits each actor in `from` once.
 template <class Directory>
 pool_load load_of(const Directory& from) {
   pool_load res;

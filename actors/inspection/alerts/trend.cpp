@@ -16,7 +16,8 @@ read_all(const std::vector<const handler_metric*>& from) {
   return res;
 }
 
-/// Metrics are never removed: those of `before` stand in front.
+/// Subtracts `before` from `now`, element by element. Metrics are only appended
+/// and never removed, so a metric has the same index in both.
 std::vector<timed_count> without(std::vector<timed_count> now,
                                  const std::vector<timed_count>& before) {
   for (std::size_t i = 0; i < before.size(); ++i)

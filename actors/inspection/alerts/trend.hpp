@@ -9,12 +9,14 @@
 #include <string>
 #include <vector>
 
-/// What metrics say of a stretch of time instead of the whole life of a node.
+/// Metrics count from the start of the node. These types compute their values
+/// for a recent period, such as the last minute.
 namespace jindou::actors::inspection {
 
 inline constexpr std::array every_pool{pool::user, pool::channel, pool::pusher};
 
-/// What one handler did, or one kind of event; see `handler_metric`.
+/// A copy of the values of one `handler_metric`: the counts and latencies of
+/// one handler or one event type.
 struct timed_count {
   event_type event = event_type::connect;
   std::string handler;
@@ -24,7 +26,7 @@ struct timed_count {
   std::uint64_t late = 0;
   durations::counts runs{};
 
-  /// Seconds that a share `q` did not pass; 0: nothing was done.
+  /// Returns the latency quantile `q` in seconds, or 0 if there were no events.
   double quantile(double q) const {
     return durations::quantile(runs, q) * unit;
   }
@@ -33,9 +35,11 @@ struct timed_count {
   void subtract(const timed_count& x);
 };
 
-/// All that is counted, at one moment or in the time between two.
+/// The values of all counters and latency metrics. A tally is either a sample
+/// from one point in time, or the difference between two samples.
 struct tally {
-  /// Steady clock, or a length of time.
+  /// For a sample, its time on the steady clock. For a difference, the time
+  /// between the two samples.
   std::int64_t ns = 0;
   std::vector<timed_count> events;
   std::vector<timed_count> handlers;
@@ -50,35 +54,40 @@ struct tally {
     return ns == 0 ? 0 : static_cast<double>(n) * 1e9 / static_cast<double>(ns);
   }
 
-  /// All events of one pool together.
+  /// Returns the sum over all event types of one pool.
   timed_count of(pool x) const;
 };
 
 tally count_all(const metrics& from, std::int64_t now_ns);
 
-/// What came after `before`, which is of the same metrics.
+/// Returns the increase from `before` to `now`. Both must be samples of the
+/// same `metrics` object.
 tally operator-(const tally& now, const tally& before);
 
-/// Remembers the last eleven minutes; pure.
+/// Keeps the metric samples of the last eleven minutes. Pure.
 class trend {
 public:
-  /// The time between two samples, as far as the one who takes them keeps it.
+  /// The intended time between two samples. The caller of `add` is responsible
+  /// for this interval.
   static constexpr std::int64_t interval_ns = 5'000'000'000;
 
   void add(tally now);
 
-  /// Between the last two samples, and the last minute, or what there is.
+  /// `moment` returns the difference between the last two samples. `minute`
+  /// returns the difference over the last minute, or over a shorter time after
+  /// a start.
   tally moment() const;
   tally minute() const;
 
-  /// Events of a pool per second in the ten minutes before the last one; 0
-  /// until those have passed.
+  /// Returns the average events per second of a pool in the ten minutes before
+  /// the last minute. Returns 0 until there are samples for eleven minutes.
   double usual_rate(pool x) const;
 
 private:
   static constexpr std::size_t per_minute = 12;
 
-  /// Events of the pools since the start.
+  /// The number of events of each pool since the node started, at the time
+  /// `ns`.
   struct sums {
     std::int64_t ns = 0;
     std::array<std::uint64_t, 3> events{};

@@ -13,32 +13,35 @@
 
 namespace jindou::actors::inspection {
 
-/// How the node was at the last look.
+/// The metrics, queue lengths and alerts of the node at the last sample.
 struct watch_report {
-  /// Since the look before, and in the last minute.
+  /// `moment` covers the time between the last two samples. `minute` covers the
+  /// last minute.
   tally moment;
   tally minute;
   pool_loads loads{};
   std::vector<alert> alerts;
 };
 
-/// Looks at the metrics every few seconds, logs what begins and ends to be
-/// wrong, and tells how it was. One thread calls `look`, any may read.
+/// Samples the metrics every few seconds and evaluates the alert rules. It logs
+/// each alert that starts or ends, and keeps the latest report. Only one thread
+/// may call `look`. Any thread may read the report.
 class watch {
 public:
   using lost_fun = std::function<lost_messages()>;
   using cluster_fun = std::function<cluster_figures()>;
 
-  /// Both functions are asked at each look; may be null.
+  /// `lost` and `cluster` are called for each sample. Either may be null.
   explicit watch(metrics_ptr stats, lost_fun lost = nullptr,
                  cluster_fun cluster = nullptr);
 
-  /// Looks at the webhooks, too. Before the first look.
+  /// Sets the function that returns the status of the webhooks. Call this
+  /// before the first call of `look`.
   void look_at(std::function<std::vector<webhook_state>()> hooks) {
     hooks_ = std::move(hooks);
   }
 
-  /// How they are now.
+  /// Returns the current status of each webhook.
   std::vector<webhook_state> webhooks() const {
     return hooks_ ? hooks_() : std::vector<webhook_state>{};
   }
@@ -50,7 +53,7 @@ public:
   void look(std::int64_t steady_ns, std::int64_t wall_ms,
             const pool_loads& loads);
 
-  /// Never null.
+  /// Returns the latest report. The result is never null.
   std::shared_ptr<const watch_report> last() const {
     return last_.load();
   }

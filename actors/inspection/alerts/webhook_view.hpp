@@ -8,11 +8,12 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds the rules about the back end that are broken. Pure.
+/// Appends to `to` an alert for each webhook that lags, and for each kind of
+/// webhook event that was lost in the last minute. Pure.
 void find_webhook_faults(std::vector<alert>& to, const tally& minute,
                          const std::vector<webhook_state>& hooks);
 
-/// `webhooks`.
+/// Adds the `webhooks` command.
 void add_webhooks_command(registry& to, const node_parts& of);
 
 } // namespace jindou::actors::inspection

@@ -18,7 +18,7 @@ void add_columns(table& to, kind is, std::initializer_list<const char*> names) {
     to.columns.push_back({name, is});
 }
 
-/// To the last row.
+/// Appends `numbers` as cells to the last row of the table.
 void add_cells(table& to, std::initializer_list<std::uint64_t> numbers) {
   for (auto x : numbers)
     to.rows.back().push_back(std::to_string(x));

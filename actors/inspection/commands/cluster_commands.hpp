@@ -5,11 +5,11 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds `nodes`, `links`, `raft`, `lag` and `transfer`.
+/// Adds the commands `nodes`, `links`, `raft`, `lag` and `transfer`.
 void add_cluster_commands(registry& to, const node_parts& of);
 
-/// Has those commands that list what each node has for itself ask all members,
-/// or the one of `--node`.
+/// Wraps the commands that list per-node data, such as `ps`, so that they query
+/// all cluster members. With `--node`, they query only that member.
 void spread_over_nodes(registry& all, const node_parts& of);
 
 } // namespace jindou::actors::inspection

@@ -6,7 +6,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// The options whose names begin so, those first that somebody has set.
+/// Lists the options whose names start with `begin`. Options that differ from
+/// their default come first.
 table options_that_begin(const node_parts& of, const std::string& begin) {
   table res;
   res.columns = {{"option"}, {"value"}, {"default"}};

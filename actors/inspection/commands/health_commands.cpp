@@ -1,4 +1,5 @@
-// `health`, `node` and `alerts`: how the process is, and what is wrong.
+// The commands `health`, `node` and `alerts`, which show the overall state of
+// the node.
 
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
@@ -15,7 +16,7 @@ fact uptime_of(const node_parts& of) {
           kind::duration};
 }
 
-/// Memory that the process has of the machine; 0: the kernel does not say.
+/// Returns the resident memory (RSS) of the process, or 0 if it cannot be read.
 std::uint64_t resident_bytes() {
   std::ifstream in{"/proc/self/statm"};
   std::uint64_t all = 0;

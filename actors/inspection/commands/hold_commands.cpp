@@ -15,7 +15,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Does something to the lease of one living actor, and wakes it.
+/// Finds the actor that the first argument names, and calls `change` on its
+/// queue state. Then wakes the actor, so that it notices the change. Fails if
+/// the actor is not in memory.
 template <class F>
 void on_actor(const node_parts& of, const request& x,
               const reply_ptr<table>& answer, F change) {
@@ -77,7 +79,8 @@ void answer_release(const node_parts& of, const request& x,
   });
 }
 
-/// What the three have in common.
+/// Builds an admin command whose only argument is an actor name. `hold`, `step`
+/// and `release` have this form.
 template <class F>
 shell_command order(const node_parts& of, std::string_view name,
                     std::string_view sentence, std::string_view example, F f) {

@@ -5,7 +5,8 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds what stops a single actor: `hold`, `step`, `release`.
+/// Adds the commands `hold`, `step` and `release`, which pause and resume one
+/// actor.
 void add_hold_commands(registry& to, const node_parts& of);
 
 } // namespace jindou::actors::inspection

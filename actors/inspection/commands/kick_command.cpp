@@ -9,7 +9,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Nothing: `text` names neither a user nor a session.
+/// Returns the sessions that `text` names. Returns nullopt if `text` is neither
+/// `user:ID` nor `session:NUMBER`.
 std::optional<std::vector<session_ptr>> sessions_of(const session_table& all,
                                                     std::string_view text) {
   std::vector<session_ptr> res;

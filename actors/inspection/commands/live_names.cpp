@@ -6,7 +6,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// Words of a command line that hold blanks or quotes are left to the user.
+/// True if `text` has no white space or quotes. Other names would need quoting,
+/// so tab completion does not offer them.
 bool is_plain(std::string_view text) {
   return text.find_first_of(" \t\r\n\"'") == text.npos;
 }

@@ -9,13 +9,14 @@
 
 namespace jindou::actors::inspection {
 
-/// Returns the names of living users, channels and sessions that begin so, at
-/// most `limit`; before the colon the kinds alone: `user:`.
+/// Returns at most `limit` names of users, channels and sessions in memory that
+/// start with `begin`. If `begin` has no colon yet, it returns only prefixes
+/// such as `user:`.
 std::vector<std::string> live_names(const node_parts& of,
                                     std::string_view begin, std::size_t limit);
 
-/// Gives all commands whose usage says `user:` and that complete nothing of
-/// their own the names of living actors.
+/// Sets `live_names` as the tab completion of each command that has `user:` in
+/// its usage and no completion of its own.
 void complete_live_names(registry& all, const node_parts& of);
 
 } // namespace jindou::actors::inspection

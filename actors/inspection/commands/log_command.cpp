@@ -12,7 +12,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Levels that were changed for a while, by room. Used by one thread.
+/// The temporary log levels, by module name. Only the inspector's thread uses
+/// them.
 struct lent_levels {
   struct lent {
     spdlog::level::level_enum before = spdlog::level::info;
@@ -38,7 +39,8 @@ table levels() {
   return res;
 }
 
-/// Gives a room its level back, unless somebody has changed it again.
+/// Restores the log level of a module when its temporary level expires. It
+/// keeps the current level if that was changed again in the meantime.
 void give_back(lent_levels& all, const std::string& room, std::uint64_t turn) {
   auto i = all.rooms.find(room);
   if (i == all.rooms.end() || i->second.turn != turn)
@@ -62,7 +64,8 @@ table change(const std::shared_ptr<lent_levels>& all, const request& r) {
     return ended(outcome::usage,
                  "there is no room '" + room + "'; `log level` names them all");
   auto level = spdlog::level::from_str(name);
-  if (level == spdlog::level::off && name != "off") // what it says of unknowns
+  // spdlog also returns `off` for an unknown level name.
+  if (level == spdlog::level::off && name != "off")
     return ended(outcome::usage,
                  "a level is trace, debug, info, warn, error or off");
   auto pause = r.time("for", 5min);

@@ -5,22 +5,23 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds `version`.
+/// Adds the `version` command.
 void add_version_command(registry& to, const node_parts& of);
 
-/// Adds `config`.
+/// Adds the `config` command.
 void add_config_command(registry& to, const node_parts& of);
 
-/// Adds `log`.
+/// Adds the `log` command.
 void add_log_command(registry& to);
 
-/// Adds `kick`.
+/// Adds the `kick` command.
 void add_kick_command(registry& to, const node_parts& of);
 
-/// Adds `quarantine`.
+/// Adds the `quarantine` command.
 void add_quarantine_command(registry& to, const node_parts& of);
 
-/// Adds `help`, which tells of all that are there by then and of itself.
+/// Adds the `help` command. Call this last, because `help` describes only
+/// itself and the commands that were added before it.
 void add_help_command(registry& to);
 
 } // namespace jindou::actors::inspection

@@ -5,19 +5,19 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds `health`, `node` and `alerts`.
+/// Adds the commands `health`, `node` and `alerts`.
 void add_health_commands(registry& to, const node_parts& of);
 
-/// Adds `pools`.
+/// Adds the `pools` command.
 void add_pools_command(registry& to, const node_parts& of);
 
-/// Adds `ps` and `top`.
+/// Adds the commands `ps` and `top`.
 void add_top_commands(registry& to, const node_parts& of);
 
-/// Adds `show`.
+/// Adds the `show` command.
 void add_show_command(registry& to, const node_parts& of);
 
-/// Adds `queue`.
+/// Adds the `queue` command.
 void add_queue_command(registry& to, const node_parts& of);
 
 } // namespace jindou::actors::inspection

@@ -1,4 +1,5 @@
-// `pools`: the three pools, and of one of them its events and handlers.
+// The `pools` command. It shows the user, channel and pusher pools, or the
+// event types and handlers of one pool.
 
 #include "actors/inspection/alerts/queue_loads.hpp"
 #include "actors/inspection/alerts/watch.hpp"
@@ -67,7 +68,8 @@ table all_pools(const node_parts& of) {
   return res;
 }
 
-/// Each event with its handlers behind it.
+/// Returns a row for each event type of one pool, followed by the rows of its
+/// handlers.
 table one_pool(const node_parts& of, pool which) {
   table res;
   res.columns = {{"event"}, {"handler"}, {"rate", kind::number}};
@@ -79,7 +81,7 @@ table one_pool(const node_parts& of, pool which) {
     add_times(r, x);
     res.rows.push_back(std::move(r));
   };
-  // What did not happen is of less interest.
+  // Event types that did not occur in the last minute go to the end.
   std::stable_partition(minute.events.begin(), minute.events.end(),
                         [](auto& x) { return x.events > 0; });
   for (auto& event : minute.events) {

@@ -32,7 +32,8 @@ table one_of(const quarantined_event& x) {
   return res;
 }
 
-/// What was asked for; `verb` is a word of the usage.
+/// Builds the response from the events that the store returned. `verb` is `ls`,
+/// `show` or `drop`. `which` is an event number, `all` or empty.
 table told(const std::string& verb, const std::string& which,
            const std::vector<quarantined_event>& events) {
   if (events.empty() && verb != "ls" && which != "all")

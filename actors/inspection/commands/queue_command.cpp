@@ -1,4 +1,5 @@
-// `queue`: what waits for one actor, without asking it.
+// The `queue` command. It lists the events that wait for one actor, without
+// sending a request to that actor.
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/census.hpp"
@@ -16,7 +17,9 @@ using lease_ptr = std::shared_ptr<lease>;
 
 constexpr std::string_view pusher_word = "pusher:";
 
-/// Errors: what is wrong with the name, for people. Null: it does not live.
+/// Returns the queue state of the named actor, or null if the actor is not in
+/// memory.
+/// Errors: a message for the operator if the name is invalid.
 result<lease_ptr, std::string> lease_of(const node_parts& of,
                                         std::string_view name) {
   if (name.starts_with(pusher_word)) {
@@ -71,7 +74,7 @@ void add_queue_command(registry& to, const node_parts& of) {
                "first";
   x.example = "queue channel:g1/2 --head 5";
   x.arguments_min = x.arguments_max = 1;
-  x.limit = rows_max; // `--head` says how many
+  x.limit = rows_max; // The option `--head` limits the rows instead.
   x.options = {{"head", option::type::number, 1, rows_max, "Batches at most"}};
   x.run = [of](const request& r, const reply_ptr<table>& answer) {
     auto lease = lease_of(of, r.arguments[0]);

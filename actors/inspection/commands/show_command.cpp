@@ -1,4 +1,5 @@
-// `show`: one user, channel, session or part of the store.
+// The `show` command. It shows the details of one user, channel, session or
+// internal actor.
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/census.hpp"
@@ -17,7 +18,8 @@ namespace {
 
 constexpr std::string_view session_word = "session:";
 
-/// Turns what an actor says of itself, one "name value" a line, into facts.
+/// Converts the status text of an actor into facts. Each line of the text has
+/// the form "name value".
 void add_status(table& to, const result<std::string>& status) {
   if (!status)
     return to.notes.emplace_back("it does not answer now; what is shown does "
@@ -37,7 +39,8 @@ void add_status(table& to, const result<std::string>& status) {
   }
 }
 
-/// What its lease tells; nothing if it does not live.
+/// Adds the state and load of an actor as facts. `lease` is null if the actor
+/// is not in memory.
 void add_lease(table& to, population kind_of, const lease* lease) {
   if (lease == nullptr) {
     to.facts.push_back({"state", "not in memory"});
@@ -94,7 +97,9 @@ void show_user(const node_parts& of, const std::string& uid,
                                 }));
 }
 
-/// Adds what is applied: that needs no channel in memory.
+/// Adds the last sequence number of the channel and sends the response. The
+/// number comes from the applied state, so the channel actor need not be in
+/// memory.
 void add_stored(const node_parts& of, const channel_key& key, table so_far,
                 const reply_ptr<table>& answer) {
   auto back = make_reply<channel_view>(
@@ -149,7 +154,8 @@ table show_session(const node_parts& of, std::string_view number) {
   return res;
 }
 
-/// Actors that are there once, or a few times: `log-writer`.
+/// Shows an internal actor such as `log-writer`. Returns false if no internal
+/// actor has this name.
 bool show_other(const node_parts& of, const std::string& name,
                 const reply_ptr<table>& answer) {
   auto same = [&](auto& x) { return x.first == name; };

@@ -1,4 +1,5 @@
-// `ps` and `top`: who is there, and who has the most to do.
+// The commands `ps` and `top`. They list actors or sessions, by name or by
+// load.
 
 #include "actors/inspection/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
@@ -48,7 +49,9 @@ std::optional<ranking> ranking_of(std::string_view column) {
 
 // -- sessions -----------------------------------------------------------------
 
-/// A session is no actor: what waits is on its way to or from a client.
+/// Returns the value by which a session is ranked. A session is not an actor
+/// and has no event queue, so `top` ranks it by the bytes in its outbox by
+/// default.
 std::size_t weight_of(const session& s, const request& x) {
   auto load = s.load();
   if (x.sort == "unanswered")

@@ -20,10 +20,11 @@ using namespace std::chrono_literals;
 
 constexpr std::int64_t second_ns = 1'000'000'000;
 
-/// `slow` looks back so far.
+/// `slow` considers the messages of this period (ten minutes).
 constexpr std::int64_t slow_us = 600'000'000;
 
-/// A record may come into the traces a little after its time.
+/// `tap` shows only records that are at least this old, because a record can
+/// become visible shortly after its timestamp.
 constexpr std::int64_t settled_us = 50'000;
 
 std::string since_in_words(const trace_memory::view& x, const clock_pair& now,
@@ -35,7 +36,8 @@ std::string since_in_words(const trace_memory::view& x, const clock_pair& now,
 
 // -- slow ---------------------------------------------------------------------
 
-/// `slow 50` is `slow --limit 50`.
+/// Returns the number of rows for `slow`, or nullopt if the argument is
+/// invalid. `slow 50` means the same as `slow --limit 50`.
 std::optional<std::size_t> rows_wanted(const request& x) {
   if (x.arguments.empty())
     return x.options.contains("limit") ? x.limit : 20;
@@ -101,8 +103,8 @@ void show_tapped(const node_parts& of, const request& x, actor_name name,
   answer->answer(std::move(res));
 }
 
-/// Waits a little, so that what is followed live comes in no endless stream of
-/// questions.
+/// Runs `tap` after a delay of 250 ms. The shell polls for new events in a
+/// loop, and the delay limits its request rate.
 void answer_tap(const node_parts& of, const request& x,
                 const reply_ptr<table>& answer) {
   auto name = read_actor_name(x.arguments[0]);

@@ -5,7 +5,7 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds what looks at single messages: `slow`, `why`, `tap`.
+/// Adds the commands `slow`, `why` and `tap`, which read the message traces.
 void add_trace_commands(registry& to, const node_parts& of);
 
 } // namespace jindou::actors::inspection

@@ -1,4 +1,4 @@
-// One line of a shell, answered by all members.
+// Runs one shell command on all cluster members and merges their responses.
 
 #include "actors/inspection/commands/cluster_commands.hpp"
 #include "actors/inspection/port/envelope.hpp"
@@ -16,8 +16,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Looks for the answers from the thread of the inspector, which so does all
-/// the work with them.
+/// Sends one command to several nodes and waits at most 2 s for their
+/// responses. It polls from the inspector's thread, so that this thread does
+/// all the parsing and merging.
 class survey : public std::enable_shared_from_this<survey> {
 public:
   survey(std::shared_ptr<shell_relay> relay, request asked,

@@ -25,7 +25,8 @@ void bounded_scribe::configure_read(caf::io::receive_policy::config x) {
     scribe_impl::configure_read(x);
 }
 
-/// CAF reads the payload of a handshake without looking whether there is one.
+/// Closes the connection on a handshake with an empty payload. CAF would read
+/// the payload without checking that it exists, and crash.
 bool bounded_scribe::consume(caf::execution_unit* unit, const void* bytes,
                              std::size_t size) {
   std::string_view head{static_cast<const char*>(bytes), size};
@@ -52,7 +53,7 @@ bounded_middleman::bounded_middleman(caf::actor_system& system)
 
 caf::actor_system::module* bounded_middleman::make(caf::actor_system& system,
                                                    caf::detail::type_list<>) {
-  return new bounded_middleman(system); // CAF owns its modules
+  return new bounded_middleman(system); // CAF takes ownership of the module.
 }
 
 caf::io::network::multiplexer& bounded_middleman::backend() {
@@ -60,7 +61,9 @@ caf::io::network::multiplexer& bounded_middleman::backend() {
 }
 
 void bounded_middleman::start() {
-  named_broker<forgetful_broker>(caf::atom("BASP")); // CAF takes what is there
+  // CAF uses a broker that already exists under this name instead of creating
+  // its own.
+  named_broker<forgetful_broker>(caf::atom("BASP"));
   middleman::start();
 }
 

@@ -9,17 +9,20 @@
 #include <atomic>
 #include <memory>
 
-/// CAF's network, with the bounds that it lacks.
+/// Subclasses of CAF's network layer that add limits for message size and
+/// number of connections.
 namespace jindou::actors::inspection {
 
-/// A connection whose peer announces more than this is closed before anything
-/// is allocated for it.
+/// If a peer announces a larger message, its connection is closed before any
+/// memory is allocated for the message.
 constexpr std::size_t announced_bytes_max = 1 << 20;
 
-/// Connections at once; one more is closed.
+/// The maximum number of open connections. Further connections are closed
+/// immediately.
 constexpr int connections_max = 256;
 
-/// One connection.
+/// One TCP connection (a "scribe" in CAF) that enforces `announced_bytes_max`
+/// and `connections_max`.
 class bounded_scribe : public caf::io::network::scribe_impl {
 public:
   bounded_scribe(caf::io::network::default_multiplexer& from,
@@ -46,7 +49,9 @@ private:
     = std::make_shared<std::atomic<int>>(0);
 };
 
-/// Keeps nothing of a peer that has gone; CAF's own keeps an actor for each.
+/// A broker for CAF's network protocol (BASP) that keeps no state for
+/// disconnected peers. CAF's own broker keeps one actor for each peer that has
+/// ever connected.
 class forgetful_broker : public caf::io::basp_broker {
 public:
   using basp_broker::basp_broker;
@@ -55,7 +60,8 @@ public:
                                  bool was_indirectly_before) override;
 };
 
-/// The module to load instead of CAF's middleman.
+/// A CAF module that replaces `caf::io::middleman` and limits message size and
+/// number of connections.
 class bounded_middleman : public caf::io::middleman {
 public:
   explicit bounded_middleman(caf::actor_system& system);

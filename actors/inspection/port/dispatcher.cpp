@@ -12,13 +12,13 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// Takes as long for a wrong secret as for the right one.
+/// Compares two secrets in constant time. An empty secret never matches.
 bool same(const std::string& x, const std::string& y) {
   return !x.empty() && x.size() == y.size()
          && CRYPTO_memcmp(x.data(), y.data(), x.size()) == 0;
 }
 
-/// The name of a command that differs little from what was typed.
+/// Returns the error message for an unknown command name.
 std::string unknown(const std::string& name) {
   return "there is no command '" + name.substr(0, 40)
          + "'; `help` names them all";
@@ -31,7 +31,8 @@ std::string usage_of(const shell_command& x) {
   return res + "; for example: " + std::string{x.example};
 }
 
-/// Cuts what a command brought to what was asked for.
+/// Returns a reply that sorts and limits the rows as the request specifies, and
+/// then forwards the table to `answer`.
 reply_ptr<table> arranged(request by, reply_ptr<table> answer) {
   return make_reply<table>(
     [by = std::move(by), answer = std::move(answer)](result<table> x) {
@@ -52,7 +53,8 @@ std::vector<std::string> names_that_begin(const registry& all,
   return res;
 }
 
-/// Options behind `--`, else what the command knows.
+/// Returns the completions for a word after the command name. These are option
+/// names if the word starts with `--`. Otherwise the command supplies them.
 std::vector<std::string> arguments_that_begin(const shell_command* of,
                                               std::string_view begin) {
   constexpr std::size_t most = 100;
@@ -72,7 +74,8 @@ double number_of(const std::string& text) {
   return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
 }
 
-/// By a logger of its own, whose level nobody can turn down.
+/// Logs an admin command. It uses its own copy of the logger, so that no log
+/// level setting can suppress the line.
 void audit(const request& x) {
   auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);

@@ -11,25 +11,28 @@
 
 namespace jindou::actors::inspection {
 
-/// The secrets of the two roles.
+/// The secrets for read-only access (`look`) and for admin access (`operate`).
 struct secrets {
   std::string look;
   std::string operate;
 };
 
-/// The time that a question has; see `request`.
+/// The deadline and the timer function for one request. The dispatcher copies
+/// both into the `request`.
 struct turn {
   std::chrono::steady_clock::time_point deadline;
   later_fun later;
 };
 
-/// Takes questions and lets commands answer them: who may, whether the line is
-/// good, how much of the answer is shown. Knows no network and no clock.
+/// Handles the requests of shells. It checks the secret and the command line,
+/// runs the command, and sorts and limits the rows of the response. It uses
+/// neither the network nor a clock.
 class dispatcher {
 public:
   dispatcher(registry commands, secrets keys);
 
-  /// Answers exactly once, at once or later, from any thread.
+  /// Handles one encoded `question`. It replies exactly once with an encoded
+  /// `table`, either immediately or later from any thread.
   void ask(std::string_view question, const turn& now,
            const reply_ptr<std::string>& answer) const;
 
@@ -43,9 +46,10 @@ private:
   secrets keys_;
 };
 
-/// Sorts rows as the request asks and keeps as many as it wants; `total` says
-/// how many there were. Numbers begin with the largest.
-/// Errors: there is no such column.
+/// Sorts the rows as `by` specifies and drops those above its limit. Sets
+/// `total` to the number of rows before that. Numbers are sorted in descending
+/// order, and text in ascending order.
+/// Errors: the sort column does not exist.
 result<void, std::string> arrange(table& x, const request& by);
 
 } // namespace jindou::actors::inspection

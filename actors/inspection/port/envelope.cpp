@@ -12,13 +12,15 @@ namespace {
 
 using nlohmann::json;
 
-/// By their numbers; a new one goes to the end.
+/// The JSON names of `kind` and `outcome`, indexed by enum value. Add new names
+/// at the end.
 constexpr std::array<const char*, 6> kinds{"text",     "number", "bytes",
                                            "duration", "time",   "percent"};
 constexpr std::array<const char*, 5> outcomes{"ok", "failed", "usage",
                                               "refused", "unhealthy"};
 
-/// Names that a later version added read as the first one.
+/// Returns the enum value for `name`. An unknown name, for example from a newer
+/// version, gives the first value.
 template <class Enum, std::size_t N>
 Enum named(const std::array<const char*, N>& names, const std::string& name) {
   for (std::size_t i = 0; i < N; ++i)
@@ -32,7 +34,8 @@ const char* name_of(const std::array<const char*, N>& names, Enum x) {
   return names[static_cast<std::size_t>(x)];
 }
 
-/// Users' texts may be no UTF-8.
+/// Serialises `x` and replaces invalid UTF-8, which strings from users may
+/// contain.
 std::string text_of(const json& x) {
   return x.dump(-1, ' ', false, json::error_handler_t::replace);
 }
@@ -51,7 +54,8 @@ table read_table(const json& x) {
     res.columns.push_back(
       {c.at(0), named<kind>(kinds, c.at(1).get<std::string>())});
   x.at("rows").get_to(res.rows);
-  // Or a few bytes could ask for any number of cells.
+  // Limit the size of the table. Otherwise a small input could allocate a huge
+  // number of cells when the rows are padded.
   res.columns.resize(std::min<std::size_t>(res.columns.size(), 100));
   res.rows.resize(std::min(res.rows.size(), 2 * rows_max));
   for (auto& row : res.rows)

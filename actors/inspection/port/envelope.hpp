@@ -8,37 +8,44 @@
 #include <string>
 #include <string_view>
 
-/// The one question and the one answer between a shell and a node: JSON texts,
-/// so that both may be of different versions. Who reads one passes over members
-/// that he does not know; a meaning that changes takes the next version.
+/// The wire format between the shell and a node. There is one request type
+/// (`question`) and one response type (`table`). Both are JSON, so that shell
+/// and node can have different versions. A reader ignores unknown fields. If
+/// the meaning of a field changes, increase `envelope_version`.
 namespace jindou::actors::inspection {
 
 constexpr std::uint32_t envelope_version = 1;
 
-/// Longest question; far above what a line of a shell needs.
+/// The maximum size of an encoded request. It is far more than a command line
+/// needs.
 constexpr std::size_t question_bytes_max = 16'384;
 
-/// A line as it was typed, and who typed it.
+/// A request from a shell: the command line, the secret and the name of the
+/// caller.
 struct question {
   std::uint32_t version = envelope_version;
   std::string secret;
   std::string who;
   std::string line;
-  /// Asks what the last word of `line` may become, instead of giving a command.
+  /// If true, the node returns completions for the last word of `line` and runs
+  /// no command.
   bool complete = false;
 };
 
 std::string encode(const question& x);
 
-/// Errors: what is wrong with it, for people.
+/// Parses a request from a shell.
+/// Errors: a message for the operator if the request is too large, is malformed
+/// or has another version.
 result<question, std::string> decode_question(std::string_view text);
 
 std::string encode(const table& x);
 
-/// The table of a command that could not be done.
+/// Returns an encoded response with the outcome `failed` and the message `why`.
 std::string encode_failure(std::string why);
 
-/// Errors: what is wrong with it, for people.
+/// Parses a response from a node.
+/// Errors: a message for the operator if the response is malformed.
 result<table, std::string> decode_table(std::string_view text);
 
 } // namespace jindou::actors::inspection

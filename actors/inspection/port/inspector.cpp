@@ -38,7 +38,8 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
            encode_failure("the node did not answer within "
                           + std::to_string(answer_time.count()) + " s"));
   });
-  // Comes from any thread, and perhaps when this actor is gone.
+  // The reply can arrive on any thread, even after this actor has ended. So the
+  // callback only sends a task to the actor.
   auto back = make_reply<std::string>(
     [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
       auto said
@@ -54,7 +55,7 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
 void inspector_state::answer(std::uint64_t number, std::string text) {
   auto i = open_.find(number);
   if (i == open_.end())
-    return; // too late, or answered long before its deadline
+    return; // The request already got its response or its timeout error.
   auto to = std::move(i->second);
   open_.erase(i);
   to.deliver(std::move(text));
@@ -62,7 +63,8 @@ void inspector_state::answer(std::uint64_t number, std::string text) {
 
 inner_inspector_actor::behavior_type
 inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
-  self->set_default_handler(caf::drop); // strangers fill no log
+  // Drop unknown messages silently, so that a remote peer cannot fill the log.
+  self->set_default_handler(caf::drop);
   return {
     [self, of](const std::string& text) {
       return self->state.on_question(*of, text);

@@ -17,8 +17,9 @@
 
 namespace jindou::actors::inspection {
 
-/// Lets nobody end the actor by a message, as any peer could: it ends by a
-/// task.
+/// Drops exit and error messages, because any remote peer could terminate the
+/// actor with them. The actor is stopped with an empty task instead (see
+/// `end`).
 template <class Base>
 class exit_guard : public Base {
 public:
@@ -36,15 +37,16 @@ using inspector_pointer
   = caf::stateful_actor<inspector_state,
                         exit_guard<inner_inspector_actor::base>>*;
 
-/// Memory of the INSPECTOR: the questions that are being answered.
+/// The state of the inspector, which is the actor that receives the requests of
+/// shells. It holds the requests that are in progress.
 class inspector_state {
 public:
   static constexpr const char* name = "jindou.inspector";
 
-  /// A command that has not answered by then has failed.
+  /// A command fails with a timeout if it has not responded within this time.
   static constexpr std::chrono::seconds answer_time{5};
 
-  /// Beyond so many at once a question is refused.
+  /// The maximum number of requests in progress. Further requests are rejected.
   static constexpr std::size_t questions_max = 256;
 
   explicit inspector_state(inner_inspector_actor::pointer self) : self_(self) {
@@ -63,16 +65,17 @@ private:
   std::uint64_t last_ = 0;
 };
 
-/// Creates the behavior of the INSPECTOR.
+/// Creates the behaviour of the inspector actor.
 inner_inspector_actor::behavior_type
 inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
 
-/// Has it answer a question from within this process, without a deadline.
+/// Passes a request from within this process to the inspector. The inspector
+/// enforces no timeout for it.
 void ask(const inner_inspector_actor& x,
          const std::shared_ptr<const dispatcher>& of, std::string text,
          reply_ptr<std::string> answer);
 
-/// Ends it.
+/// Stops the inspector.
 void end(const inner_inspector_actor& x);
 
 } // namespace jindou::actors::inspection

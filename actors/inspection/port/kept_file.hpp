@@ -4,13 +4,14 @@
 
 namespace jindou::actors::inspection {
 
-/// What stood in a file, under a path that stays good for as long as this
-/// lives, whatever becomes of the file.
+/// An in-memory copy of a file that can be opened by its own path. The path
+/// stays valid while this object exists, even if the original file is changed
+/// or deleted.
 class kept_file {
 public:
   kept_file() = default;
 
-  /// Of a file that cannot be read nothing is kept.
+  /// Copies the file `from`. If the file cannot be read, the copy is empty.
   explicit kept_file(const std::string& from);
 
   kept_file(kept_file&& x) noexcept;

@@ -13,8 +13,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// The node that knows most stands first: where the user was connected, then
-/// where the message was sent.
+/// The results of `why`, from most to least informative. The node to which the
+/// receiver was connected knows most. Next is the node on which the message was
+/// sent.
 constexpr std::array causes_by_knowledge{
   cause::acknowledged,     cause::written,          cause::connection_lost,
   cause::tries_used_up,    cause::not_acknowledged, cause::slow_reader,
@@ -24,7 +25,8 @@ constexpr std::array causes_by_knowledge{
   cause::off_line,         cause::refused,          cause::in_log,
   cause::in_channel_queue, cause::in_user_queue};
 
-/// The least gives facts and notes.
+/// Ranks the response of one node. The response with the lowest value supplies
+/// the facts and notes of the merged table.
 std::pair<bool, std::ptrdiff_t> ignorance_of(const node_answer& x) {
   auto at = std::ranges::find_if(causes_by_knowledge, [&x](cause why) {
     return !x.said.facts.empty() && x.said.facts[0].text == to_string(why);
@@ -32,7 +34,8 @@ std::pair<bool, std::ptrdiff_t> ignorance_of(const node_answer& x) {
   return {x.said.end != outcome::ok, at - causes_by_knowledge.begin()};
 }
 
-/// Spells out what each node does unasked.
+/// Fills in the default sort column and row limit of the command, so that the
+/// merged rows are arranged as on a single node.
 void choose_order(request& x, const table& of) {
   if (x.command == "slow" && !x.arguments.empty())
     x.limit = std::min<std::size_t>(

@@ -13,9 +13,10 @@ struct node_answer {
   table said;
 };
 
-/// Makes one table of those that the nodes have answered `asked` with: the rows
-/// of all in the order of the command, then one for each node that gave none.
-/// Shape: the first column of each is "node"; at least one answer.
+/// Merges the responses of several nodes to the request `asked` into one table.
+/// The rows are sorted in the order of the command. One extra row follows for
+/// each node that failed or did not respond.
+/// Shape: `all` is not empty, and the first column of each table is "node".
 table merged(std::vector<node_answer> all, request asked);
 
 } // namespace jindou::actors::inspection

@@ -43,7 +43,8 @@ public:
 } // namespace
 
 struct shell_port::inner {
-  /// CAF reads them again for each connection, and throws if it cannot.
+  /// In-memory copies of the certificate, key and CA files. CAF reads the files
+  /// again for each connection, and throws if that fails.
   std::array<kept_file, 3> files;
   port_config config;
   std::unique_ptr<caf::actor_system> system;
@@ -96,7 +97,7 @@ void shell_port::ask(const question& x, reply_ptr<std::string> answer) const {
 
 shell_port::~shell_port() {
   end(std::exchange(inner_->inspector, nullptr));
-  inner_->system = nullptr; // waits for the inspector
+  inner_->system = nullptr; // Blocks until the inspector has stopped.
 }
 
 } // namespace jindou::actors::inspection

@@ -9,39 +9,46 @@
 
 namespace jindou::actors::inspection {
 
-/// Where shells connect. Beyond loopback all three files are needed: whoever
-/// has a certificate of that CA may connect, and nobody else.
+/// The listen address and TLS files of the shell port. An address other than
+/// loopback requires all three files. With TLS, only clients with a certificate
+/// from that CA can connect.
 struct shell_port_options {
-  /// An IPv4 or IPv6 address; empty: there is only `ask`.
+  /// An IPv4 or IPv6 address. If it is empty, no port is opened, and requests
+  /// can only come through `shell_port::ask`.
   std::string ip;
-  /// 0 lets the system choose.
+  /// With 0, the operating system chooses a free port.
   std::uint16_t port = 0;
   std::string cert_file;
   std::string key_file;
   std::string ca_file;
 };
 
-/// The name under which node and shell know each other.
+/// The CAF application identifier. The node and the shell must use the same one
+/// to connect.
 constexpr const char* app_identifier = "jindou/inspection";
 
-/// The way in for shells: an actor system of its own, beside that of the node,
-/// since any peer on a port of CAF may address any actor of its system. Between
-/// the two only replies pass.
+/// The network port for shells. It runs its own actor system, separate from
+/// that of the node, because a peer on a CAF port can send messages to any
+/// actor of that system. Only reply objects connect the two systems.
 class shell_port {
 public:
-  /// Errors: why it cannot be opened, for people.
+  /// Starts the inspector and opens the port.
+  /// Errors: a message for the operator that says why the port cannot be
+  /// opened.
   static result<std::unique_ptr<shell_port>, std::string>
   open(const shell_port_options& options, dispatcher commands);
 
   shell_port(const shell_port&) = delete;
 
-  /// Ends what is being answered. Before the actor system of the node ends.
+  /// Aborts the requests in progress. Destroy the port before the actor system
+  /// of the node.
   ~shell_port();
 
-  /// Takes a question as if a shell had sent it. Any thread; answers later.
+  /// Handles a request as if a shell had sent it. Any thread may call this. The
+  /// reply always comes asynchronously.
   void ask(const question& x, reply_ptr<std::string> answer) const;
 
-  /// 0: none is open.
+  /// Returns the TCP port number, or 0 if no port is open.
   std::uint16_t port() const {
     return port_;
   }
@@ -55,8 +62,8 @@ private:
   std::uint16_t port_ = 0;
 };
 
-/// Whether the files of `options` are such that TLS can use them; an empty text
-/// is a yes.
+/// Checks that TLS can use the certificate, key and CA files in `options`.
+/// Returns an error message, or an empty string if they are usable.
 std::string fault_of_files(const shell_port_options& options);
 
 } // namespace jindou::actors::inspection

@@ -48,7 +48,9 @@ void shell_relay::on_link(const peer::link_state& x) {
     links_.erase(x.node);
 }
 
-/// Keeps no credit: a slow command must not close a lane.
+/// Handles requests and responses from another node. It does not hold the
+/// flow-control credit of the batch, because a slow command must not block a
+/// lane of the link.
 void shell_relay::on_batch(const peer::batch& x) {
   std::lock_guard guard{mutex_};
   for (auto& one : x.records) {
@@ -79,7 +81,7 @@ void shell_relay::give(const asker& to, std::string text) {
     return note(to, std::move(text));
   auto at = links_.find(to.node);
   if (at == links_.end() || at->second.queued > answer_bytes_max)
-    return; // who has asked will say that this node is silent
+    return; // The requesting node will report this node as silent.
   if (text.size() > answer_bytes_max)
     text = encode_failure("has too much to say; lower --limit");
   at->second.queued += at->second.open ? 0 : text.size();
@@ -97,7 +99,8 @@ void shell_relay::send(const asker& to, record_kind kind,
   byte_vector body;
   append_le(body, to.number);
   append_text(body, text);
-  // Questions matter most when the other lanes are stuck.
+  // Requests use the control lane, because operators need the shell most when
+  // the other lanes are blocked.
   auto lane = kind == line_kind ? peer::lane::control : peer::lane::bulk;
   peer::record one{kind, lane, shared_bytes{std::move(body)}};
   send_({{to.node, to.epoch, peer::service::shell, {std::move(one)}}});

@@ -13,34 +13,42 @@
 
 namespace jindou::actors::inspection {
 
-/// Takes lines of a shell to the members of a cluster and brings their tables
-/// back, as texts: nothing is parsed in the thread of the HUB. Any thread.
+/// Forwards shell commands to cluster members and collects their responses.
+/// Both stay plain strings here, so that the thread of the peer transport does
+/// no parsing. Any thread may call the functions.
 class shell_relay : public std::enable_shared_from_this<shell_relay> {
 public:
-  /// Has a line answered on this node. Must not answer before it returns.
+  /// A function that runs a command line on this node. It must not reply before
+  /// it returns, because the relay calls it with its mutex locked.
   using answerer = std::function<void(std::string, reply_ptr<std::string>)>;
 
-  /// Lines that this node answers at once.
+  /// The maximum number of relayed commands that this node runs at the same
+  /// time.
   static constexpr std::size_t answering_max = 64;
-  /// Of one table, and of all that wait for credit on one link.
+  /// The maximum size of one response. It also limits the total size of the
+  /// responses that wait for flow-control credit on one link.
   static constexpr std::size_t answer_bytes_max = 3 << 20;
 
   shell_relay(node_id self, peer::sender send);
 
-  /// Null ends it; the former one is not called afterwards.
+  /// Sets the function that runs commands on this node. With null, commands are
+  /// rejected. The previous function is not called after this returns.
   void answer_by(answerer f);
 
-  /// Returns the number of the question. `node` may be this one.
+  /// Sends a command line to `node`, which may be this node. Returns a request
+  /// number for `is_answered` and `take`.
   std::uint64_t ask(node_id node, const std::string& line);
   bool is_answered(std::uint64_t question) const;
-  /// Ends the question, answered or not.
+  /// Removes the request and returns its response, or nullopt if no response
+  /// has arrived.
   std::optional<std::string> take(std::uint64_t question);
 
   void on_link(const peer::link_state& x);
   void on_batch(const peer::batch& x);
 
 private:
-  /// Wire values. Both are the number u64 and a text.
+  /// The record types on the wire. The body of both is the request number
+  /// (u64), followed by a string.
   enum record_kind : std::uint8_t { line_kind = 1, table_kind };
 
   struct asked {
@@ -59,7 +67,7 @@ private:
     std::size_t queued = 0;
   };
 
-  // With the lock.
+  // The caller of these four functions must hold `mutex_`.
   void serve(const asker& from, std::string line);
   void give(const asker& to, std::string text);
   void note(const asker& from, std::string text);

@@ -16,10 +16,12 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// Newest messages among which a client message number is looked for.
+/// If a client message number is not in the traces, `why` searches this many of
+/// the channel's newest stored messages.
 constexpr std::uint32_t newest_max = 200;
 
-/// Digits alone may be a seq or a message id; 0: neither.
+/// Parses `text` as a number, which may be a sequence number or a message id.
+/// Returns 0 if `text` is not a number.
 std::uint64_t number_in(std::string_view text) {
   std::uint64_t x = 0;
   auto end = text.data() + text.size();
@@ -36,7 +38,8 @@ double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
 
-/// Why an actor does not get on, or how much it has to do.
+/// Describes why a message waits for an actor: the actor is held, is stuck, or
+/// has other events in its queue.
 std::string condition_of(const std::string& name, const lease* x) {
   if (x == nullptr)
     return name + " is not in memory";
@@ -71,7 +74,8 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
 
 // -- the way back from the store ----------------------------------------------
 
-/// Any thread, once for each question.
+/// Passes the next step to the inspector's thread. Any thread may call this,
+/// once for each request to the store.
 void inquiry::go_on_with(std::function<void()> next) {
   if (!later_)
     return next();
@@ -121,8 +125,9 @@ void inquiry::on_seq(const result<history>& x) {
   look_for_id();
 }
 
-/// Message ids rise with the seq, so halves are enough. In place of a damaged
-/// message the next one is looked at.
+/// Does one step of a binary search for the message id. This works because
+/// message ids increase with the sequence number. If the message in the middle
+/// is corrupt, the search uses the next one.
 void inquiry::look_for_id() {
   if (from_ >= to_)
     return finish();
@@ -167,7 +172,8 @@ void inquiry::take(const stored_message& x) {
                  (body.flags & command::append_flags::sync_once) != 0};
 }
 
-/// Looks for it in the traces; the last one counts.
+/// Searches the traces for the message, and returns true if it is found. If
+/// several traces match, the newest one is used.
 bool inquiry::find_way() {
   message_traces all{traces_, 0, [this](const read_trace& x) {
                        return x.channel_type == channel_.type
@@ -192,7 +198,8 @@ void inquiry::ask_who_receives() {
   auto& way = facts_.way;
   if (!facts_.kept && way
       && (!way->is_answered() || way->verdict != errc::none))
-    return finish(); // it never came out
+    // The message still waits or was rejected, so it has no receivers.
+    return finish();
   auto question = std::make_shared<fetch_channel>();
   question->channel
     = {channel_.type, std::string{without_command_suffix(channel_.id)}};
@@ -235,7 +242,8 @@ void inquiry::on_lists(const result<channel_view>& x) {
 std::optional<bool> inquiry::is_receiver(const channel_view& x) const {
   auto base = without_command_suffix(channel_.id);
   if (channel_.type == channel_type::temp)
-    return std::nullopt; // its receivers came with the message
+    // In a temporary channel, each message has its own receivers.
+    return std::nullopt;
   if (auto ends = split_channel_id(base);
       ends
       && (channel_.type == channel_type::person

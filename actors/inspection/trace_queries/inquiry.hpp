@@ -18,13 +18,14 @@
 
 namespace jindou::actors::inspection {
 
-/// One `why` on its way: finds the message in the traces or in the store, asks
-/// who receives, then answers. Its questions pass the queue of the channel, so
-/// a held or stuck one does not stop it.
+/// Runs one `why` command. It finds the message in the traces or in the store,
+/// reads the receivers of the channel, and then responds. Its reads bypass the
+/// queue of the channel actor, so it also works if that actor is held or stuck.
 class inquiry : public std::enable_shared_from_this<inquiry> {
 public:
-  /// `asked`: a channel, which `channel` is, then a seq, a message id or a
-  /// client message number, then a uid.
+  /// `asked` has three arguments: the channel, the message and the receiver's
+  /// uid. `channel` is the first argument after parsing. The message is a
+  /// sequence number, a message id or a client message number.
   inquiry(node_parts of, channel_key channel, const request& asked,
           reply_ptr<table> answer);
 
@@ -55,9 +56,9 @@ private:
   std::string where_it_waits(cause why) const;
   void add_links(table& to) const;
 
-  /// What an answer of the store has left for the inspector's thread, which
-  /// looks for it now and then: to read traces takes longer than the threads of
-  /// the store have.
+  /// The next step after a response from the store. The inspector's thread
+  /// polls for it and runs it, because reading the traces would block a thread
+  /// of the store for too long.
   std::function<void()> next_;
   std::atomic<bool> ready_{false};
   const later_fun later_;
@@ -69,9 +70,10 @@ private:
   const reply_ptr<table> answer_;
   const trace_memory::view traces_;
   const clock_pair now_ = clock_pair::read();
-  /// `message_` as a number; 0: it is none.
+  /// `message_` as a number, or 0 if it is not a number.
   std::uint64_t number_ = 0;
-  /// Where its id may stand: first seq, and the one behind the last.
+  /// The range of sequence numbers that the binary search for the message id
+  /// still covers. `from_` is inclusive, and `to_` is exclusive.
   message_seq from_ = 1;
   message_seq to_ = 0;
   why_facts facts_;

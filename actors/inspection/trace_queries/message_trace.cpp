@@ -95,7 +95,9 @@ void message_traces::begin(const trace& x, const wanted& which) {
   all_.push_back(std::move(p));
 }
 
-/// A client may give a number twice: the last one read before counts.
+/// Returns the message with this `trip_id`, or nullptr. A client can reuse a
+/// client seq or message number, so the last message that was read at or before
+/// `at_us` is chosen.
 message_trace* message_traces::find(trip_id trip, std::int64_t at_us) {
   auto found = by_trip_.find(trip);
   if (found == by_trip_.end())
@@ -154,13 +156,15 @@ void message_traces::answer(const trace& x) {
     p->sync_once = one.sync_once;
     auto place = static_cast<std::size_t>(p - all_.data());
     auto [i, fresh] = by_id_.try_emplace(one.id, place);
-    // A repeated SEND is answered with the id of the first.
+    // A duplicate SEND gets the message id of the original. The id must map to
+    // the SEND that got its response first.
     if (!fresh && all_[i->second].end_of(stage::apply) > x.at_us)
       i->second = place;
   }
 }
 
-/// The last of its receivers counts.
+/// Applies a `pushed` record to its messages. The push stages of a message end
+/// when its slowest receiver is finished.
 void message_traces::push(const trace& x) {
   push_trace in{x};
   auto last = in.since_us;
@@ -168,7 +172,8 @@ void message_traces::push(const trace& x) {
     auto ends = written_.find(one.to);
     if (ends == written_.end())
       continue;
-    // What ended while it was being pushed may have had it.
+    // Find the first time that the connection finished writing after the push
+    // began. That write may already have included the message.
     auto end
       = std::lower_bound(ends->second.begin(), ends->second.end(), in.since_us);
     if (end != ends->second.end())

@@ -14,36 +14,40 @@
 
 namespace jindou::actors::inspection {
 
-/// The stages of a message in their order. Each ends where the next begins.
+/// The stages that a message goes through, in order. Each stage ends when the
+/// next one begins.
 enum class stage : std::uint8_t {
-  read,          ///< from the socket into the queue of its user
-  user_queue,    ///< until its user turns to it
-  permission,    ///< bans, rates, keys and sizes
-  channel_queue, ///< until its channel has judged it and gives it to the log
-  log,           ///< until it is committed and durable
-  apply,         ///< until it has its seq and its sender the answer
-  push_queue,    ///< until the last pusher turns to it
-  write,         ///< until the last connection has it
-  count,         // last: how many there are
+  read,          ///< Moves from the socket into the queue of the user actor.
+  user_queue,    ///< Waits until the user actor starts to process it.
+  permission,    ///< The user actor checks bans, rate limits, keys and sizes.
+  channel_queue, ///< Waits until the channel actor has checked and proposed it.
+  log,           ///< Waits until its Raft entry is committed and durable.
+  apply,      ///< Gets its sequence number, and the sender gets the response.
+  push_queue, ///< Waits until the last pusher starts to push it.
+  write,      ///< Waits until it is written to the last connection.
+  count,      // The number of stages. Must be last.
 };
 constexpr auto stages = static_cast<std::size_t>(stage::count);
 std::string_view to_string(stage x);
 
-/// One message on its way, as far as it is remembered. Times by the steady
-/// clock; 0 = has not happened.
+/// The progress of one message, as far as the trace records show it. Times are
+/// on the steady clock. A time of 0 means that the step has not happened.
 struct message_trace {
   std::string from_uid;
-  channel_key channel; // the stored id
+  channel_key channel; // Uses the channel id under which messages are stored.
   std::string client_msg_no;
   bool over_http = false;
   trip_id trip = 0;
-  /// When each stage ended; `began_us` is the begin of the first.
+  /// `began_us` is the start of the first stage. `ended_us` holds the end of
+  /// each stage.
   std::int64_t began_us = 0;
   std::array<std::int64_t, stages> ended_us{};
 
   // -- the answer; `id` is 0 before it
   message_id id = 0;
-  message_id told_id = 0; // if it was stored late, under another one
+  // If the message was stored after its sender got an error, this is the
+  // message id in that error response. It differs from `id`.
+  message_id told_id = 0;
   message_seq seq = 0;
   errc verdict = errc::none;
   bool no_persist = false;
@@ -61,23 +65,24 @@ struct message_trace {
     return end_of(stage::apply) != 0;
   }
 
-  /// The stage in which it is or ended; `count`: it is through.
+  /// Returns the stage that the message is in, or `stage::count` if the message
+  /// was rejected or has finished all stages.
   stage reached() const;
 
-  /// How long a stage took; one that was skipped took none.
+  /// Returns the duration of a stage, or 0 if the stage was skipped.
   std::int64_t took_us(stage x) const;
 
-  /// All stages that have ended.
+  /// Returns the total duration of all stages that have ended.
   std::int64_t total_us() const;
 };
 
-/// Puts the traces of messages together. Pure.
+/// Joins the trace records into one `message_trace` for each message. Pure.
 class message_traces {
 public:
   using wanted = std::function<bool(const read_trace&)>;
 
-  /// Of all messages of which `which` says so and that were read at or after
-  /// `since_us`.
+  /// Builds the traces of the messages that were read at or after `since_us`
+  /// and for which `which` returns true.
   message_traces(const trace_memory::view& from, std::int64_t since_us,
                  const wanted& which);
 
@@ -95,15 +100,19 @@ private:
            std::int64_t at_us);
 
   std::vector<message_trace> all_;
-  /// The last one with a trip; `earlier_` leads to those before it.
+  /// Maps a `trip_id` to the index in `all_` of the last message with that id.
+  /// `earlier_[i]` is the index of the previous message with the same id as
+  /// message `i`.
   std::unordered_map<trip_id, std::size_t> by_trip_;
   std::vector<std::size_t> earlier_;
   std::unordered_map<message_id, std::size_t> by_id_;
-  /// When connections had nothing left to write, rising.
+  /// For each connection, the times when it finished writing or was closed, in
+  /// ascending order.
   std::unordered_map<connection_id, std::vector<std::int64_t>> written_;
 };
 
-/// Returns the channel to which a read message went, by its stored id.
+/// Returns the channel of the message in a `read` record, with the channel id
+/// under which messages are stored.
 channel_key channel_of(const read_trace& x);
 
 } // namespace jindou::actors::inspection

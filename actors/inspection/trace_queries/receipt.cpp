@@ -12,7 +12,8 @@ bool holds(std::span<const std::uint64_t> all, std::uint64_t x) {
   return std::find(all.begin(), all.end(), x) != all.end();
 }
 
-/// Sets a time that counts the first time it happens.
+/// Keeps the earliest time in `what`. A value of 0 means that it is not set
+/// yet.
 void first(std::int64_t& what, std::int64_t at_us) {
   if (what == 0 || at_us < what)
     what = at_us;
@@ -24,7 +25,8 @@ receipt::receipt(const trace_memory::view& from, const receipt_question& what) {
   find_links(from, what);
   auto user = hash_of_user(what.uid);
   from.for_each([&](const trace& x) { read(x, what, user); });
-  // Of a connection that wrote anything since: what came before is written.
+  // A `written` record means that the connection has no pending output. So the
+  // first such record after the push shows that the message was written.
   from.for_each([&](const trace& x) {
     auto* link = x.what == trace_event::written ? find(x.words[0]) : nullptr;
     if (link && link->pushed && x.at_us >= link->pushed_us)

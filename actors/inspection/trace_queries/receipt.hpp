@@ -8,8 +8,8 @@
 
 namespace jindou::actors::inspection {
 
-/// What became of one message at one connection. Times by the steady clock;
-/// 0 = has not happened.
+/// The delivery of one message to one connection. Times are on the steady
+/// clock. A time of 0 means that the step has not happened.
 struct handover {
   connection_id to = 0;
   bool pushed = false;
@@ -17,40 +17,45 @@ struct handover {
   std::int64_t pushed_us = 0;
   std::int64_t written_us = 0;
   std::int64_t acked_us = 0;
-  /// How often it was written once more, and when the last time.
+  /// The number of times that the RECV was sent again, and the time of the last
+  /// retry.
   unsigned resent = 0;
   std::int64_t resent_us = 0;
-  /// It was closed since too much waited for it.
+  /// True if the connection was closed because its client read too slowly.
   bool too_slow = false;
   std::int64_t opened_us = 0;
   std::int64_t closed_us = 0;
 };
 
-/// Whose receipt is asked for.
+/// Specifies the message and the user for which a `receipt` is built.
 struct receipt_question {
   std::string_view uid;
-  /// Of the channel whose subscribers count.
+  /// The hash of the channel whose subscriber list determines the receivers.
   std::uint64_t channel_hash = 0;
   message_id id = 0;
-  /// When it was sent: only changes of the list behind it count.
+  /// The time when the message was sent. Earlier changes to the subscriber list
+  /// are ignored.
   std::int64_t sent_us = 0;
-  /// Connections that the user has now.
+  /// The user's connections that are open now.
   std::vector<connection_id> open;
 };
 
-/// What is remembered of one message and one user. Pure.
+/// Collects what the trace records show about the delivery of one message to
+/// one user. Pure.
 struct receipt {
   receipt(const trace_memory::view& from, const receipt_question& what);
 
-  /// Every connection that the user is known to have had.
+  /// One entry for each connection of the user that is open now or appears in
+  /// the traces.
   std::vector<handover> links;
-  /// Some pusher was through with it.
+  /// True if at least one pusher has finished pushing the message.
   bool pushed = false;
   std::int64_t pushed_us = 0;
-  /// Some pusher had no place for it.
+  /// True if the message found the queue of at least one pusher full.
   bool push_full = false;
 
-  /// The first change of the list behind the message.
+  /// Specifies whether the user first joined or first left the subscribers
+  /// after the message was sent.
   enum class change : std::uint8_t { none, joined, left };
   change first_change = change::none;
   std::int64_t changed_us = 0;

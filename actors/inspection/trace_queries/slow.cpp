@@ -29,7 +29,8 @@ std::string digits_of_us(std::int64_t us) {
   return digits(std::chrono::microseconds{us});
 }
 
-/// Of those without an answer the stage in which they are goes on.
+/// If the sender has no response yet, returns a copy of the trace in which the
+/// current stage ends at `now_us`. Otherwise returns the trace unchanged.
 message_trace as_of_now(message_trace x, std::int64_t now_us) {
   if (!x.is_answered())
     x.end_of(x.reached()) = now_us;

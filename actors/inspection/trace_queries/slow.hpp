@@ -9,26 +9,28 @@
 
 namespace jindou::actors::inspection {
 
-/// Between the steady clock and the time of day.
+/// The steady clock and the wall clock, read at the same moment. It converts
+/// the times in trace records to wall-clock times.
 struct clock_pair {
   std::int64_t steady_us = 0;
   std::int64_t wall_ms = 0;
 
-  /// Now.
+  /// Reads both clocks.
   static clock_pair read();
 
-  /// Milliseconds since 1970.
+  /// Converts a time on the steady clock to milliseconds since the Unix epoch.
   std::int64_t wall_ms_of(std::int64_t at_us) const {
     return wall_ms - (steady_us - at_us) / 1'000;
   }
 };
 
-/// The slowest of these messages and how long each stage took; one that still
-/// waits counts up to now. Pure.
+/// Returns a table of the `limit` slowest messages, with the duration of each
+/// stage. For a message without a response, the time until `now` counts. Pure.
 table slowest(const std::vector<message_trace>& of, std::size_t limit,
               const clock_pair& now);
 
-/// Where a message is: `done`, a refusal, or `in log`.
+/// Returns the state of a message as `slow` shows it: `done`, the reason for
+/// its rejection, or its current stage, such as `in log`.
 std::string state_of(const message_trace& x);
 
 } // namespace jindou::actors::inspection

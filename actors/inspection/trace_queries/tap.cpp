@@ -10,7 +10,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// A message may take so long until its last event.
+/// `tap` assumes that the last event of a message occurs within this time. It
+/// searches this far before its time range to find the messages that later
+/// events belong to.
 constexpr std::int64_t journey_us = 10'000'000;
 
 bool is_of_connection(trace_event x) {
@@ -67,7 +69,8 @@ bool tapped::is_mine(const read_trace& x) const {
   return x.channel_type == key.type && channel_of(x) == key;
 }
 
-/// Learns which messages and connections are meant.
+/// Collects the messages and connections that belong to the watched user or
+/// channel.
 void tapped::know(const trace& x) {
   if (x.what == trace_event::read) {
     if (read_trace in{x}; is_mine(in))

@@ -13,17 +13,19 @@
 
 namespace jindou::actors::inspection {
 
-/// A stretch of time of one actor.
+/// Specifies the user or channel that `tap` watches, and the time range.
 struct tap_question {
   actor_name of;
-  /// Connections that the user has now; none for a channel.
+  /// The user's connections that are open now. Empty for a channel.
   std::vector<connection_id> open;
-  /// Behind the first, up to the second.
+  /// The time range on the steady clock. `after_us` is exclusive, and
+  /// `until_us` is inclusive.
   std::int64_t after_us = 0;
   std::int64_t until_us = 0;
 };
 
-/// What happened to the messages of one user or channel, in order. Pure.
+/// Collects the trace events of one user or channel in a time range, sorted by
+/// time. Pure.
 class tapped {
 public:
   struct event {
@@ -61,7 +63,7 @@ private:
   std::vector<event> all_;
 };
 
-/// The first `limit` of them as rows.
+/// Returns a table of the first `limit` events.
 table rows_of(const std::vector<tapped::event>& all, std::size_t limit,
               const clock_pair& now);
 

@@ -34,7 +34,8 @@ std::string_view to_string(cause x) {
 
 namespace {
 
-/// Where a message without an answer is.
+/// Returns the queue in which a message waits. The sender must not have a
+/// response yet.
 cause queue_of(const message_trace& x) {
   switch (x.reached()) {
   case stage::log:
@@ -56,7 +57,8 @@ bool is_command(const why_facts& x) {
   return (x.way && x.way->sync_once) || (x.kept && x.kept->sync_once);
 }
 
-/// Nothing was written for any connection of the user.
+/// Returns the cause if the message was not pushed to any connection of the
+/// user.
 cause cause_off_line(const why_facts& x) {
   using change = receipt::change;
   if (x.at->first_change == change::joined)
@@ -124,7 +126,8 @@ std::string reason_of(const message_trace& x, bool store_full) {
   case errc::busy:
     return "the queue of " + where + " was full";
   case errc::unavailable:
-    if (store_full) // then the log takes nothing, and says so before
+    // A full disk causes this error even before the message reaches the log.
+    if (store_full)
       return "the disk of the store is full";
     if (in_log)
       return "the log took nothing";
@@ -134,8 +137,9 @@ std::string reason_of(const message_trace& x, bool store_full) {
   }
 }
 
-/// Of several connections the one that got farthest counts; the causes stand in
-/// that order.
+/// If the user has several connections, the result is that of the connection
+/// where the delivery got furthest. This relies on the order of the values in
+/// `cause`.
 cause cause_of(const why_facts& x) {
   if (x.way && !x.way->is_answered() && !x.kept)
     return queue_of(*x.way);

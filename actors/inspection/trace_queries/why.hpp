@@ -11,16 +11,17 @@
 
 namespace jindou::actors::inspection {
 
-/// Why a user has or has not got a message.
+/// The result of the `why` command: the reason why a user did or did not
+/// receive a message.
 enum class cause : std::uint8_t {
   no_such_message,
   refused,
   set_aside,
-  not_kept, ///< noPersist, and the user was off line
-  command,  ///< kept until the user's client asks for commands
+  not_kept, ///< The user was offline, and the message has the flag noPersist.
+  command,  ///< A command message is stored until the client requests it.
   not_a_member_then,
   removed_since,
-  sent_by_itself, ///< this very connection sent it
+  sent_by_itself, ///< This connection is the one that sent the message.
   off_line,
   in_user_queue,
   in_channel_queue,
@@ -31,51 +32,57 @@ enum class cause : std::uint8_t {
   not_acknowledged,
   tries_used_up,
   connection_lost,
-  written, ///< noPersist: nobody waits for its RECVACK
+  written, ///< A noPersist message was written. No RECVACK is expected.
   acknowledged,
-  not_remembered, ///< older than what the traces hold
+  not_remembered, ///< The message is older than the oldest traces.
 };
 
-/// As the shell shows it.
+/// Returns the text that the shell shows. Scripts read these texts, so they
+/// must not change.
 std::string_view to_string(cause x);
 
-/// A message as the store has it.
+/// The fields of a stored message that `why` needs.
 struct kept_message {
   message_id id = 0;
   message_seq seq = 0;
   std::string from_uid;
   std::string client_msg_no;
-  std::uint64_t sent_ms = 0; // since 1970
+  std::uint64_t sent_ms = 0; // Milliseconds since the Unix epoch.
   bool sync_once = false;
 };
 
-/// Everything that is known of one message and one user.
+/// All information that `why` has collected about one message and one user.
 struct why_facts {
-  /// What the traces have of its way into the channel.
+  /// The trace of the message from its sender to the channel, if it is still in
+  /// memory.
   std::optional<message_trace> way;
   std::optional<kept_message> kept;
-  /// Of the way out; only if the message was accepted.
+  /// The delivery of the message to the user. It is set only if the message was
+  /// accepted.
   std::optional<receipt> at;
-  /// Whether the user is a receiver now; nothing: cannot be told.
+  /// True if the user is a receiver of the channel now. Empty if this is
+  /// unknown.
   std::optional<bool> member;
-  /// The traces have everything since the message was sent.
+  /// True if no trace record has been dropped since the message was sent.
   bool remembered = false;
-  /// A member pushes only what one of its own connections may hear.
+  /// False if this node need not push the message. A cluster member pushes a
+  /// message only if a receiver is connected to that member.
   bool push_expected = true;
   std::int64_t now_us = 0;
-  /// When RECVs are written again, and how often.
+  /// The interval and the maximum number of retries for an unacknowledged RECV.
   std::chrono::microseconds retry_interval{0};
   unsigned retry_max = 0;
 };
 
-/// What became of it at one connection; nothing: it has no part in this one.
+/// Returns the result for one connection, or nullopt if that connection neither
+/// sent the message nor had it pushed.
 std::optional<cause> cause_at(const handover& x, const why_facts& of);
 
-/// The one answer for all connections of the user. Pure.
+/// Returns the overall result for all connections of the user. Pure.
 cause cause_of(const why_facts& x);
 
-/// Says in a sentence why a message was refused, and where.
-/// `store_full`: there is no space on the disk now.
+/// Returns a sentence that explains why and where a message was rejected.
+/// `store_full` is true if the disk of the store is full now.
 std::string reason_of(const message_trace& refused, bool store_full);
 
 } // namespace jindou::actors::inspection

@@ -12,7 +12,7 @@ using namespace jindou::actors::inspection;
 
 namespace {
 
-/// A minute in which nothing is wrong.
+/// The metrics of one minute in which no alert rule is violated.
 struct quiet_minute {
   quiet_minute() {
     for (auto& x : loads)
@@ -25,7 +25,8 @@ struct quiet_minute {
     return broken_rules(minute, loads, usual, lost);
   }
 
-  /// Rule and subject of the only alert.
+  /// Returns the rule and subject if there is exactly one alert. Otherwise
+  /// returns the number of alerts.
   std::string only() const {
     auto all = broken();
     return all.size() == 1 ? std::string{all[0].rule} + ": " + all[0].what
@@ -84,7 +85,7 @@ TEST(alert_rules_test, finds_handlers_that_fail) {
 
 TEST(alert_rules_test, finds_a_rate_that_dropped_where_there_was_one) {
   quiet_minute x;
-  x.stats.event(event_type::on_send).add(1, 360, 0); // 6/s
+  x.stats.event(event_type::on_send).add(1, 360, 0); // 6 events per second
   x.usual = {10, 0, 0};
   EXPECT_TRUE(x.broken().empty()) << "10/s may come and go";
   x.usual = {12, 0, 0};

@@ -19,7 +19,7 @@ protected:
     commands = all_commands(parts);
   }
 
-  /// A list of three rows.
+  /// Adds a `list` command that returns three rows.
   void add_list() {
     shell_command x;
     x.name = "list";

@@ -16,7 +16,8 @@ using namespace actors::inspection;
 using actors::trace_event;
 using actors::traces;
 
-/// Tells traces what the node would tell them of messages.
+/// Writes the trace records that a node would write while it processes
+/// messages.
 class message_story {
 public:
   static constexpr std::size_t bytes_max = 8 << 20;
@@ -25,7 +26,8 @@ public:
     // nop
   }
 
-  /// u1 has connection 1 and sends to group g1 unless a test says otherwise.
+  /// Records a SEND from user u1 on connection 1. The default channel is the
+  /// group g1.
   void read(std::uint32_t seq, std::string_view number,
             std::string_view channel = "g1",
             std::uint8_t type = channel_type::group) {
@@ -60,7 +62,7 @@ public:
                 verdict == errc::none ? actors::steady_us() : 0);
   }
 
-  /// All steps up to the answer.
+  /// Records all steps of an accepted message, from the read to the response.
   void accept(std::uint32_t seq, std::string_view number, message_id id) {
     read(seq, number);
     to.submitted(batch(seq), actors::steady_us());

@@ -8,7 +8,8 @@ using namespace jindou;
 using namespace jindou::actors;
 using namespace jindou::actors::inspection;
 
-/// Users whose channels keep SENDs waiting, looked at through the shell.
+/// Runs shell commands against user actors. The channels never respond, so the
+/// SENDs stay in the users' queues.
 class pool_commands_test : public test::user_fixture {
 protected:
   pool_commands_test() {

@@ -22,7 +22,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A shell as another program would write it.
+/// A minimal shell client that uses CAF directly, not the code of
+/// `jindou-shell`.
 struct small_shell {
   struct config : caf::actor_system_config {
     config() {
@@ -78,7 +79,8 @@ protected:
     aut = *std::move(got);
   }
 
-  /// Sends raw bytes and returns whether the node then ends the connection.
+  /// Sends raw bytes to the port, and returns true if the node then closes the
+  /// connection.
   bool is_closed_after(const std::string& bytes) const {
     auto fd = ::socket(AF_INET, SOCK_STREAM, 0);
     sockaddr_in to{};
@@ -113,7 +115,7 @@ TEST_F(shell_port_test, answers_others_while_a_command_takes_its_time) {
   small_shell second{aut->port()};
   auto late = std::async(std::launch::async, [&] { return first.ask("late"); });
   EXPECT_EQ(second.ask("version").end, outcome::ok);
-  auto got = late.get(); // the inspector answers for it
+  auto got = late.get(); // The inspector responds with a timeout error.
   EXPECT_EQ(got.end, outcome::failed);
   EXPECT_EQ(got.notes.at(0), "the node did not answer within 5 s");
 }
@@ -144,7 +146,7 @@ TEST_F(shell_port_test, crashed_on_a_handshake_without_payload) {
 }
 
 TEST_F(shell_port_test, closes_a_connection_that_announces_too_much) {
-  // A frame of CAF with a length of 2 GiB; most significant byte first.
+  // A CAF frame header that announces 2 GiB. The length is big-endian.
   std::string head(32, '\0');
   head[3] = 1;
   head[4] = '\x7f';

@@ -9,7 +9,8 @@ namespace {
 
 constexpr std::int64_t second = 1'000'000'000;
 
-/// Adds `events` each of 200 ms, then a sample; returns the time behind it.
+/// Records `events` events of 200 ms each and takes a sample at `now_ns`.
+/// Returns the time for the next sample.
 std::int64_t live_on(trend& to, metrics& stats, std::int64_t now_ns,
                      std::uint64_t events) {
   stats.event(event_type::on_send).add(200'000'000, events, 0);

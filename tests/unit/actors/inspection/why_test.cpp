@@ -9,7 +9,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Message 2001 of u1 to group g1, asked about for u2, who has connection 5.
+/// User u1 sends message 2001 to group g1. The tests ask `why` for the receiver
+/// u2, who has connection 5.
 struct why_test : testing::Test, message_story {
   static constexpr message_id id = 2'001;
 
