@@ -131,12 +131,12 @@ errc host::admit(const propose_ptr& what, std::uint64_t wall) {
   auto to = replicas_->find(what->group);
   if (to == nullptr)
     return errc::not_leader;
-  if (store_full() || to->aside)
+  if (store_full() || to->quarantined)
     return errc::unavailable;
   auto why = to->core.admits(to->core.term(), what->block->size());
   if (why != raft::refused::no)
     return code_of(why);
-  if (!replicas_->has_room(what->ends.size(), what->block->size()))
+  if (!replicas_->has_capacity(what->ends.size(), what->block->size()))
     return errc::busy;
   replicas_->append(*to, what->block, what->ends, wall);
   to->await(*what);
@@ -181,7 +181,7 @@ void host::disk_space(bool there) {
 
 void host::set_aside(group_id group) {
   if (auto x = replicas_->find(group); x != nullptr)
-    replicas_->set_aside(*x);
+    replicas_->quarantine(*x);
 }
 
 void host::tick() {
@@ -239,7 +239,7 @@ std::size_t host::ready_groups() const {
 }
 
 std::size_t host::aside_groups() const {
-  return replicas_->aside_groups();
+  return replicas_->quarantined_groups();
 }
 
 bool host::writer_busy() const {

@@ -18,7 +18,8 @@ std::string leaders_in_words(const raft_snapshot& x) {
   std::string res;
   for (auto [node, count] : leads)
     res += (res.empty() ? "" : ", ") + std::to_string(count)
-           + (node == 0 ? " by nobody" : " by node " + std::to_string(node));
+           + (node == 0 ? " without a leader"
+                        : " led by node " + std::to_string(node));
   return res;
 }
 
@@ -36,65 +37,78 @@ bool host_log::topic::settles(const std::string& text, std::int64_t now) {
     seen = text;
     since = now;
   }
-  if (seen == told || now - since < lasting_ms)
+  if (seen == logged || now - since < lasting_ms)
     return false;
-  told = seen;
+  logged = seen;
   return true;
 }
 
 void host_log::note(const raft_snapshot& x, bool serves, bool full,
                     std::int64_t now) {
-  auto unfounded = std::ranges::any_of(
+  auto bootstrapping = std::ranges::any_of(
     x.groups, [](const auto& group) { return group.members.size() < 2; });
-  if (std::exchange(unfounded_, unfounded) && !unfounded)
-    log().info("[cluster-founded] all members vote in all groups");
+  if (std::exchange(bootstrapping_, bootstrapping) && !bootstrapping)
+    log().info("[cluster-founded] cluster bootstrap is complete, all members "
+               "are now voters in all Raft groups");
   if (leaders_.settles(leaders_in_words(x), now))
-    log().info("[leaders] groups are led: {}", leaders_.told);
+    log().info("[leaders] Raft groups: {}", leaders_.logged);
   if (missing_.settles(x.missing, now)) {
     if (x.missing.empty())
-      log().info("[members-complete] all members take part");
+      log().info("[members-complete] all cluster members are available");
     else
-      log().warn("[members-missing] {}", x.missing);
+      log().warn("[members-missing] not all cluster members are available: {}. "
+                 "Do not stop another member until this is resolved.",
+                 x.missing);
   }
   if (std::exchange(serves_, serves) != serves) {
     if (serves)
-      log().info("[member-serves] node takes clients");
+      log().info("[member-serves] this node now accepts clients");
     else
-      log().warn("[member-withdrawn] node sends its clients away: {}",
-                 why_withdrawn(x, full));
+      log().warn(
+        "[member-withdrawn] this node has stopped accepting clients: {}",
+        why_withdrawn(x, full));
   }
   if (std::exchange(clock_ahead_, x.clock_ahead) == x.clock_ahead)
     return;
   if (x.clock_ahead)
-    log().error("[clock-ahead] clock is more than an hour ahead of the other "
-                "members: this node gives its leads away");
+    log().error("[clock-ahead] the clock of this node is more than an hour "
+                "ahead of the other members. The node transfers its Raft "
+                "leaderships to them. Correct the clock.");
   else
-    log().info("[clock-agrees] clock is no longer ahead of a majority");
+    log().info("[clock-agrees] the clock of this node is no longer more than "
+               "an hour ahead of a majority of the members");
 }
 
 void host_log::note(const host_alarm& x) {
   switch (x.kind) {
   case host_alarm::what::digest_differs:
-    return log().error("[digest-differs] group {} has another state on node {} "
-                       "at entry {}",
+    return log().error("[digest-differs] the state of group {} differs between "
+                       "this node and node {} at log entry {}. Back up every "
+                       "member, and check their memory and disks.",
                        x.group, x.node, x.index);
   case host_alarm::what::digest_odd:
-    return log().error("[replica-diverged] group {} is set aside here: a "
-                       "majority has another state at entry {}",
-                       x.group, x.index);
+    return log().error(
+      "[replica-diverged] group {} is quarantined on this node, because its "
+      "state differs from the majority at log entry {}. Back up every member, "
+      "and check the memory and disk of this node.",
+      x.group, x.index);
   case host_alarm::what::unreadable:
-    return log().warn("[catch-up-failed] group {} cannot read entry {} for "
-                      "node {}: another member has to lead, or that node needs "
-                      "a copy",
+    return log().warn("[catch-up-failed] group {} cannot read log entry {}, "
+                      "which node {} needs to catch up. Another member must "
+                      "lead the group, or that node must start from a backup.",
                       x.group, x.index, x.node);
   case host_alarm::what::bad_record:
-    return log().warn("[peer-record-refused] node {} sends what no member "
-                      "would; it is passed over",
-                      x.node);
+    return log().warn(
+      "[peer-record-refused] ignored an invalid Raft record from node {}. "
+      "Check that all members run the same version.",
+      x.node);
   case host_alarm::what::boot_behind:
-    return log().error("[boot-behind] group {} has proposals from start {} of "
-                       "this node: its data directory is an old copy",
-                       x.group, x.index);
+    return log().error(
+      "[boot-behind] the data directory of this node is an old copy: group {} "
+      "has proposals from start number {} of this node that the directory does "
+      "not know. Stop the node and start it only with its latest data "
+      "directory.",
+      x.group, x.index);
   }
 }
 

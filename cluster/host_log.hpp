@@ -28,12 +28,12 @@ private:
     /// second.
     bool settles(const std::string& text, std::int64_t now);
 
-    std::string seen, told;
+    std::string seen, logged;
     std::int64_t since = 0;
   };
 
   topic leaders_, missing_;
-  bool unfounded_ = false;
+  bool bootstrapping_ = false;
   bool serves_ = false;
   bool clock_ahead_ = false;
 };

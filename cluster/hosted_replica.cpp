@@ -109,7 +109,8 @@ position hosted_replica::position_of(raft::log_index index) {
   return run.first + (index - run.first_index);
 }
 
-std::shared_ptr<apply_order> hosted_replica::order(raft::apply_range range) {
+std::shared_ptr<apply_order>
+hosted_replica::apply_request(raft::apply_range range) {
   auto res = std::make_shared<apply_order>();
   res->group = group();
   res->first = range.first;
@@ -119,7 +120,7 @@ std::shared_ptr<apply_order> hosted_replica::order(raft::apply_range range) {
     res->items.push_back({rec, position_of(i)});
     window = window_in(rec.span()).value_or(window);
   }
-  ordered_ = range.last;
+  apply_requested_ = range.last;
   while (!origins_.empty() && origins_.front().first <= range.last) {
     auto& who = origins_.front();
     // A single node commits whole jobs, and a proposal never spans two jobs.

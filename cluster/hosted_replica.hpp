@@ -39,7 +39,7 @@ public:
 
   /// Returns the request that asks the applier to apply the next committed
   /// entries.
-  std::shared_ptr<apply_order> order(raft::apply_range range);
+  std::shared_ptr<apply_order> apply_request(raft::apply_range range);
 
   /// Responds with `unknown` to each proposal that was passed to `await` and
   /// has not been passed on to the applier.
@@ -52,7 +52,7 @@ public:
   /// True if the applier has received entries of this replica and has not yet
   /// reported them as applied. Always false for a quarantined replica.
   bool applying() const {
-    return ordered_ > core.applied_index() && !aside;
+    return apply_requested_ > core.applied_index() && !quarantined;
   }
 
   group_id group() const {
@@ -63,7 +63,7 @@ public:
   /// The duplicate window of the group after the last entry that was passed to
   /// the applier.
   duplicate_window window;
-  bool aside = false;
+  bool quarantined = false;
 
 private:
   struct origin {
@@ -79,7 +79,7 @@ private:
   std::deque<placed_run> placed_;
   // A temporary buffer, reused to avoid allocations.
   std::vector<shared_bytes> stamped_;
-  raft::log_index ordered_ = 0;
+  raft::log_index apply_requested_ = 0;
 };
 
 } // namespace jindou::cluster

@@ -245,16 +245,20 @@ void raft_host_state::publish() {
 void raft_host_state::report(const host::output& out) {
   for (const auto& x : out.events)
     if (x.event.what == raft::event::what::ready)
-      log().debug("[group-ready] group {} leads term {}", x.group,
-                  x.event.term);
+      log().debug(
+        "[group-ready] this node is the leader of group {} in term {}", x.group,
+        x.event.term);
   if (host_->store_full() != full_) {
     full_ = host_->store_full();
     if (full_)
       log().warn(
-        "[store-full] host refuses proposals, {} entries are under way",
+        "[store-full] the store cannot write new data, so this node rejects "
+        "new messages and changes. {} log entries are not yet applied. Check "
+        "the free disk space and the other storage log lines.",
         host_->unapplied_entries());
     else
-      log().info("[store-has-room] host accepts proposals");
+      log().info("[store-has-room] the store can write again, this node "
+                 "accepts new messages and changes");
   }
   if (options_.status) {
     options_.status->ready_groups

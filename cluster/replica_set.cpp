@@ -44,8 +44,8 @@ void replica_set::append(hosted_replica& to, const mutable_block& block,
 /// as 0, so that it does not block other groups.
 void replica_set::touch(hosted_replica& x) {
   auto& counted = slots_[x.group()];
-  auto entries = x.aside ? 0 : x.core.last() - x.core.applied_index();
-  auto bytes = x.aside ? 0 : x.core.unapplied_bytes();
+  auto entries = x.quarantined ? 0 : x.core.last() - x.core.applied_index();
+  auto bytes = x.quarantined ? 0 : x.core.unapplied_bytes();
   unapplied_entries_ += entries - std::exchange(counted.entries, entries);
   unapplied_bytes_ += bytes - std::exchange(counted.bytes, bytes);
   if (!std::exchange(counted.touched, true))
@@ -72,9 +72,9 @@ void replica_set::drain(hosted_replica& x) {
   for (auto& job : got.persist)
     queue_.add(std::move(job));
   if (got.apply.first != 0) {
-    auto order = x.order(got.apply);
-    if (observer_ == nullptr || observer_->on_order(x, *order))
-      out_.apply.push_back(std::move(order));
+    auto request = x.apply_request(got.apply);
+    if (observer_ == nullptr || observer_->on_apply_request(x, *request))
+      out_.apply.push_back(std::move(request));
   }
   for (const auto& e : got.events)
     out_.events.push_back({x.group(), e});
@@ -147,7 +147,8 @@ void replica_set::applied(group_id group, raft::log_index index) {
   JINDOU_ASSERT(x != nullptr);
   applier_silence_ = 0;
   x->core.applied(index);
-  if (slots_[group].led != x->core.term() && !x->aside && x->core.read_index())
+  if (slots_[group].led != x->core.term() && !x->quarantined
+      && x->core.read_index())
     begin_lead(*x);
   touch(*x);
 }
@@ -167,10 +168,10 @@ void replica_set::begin_lead(hosted_replica& x) {
     x.append(block, {&end, 1}, *ids_, x.core.log_time());
 }
 
-void replica_set::set_aside(hosted_replica& x) {
-  if (std::exchange(x.aside, true))
+void replica_set::quarantine(hosted_replica& x) {
+  if (std::exchange(x.quarantined, true))
     return;
-  ++aside_;
+  ++quarantined_;
   if (slots_[x.group()].led != 0)
     --led_;
   // Its entries will never be applied, so remove them from the totals.

@@ -27,7 +27,7 @@ public:
     virtual void after_take(hosted_replica& x, const raft::output& got) = 0;
     /// Adds the proposers that wait for these entries to `request`. Returns
     /// true if the request should be sent to the applier.
-    virtual bool on_order(hosted_replica& x, apply_order& order) = 0;
+    virtual bool on_apply_request(hosted_replica& x, apply_order& request) = 0;
   };
 
   replica_set(const host_limits& limits, std::shared_ptr<id_generator> ids,
@@ -63,7 +63,7 @@ public:
 
   void flushed(const flush_result& result);
   void applied(group_id group, raft::log_index index);
-  void set_aside(hosted_replica& x);
+  void quarantine(hosted_replica& x);
 
   void disk_space(bool there) {
     disk_space_ = there;
@@ -77,8 +77,8 @@ public:
     return unapplied_entries_;
   }
 
-  std::size_t aside_groups() const {
-    return aside_;
+  std::size_t quarantined_groups() const {
+    return quarantined_;
   }
 
   // -- accessors --------------------------------------------------------------
@@ -91,7 +91,7 @@ public:
 
   /// True if this many more entries and bytes fit within the limits for
   /// unapplied entries.
-  bool has_room(std::size_t entries, std::size_t bytes) const {
+  bool has_capacity(std::size_t entries, std::size_t bytes) const {
     return unapplied_entries_ + entries <= limits_.unapplied_entries_max
            && unapplied_bytes_ + bytes <= limits_.unapplied_bytes_max;
   }
@@ -163,7 +163,7 @@ private:
   std::size_t unapplied_entries_ = 0;
   std::size_t unapplied_bytes_ = 0;
   std::size_t led_ = 0;
-  std::size_t aside_ = 0;
+  std::size_t quarantined_ = 0;
   std::uint32_t ticks_to_retry_ = 0;
   unsigned writer_silence_ = 0;
   unsigned applier_silence_ = 0;

@@ -9,7 +9,7 @@ namespace jindou::cluster {
 namespace {
 
 std::string_view role_in_words(const hosted_replica& x, raft::role role) {
-  if (x.aside)
+  if (x.quarantined)
     return "aside";
   if (is_learner(x))
     return "guest";
@@ -26,7 +26,7 @@ std::string_view absence_of(const roster& all, const peer_node& p) {
   for (auto x : all.replicas.all()) {
     if (!is_learner(*x) && !votes(*x, p.replicas[x->group()]))
       return "is no voter yet";
-    if (!x->aside && p.last.rows[x->group()].raft.term == 0)
+    if (!x->quarantined && p.last.rows[x->group()].raft.term == 0)
       return "has set a replica aside";
   }
   return {};
@@ -45,7 +45,7 @@ raft_snapshot snapshot_of(const replica_set& replicas) {
     to.role = role_in_words(*x, v.role);
     to.term = v.term;
     to.members = x->core.shared().quorum().members();
-    to.has_read_lease = v.ready && !x->aside;
+    to.has_read_lease = v.ready && !x->quarantined;
     to.leader = to.has_read_lease ? to.members.front().node : 0;
     to.last = v.last;
     to.commit = v.commit;

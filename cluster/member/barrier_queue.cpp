@@ -2,7 +2,7 @@
 
 namespace jindou::cluster {
 
-void barrier_queue::add(std::span<const group_id> groups, bool in_force,
+void barrier_queue::add(std::span<const group_id> groups, bool until_visible,
                         reply_ptr<void> answer, std::uint64_t round,
                         std::int64_t deadline) {
   if (waits_ + groups.size() > waits_max) {
@@ -11,31 +11,31 @@ void barrier_queue::add(std::span<const group_id> groups, bool in_force,
   }
   waits_ += groups.size();
   for (auto group : groups)
-    groups_[group].unread.push_back({first_ + tickets_.size(), round});
+    groups_[group].without_index.push_back({first_ + tickets_.size(), round});
   tickets_.push_back(
-    {std::move(answer), deadline, groups.size(), groups.size(), in_force});
+    {std::move(answer), deadline, groups.size(), groups.size(), until_visible});
 }
 
 bool barrier_queue::advance(group_id group, const progress& now) {
-  auto& [unread, unapplied, unforced] = groups_[group];
+  auto& [without_index, unapplied, not_visible] = groups_[group];
   auto reached = [](const std::deque<wait>& all, std::uint64_t x) {
     return !all.empty() && all.front().needs <= x;
   };
-  for (; reached(unread, now.round); unread.pop_front())
-    unapplied.push_back({unread.front().ticket, now.commit});
-  for (; reached(unforced, now.in_force); unforced.pop_front())
-    finish(unforced.front().ticket);
+  for (; reached(without_index, now.round); without_index.pop_front())
+    unapplied.push_back({without_index.front().ticket, now.commit});
+  for (; reached(not_visible, now.visible_index); not_visible.pop_front())
+    finish(not_visible.front().ticket);
   auto waits_for_others = false;
   for (; reached(unapplied, now.applied); unapplied.pop_front()) {
     auto x = unapplied.front();
     auto& of = tickets_[x.ticket - first_];
-    auto done = !of.in_force || x.needs <= now.in_force;
+    auto done = !of.until_visible || x.needs <= now.visible_index;
     if (--of.unapplied == 0 && (!done || of.open > 1))
       waits_for_others = true;
     if (done)
       finish(x.ticket);
     else
-      unforced.push_back(x);
+      not_visible.push_back(x);
   }
   return waits_for_others;
 }
@@ -61,15 +61,15 @@ std::size_t barrier_queue::expire(std::int64_t now, errc why) {
   if (res == 0)
     return 0;
   for (auto& x : groups_)
-    for (auto all : {&x.unread, &x.unapplied, &x.unforced})
+    for (auto all : {&x.without_index, &x.unapplied, &x.not_visible})
       while (!all->empty() && all->front().ticket < first_)
         all->pop_front();
   return res;
 }
 
 bool barrier_queue::asks(group_id group, std::uint64_t round) const {
-  const auto& unread = groups_[group].unread;
-  return !unread.empty() && unread.back().needs == round;
+  const auto& without_index = groups_[group].without_index;
+  return !without_index.empty() && without_index.back().needs == round;
 }
 
 } // namespace jindou::cluster

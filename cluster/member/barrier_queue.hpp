@@ -27,7 +27,7 @@ public:
     std::uint64_t round = 0;
     raft::log_index commit = 0;
     raft::log_index applied = 0;
-    raft::log_index in_force = 0;
+    raft::log_index visible_index = 0;
   };
 
   using outcomes = std::vector<std::pair<reply_ptr<void>, errc>>;
@@ -47,7 +47,7 @@ public:
   /// Shape: `groups` is not empty. `round` and `deadline` never decrease from
   /// one call to the next.
   /// Errors: the barrier fails with `busy` if the queue is full.
-  void add(std::span<const group_id> groups, bool in_force,
+  void add(std::span<const group_id> groups, bool until_visible,
            reply_ptr<void> answer, std::uint64_t round, std::int64_t deadline);
 
   /// Advances the barriers of `group`. Returns true if a barrier has just been
@@ -78,7 +78,7 @@ private:
     // The number of groups in which the barrier is not yet applied locally, and
     // the number in which it is not yet finished.
     std::size_t unapplied = 0, open = 0;
-    bool in_force = false;
+    bool until_visible = false;
   };
 
   /// A barrier's wait in one group: the id of its ticket, and the heartbeat
@@ -89,7 +89,7 @@ private:
   };
 
   struct of_group {
-    std::deque<wait> unread, unapplied, unforced;
+    std::deque<wait> without_index, unapplied, not_visible;
   };
 
   void finish(std::uint64_t id);

@@ -32,11 +32,11 @@ std::vector<raft::member> members_to_be(const roster& all,
 
 } // namespace
 
-void found_groups(roster& all, const catch_up& old_entries) {
+void bootstrap_groups(roster& all, const catch_up& old_entries) {
   auto& replicas = all.replicas;
   auto hinders = [&](const hosted_replica* x) {
     return x->core.shared().sole_voter()
-           && (x->aside || old_entries.failed(x->group())
+           && (x->quarantined || old_entries.failed(x->group())
                || !learners_are_near(all, *x));
   };
   if (all.place != 0 || replicas.all().size() < all.options.groups
@@ -44,7 +44,8 @@ void found_groups(roster& all, const catch_up& old_entries) {
     return;
   for (auto x : replicas.all())
     if (x->core.shared().sole_voter()
-        && x->core.found(members_to_be(all, *x)) == raft::bootstrap::begun)
+        && x->core.found(members_to_be(all, *x))
+             == raft::bootstrap_result::begun)
       replicas.touch(*x);
 }
 

@@ -10,6 +10,6 @@ namespace jindou::cluster {
 /// caught up in all of these groups. The reason is that the node depends on
 /// them for a quorum afterwards, and that they cannot serve clients while they
 /// lag in any group.
-void found_groups(roster& all, const catch_up& old_entries);
+void bootstrap_groups(roster& all, const catch_up& old_entries);
 
 } // namespace jindou::cluster

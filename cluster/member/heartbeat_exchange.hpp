@@ -21,7 +21,7 @@ public:
   void tick();
 
   /// Schedules a heartbeat for the next flush.
-  void tell() {
+  void schedule() {
     due_ = true;
   }
 

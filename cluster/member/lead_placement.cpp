@@ -55,7 +55,7 @@ void lead_placement::wish(group_id group, node_id node) {
   auto& x = groups_[group].wish;
   x = {x.serial + 1, node};
   for (auto& p : roster_.peers)
-    p.heartbeats.tell();
+    p.heartbeats.schedule();
 }
 
 void lead_placement::hand_over(reply_ptr<void> done) {
@@ -96,7 +96,7 @@ bool lead_placement::handed_over() {
     return !p.heartbeats.alive() || p.heartbeats.echoed() >= leaving_;
   };
   auto settled = [this](const hosted_replica* x) {
-    return x->aside || x->core.shared().sole_voter() || is_learner(*x)
+    return x->quarantined || x->core.shared().sole_voter() || is_learner(*x)
            || roster_.ready_leader(*x) != nullptr;
   };
   return std::ranges::all_of(roster_.peers, knows)
@@ -122,7 +122,7 @@ void lead_placement::fill(const hosted_replica& x, group_row& row) const {
 }
 
 bool lead_placement::declines(const hosted_replica& x) const {
-  return x.aside || is_learner(x) || catch_up_.failed(x.group());
+  return x.quarantined || is_learner(x) || catch_up_.failed(x.group());
 }
 
 // -- ticks and flushes --------------------------------------------------------
@@ -184,7 +184,8 @@ void lead_placement::place(hosted_replica& x) {
   auto& of = groups_[x.group()];
   // A stuck leader may transfer its leadership before it is ready. It may never
   // become ready, and until then it grants no read leases.
-  auto stuck = x.aside || roster_.replicas.applier_silence() >= stuck_ticks;
+  auto stuck
+    = x.quarantined || roster_.replicas.applier_silence() >= stuck_ticks;
   if ((of.tried_in == x.core.term() && ticks_ < of.retry)
       || (!stuck && !x.core.read_index()))
     return;

@@ -13,8 +13,8 @@ namespace {
 
 /// Returns the id of the peer's replica in the group of `x`, as given in the
 /// handshake. Returns 0 if the id is missing or cannot belong to that peer.
-raft::replica_id greeted_replica(const hosted_replica& x,
-                                 const peer::link_state& link) {
+raft::replica_id replica_in_handshake(const hosted_replica& x,
+                                      const peer::link_state& link) {
   auto id = x.group() < link.replicas.size() ? link.replicas[x.group()] : 0;
   const auto& self = x.core.shared();
   // The store keeps ids as signed numbers.
@@ -55,9 +55,10 @@ void member::abandon() {
 /// True if `x` takes part in Raft. A quarantined replica does so only while it
 /// hands over its leadership.
 bool member::takes_part(const hosted_replica& x) const {
-  return !x.aside
+  return !x.quarantined
          || (x.core.leads()
-             && groups_[x.group()].aside_ticks < raft::timeouts{}.transfer);
+             && groups_[x.group()].quarantined_ticks
+                  < raft::timeouts{}.transfer);
 }
 
 // -- input from peers ---------------------------------------------------------
@@ -80,7 +81,7 @@ void member::link(const peer::link_state& state) {
     auto& id = p->replicas[x->group()];
     x->core.unreachable(id);
     if (state.up)
-      id = greeted_replica(*x, state);
+      id = replica_in_handshake(*x, state);
   }
 }
 
@@ -178,8 +179,9 @@ void member::compare(member_place who, const applied_to& what) {
     alarms.push_back({host_alarm::what::digest_differs, what.group,
                       roster_.options.members[*found.differs], index});
   }
-  if (auto& x = *roster_.replicas.find(what.group); found.odd && !x.aside) {
-    roster_.replicas.set_aside(x);
+  if (auto& x = *roster_.replicas.find(what.group);
+      found.odd && !x.quarantined) {
+    roster_.replicas.quarantine(x);
     alarms.push_back({host_alarm::what::digest_odd, what.group, 0, index});
   }
 }
@@ -193,12 +195,12 @@ void member::tick() {
     if (!takes_part(*x))
       continue;
     x->core.tick();
-    groups_[x->group()].aside_ticks += x->aside ? 1 : 0;
+    groups_[x->group()].quarantined_ticks += x->quarantined ? 1 : 0;
   }
   for (auto& p : roster_.peers) {
     p.heartbeats.tick();
     if (ticks_ % 2 == 0)
-      p.heartbeats.tell();
+      p.heartbeats.schedule();
   }
   proposals_.tick();
   catch_up_.tick();
@@ -213,7 +215,7 @@ void member::begin_flush(moment now) {
     return;
   proposals_.expire(now.steady);
   views_.expire(now.steady, errc::unavailable);
-  found_groups(roster_, catch_up_);
+  bootstrap_groups(roster_, catch_up_);
 }
 
 void member::end_flush() {
@@ -246,8 +248,8 @@ void member::return_credit() {
     credit_.emplace_back(replicas.queue().jobs_added(), std::move(x));
   new_credit_.clear();
   const auto& max = replicas.limits();
-  if (!replicas.has_room(max.unapplied_entries_max / 2,
-                         max.unapplied_bytes_max / 2)
+  if (!replicas.has_capacity(max.unapplied_entries_max / 2,
+                             max.unapplied_bytes_max / 2)
       && std::ranges::any_of(replicas.all(), &hosted_replica::applying))
     return;
   while (!credit_.empty()
@@ -259,8 +261,8 @@ void member::judge() {
   auto now = roster_.now.steady;
   for (group_id g = 0; g < groups_.size(); ++g) {
     auto x = roster_.replicas.find(g);
-    if (x == nullptr || x->aside) {
-      readiness_.note(g, {.aside = true}, now);
+    if (x == nullptr || x->quarantined) {
+      readiness_.note(g, {.quarantined = true}, now);
       continue;
     }
     auto leader = roster_.ready_leader(*x);
@@ -327,10 +329,10 @@ void member::after_take(hosted_replica& x, const raft::output& got) {
     ++roster_.total.leader_changes;
 }
 
-bool member::on_order(hosted_replica& x, apply_order& order) {
-  if (!x.aside)
-    proposals_.committed(order);
-  return !x.aside;
+bool member::on_apply_request(hosted_replica& x, apply_order& request) {
+  if (!x.quarantined)
+    proposals_.committed(request);
+  return !x.quarantined;
 }
 
 void member::send_heartbeat(peer_node& to) {
@@ -348,7 +350,7 @@ void member::send_heartbeat(peer_node& to) {
     row.applied = x->core.applied_index();
     row.digest_index = groups_[x->group()].digested.digest_index;
     row.digest = groups_[x->group()].digested.digest;
-    row.ready = !x->aside && x->core.read_index();
+    row.ready = !x->quarantined && x->core.read_index();
     row.taken = row.ready ? proposals_.taken(*x, to.node) : 0;
     views_.fill(*x, to, row);
     leads_.fill(*x, row);

@@ -71,12 +71,12 @@ private:
     /// The term and index of the last `append_ok` that this replica sent.
     std::pair<raft::term_t, raft::log_index> acknowledged = {};
     raft::term_t led_in = 0; // The last term in which a leader was known.
-    unsigned aside_ticks = 0;
+    unsigned quarantined_ticks = 0;
   };
 
   void before_take(hosted_replica& x) override;
   void after_take(hosted_replica& x, const raft::output& got) override;
-  bool on_order(hosted_replica& x, apply_order& order) override;
+  bool on_apply_request(hosted_replica& x, apply_order& request) override;
 
   bool takes_part(const hosted_replica& x) const;
   bool on_messages(const peer_node& from, byte_span bytes);

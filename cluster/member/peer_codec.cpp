@@ -26,8 +26,9 @@ auto heartbeat_fields(auto& x) {
 auto row_fields(auto& x) {
   return std::tie(x.raft.term, x.raft.leader, x.raft.match, x.raft.commit,
                   x.applied, x.digest_index, x.digest, x.wish.serial,
-                  x.wish.node, x.has_read_lease, x.declines, x.ready, x.leased,
-                  x.taken, x.read_lease_ms, x.excused, x.in_force);
+                  x.wish.node, x.has_read_lease, x.declines, x.ready,
+                  x.has_leader_lease, x.taken, x.read_lease_ms, x.excused,
+                  x.in_force);
 }
 
 auto message_fields(auto& x) {

@@ -48,7 +48,7 @@ struct group_row {
   bool ready = false;
   /// True if the sender holds the leader's lease. This proves that no entry
   /// after `raft.commit` was committed when the echoed heartbeat arrived.
-  bool leased = false;
+  bool has_leader_lease = false;
   /// The number of the receiver's last proposal in the leader's log.
   std::uint64_t taken = 0;
   /// The next three fields carry the read lease for the receiver. They are

@@ -32,17 +32,18 @@ void peer_stream::send(group_id group, const raft::message& x) {
   // Empty appends also use the append lane. The peer would reject one that
   // overtook earlier appends.
   auto appends = x.kind == raft::message::what::append;
-  encode(group, x, room_in(appends ? peer::lane::append : peer::lane::control));
+  encode(group, x,
+         buffer_of(appends ? peer::lane::append : peer::lane::control));
 }
 
 void peer_stream::send(group_id group, std::span<const byte_span> proposals) {
-  encode(group, proposals, room_in(peer::lane::request));
+  encode(group, proposals, buffer_of(peer::lane::request));
 }
 
 void peer_stream::send(heartbeat& x) {
   x.appends_read = at(peer::lane::append).read;
   x.requests_read = at(peer::lane::request).read;
-  untold_ = 0;
+  unreported_ = 0;
   byte_vector bytes;
   encode(x, bytes);
   close(peer::lane::control);
@@ -50,7 +51,7 @@ void peer_stream::send(heartbeat& x) {
                       peer::lane::control, shared_bytes{std::move(bytes)}});
 }
 
-byte_vector& peer_stream::room_in(peer::lane lane) {
+byte_vector& peer_stream::buffer_of(peer::lane lane) {
   auto& x = at(lane);
   if (x.open.size() >= stream_record_bytes)
     close(lane);
@@ -84,7 +85,7 @@ void peer_stream::read(const peer::record& x) {
   if (x.lane != peer::lane::append && x.lane != peer::lane::request)
     return;
   at(x.lane).read += x.body.size();
-  untold_ += x.body.size();
+  unreported_ += x.body.size();
 }
 
 void peer_stream::confirmed(const heartbeat& x) {

@@ -56,7 +56,7 @@ public:
   /// True if this node has read so much unacknowledged data that it should send
   /// a heartbeat now, before the next regular one.
   bool owes_receipt() const {
-    return untold_ > unread_max_ / 4;
+    return unreported_ > unread_max_ / 4;
   }
 
 private:
@@ -70,11 +70,11 @@ private:
     return lanes_[static_cast<std::size_t>(lane)];
   }
 
-  byte_vector& room_in(peer::lane lane);
+  byte_vector& buffer_of(peer::lane lane);
   void close(peer::lane lane);
 
   std::size_t unread_max_;
-  std::size_t untold_ = 0;
+  std::size_t unreported_ = 0;
   peer::link_state link_;
   std::array<of_lane, peer::lane_count> lanes_;
   std::vector<peer::record> records_;

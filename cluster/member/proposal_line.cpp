@@ -18,10 +18,10 @@ std::span<std::byte> record_at(const propose& what, std::size_t i) {
 
 /// Records in `request` that its item `at` is record `i` of the proposal
 /// `what`, so that the applier can respond to the proposer.
-void name_origin(const propose& what, std::uint32_t i, apply_order& order,
+void name_origin(const propose& what, std::uint32_t i, apply_order& request,
                  std::uint32_t at) {
   auto behind = static_cast<std::uint32_t>(what.ends.size() - i - 1);
-  auto& all = order.origins;
+  auto& all = request.origins;
   if (i == 0 || all.empty() || all.back().first + all.back().count != at)
     all.push_back({what.from, what.request, at, 0, i, 0});
   ++all.back().count;
@@ -142,7 +142,7 @@ void keep_next(proposal_marks& appended, std::vector<byte_span>& records) {
 // -- committed records --------------------------------------------------------
 
 std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
-                                                     apply_order& order,
+                                                     apply_order& request,
                                                      std::uint32_t at) {
   auto next = proposal_number{last_.node, last_.boot, committed_ + 1}.packed();
   // This deliberate bug identifies a proposal by its position, not its number.
@@ -154,7 +154,7 @@ std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
   const auto& x = items_.front();
   auto i = static_cast<std::uint32_t>(committed_ - x.first);
   if (!overdue())
-    name_origin(*x.what, i, order, at);
+    name_origin(*x.what, i, request, at);
   if (i + 1 < x.what->ends.size())
     return {};
   auto deadline = x.deadline;

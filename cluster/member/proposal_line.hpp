@@ -69,7 +69,7 @@ public:
   /// `request`. Returns the deadline of the proposal if this was its last
   /// record and it has not expired.
   std::optional<std::int64_t> committed(std::uint64_t number,
-                                        apply_order& order, std::uint32_t at);
+                                        apply_order& request, std::uint32_t at);
 
   /// True if `number` belongs to this node, but this process has not sent it
   /// and it is not from an earlier boot. This means that the data directory was

@@ -42,7 +42,7 @@ errc proposal_router::add(const propose_ptr& what) {
     return errc::unavailable;
   auto& x = groups_[what->group];
   auto to = roster_.replicas.find(what->group);
-  if (to == nullptr || to->aside || x.line.overdue()
+  if (to == nullptr || to->quarantined || x.line.overdue()
       || roster_.replicas.store_full() || roster_.out_of_space(*to))
     return errc::unavailable;
   const auto& max = roster_.replicas.limits();
@@ -80,7 +80,7 @@ void proposal_router::expire(std::int64_t now) {
   JINDOU_MUTANT_POINT("expired-is-busy", why = errc::busy);
   for (auto of : roster_.replicas.all()) {
     auto& x = groups_[of->group()];
-    while (auto late = x.line.expire(of->aside ? INT64_MAX : now)) {
+    while (auto late = x.line.expire(of->quarantined ? INT64_MAX : now)) {
       roster_.replicas.out().fail(late->from, late->request, why);
       ++roster_.total.proposals_expired;
     }
@@ -92,27 +92,27 @@ bool proposal_router::awaited() const {
   return std::ranges::any_of(groups_, [](auto& x) { return x.line.awaited(); });
 }
 
-void proposal_router::committed(apply_order& order) {
-  auto& x = groups_[order.group];
-  for (std::uint32_t i = 0; i < order.items.size(); ++i) {
-    auto number = record::peek(order.items[i].record.span()).proposal;
+void proposal_router::committed(apply_order& request) {
+  auto& x = groups_[request.group];
+  for (std::uint32_t i = 0; i < request.items.size(); ++i) {
+    auto number = record::peek(request.items[i].record.span()).proposal;
     if (number == 0 || !x.committed.take(number))
       continue;
-    if (auto deadline = x.line.committed(number, order, i)) {
+    if (auto deadline = x.line.committed(number, request, i)) {
       ++roster_.total.commits;
       roster_.total.commit_ms += static_cast<std::uint64_t>(
         roster_.now.steady + request_deadline_ms - *deadline);
     } else if (x.line.usurped_by(number) && !std::exchange(usurped_, true)) {
       roster_.replicas.out().alarms.push_back(
-        {host_alarm::what::boot_behind, order.group, roster_.options.self,
+        {host_alarm::what::boot_behind, request.group, roster_.options.self,
          proposal_number::of(number).boot});
     }
   }
   count(x);
   // Ids increase along the log, so the last message has the highest id.
   message_id last = 0;
-  for (auto i = order.items.size(); i > 0 && last == 0; --i)
-    last = given_id(order.items[i - 1].record.span());
+  for (auto i = request.items.size(); i > 0 && last == 0; --i)
+    last = given_id(request.items[i - 1].record.span());
   x.last_id = std::max(x.last_id, last);
 }
 
@@ -142,7 +142,7 @@ void proposal_router::route() {
 
 void proposal_router::route(hosted_replica& x) {
   auto& line = groups_[x.group()].line;
-  if (line.entries() == 0 || x.aside)
+  if (line.entries() == 0 || x.quarantined)
     return;
   if (x.core.leads())
     line.aim({x.core.term(), 0});
@@ -172,8 +172,9 @@ bool proposal_router::append(hosted_replica& to,
   for (auto rec : records)
     bytes += rec.size();
   auto& replicas = roster_.replicas;
-  if (to.aside || to.core.admits(to.core.term(), bytes) != raft::refused::no
-      || replicas.store_full() || !replicas.has_room(0, 0))
+  if (to.quarantined
+      || to.core.admits(to.core.term(), bytes) != raft::refused::no
+      || replicas.store_full() || !replicas.has_capacity(0, 0))
     return false;
   keep_next(appended(to), records);
   if (records.empty())

@@ -42,7 +42,7 @@ public:
   /// Finds this node's proposals among committed entries and adds their
   /// proposers to `request`. It skips the same duplicates that the applier will
   /// skip.
-  void committed(apply_order& order);
+  void committed(apply_order& request);
 
   /// Responds with `unknown` to each proposal whose deadline is at or before
   /// `now`.

@@ -27,14 +27,14 @@ void read_lease::lead(raft::term_t term, std::int64_t now) {
     return;
   JINDOU_MUTANT_POINT("wait-not-from-votes", now = long_ago);
   for (auto& x : members_)
-    x = {.applied = x.applied, .in_force = x.in_force, .trusted = now};
+    x = {.applied = x.applied, .in_force = x.in_force, .granted_at = now};
 }
 
 void read_lease::answered(member_place from, std::int64_t sent) {
   members_[from].answered = std::max(members_[from].answered, sent);
 }
 
-std::int64_t read_lease::lease() const {
+std::int64_t read_lease::leader_lease_end() const {
   auto sent = long_ago;
   for (const auto& x : members_) {
     std::size_t agreeing = 1; // The leader counts itself.
@@ -47,8 +47,8 @@ std::int64_t read_lease::lease() const {
 }
 
 void read_lease::renew(raft::log_index commit, std::int64_t now) {
-  until_ = std::max(until_, lease());
-  excuse(untrusted(now), commit);
+  until_ = std::max(until_, leader_lease_end());
+  excuse(expired_members(now), commit);
 }
 
 grant read_lease::give(member_place to, raft::log_index commit,
@@ -60,17 +60,18 @@ grant read_lease::give(member_place to, raft::log_index commit,
     x.owed_since = now;
   }
   auto lags = now - x.owed_since > times_.lag;
-  grant res{term_, commit, lags ? 0 : std::max<std::int64_t>(lease() - now, 0),
-            untrusted(now), in_force()};
+  grant res{term_, commit,
+            lags ? 0 : std::max<std::int64_t>(leader_lease_end() - now, 0),
+            expired_members(now), in_force()};
   if (res.ms > 0)
-    x.trusted = std::max(x.trusted, heard);
+    x.granted_at = std::max(x.granted_at, heard);
   return res;
 }
 
-std::uint8_t read_lease::untrusted(std::int64_t now) const {
+std::uint8_t read_lease::expired_members(std::int64_t now) const {
   unsigned res = 0;
   for (std::size_t i = 0; i < members_.size(); ++i)
-    if (i != self_ && now - members_[i].trusted >= times_.silence)
+    if (i != self_ && now - members_[i].granted_at >= times_.silence)
       res |= 1U << i;
   return static_cast<std::uint8_t>(res);
 }

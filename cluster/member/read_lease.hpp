@@ -73,7 +73,7 @@ public:
 
   /// Returns the end of the leader's own lease. No other leader can be elected
   /// before that time, except through a leadership transfer.
-  std::int64_t lease() const;
+  std::int64_t leader_lease_end() const;
 
   /// Extends the read lease of a ready leader. Changes up to `commit` also stop
   /// waiting for members whose leases have expired.
@@ -94,6 +94,7 @@ public:
   /// peer.
   void applied(member_place who, raft::log_index index);
 
+  /// Returns the time at which this node's read lease ends.
   std::int64_t until() const {
     return until_;
   }
@@ -114,17 +115,24 @@ private:
     raft::log_index in_force = 0;
     // Only a leader uses the following fields. They are reset in each term.
     std::int64_t answered = long_ago;
-    // No lease of this member is counted from a time later than this.
-    std::int64_t trusted = long_ago;
+    // The latest time at which a lease granted to this member can have started.
+    std::int64_t granted_at = long_ago;
+    // The commit index that this member must apply next, and the time at which
+    // the leader sent it. They measure how long the member lags.
     raft::log_index owed = 0;
     std::int64_t owed_since = 0;
 
     auto state() const {
-      return std::tie(applied, in_force, answered, trusted, owed, owed_since);
+      return std::tie(applied, in_force, answered, granted_at, owed,
+                      owed_since);
     }
   };
 
-  std::uint8_t untrusted(std::int64_t now) const;
+  /// Returns a bit mask of the peers whose leases have certainly expired.
+  std::uint8_t expired_members(std::int64_t now) const;
+
+  /// Stops changes up to `index` from waiting for the members in the bit mask
+  /// `who`.
   void excuse(std::uint8_t who, raft::log_index index);
 
   read_lease_times times_;

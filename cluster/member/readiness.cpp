@@ -20,7 +20,7 @@ void readiness::note(group_id group, const sample& x, std::int64_t now) {
   auto& of = groups_[group];
   of.last = x;
   if (x.has_read_lease)
-    of.trusted_at = now;
+    of.lease_held_at = now;
   if (x.applied >= of.named) {
     of.named = x.commit;
     of.named_at = now;
@@ -34,45 +34,46 @@ void readiness::judge(std::int64_t now) {
   now_ = now;
   if (started_at_ == long_ago)
     started_at_ = now;
-  std::size_t has_read_lease = 0;
+  std::size_t leases = 0;
   // True if this node is the only voter, so that clients have no other node to
   // use.
   auto alone = true;
   auto hindered = false;
   ready_ = 0;
   for (const auto& x : groups_) {
-    has_read_lease += x.last.has_read_lease ? 1 : 0;
+    leases += x.last.has_read_lease ? 1 : 0;
     ready_ += lack_of(x) == lack::none ? 1U : 0U;
-    alone = alone && (x.last.sole_voter || x.last.aside);
-    hindered = hindered || x.last.aside || x.last.learner || x.behind;
+    alone = alone && (x.last.sole_voter || x.last.quarantined);
+    hindered = hindered || x.last.quarantined || x.last.learner || x.behind;
   }
-  if (has_read_lease > groups_.size() / 2)
-    mostly_trusted_at_ = now;
-  serves_ = alone ? has_read_lease > 0
-                  : !hindered && now - mostly_trusted_at_ < request_deadline_ms;
+  if (leases > groups_.size() / 2)
+    most_leases_held_at_ = now;
+  serves_ = alone
+              ? leases > 0
+              : !hindered && now - most_leases_held_at_ < request_deadline_ms;
 }
 
 readiness::lack readiness::lack_of(const of_group& x) const {
-  if (x.last.aside)
-    return lack::aside;
+  if (x.last.quarantined)
+    return lack::quarantined;
   if (x.last.learner)
     return lack::learner;
-  if (!x.behind && now_ - x.trusted_at < unready_after_ms)
+  if (!x.behind && now_ - x.lease_held_at < unready_after_ms)
     return lack::none;
   return x.last.has_leader ? lack::entries : lack::leader;
 }
 
 bool readiness::given_up(group_id group) const {
   const auto& x = groups_[group];
-  auto waited = now_ - std::max(x.trusted_at, started_at_);
+  auto waited = now_ - std::max(x.lease_held_at, started_at_);
   return serves_
-         && (x.last.aside
+         && (x.last.quarantined
              || (!x.last.has_leader && waited >= request_deadline_ms));
 }
 
 std::string readiness::not_ready() const {
   std::string res;
-  for (auto [what, words] : {std::pair{lack::aside, "set aside"},
+  for (auto [what, words] : {std::pair{lack::quarantined, "set aside"},
                              {lack::learner, "not yet a member"},
                              {lack::leader, "no leader"},
                              {lack::entries, "catching up"}}) {

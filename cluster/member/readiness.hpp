@@ -18,7 +18,7 @@ class readiness {
 public:
   /// The current state of one group on this node.
   struct sample {
-    bool aside = false;
+    bool quarantined = false;
     bool learner = false;
     bool sole_voter = false;
     bool has_leader = false;
@@ -55,11 +55,17 @@ public:
   std::string not_ready() const;
 
 private:
-  enum class lack : std::uint8_t { none, aside, learner, leader, entries };
+  enum class lack : std::uint8_t {
+    none,
+    quarantined,
+    learner,
+    leader,
+    entries
+  };
 
   struct of_group {
     sample last;
-    std::int64_t trusted_at = long_ago;
+    std::int64_t lease_held_at = long_ago;
     raft::log_index named = 0;
     std::int64_t named_at = 0;
     bool behind = false;
@@ -70,7 +76,7 @@ private:
   std::vector<of_group> groups_;
   std::int64_t now_ = 0;
   std::int64_t started_at_ = long_ago;
-  std::int64_t mostly_trusted_at_ = long_ago;
+  std::int64_t most_leases_held_at_ = long_ago;
   std::size_t ready_ = 0;
   bool serves_ = false;
 };

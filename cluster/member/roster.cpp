@@ -45,7 +45,7 @@ peer_node* roster::ready_leader(const hosted_replica& x) {
 }
 
 node_id roster::leader_of(const hosted_replica& x) const {
-  if (x.aside || x.core.leader_id() == 0)
+  if (x.quarantined || x.core.leader_id() == 0)
     return 0;
   for (const auto& p : peers)
     if (p.replicas[x.group()] == x.core.leader_id())

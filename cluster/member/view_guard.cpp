@@ -35,7 +35,7 @@ void view_guard::heard(const peer_node& from) {
     of.read_lease.take({row.raft.term, row.raft.commit, row.read_lease_ms,
                         row.excused, row.in_force},
                        x->core.term(), sent);
-    if (row.leased && from.last.echo > of.progress.round) {
+    if (row.has_leader_lease && from.last.echo > of.progress.round) {
       of.progress.round = from.last.echo;
       of.progress.commit = row.raft.commit;
     }
@@ -53,7 +53,7 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
   // no lease and changes do not wait for them.
   auto alone = x.core.shared().sole_voter();
   JINDOU_MUTANT_POINT("never-founds", alone = false);
-  row.leased = alone || now < of.read_lease.lease();
+  row.has_leader_lease = alone || now < of.read_lease.leader_lease_end();
   if (alone)
     return;
   // A peer with a quarantined replica gets no lease, because changes would wait
@@ -78,10 +78,11 @@ void view_guard::send_report(peer_node& to) {
   }
   for (; !owed.empty(); owed.pop_back()) {
     auto x = roster_.replicas.find(static_cast<group_id>(owed.size() - 1));
-    if (x != nullptr && !x->aside && x->core.applied_index() < owed.back())
+    if (x != nullptr && !x->quarantined
+        && x->core.applied_index() < owed.back())
       return;
   }
-  to.heartbeats.tell();
+  to.heartbeats.schedule();
 }
 
 // -- ticks and flushes --------------------------------------------------------
@@ -102,12 +103,12 @@ void view_guard::settle(const hosted_replica& x) {
   of.read_lease.applied(roster_.place, x.core.applied_index());
   if (x.core.leads())
     of.read_lease.lead(x.core.term(), roster_.now.steady);
-  auto commit = x.aside ? std::nullopt : x.core.read_index();
+  auto commit = x.quarantined ? std::nullopt : x.core.read_index();
   if (commit)
     lead(x, *commit);
   else
-    of.leased = false;
-  auto until = x.aside ? long_ago : of.read_lease.until();
+    of.has_leader_lease = false;
+  auto until = x.quarantined ? long_ago : of.read_lease.until();
   if (commit && x.core.shared().sole_voter())
     until = cache_validity::for_ever;
   if (until != of.until || commit.has_value() != of.leads) {
@@ -115,7 +116,7 @@ void view_guard::settle(const hosted_replica& x) {
     of.leads = commit.has_value();
     roster_.options.cache_validity->publish(x.group(), until, of.leads);
   }
-  if (!barriers_.empty() && !x.aside)
+  if (!barriers_.empty() && !x.quarantined)
     advance_barriers(x);
 }
 
@@ -123,13 +124,14 @@ void view_guard::lead(const hosted_replica& x, raft::log_index commit) {
   auto& of = groups_[x.group()];
   auto now = roster_.now.steady;
   of.read_lease.renew(commit, now);
-  auto leased = x.core.shared().sole_voter() || now < of.read_lease.lease();
+  auto has_leader_lease
+    = x.core.shared().sole_voter() || now < of.read_lease.leader_lease_end();
   // Notify the peers immediately. Their proposals wait for a ready leader, and
   // their read barriers wait for a leader that holds a lease.
-  if (!of.leads || (leased && !of.leased))
+  if (!of.leads || (has_leader_lease && !of.has_leader_lease))
     for (auto& p : roster_.peers)
       p.heartbeats.ask();
-  of.leased = leased;
+  of.has_leader_lease = has_leader_lease;
 }
 
 // -- read barriers ------------------------------------------------------------
@@ -141,7 +143,7 @@ void view_guard::admit(barrier& what) {
       if (!readiness_.given_up(g))
         what.groups.push_back(g);
   auto usable = [&](group_id g) {
-    return replicas.find(g) != nullptr && !replicas.find(g)->aside;
+    return replicas.find(g) != nullptr && !replicas.find(g)->quarantined;
   };
   if (roster_.options.needs_witnesses || what.groups.empty()
       || !std::ranges::all_of(what.groups, usable)) {
@@ -150,17 +152,18 @@ void view_guard::admit(barrier& what) {
   }
   for (auto g : what.groups)
     replicas.touch(*replicas.find(g));
-  barriers_.add(what.groups, what.in_force, std::move(what.answer),
-                roster_.round, roster_.now.steady + request_deadline_ms);
+  auto& [groups, until_visible, reply] = what;
+  barriers_.add(groups, until_visible, std::move(reply), roster_.round,
+                roster_.now.steady + request_deadline_ms);
 }
 
 void view_guard::advance_barriers(const hosted_replica& x) {
   auto& of = groups_[x.group()];
   auto now = of.progress;
-  if (of.leased)
+  if (of.has_leader_lease)
     now = {roster_.round, x.core.shared().commit()};
   now.applied = x.core.applied_index();
-  now.in_force
+  now.visible_index
     = x.core.shared().sole_voter() ? now.applied : of.read_lease.in_force();
   if (barriers_.advance(x.group(), now))
     for (auto& p : roster_.peers)

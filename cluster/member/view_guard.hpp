@@ -50,7 +50,7 @@ private:
     // The lease end last published in `cache_validity`.
     std::int64_t until = long_ago;
     bool leads = false; // The leader flag last published in `cache_validity`.
-    bool leased = false;
+    bool has_leader_lease = false;
   };
 
   /// A peer's request for a heartbeat as soon as this node has applied certain

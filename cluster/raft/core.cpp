@@ -88,10 +88,10 @@ void core::fetched(replica_id to, term_t before,
     lead->fetched(self_, to, before, entries);
 }
 
-bootstrap core::found(std::vector<member> members) {
+bootstrap_result core::found(std::vector<member> members) {
   auto lead = std::get_if<leader>(&role_);
-  return lead != nullptr ? lead->found(self_, std::move(members))
-                         : bootstrap::not_bootstrap_node;
+  return lead != nullptr ? lead->begin_bootstrap(self_, std::move(members))
+                         : bootstrap_result::not_bootstrap_node;
 }
 
 bool core::transfer(replica_id to) {

@@ -85,7 +85,7 @@ public:
   void fetched(replica_id to, term_t before, std::span<const entry> entries);
 
   /// Appends the entry that makes `members` of a sole voter and its guests.
-  bootstrap found(std::vector<member> members);
+  bootstrap_result found(std::vector<member> members);
 
   /// Begins to hand the lead to another voter; returns whether it has.
   bool transfer(replica_id to);

@@ -30,7 +30,7 @@ void refuse_append(replica& self, const message& x) {
              .commit = self.commit()});
 }
 
-bool is_bootstrapping(const entry& x, replica_id of) {
+bool is_bootstrap_entry(const entry& x, replica_id of) {
   auto members = decode_membership(record::body_of(x.bytes.span()));
   if (!members || members->at != x.index || members->all.size() < 2)
     return false;
@@ -55,10 +55,12 @@ bool follower::can_take(const replica& self, const message& x) const {
   for (auto i = fresh->index; i <= log.last(); ++i)
     if (log.at(i).kind == entry_kind::membership)
       return false;
-  auto founded = self.bootstrap_at() != 0 || self.quorum().is_voter(self.id());
+  auto bootstrapped
+    = self.bootstrap_at() != 0 || self.quorum().is_voter(self.id());
   return std::all_of(fresh, x.entries.end(), [&](const entry& e) {
     return e.kind != entry_kind::membership
-           || (!std::exchange(founded, true) && is_bootstrapping(e, self.id()));
+           || (!std::exchange(bootstrapped, true)
+               && is_bootstrap_entry(e, self.id()));
   });
 }
 
@@ -73,7 +75,7 @@ void follower::on_append(replica& self, message x) {
       // A delayed append must not remove entries that a newer one added.
       continue;
     if (e.index <= self.log().last())
-      self.cut(e.index);
+      self.truncate(e.index);
     auto log_time = record::peek(e.bytes.span()).log_time;
     self.append(std::move(e), log_time);
   }

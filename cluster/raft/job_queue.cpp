@@ -19,7 +19,7 @@ std::uint64_t job_queue::write(const entry& x) {
   return open_->job;
 }
 
-void job_queue::cut(log_index from) {
+void job_queue::truncate(log_index from) {
   auto& unwritten = open().append;
   if (unwritten.empty() || from < unwritten.front().index)
     open_->cut_from = from;

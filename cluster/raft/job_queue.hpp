@@ -25,7 +25,7 @@ public:
   std::uint64_t write(const entry& x);
 
   /// Makes the open job remove all entries with an index of `from` or higher.
-  void cut(log_index from);
+  void truncate(log_index from);
 
   /// Closes the open job and returns it. Returns nothing if no job is open.
   std::optional<log_job> take();

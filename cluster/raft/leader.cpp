@@ -90,7 +90,7 @@ bool leader::tick(const replica& self) {
   for (auto& [id, x] : peers_)
     x.silent_ticks = std::min(x.silent_ticks + 1, ticks.quorum);
   if (transfer_ && ++transfer_->ticks >= ticks.transfer) {
-    if (transfer_->told)
+    if (transfer_->timeout_now_sent)
       // Step down. The target may still receive `timeout_now`, and its election
       // would ignore the vote delay.
       return false;
@@ -177,9 +177,9 @@ void leader::replicate(replica& self, const std::set<replica_id>& blocked) {
   for (auto& [id, x] : peers_)
     for (auto more = !blocked.contains(id); more;)
       more = send_next(self, id, x);
-  if (transfer_ && !transfer_->told
+  if (transfer_ && !transfer_->timeout_now_sent
       && match(self, transfer_->to) == self.log().last()) {
-    transfer_->told = true;
+    transfer_->timeout_now_sent = true;
     self.send({.kind = message::what::timeout_now, .to = transfer_->to});
   }
 }
@@ -225,24 +225,25 @@ void leader::fetched(replica& self, replica_id to, term_t before,
 
 // -- bootstrap and leadership transfer ----------------------------------------
 
-bootstrap leader::found(replica& self, std::vector<member> members) {
+bootstrap_result leader::begin_bootstrap(replica& self,
+                                         std::vector<member> members) {
   if (!ready(self) || !self.sole_voter() || self.bootstrap_at() != 0)
-    return bootstrap::not_bootstrap_node;
+    return bootstrap_result::not_bootstrap_node;
   membership next{self.log().last() + 1, std::move(members)};
   const auto& all = next.all;
   auto unordered = [](const auto& x, const auto& y) { return x.id >= y.id; };
   if (std::adjacent_find(all.begin(), all.end(), unordered) != all.end()
       || !quorum{next}.is_voter(self.id()))
-    return bootstrap::wrong_list;
+    return bootstrap_result::wrong_list;
   for (const auto& x : all)
     if (x.id != self.id() && !near_the_end(self, match(self, x.id)))
-      return bootstrap::learner_behind;
+      return bootstrap_result::learner_behind;
   for (const auto& x : all)
     if (x.id != self.id())
       peers_.at(x.id).learner = false;
   std::erase_if(peers_, [](const auto& x) { return x.second.learner; });
   append_own(self, entry_kind::membership, encode(next));
-  return bootstrap::begun;
+  return bootstrap_result::begun;
 }
 
 bool leader::transfer(const replica& self, replica_id to) {

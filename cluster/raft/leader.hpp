@@ -17,7 +17,7 @@ namespace jindou::raft {
 
 /// The result of an attempt to append the bootstrap entry, which turns the
 /// learners into voters.
-enum class bootstrap : std::uint8_t {
+enum class bootstrap_result : std::uint8_t {
   begun,
   /// This replica is not a ready leader and the sole voter, or its log already
   /// has the bootstrap entry.
@@ -71,7 +71,7 @@ public:
   void fetched(replica& self, replica_id to, term_t before,
                std::span<const entry> entries);
   void unreachable(replica_id id);
-  bootstrap found(replica& self, std::vector<member> members);
+  bootstrap_result begin_bootstrap(replica& self, std::vector<member> members);
   bool transfer(const replica& self, replica_id to);
 
   auto state() const {
@@ -94,10 +94,11 @@ private:
   struct lead_transfer {
     replica_id to = 0;
     unsigned ticks = 0;
-    bool told = false; // True after `timeout_now` was sent to the target.
+    bool timeout_now_sent
+      = false; // True after `timeout_now` was sent to the target.
 
     auto state() const {
-      return std::tie(to, ticks, told);
+      return std::tie(to, ticks, timeout_now_sent);
     }
   };
 

@@ -20,13 +20,13 @@ std::size_t progress::allowance(const core_limits& max) const {
 }
 
 bool progress::due(log_index commit) const {
-  return lags_ || (!probing_ && told_commit_ < std::min(commit, next_ - 1));
+  return lags_ || (!probing_ && sent_commit_ < std::min(commit, next_ - 1));
 }
 
 void progress::sent(std::size_t count, std::size_t bytes, log_index commit) {
   JINDOU_ASSERT(match_ < next_);
   auto last = next_ - 1 + count;
-  told_commit_ = std::min(commit, last);
+  sent_commit_ = std::min(commit, last);
   lags_ = false;
   if (count > 0)
     window_.emplace_back(last, bytes);

@@ -61,13 +61,13 @@ public:
 
   /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
-    return std::tie(match_, next_, told_commit_, probing_, lags_, window_);
+    return std::tie(match_, next_, sent_commit_, probing_, lags_, window_);
   }
 
 private:
   log_index match_ = 0;
   log_index next_;
-  log_index told_commit_ = 0;
+  log_index sent_commit_ = 0;
   bool probing_ = true;
   bool lags_ = false;
   /// The last index and the size in bytes of each unacknowledged append.

@@ -37,7 +37,7 @@ replica::replica(const config& cfg, const restored& from,
       log_(from, std::move(tail), cfg.limits.cache_bytes_max),
       jobs_(cfg.group),
       commit_(from.applied), // A leader decides whether later entries commit.
-      ordered_(from.applied),
+      apply_requested_(from.applied),
       applied_(from.applied),
       log_time_(from.log_time) {
   JINDOU_ASSERT(from.group == cfg.group && from.self == cfg.self);
@@ -71,12 +71,12 @@ void replica::append(entry x, std::uint64_t log_time) {
   log_.append(std::move(x), job);
 }
 
-void replica::cut(log_index from) {
+void replica::truncate(log_index from) {
   JINDOU_ASSERT(from > commit_);
   // Every leader has the bootstrap entry, so it is never truncated.
   for (auto i = from; i <= log_.last(); ++i)
     JINDOU_ASSERT(log_.at(i).kind != entry_kind::membership);
-  jobs_.cut(from);
+  jobs_.truncate(from);
   log_.cut(from);
 }
 
@@ -129,7 +129,7 @@ void replica::persisted(std::uint64_t job) {
 }
 
 void replica::applied(log_index index) {
-  JINDOU_ASSERT(index >= applied_ && index <= ordered_);
+  JINDOU_ASSERT(index >= applied_ && index <= apply_requested_);
   applied_ = index;
   log_.applied(index);
 }
@@ -144,18 +144,19 @@ output replica::take() {
   JINDOU_MUTANT_POINT("apply-before-durable", upto = commit_);
   auto allowed = hard_state_durable();
   JINDOU_MUTANT_POINT("apply-before-term", allowed = true);
-  if (allowed && upto > ordered_) {
-    out_.apply = {ordered_ + 1, upto};
-    ordered_ = upto;
+  if (allowed && upto > apply_requested_) {
+    out_.apply = {apply_requested_ + 1, upto};
+    apply_requested_ = upto;
   }
   check();
   return std::exchange(out_, {});
 }
 
 void replica::check() const {
-  JINDOU_ASSERT(log_.snapshot_index() <= applied_ && applied_ <= ordered_);
-  JINDOU_ASSERT(ordered_ <= commit_ && commit_ <= log_.last());
-  JINDOU_ASSERT(ordered_ <= log_.durable());
+  JINDOU_ASSERT(log_.snapshot_index() <= applied_
+                && applied_ <= apply_requested_);
+  JINDOU_ASSERT(apply_requested_ <= commit_ && commit_ <= log_.last());
+  JINDOU_ASSERT(apply_requested_ <= log_.durable());
   JINDOU_ASSERT(hs_.term >= log_.last_term());
 }
 

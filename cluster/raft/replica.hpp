@@ -33,7 +33,7 @@ public:
 
   /// Removes all entries with an index of `from` or higher. None of them may be
   /// committed.
-  void cut(log_index from);
+  void truncate(log_index from);
 
   /// Raises the commit index to `index`. A lower value is ignored.
   void commit_to(log_index index);
@@ -128,7 +128,7 @@ public:
   /// Returns the state for the exhaustive search (see `core::state`).
   auto state() const {
     return std::tie(hs_, hs_job_, log_, jobs_, quorum_, bootstrap_, commit_,
-                    ordered_, log_time_, held_);
+                    apply_requested_, log_time_, held_);
   }
 
 private:
@@ -142,7 +142,8 @@ private:
   raft::log log_;
   job_queue jobs_;
   log_index commit_;
-  log_index ordered_; // The last index that `take` has returned for applying.
+  log_index
+    apply_requested_; // The last index that `take` has returned for applying.
   log_index applied_;
   std::uint64_t log_time_;
   // The messages that wait for the disk, each with the job that must finish

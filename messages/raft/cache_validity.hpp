@@ -63,8 +63,8 @@ public:
   /// Sets the end of the read lease of `group`, and whether this node leads the
   /// group. The raft host calls this.
   /// Units: `lease_end` in ms, by the clock passed to the constructor.
-  void publish(group_id group, std::int64_t trusted_until, bool leads) {
-    groups_[group].until.store(trusted_until, std::memory_order_release);
+  void publish(group_id group, std::int64_t lease_end, bool leads) {
+    groups_[group].until.store(lease_end, std::memory_order_release);
     groups_[group].leads.store(leads, std::memory_order_release);
   }
 

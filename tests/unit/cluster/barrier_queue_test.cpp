@@ -4,7 +4,7 @@
 
 namespace jindou::cluster {
 
-TEST(barrier_queue_test, uses_the_first_answer_behind_its_question) {
+TEST(barrier_queue_test, uses_the_first_commit_index_after_the_request) {
   barrier_queue x{1};
   x.add(std::vector{0U}, false, {}, 5, 100);
   x.advance(0, {.round = 4, .commit = 7, .applied = 7});
@@ -27,7 +27,7 @@ TEST(barrier_queue_test, asks_for_reports_once_and_lets_reads_pass_meanwhile) {
   EXPECT_EQ(x.take().size(), 1U);
 }
 
-TEST(barrier_queue_test, refuses_beyond_its_bound_until_some_have_expired) {
+TEST(barrier_queue_test, rejects_barriers_over_the_limit_until_some_expire) {
   barrier_queue x{1};
   x.add(std::vector(barrier_queue::waits_max, 0U), false, {}, 1, 100);
   x.add(std::vector{0U}, false, {}, 1, 100);

@@ -33,7 +33,7 @@ protected:
 
 } // namespace
 
-TEST_F(bootstrap_test, serves_alone_while_nobody_comes) {
+TEST_F(bootstrap_test, serves_as_sole_voter_while_no_peer_connects) {
   auto change = world.await(1, {}, true);
   world.settle();
   EXPECT_EQ(*change, errc::none);
@@ -44,7 +44,7 @@ TEST_F(bootstrap_test, serves_alone_while_nobody_comes) {
   EXPECT_EQ(x.missing, "node 2 is not linked, node 3 is not linked");
 }
 
-TEST(new_founder_test, takes_nothing_until_a_majority_has_been_linked) {
+TEST(new_bootstrap_node_test, rejects_requests_until_a_majority_has_connected) {
   test::member_world world;
   world[1].needs_witnesses = true;
   world.start(1);
@@ -63,14 +63,15 @@ TEST(new_founder_test, takes_nothing_until_a_majority_has_been_linked) {
   auto slots = world.propose(1, 0, {"slots"});
   world.settle();
   EXPECT_EQ(*slots, errc::none);
-  EXPECT_EQ(world[1].host->ready_groups(), 3U) << "the start waits for that";
+  EXPECT_EQ(world[1].host->ready_groups(), 3U)
+    << "startup waits until all groups are ready";
   world.start(2);
   expect(errc::none);
   world.kill(2);
   expect(errc::none);
 }
 
-TEST_F(bootstrap_test, keeps_one_that_has_caught_up_as_a_guest) {
+TEST_F(bootstrap_test, keeps_a_learner_until_all_members_are_there) {
   world.start(2);
   world.run(2'000);
   EXPECT_EQ(world.history(2, 1), "ab");
@@ -81,7 +82,7 @@ TEST_F(bootstrap_test, keeps_one_that_has_caught_up_as_a_guest) {
             "not yet a member in 3 of 3 groups");
 }
 
-TEST_F(bootstrap_test, makes_voters_of_both_and_is_trusted_all_the_while) {
+TEST_F(bootstrap_test, promotes_both_learners_and_keeps_its_read_lease) {
   world.start(2);
   world.start(3);
   for (int i = 0; i < 40; ++i) {
@@ -96,7 +97,7 @@ TEST_F(bootstrap_test, makes_voters_of_both_and_is_trusted_all_the_while) {
   }
 }
 
-TEST_F(bootstrap_test, is_alone_again_after_a_crash_that_loses_the_entry) {
+TEST_F(bootstrap_test, is_sole_voter_after_a_crash_loses_the_entry) {
   world[1].disk_hangs = true;
   world.start(2);
   world.start(3);
@@ -106,10 +107,10 @@ TEST_F(bootstrap_test, is_alone_again_after_a_crash_that_loses_the_entry) {
   world.run(3'000);
   EXPECT_EQ(world.leaders(), "---");
   world[1].disk_hangs = false;
-  world.found();
+  world.form_cluster();
 }
 
-TEST_F(bootstrap_test, needs_the_guests_after_a_crash_behind_the_entry) {
+TEST_F(bootstrap_test, needs_a_quorum_once_the_entry_is_durable) {
   world[1].disk_hangs = true;
   world.start(2);
   world.start(3);
@@ -126,7 +127,7 @@ TEST_F(bootstrap_test, needs_the_guests_after_a_crash_behind_the_entry) {
   EXPECT_EQ(voters(2), 3U);
 }
 
-TEST_F(bootstrap_test, lets_former_guests_lead_without_the_founder) {
+TEST_F(bootstrap_test, former_learners_lead_without_the_bootstrap_node) {
   world.start(2);
   world.start(3);
   while (voters(2) == 0)
@@ -137,7 +138,7 @@ TEST_F(bootstrap_test, lets_former_guests_lead_without_the_founder) {
   EXPECT_EQ(world.history(2, 1), "abc");
 }
 
-TEST_F(bootstrap_test, reads_no_old_entry_for_guests_with_a_copy) {
+TEST_F(bootstrap_test, reads_no_old_entry_for_learners_with_a_copy) {
   for (node_id id : {2U, 3U}) {
     for (group_id g = 0; g < 3; ++g) {
       const auto& from = world[1].disks[g];
@@ -145,25 +146,26 @@ TEST_F(bootstrap_test, reads_no_old_entry_for_guests_with_a_copy) {
       world[id].disks[g].execute({g, 1, term, {}, from.entries()});
     }
   }
-  world.found();
+  world.form_cluster();
   EXPECT_EQ(world[1].fetches, 0U);
   EXPECT_EQ(world.history(3, 1), "ab");
 }
 
-TEST_F(bootstrap_test, founds_nothing_while_its_log_cannot_be_read) {
+TEST_F(bootstrap_test, does_not_bootstrap_while_its_log_is_unreadable) {
   world[1].unreadable = true;
   world.start(2);
   world.start(3);
   world.run(3'000);
   EXPECT_EQ(voters(1, 0), 1U);
-  EXPECT_LE(world[1].fetches, 4 * 2 * 3U) << "once a second, peer and group";
+  EXPECT_LE(world[1].fetches, 4 * 2 * 3U)
+    << "one read per second for each peer and group";
   EXPECT_EQ(world[1].alarms.size(), 3U);
   world[1].unreadable = false;
-  world.found();
+  world.form_cluster();
 }
 
-TEST_F(bootstrap_test, later_leaves_old_entries_to_who_can_read_them) {
-  world.found();
+TEST_F(bootstrap_test, moves_leadership_if_old_entries_are_unreadable) {
+  world.form_cluster();
   world.kill(3);
   world.propose(1, 0, {"c", "d"});
   world.settle();

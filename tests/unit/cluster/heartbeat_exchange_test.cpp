@@ -4,7 +4,7 @@
 
 namespace jindou::cluster {
 
-TEST(heartbeat_exchange_test, has_one_question_under_way_at_a_time) {
+TEST(heartbeat_exchange_test, sends_one_urgent_heartbeat_at_a_time) {
   heartbeat_exchange x;
   heartbeat first{.number = 1};
   x.ask();
@@ -16,7 +16,7 @@ TEST(heartbeat_exchange_test, has_one_question_under_way_at_a_time) {
   EXPECT_TRUE(x.due());
 }
 
-TEST(heartbeat_exchange_test, dates_an_answer_by_the_beat_that_it_echoes) {
+TEST(heartbeat_exchange_test, knows_the_send_time_of_the_echoed_heartbeat) {
   heartbeat_exchange x;
   for (heartbeat y{.number = 1}; y.number <= 3; ++y.number)
     x.send(y, static_cast<std::int64_t>(y.number) * 100);
@@ -28,7 +28,7 @@ TEST(heartbeat_exchange_test, dates_an_answer_by_the_beat_that_it_echoes) {
   EXPECT_EQ(x.echoed_at(), long_ago);
 }
 
-TEST(heartbeat_exchange_test, misses_a_peer_that_speaks_and_does_not_hear) {
+TEST(heartbeat_exchange_test, times_out_a_peer_that_echoes_nothing_new) {
   heartbeat_exchange x;
   heartbeat first{.number = 1};
   x.send(first, 0);

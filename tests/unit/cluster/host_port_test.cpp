@@ -4,7 +4,7 @@
 
 namespace jindou::cluster {
 
-TEST(host_port_test, wakes_once_for_all_that_comes_before_a_turn) {
+TEST(host_port_test, wakes_the_actor_once_for_all_queued_inputs) {
   host_port x;
   auto wakes = 0;
   x.open([&] { ++wakes; });
@@ -16,7 +16,7 @@ TEST(host_port_test, wakes_once_for_all_that_comes_before_a_turn) {
   EXPECT_EQ(wakes, 2);
 }
 
-TEST(host_port_test, answers_what_the_host_will_never_see) {
+TEST(host_port_test, fails_requests_with_lost_after_close) {
   host_port x;
   std::vector<errc> answers;
   auto keep = [&](result<void> y) { answers.push_back(y.error()); };

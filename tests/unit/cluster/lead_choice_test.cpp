@@ -4,7 +4,7 @@
 
 namespace jindou::cluster {
 
-TEST(lead_choice_test, gives_a_lead_home_only_to_who_is_current_and_steady) {
+TEST(lead_choice_test, default_leader_must_be_up_to_date_and_stable) {
   contender leader{.willing = true};
   std::vector<contender> others{{.willing = true, .current = true}};
   EXPECT_FALSE(choose_successor(leader, others, false));
@@ -14,7 +14,7 @@ TEST(lead_choice_test, gives_a_lead_home_only_to_who_is_current_and_steady) {
   EXPECT_FALSE(choose_successor(leader, others, false));
 }
 
-TEST(lead_choice_test, takes_one_that_is_behind_only_as_a_last_resort) {
+TEST(lead_choice_test, chooses_a_lagging_voter_only_as_a_last_resort) {
   std::vector<contender> others{{.rank = 1, .willing = true},
                                 {.rank = 2, .willing = true}};
   EXPECT_FALSE(choose_successor({}, others, false));

@@ -9,7 +9,7 @@ namespace {
 class lead_placement_test : public ::testing::Test {
 protected:
   void SetUp() override {
-    world.found();
+    world.form_cluster();
   }
 
   test::member_world world;
@@ -17,7 +17,7 @@ protected:
 
 } // namespace
 
-TEST_F(lead_placement_test, keeps_a_lead_where_an_operator_has_put_it) {
+TEST_F(lead_placement_test, keeps_the_leader_that_an_operator_chose) {
   auto done = world.transfer(2, 0, 3);
   world.run(50);
   EXPECT_EQ(*done, errc::none);
@@ -28,7 +28,7 @@ TEST_F(lead_placement_test, keeps_a_lead_where_an_operator_has_put_it) {
   EXPECT_EQ(world.leaders(), "123");
 }
 
-TEST_F(lead_placement_test, answers_at_once_what_needs_or_allows_no_transfer) {
+TEST_F(lead_placement_test, responds_at_once_if_no_transfer_can_start) {
   world.kill(3);
   auto itself = world.transfer(1, 0, 1);
   auto nobody = world.transfer(1, 0, 9);
@@ -55,7 +55,7 @@ TEST_F(lead_placement_test, lets_proposals_wait_for_a_target_that_is_behind) {
   EXPECT_EQ(world.history(2, 0), "ab");
 }
 
-TEST_F(lead_placement_test, leads_on_and_forgets_a_target_that_dies) {
+TEST_F(lead_placement_test, aborts_the_transfer_if_the_target_fails) {
   world.lanes(1, 3, false);
   world.propose(1, 0, {"a"});
   auto done = world.transfer(1, 0, 3);
@@ -66,7 +66,7 @@ TEST_F(lead_placement_test, leads_on_and_forgets_a_target_that_dies) {
   EXPECT_EQ(world.history(2, 0), "ab");
   world.run(4'000);
   EXPECT_EQ(*done, errc::unavailable);
-  world.found();
+  world.form_cluster();
 }
 
 TEST_F(lead_placement_test, restarts_one_after_the_other_without_a_pause) {
@@ -86,24 +86,24 @@ TEST_F(lead_placement_test, restarts_one_after_the_other_without_a_pause) {
     world.run(300);
     EXPECT_EQ(world[id].host->snapshot().not_ready, "");
   }
-  world.found();
+  world.form_cluster();
 }
 
-TEST_F(lead_placement_test, gives_nothing_back_to_a_node_that_stops) {
+TEST_F(lead_placement_test, returns_no_leadership_to_a_stopping_node) {
   world.hand_over(1);
   world.run(3'000);
   EXPECT_EQ(world.leaders(), "223");
   EXPECT_TRUE(world[1].cache_validity->serves());
 }
 
-TEST_F(lead_placement_test, keeps_nobody_waiting_when_all_stop) {
+TEST_F(lead_placement_test, ends_each_handover_when_all_nodes_stop) {
   auto all = {world.hand_over(1), world.hand_over(2), world.hand_over(3)};
   world.settle();
   for (const auto& done : all)
     EXPECT_TRUE(*done);
 }
 
-TEST_F(lead_placement_test, moves_leads_off_a_full_disk_and_spares_it) {
+TEST_F(lead_placement_test, full_disk_loses_leadership_and_gets_no_entries) {
   world[1].host->disk_space(false);
   world.propose(3, 0, {"a"});
   world.run(100);
@@ -111,11 +111,11 @@ TEST_F(lead_placement_test, moves_leads_off_a_full_disk_and_spares_it) {
   EXPECT_EQ(world.history(3, 0), "a");
   EXPECT_EQ(world.history(1, 0), "");
   world[1].host->disk_space(true);
-  world.found();
+  world.form_cluster();
   EXPECT_EQ(world.history(1, 0), "a");
 }
 
-TEST_F(lead_placement_test, kept_clients_on_the_only_full_disk_while_idle) {
+TEST_F(lead_placement_test, idle_node_with_the_only_full_disk_withdraws) {
   // Move the leadership first. A new term after the disk is full would add an
   // entry, and node 1 would no longer be up to date.
   world.transfer(1, 0, 2);
@@ -129,14 +129,14 @@ TEST_F(lead_placement_test, kept_clients_on_the_only_full_disk_while_idle) {
   EXPECT_TRUE(world[1].cache_validity->serves());
 }
 
-TEST_F(lead_placement_test, moves_leads_off_a_hanging_disk_within_a_second) {
+TEST_F(lead_placement_test, hanging_disk_loses_leadership_within_a_second) {
   world[1].disk_hangs = true;
   world.propose(3, 0, {"a"});
   world.run(900);
   EXPECT_EQ(world.leaders(), "223");
 }
 
-TEST_F(lead_placement_test, left_groups_with_a_leader_whose_applier_hangs) {
+TEST_F(lead_placement_test, replaces_a_leader_whose_applier_hangs) {
   world[1].applier_hangs = true;
   // Node 1 cannot apply its no-op, so it never becomes a ready leader.
   world.transfer(2, 1, 1);
@@ -147,17 +147,17 @@ TEST_F(lead_placement_test, left_groups_with_a_leader_whose_applier_hangs) {
   EXPECT_EQ(*waiting, errc::none);
 }
 
-TEST_F(lead_placement_test, moves_leads_off_a_clock_that_is_hours_ahead) {
+TEST_F(lead_placement_test, replaces_a_leader_whose_clock_is_hours_ahead) {
   world[1].clock_lead = 7'200'000;
   world.run(200);
   EXPECT_EQ(world.leaders(), "223");
   EXPECT_TRUE(world[1].host->snapshot().clock_ahead);
   // Two clocks now agree, so the clock of node 3 counts as the wrong one.
   world[2].clock_lead = 7'200'000;
-  world.found();
+  world.form_cluster();
 }
 
-TEST_F(lead_placement_test, moves_leads_to_the_one_that_both_others_reach) {
+TEST_F(lead_placement_test, prefers_the_node_that_reaches_both_others) {
   world.link(1, 2, false);
   auto across = world.propose(1, 1, {"a"});
   world.run(2'000);
@@ -165,7 +165,7 @@ TEST_F(lead_placement_test, moves_leads_to_the_one_that_both_others_reach) {
   world.run(5'000);
   EXPECT_EQ(world.leaders(), "333");
   world.link(1, 2, true);
-  world.found();
+  world.form_cluster();
 }
 
 } // namespace jindou::cluster

@@ -14,12 +14,12 @@ namespace {
 class member_test : public ::testing::Test {
 protected:
   void SetUp() override {
-    world.found();
+    world.form_cluster();
   }
 
-  void isolate(node_id id, bool cut = true) {
-    world.link(id, id % 3 + 1, !cut);
-    world.link(id, (id + 1) % 3 + 1, !cut);
+  void isolate(node_id id, bool isolated = true) {
+    world.link(id, id % 3 + 1, !isolated);
+    world.link(id, (id + 1) % 3 + 1, !isolated);
   }
 
   /// Sends `x` as a message of group 0. Returns true if node `to` rejects it.
@@ -38,7 +38,7 @@ protected:
 
 // -- proposals ----------------------------------------------------------------
 
-TEST_F(member_test, carries_out_what_any_node_proposes_without_a_tick) {
+TEST_F(member_test, applies_proposals_of_any_node_without_a_tick) {
   for (node_id id : {1U, 2U, 3U}) {
     auto done = world.propose(id, 0, {"a", std::to_string(id)});
     world.settle();
@@ -49,23 +49,23 @@ TEST_F(member_test, carries_out_what_any_node_proposes_without_a_tick) {
   EXPECT_EQ(world[2].host->snapshot().total.commits, 1U);
 }
 
-TEST_F(member_test, does_not_answer_the_word_of_a_commit) {
+TEST_F(member_test, does_not_acknowledge_a_commit_notification) {
   auto before = world[2].batches;
   world.propose(1, 0, {"a"});
   world.settle();
   EXPECT_EQ(world[2].batches, before + 1);
 }
 
-TEST_F(member_test, sends_only_beats_and_writes_nothing_while_idle) {
+TEST_F(member_test, sends_only_heartbeats_and_writes_nothing_while_idle) {
   auto before = std::pair{world[1].batches + 20, world[1].flushes};
   world.run(1'000);
   EXPECT_EQ(std::pair(world[1].batches, world[1].flushes), before);
 }
 
-TEST_F(member_test, carries_out_once_wherever_the_leader_dies) {
+TEST_F(member_test, applies_once_whenever_the_leader_fails) {
   for (unsigned turns = 0; turns < 12; ++turns) {
     test::member_world other;
-    other.found();
+    other.form_cluster();
     auto first = other.propose(3, 0, {"a", "b"});
     for (unsigned i = 0; i < turns; ++i)
       other.turn(3 - i % 3);
@@ -80,7 +80,7 @@ TEST_F(member_test, carries_out_once_wherever_the_leader_dies) {
 
 TEST_F(member_test, elects_in_all_groups_at_once_without_a_split_vote) {
   test::member_world large{33};
-  large.found();
+  large.form_cluster();
   auto before = large[3].host->snapshot();
   auto flushes = large[3].flushes;
   large.kill(1);
@@ -93,7 +93,7 @@ TEST_F(member_test, elects_in_all_groups_at_once_without_a_split_vote) {
             before.total.leader_changes + 11);
 }
 
-TEST_F(member_test, gives_up_in_a_minority_and_comes_back) {
+TEST_F(member_test, stops_serving_in_a_minority_and_recovers) {
   isolate(1);
   auto late = world.propose(1, 0, {"lost"});
   auto read = world.await(1, {}, false);
@@ -119,7 +119,7 @@ TEST_F(member_test, gives_up_in_a_minority_and_comes_back) {
   EXPECT_EQ(world.history(1, 0), "next");
 }
 
-TEST_F(member_test, writes_a_batch_as_it_was_though_its_log_was_cut_since) {
+TEST_F(member_test, retries_a_batch_unchanged_after_a_log_truncation) {
   isolate(1);
   world[1].disk_refuses = true;
   world.propose(1, 0, {"a", "b", "c"});
@@ -156,18 +156,18 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
   EXPECT_GT(id_in(1), passed_on);
 }
 
-TEST_F(member_test, writes_the_window_of_duplicates_once_in_front_of_all) {
+TEST_F(member_test, writes_the_duplicate_window_once_and_first) {
   host_limits limits;
   limits.window = {7, 9};
   test::member_world other{3, limits};
   other.start(1);
   other.propose(1, 1, {"a"});
-  other.found();
+  other.form_cluster();
   ASSERT_EQ(other[2].carried_out[1].size(), 2U);
   EXPECT_EQ(window_in(other[2].carried_out[1][0].span()), limits.window);
 }
 
-TEST_F(member_test, answers_everybody_when_it_is_given_up) {
+TEST_F(member_test, fails_all_pending_requests_when_abandoned) {
   isolate(1);
   auto proposed = world.propose(1, 1, {"a"});
   world.settle();
@@ -197,7 +197,7 @@ TEST_F(member_test, keeps_credit_while_its_applier_is_far_behind) {
   host_limits limits;
   limits.unapplied_entries_max = 6;
   test::member_world other{3, limits};
-  other.found();
+  other.form_cluster();
   other[3].applier_hangs = true;
   other.propose(1, 0, {"a", "b", "c", "d"});
   auto beyond = other.propose(1, 0, {"e", "f", "g"});
@@ -220,7 +220,7 @@ TEST_F(member_test, sends_nothing_into_a_closed_lane) {
   EXPECT_EQ(world.history(3, 0) + world.history(3, 2), "ab");
 }
 
-TEST_F(member_test, refuses_while_no_majority_has_room) {
+TEST_F(member_test, rejects_proposals_if_no_majority_has_disk_space) {
   world[1].host->disk_space(false);
   world[2].host->disk_space(false);
   world.run(500);
@@ -257,7 +257,7 @@ TEST_F(member_test, holds_a_barrier_over_an_election) {
   EXPECT_EQ(*read, errc::none);
 }
 
-TEST_F(member_test, calls_a_change_in_force_as_soon_as_all_have_applied_it) {
+TEST_F(member_test, change_is_visible_as_soon_as_all_have_applied_it) {
   world[3].applier_hangs = true;
   world.propose(2, 0, {"ban"});
   world.settle();
@@ -269,7 +269,7 @@ TEST_F(member_test, calls_a_change_in_force_as_soon_as_all_have_applied_it) {
   EXPECT_EQ(*done, errc::none);
 }
 
-TEST_F(member_test, waits_for_a_silent_node_only_while_it_may_have_trust) {
+TEST_F(member_test, waits_for_a_silent_node_until_its_lease_expires) {
   isolate(3);
   world.propose(2, 0, {"ban"});
   world.settle();
@@ -286,7 +286,7 @@ TEST_F(member_test, waits_for_a_silent_node_only_while_it_may_have_trust) {
   EXPECT_EQ(*second, errc::none);
 }
 
-TEST_F(member_test, failed_every_change_at_two_nodes_that_have_no_link) {
+TEST_F(member_test, change_becomes_visible_although_one_link_is_down) {
   world.link(1, 2, false);
   world.propose(1, 2, {"ban"});
   world.settle();
@@ -297,7 +297,7 @@ TEST_F(member_test, failed_every_change_at_two_nodes_that_have_no_link) {
 
 // -- corruption and invalid input ---------------------------------------------
 
-TEST_F(member_test, sets_the_replica_aside_whose_digest_is_odd) {
+TEST_F(member_test, quarantines_a_replica_whose_digest_differs) {
   world[1].digest = 2;
   world.propose(2, 0, {"a"});
   world.run(300);
@@ -310,7 +310,7 @@ TEST_F(member_test, sets_the_replica_aside_whose_digest_is_odd) {
   EXPECT_EQ(world.leaders(), "223");
 }
 
-TEST_F(member_test, refuses_what_would_break_an_invariant_of_a_core) {
+TEST_F(member_test, rejects_messages_that_would_break_an_invariant) {
   auto v = world[2].host->core_of(0)->inspect();
   raft::message x{.term = v.term, .index = v.last, .log_term = v.term};
   EXPECT_TRUE(refuses(2, 1, x)) << "a second leader";
@@ -319,17 +319,17 @@ TEST_F(member_test, refuses_what_would_break_an_invariant_of_a_core) {
   };
   x.log_term = 1;
   x.entries = {entry(v.last + 1, 1)};
-  EXPECT_TRUE(refuses(1, 2, x)) << "terms fall";
+  EXPECT_TRUE(refuses(1, 2, x)) << "terms decrease";
   x.term = v.term + 1;
   x.entries = {entry(v.last + 1, v.term), entry(v.last + 2, v.term)};
   EXPECT_FALSE(refuses(1, 2, x));
   x.entries = {entry(v.last + 1, x.term)};
-  EXPECT_TRUE(refuses(1, 2, x)) << "a leader takes its word back";
+  EXPECT_TRUE(refuses(1, 2, x)) << "a leader overwrites its own entry";
   world.settle();
   EXPECT_EQ(world[2].alarms.size(), 1U);
 }
 
-TEST_F(member_test, takes_nothing_from_a_node_that_has_lost_its_disk) {
+TEST_F(member_test, ignores_a_node_that_has_lost_its_disk) {
   world.kill(3);
   auto empty = test::first_mark(0, 999);
   empty.first_members = {};

@@ -72,7 +72,7 @@ void member_world::kill(node_id id) {
       link(id, other, false);
   nodes_[id].host.reset();
   nodes_[id].writes.clear();
-  nodes_[id].orders.clear();
+  nodes_[id].apply_requests.clear();
 }
 
 peer::link_state member_world::state_of(node_id at, node_id peer) {
@@ -96,7 +96,7 @@ void member_world::lanes(node_id from, node_id to, bool open) {
   nodes_[from].host->link(state);
 }
 
-void member_world::found() {
+void member_world::form_cluster() {
   for (auto& [id, x] : nodes_)
     if (!x.host)
       start(id);
@@ -110,7 +110,8 @@ bool member_world::turn(node_id id) {
     1'800'000'000'000 + static_cast<std::uint64_t>(now_) + x.clock_lead, now_);
   auto out = x.host->take();
   x.writes.insert(x.writes.end(), out.write.begin(), out.write.end());
-  x.orders.insert(x.orders.end(), out.apply.begin(), out.apply.end());
+  x.apply_requests.insert(x.apply_requests.end(), out.apply.begin(),
+                          out.apply.end());
   x.alarms.insert(x.alarms.end(), out.alarms.begin(), out.alarms.end());
   x.batches += out.send.size();
   for (auto& batch : out.send) {
@@ -126,7 +127,7 @@ bool member_world::turn(node_id id) {
   auto busy = !out.send.empty() || !out.fetch.empty();
   for (; !x.disk_hangs && !x.writes.empty(); busy = true)
     write(x);
-  for (; !x.applier_hangs && !x.orders.empty(); busy = true)
+  for (; !x.applier_hangs && !x.apply_requests.empty(); busy = true)
     apply(x);
   return busy;
 }
@@ -147,24 +148,25 @@ void member_world::write(model_member& x) {
 }
 
 void member_world::apply(model_member& x) {
-  auto order = std::move(x.orders.front());
-  x.orders.pop_front();
-  auto g = order->group;
-  auto index = order->first - 1;
-  for (const auto& item : order->items) {
+  auto request = std::move(x.apply_requests.front());
+  x.apply_requests.pop_front();
+  auto g = request->group;
+  auto index = request->first - 1;
+  for (const auto& item : request->items) {
     EXPECT_EQ(item.pos, x.places[g][++index]);
     auto h = record::peek(item.record.span());
     if (x.marks[g].take(h.proposal) && h.kind == record::kind::command)
       x.carried_out[g].push_back(item.record);
   }
-  for (const auto& who : order->origins)
+  for (const auto& who : request->origins)
     if (who.behind == 0)
       answer(who.request, errc::none);
   x.host->applied({g, index, index, x.digest});
 }
 
 void member_world::answer(std::uint64_t request, errc error) {
-  EXPECT_FALSE(std::exchange(*requests_.at(request), error)) << "twice";
+  EXPECT_FALSE(std::exchange(*requests_.at(request), error))
+    << "responded twice";
 }
 
 void member_world::settle() {
@@ -175,7 +177,7 @@ void member_world::settle() {
     if (!busy)
       return;
   }
-  FAIL() << "the members never fall silent";
+  FAIL() << "the members never become idle";
 }
 
 void member_world::run(std::int64_t ms) {
@@ -195,10 +197,11 @@ member_world::propose(node_id at, group_id group,
   return requests_.emplace_back(open_outcome());
 }
 
-member_world::outcome
-member_world::await(node_id at, std::vector<group_id> groups, bool in_force) {
+member_world::outcome member_world::await(node_id at,
+                                          std::vector<group_id> groups,
+                                          bool until_visible) {
   auto res = open_outcome();
-  nodes_[at].host->await({std::move(groups), in_force, reply_into(res)});
+  nodes_[at].host->await({std::move(groups), until_visible, reply_into(res)});
   return res;
 }
 

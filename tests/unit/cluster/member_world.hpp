@@ -26,7 +26,7 @@ struct model_member {
   std::vector<std::map<raft::log_index, position>> places;
   model_writer writer;
   std::deque<log_batch> writes;
-  std::deque<std::shared_ptr<apply_order>> orders;
+  std::deque<std::shared_ptr<apply_order>> apply_requests;
   std::vector<proposal_marks> marks;
   /// The commands that were applied, for each group.
   std::vector<std::vector<shared_bytes>> carried_out;
@@ -60,7 +60,7 @@ public:
 
   /// Starts all stopped nodes and runs until each group g is led by its default
   /// leader, node 1 + g mod 3.
-  void found();
+  void form_cluster();
 
   /// Flushes one node and processes its output. Returns true if the node sent,
   /// read, wrote or applied anything.
@@ -74,7 +74,7 @@ public:
   /// process it.
   outcome propose(node_id at, group_id group,
                   const std::vector<std::string>& bodies);
-  outcome await(node_id at, std::vector<group_id> groups, bool in_force);
+  outcome await(node_id at, std::vector<group_id> groups, bool until_visible);
   outcome transfer(node_id at, group_id group, node_id to);
   outcome hand_over(node_id at);
 

@@ -32,7 +32,7 @@ TEST(peer_codec_test, takes_only_entries_that_can_follow_in_that_log) {
     EXPECT_FALSE(is_message(append_with(rec)));
 }
 
-TEST(peer_codec_test, refuses_a_message_that_is_cut_off_or_damaged) {
+TEST(peer_codec_test, rejects_a_truncated_or_corrupt_message) {
   auto bytes = append_with(test::stamped(1, 6, 2));
   for (std::size_t n = 0; n < bytes.size(); ++n)
     EXPECT_FALSE(is_message(byte_span{bytes}.first(n)));

@@ -15,7 +15,7 @@ TEST(peer_stream_test, holds_a_lane_until_the_peer_has_read_it) {
   near.seal(out);
   EXPECT_FALSE(near.open(peer::lane::append));
   EXPECT_TRUE(near.open(peer::lane::request));
-  ASSERT_EQ(out.at(0).records.size(), 1U) << "for all groups";
+  ASSERT_EQ(out.at(0).records.size(), 1U) << "one record for all groups";
   far.read(out[0].records[0]);
   EXPECT_TRUE(far.owes_receipt());
   heartbeat receipt;

@@ -35,7 +35,7 @@ protected:
 
 } // namespace
 
-TEST_F(proposal_line_test, sends_one_record_however_small_the_bound) {
+TEST_F(proposal_line_test, sends_one_record_however_small_the_limit) {
   EXPECT_EQ(send(1), "1a");
   EXPECT_EQ(send(), "2b3c4d");
 }
@@ -53,21 +53,21 @@ TEST_F(proposal_line_test, sends_again_from_where_the_leader_has_stopped) {
   EXPECT_EQ(send(), "1a2b3c4d");
 }
 
-TEST_F(proposal_line_test, parts_an_origin_where_foreign_entries_stand) {
+TEST_F(proposal_line_test, splits_an_origin_around_other_entries) {
   send();
-  apply_order order;
-  EXPECT_FALSE(line.committed(own(1), order, 0));
-  EXPECT_FALSE(line.committed(own(2), order, 2));
-  EXPECT_EQ(line.committed(own(3), order, 3), 100);
-  EXPECT_EQ(line.committed(own(4), order, 4), 200);
-  ASSERT_EQ(order.origins.size(), 3U);
-  EXPECT_EQ(order.origins[0].behind, 2U);
-  const auto& x = order.origins[1];
+  apply_order request;
+  EXPECT_FALSE(line.committed(own(1), request, 0));
+  EXPECT_FALSE(line.committed(own(2), request, 2));
+  EXPECT_EQ(line.committed(own(3), request, 3), 100);
+  EXPECT_EQ(line.committed(own(4), request, 4), 200);
+  ASSERT_EQ(request.origins.size(), 3U);
+  EXPECT_EQ(request.origins[0].behind, 2U);
+  const auto& x = request.origins[1];
   EXPECT_EQ(std::tuple(x.request, x.first, x.count, x.before, x.behind),
             std::tuple(11U, 2U, 2U, 1U, 0U));
 }
 
-TEST_F(proposal_line_test, gives_the_numbers_of_what_has_expired_to_no_ops) {
+TEST_F(proposal_line_test, replaces_expired_records_with_no_ops) {
   EXPECT_FALSE(line.expire(99));
   EXPECT_EQ(line.expire(100)->request, 11U);
   EXPECT_FALSE(line.expire(100));

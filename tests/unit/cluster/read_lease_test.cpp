@@ -4,16 +4,17 @@
 
 namespace jindou::cluster {
 
-TEST(read_lease_test, runs_a_lease_from_the_beat_that_a_majority_has_answered) {
+TEST(read_lease_test, starts_at_the_heartbeat_that_a_majority_confirmed) {
   read_lease x{5, 0};
   x.lead(2, 0);
   x.answered(1, 300);
-  EXPECT_LT(x.lease(), 0);
+  EXPECT_LT(x.leader_lease_end(), 0);
   x.answered(2, 100);
-  EXPECT_EQ(x.lease(), 850);
+  EXPECT_EQ(x.leader_lease_end(), 850);
   EXPECT_EQ(x.give(3, 7, 400, 400).ms, 450);
   x.lead(3, 500);
-  EXPECT_LT(x.lease(), 0) << "answers count in their term";
+  EXPECT_LT(x.leader_lease_end(), 0)
+    << "confirmations count only in their term";
 }
 
 TEST(read_lease_test, begins_when_the_index_that_came_with_it_is_applied) {
@@ -24,12 +25,12 @@ TEST(read_lease_test, begins_when_the_index_that_came_with_it_is_applied) {
   x.applied(1, 8);
   EXPECT_EQ(x.until(), 600);
   x.take({1, 8, 700}, 2, 300);
-  EXPECT_EQ(x.until(), 600) << "of an earlier term";
+  EXPECT_EQ(x.until(), 600) << "the grant is from an earlier term";
   x.take({2, 8, 60'000}, 2, 300);
-  EXPECT_EQ(x.until(), 1'050) << "no leader has more to lend";
+  EXPECT_EQ(x.until(), 1'050) << "a grant is capped at the lease duration";
 }
 
-TEST(read_lease_test, gives_none_to_who_lags_and_then_stops_waiting_for_it) {
+TEST(read_lease_test, lagging_follower_gets_none_and_blocks_no_change) {
   read_lease x{3, 0};
   x.lead(2, 0);
   x.applied(0, 7);

@@ -19,7 +19,7 @@ bool serves_with(readiness& x, const readiness::sample& third,
 
 } // namespace
 
-TEST(readiness_test, stays_away_from_clients_until_it_has_caught_up) {
+TEST(readiness_test, accepts_no_clients_until_it_has_caught_up) {
   readiness x{3};
   readiness::sample third{.has_leader = true, .commit = 9};
   EXPECT_TRUE(serves_with(x, third, 0));
@@ -32,7 +32,7 @@ TEST(readiness_test, stays_away_from_clients_until_it_has_caught_up) {
   EXPECT_TRUE(serves_with(x, third, 7'000));
 }
 
-TEST(readiness_test, bears_with_an_election_and_gives_up_a_dead_group) {
+TEST(readiness_test, tolerates_an_election_and_skips_a_leaderless_group) {
   readiness x{3};
   serves_with(x, {.has_read_lease = true}, 0);
   serves_with(x, {}, 1'500);
@@ -43,9 +43,9 @@ TEST(readiness_test, bears_with_an_election_and_gives_up_a_dead_group) {
   EXPECT_TRUE(x.given_up(2));
 }
 
-TEST(readiness_test, goes_on_without_a_replica_only_while_it_is_alone) {
+TEST(readiness_test, only_a_sole_voter_serves_with_a_quarantined_group) {
   readiness x{3};
-  EXPECT_FALSE(serves_with(x, {.aside = true}, 0));
+  EXPECT_FALSE(serves_with(x, {.quarantined = true}, 0));
   x.note(0, {.sole_voter = true, .has_read_lease = true}, 0);
   x.note(1, {.sole_voter = true, .has_read_lease = true}, 0);
   x.judge(0);
