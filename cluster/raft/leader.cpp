@@ -141,7 +141,7 @@ void leader::unreachable(replica_id id) {
   if (x == nullptr)
     return;
   if (x->learner)
-    peers_.erase(id); // The learner may return with a different replica id.
+    peers_.erase(id); // A learner can reconnect with a new replica id.
   else
     x->log.probe();
 }
