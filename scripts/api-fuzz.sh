@@ -1,6 +1,8 @@
 #!/bin/bash
-# Calls a node of its own with what schemathesis makes of /docs/openapi.json:
-# no 5xx, no hang, answers as described, no change by a refused request.
+# Starts a temporary node and sends it the requests that schemathesis generates
+# from /docs/openapi.json. Checks that no request hangs or gets a 5xx status,
+# that responses match the description, and that rejected requests change
+# nothing.
 # usage: scripts/api-fuzz.sh [examples per call] [option of schemathesis ...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,8 +13,9 @@ scripts/install.sh python
 scripts/build.sh release jindou-node
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/pip" install --quiet -r tests/e2e/api_fuzz/requirements.txt
-# Retention gets a node without messages: what it writes by itself would be
-# counted against some refused request.
+# The retention calls run against a separate node without messages. Otherwise
+# the log entries that retention writes in the background would be blamed on a
+# rejected request.
 for which in exclude include; do
   node tests/e2e/api_fuzz/run.mjs "$venv" "${1:-100}" \
     "--$which-path-regex=^/(retention/|channel/purge)" "${@:2}"

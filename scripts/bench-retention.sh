@@ -1,13 +1,14 @@
 #!/bin/bash
-# Measures paced SENDs on one filled store, in turn: quiet, and while retention
-# removes that filling at its pace. Each message of a channel lies in another
-# page, which is the most that a removal can cost.
+# Measures the latency of SENDs at a fixed rate on a filled store. Runs without
+# retention alternate with runs in which retention removes the old messages.
+# Each message of a channel is in a different database page, which is the most
+# expensive case for removal.
 # usage: scripts/bench-retention.sh [options of the node]
-#        ROUNDS=9, SECONDS_LONG=10 of each load, RATE=1000
+#        ROUNDS=9, SECONDS_LONG=10 (length of each run), RATE=1000 (messages/s)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install.sh test >&2 # reports are read with Node.js
+scripts/install.sh test >&2 # the reports are parsed with Node.js
 scripts/build.sh release jindou-node jindou-bench >&2
 mkdir -p build/bench
 work=$(mktemp -d build/bench/retention.XXXXXX)
@@ -33,7 +34,8 @@ measure() {
     "$(($(metric jindou_rows_erased_total) - erased)) erased" >&2
 }
 
-# Removal goes on after a restart, so the quiet runs need a store of their own.
+# Restarts the node on the data directory named $1. Removal continues after a
+# restart, so the runs without retention need their own store.
 restart_on() {
   stop_node
   data=$work/$1
@@ -49,7 +51,7 @@ mapfile -t arguments < <(printf '%s\n' "${node_arguments[@]}" |
 until (($(metric jindou_messages_stored_total) > rounds * (long + 5) * 4000)); do
   pairs --prefix "fill$SECONDS" --pairs 1000 --duration 10s >/dev/null
 done
-sleep 10 # for its folds
+sleep 10 # wait for journal compaction
 stop_node
 cp -a "$data" "$work/quiet"
 cp -a "$data" "$work/removing"

@@ -1,8 +1,9 @@
 #!/bin/bash
-# Times --check-store and --export of a backup beside what its disk needs to
-# read it and to copy it, in turn and with nothing of it in the kernel's cache.
+# Measures the time of --check-store and --export on a backup. For comparison,
+# it also measures a plain read and a plain copy of the file. The commands run
+# in turn, each with the file removed from the page cache.
 # usage: scripts/bench-store.sh [backup or stopped data directory]
-#        ROUNDS=5; MESSAGES=10000000 of the store that is made if none is given
+#        ROUNDS=5, MESSAGES=10000000 (size of the new store if none is given)
 set -euo pipefail
 store=${1:+$(realpath "$1")}
 cd "$(dirname "$0")/.."
@@ -27,7 +28,8 @@ make_backup() {
   rm -rf "$data"
 }
 
-# Adds to the times named $1 that of a command whose output goes to $2.
+# Runs a command with its output redirected to $2, and appends its duration to
+# the list of times named $1.
 timed() {
   local name=$1 to=$2 TIMEFORMAT=%R
   shift 2

@@ -1,12 +1,16 @@
 // @ts-check
-// The receiver and the summary of bench-webhooks.sh.
+// Helper for bench-webhooks.sh. It runs the webhook receiver or prints the
+// summary.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
 const kinds = ['without', 'good', 'dead'];
 const [verb, folder, rounds] = process.argv.slice(2);
 
-/** Takes what comes for /good, drops all other connections; prints its port. */
+/**
+ * Starts the webhook receiver and prints its port. It accepts requests for
+ * /good and resets the connection for any other path.
+ */
 function receive() {
   const server = createServer((req, res) => {
     if (req.url?.startsWith('/good'))
@@ -34,11 +38,12 @@ const metric = (name, unit = 1) => (file) =>
     .exec(readFileSync(`${file}.metrics`, 'utf8'))?.[1]) / unit;
 
 /**
- * Prints median and spread (largest less smallest) for each receiver.
+ * Prints the median and the spread (maximum minus minimum) for each receiver.
  * @param {string} load
  * @param {string} title
  * @param {Reader} read
- * @param {boolean} judged whether all should be as without a receiver
+ * @param {boolean} judged if true, reports whether any result differs from the
+ *   one without a receiver by more than the spread
  */
 function row(load, title, read, judged) {
   const digits = title.endsWith('ms') ? 2 : 0;

@@ -1,20 +1,22 @@
 #!/bin/bash
-# Measures SENDs without a webhook receiver, with a good and with a dead one.
-# The three take turns, each on a new store, so that a change of the machine's
-# mood hits all alike.
+# Measures SENDs in three setups: without webhooks, with a working receiver and
+# with a failing receiver. The setups alternate, each on a new store, so that
+# changes in the machine's speed affect all of them equally.
 # usage: scripts/bench-webhooks.sh
-#        ROUNDS=5, SECONDS_LONG=5 of each load, RATE=1000 messages/s of the
-#        paced one, EVENTS=msg.notify as webhook.focus-events (default: all)
+#        ROUNDS=5, SECONDS_LONG=5 (length of each run), RATE=1000 (messages/s
+#        of the fixed-rate load), EVENTS=msg.notify (sets
+#        webhook.focus-events, default: all events)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install.sh test >&2 # receiver and summary run in Node.js
+scripts/install.sh test >&2 # the receiver and the summary need Node.js
 scripts/build.sh release jindou-node jindou-bench >&2
 mkdir -p build/bench
 work=$(mktemp -d build/bench/webhooks.XXXXXX)
 . scripts/bench-node.sh
 
-# It runs on another machine in life, so it may not take the node's processors.
+# In production the receiver runs on another machine. Here it gets the lowest
+# priority, so that it takes no CPU time from the node.
 nice -n 19 node scripts/bench-webhooks.mjs receive >"$work/port" 9>&- &
 receiver=$!
 finish() {
@@ -29,7 +31,7 @@ until [ -s "$work/port" ]; do
   sleep 0.05
 done
 
-# One run of the load $2 beside the receiver $1; keeps its report and metrics.
+# Runs the load $2 once with the receiver $1, and saves its report and metrics.
 measure() {
   local file=$work/$1.$2.$round prefix=$2
   shift 2

@@ -1,10 +1,15 @@
 #!/bin/bash
-# The long runs that prove the cluster, on all cores. Amounts come from the
-# environment, and 0 leaves a tier out:
-#   CORES, A, B, C  seeds, from FIRST on: of bare raft cores, of nodes in memory,
-#                   of nodes on SQLite, of all actors of three nodes
-#   X, MUTANTS      1: the larger searches; the whole table of mutants
-#   ROUNDS          of faults of real processes; as many kills are timed
+# Runs the long cluster tests on all cores. See tests/simulation/README.md.
+# Environment variables set the amounts, and 0 skips a tier:
+#   CORES    the number of seeds for the Raft cores alone
+#   A        the number of seeds for nodes with in-memory stores
+#   B        the number of seeds for nodes with SQLite stores
+#   C        the number of seeds for three nodes with all their actors
+#   FIRST    the first seed of these four tiers
+#   X        1 runs the larger exhaustive searches
+#   MUTANTS  1 runs the whole table of mutants (deliberate bugs)
+#   ROUNDS   the number of failure rounds with real processes, and the number
+#            of kills whose failover time is measured
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,12 +17,14 @@ cd "$(dirname "$0")/.."
 : "${X:=1}" "${MUTANTS:=1}" "${ROUNDS:=100}"
 processors=$(nproc)
 
-# Prints a job on a line. usage: job program tests [variable=value...]
+# Prints the command line of one test job.
+# usage: job program tests [variable=value...]
 job() {
   echo "${*:3} build/tests/$1 --gtest_brief=1 --gtest_filter=$2"
 }
 
-# Prints a job for each processor. usage: seeds count program tests
+# Splits the seeds among the CPUs and prints one job for each.
+# usage: seeds count program tests
 seeds() {
   local share=$((($1 + processors - 1) / processors)) given
   for ((given = 0; given < $1; given += share)); do
@@ -41,7 +48,7 @@ scripts/build.sh release "${targets[@]}"
   seeds "$((A / 50))" test_simulation 'failover_test.*'
 } | xargs --no-run-if-empty -L 1 -P "$processors" env
 
-# Alone on the machine: these measure real time.
+# These tests measure real time, so they must not run in parallel with others.
 [ "$ROUNDS" -gt 0 ] || exit 0
 scripts/install.sh test
 JINDOU_CLUSTER_ROUNDS=$ROUNDS node tests/cluster/campaign.test.mjs

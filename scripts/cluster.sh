@@ -1,8 +1,9 @@
 #!/bin/bash
-# Builds the node and starts three with configs/cluster-1.conf to -3.conf; the
-# data is in data/. One may be killed and started again by hand; Ctrl-C ends the
-# rest. With JINDOU_BIN_DIR nothing is built, and configs/ and data/ are those of
-# the folder that it is called in.
+# Builds the node and starts a local cluster of three nodes, configured by
+# configs/cluster-1.conf to cluster-3.conf. Their data is in data/. You can kill
+# one node and restart it by hand. Ctrl-C stops the nodes that this script
+# started. If JINDOU_BIN_DIR is set, the script builds nothing, and it uses
+# configs/ and data/ in the current directory.
 # usage: scripts/cluster.sh [--section.key=value ...]
 set -euo pipefail
 bin=${JINDOU_BIN_DIR:-build/bin}
@@ -23,7 +24,8 @@ end_all() {
 trap end_all EXIT
 trap 'exit 0' INT TERM HUP
 
-# usage: told NODE WORD; the address behind that word in its banner
+# Prints the address that follows WORD in the start banner of node NODE.
+# usage: told NODE WORD
 told() { grep -o -m 1 " $2 [^ ]*" "$banners/$1" | cut -d ' ' -f 3; }
 
 is_whole() {
@@ -31,7 +33,9 @@ is_whole() {
     '{"status":"ready"}' ]]
 }
 
-# usage: await COMMAND...; gives up when a node has ended, which has said why
+# Repeats COMMAND until it succeeds. Exits if a node has exited. That node has
+# already logged the reason.
+# usage: await COMMAND...
 await() {
   until "$@"; do
     for pid in "${pids[@]}"; do kill -0 "$pid" 2>/dev/null || exit 1; done
@@ -39,8 +43,10 @@ await() {
   done
 }
 
-# One after the other: the first makes the secrets. Each in a session of its
-# own, since Ctrl-C and then the signal from here would cut its stop short.
+# The nodes start one after the other, because the first one creates the secret
+# files. Each runs in its own session (setsid). Otherwise a node would get both
+# Ctrl-C and this script's signal, and the second signal would abort its
+# graceful stop.
 mkdir -p data
 for n in 1 2 3; do
   setsid "$bin/jindou-node" --config-file="configs/cluster-$n.conf" "$@" \

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Runs Debian's promtool, which checks metrics and rules, out of the unpacked
-# package: installing that would start a server.
+# Runs promtool, which checks Prometheus metrics and alert rules. The script
+# only unpacks it from Debian's package, because installing the package would
+# start a Prometheus server.
 # usage: scripts/promtool.sh check rules configs/alerts.rules.yml
 set -euo pipefail
 folder=$(dirname "$0")/../build/promtool

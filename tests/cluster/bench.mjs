@@ -1,6 +1,8 @@
-// One node and three in turn, under the same load: 100 pairs, senders at the
-// first node, receivers at the last. RUNS and DURATION as for `make bench`.
-// With the argument `sizing`: what a user and a message cost.
+// Compares a single node with three nodes, in alternating runs under the same
+// load. The load is 100 pairs of users, with the senders on the first node and
+// the receivers on the last. RUNS and DURATION work as for `make bench`. With
+// the argument `sizing`, it measures the resources needed per user and per
+// message.
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +12,8 @@ import { promisify } from 'node:util';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { binFolder, NodeProcess } from '../e2e/support/node_process.mjs';
 
-// Without tokens, whose freed memory the users would take over.
+// Token authentication is off. Setting tokens would leave freed memory that the
+// users then reuse, which would hide part of their memory cost.
 const options = ['--gateway.connections-per-ip-max=100000',
   '--auth.token-auth-on=false'];
 const figures = new Map();
@@ -33,7 +36,7 @@ async function stored(node) {
 }
 
 async function idle(nodes) {
-  await sleep(1_500); // for the cuts behind a start
+  await sleep(1_500); // wait for the state checkpoints after a start
   const before = processorNs(nodes);
   await sleep(2_000);
   note('idle, % of a core per node', nodes,
@@ -50,7 +53,7 @@ const talk = (nodes, ...words) => bench(nodes, 'pairs', '--runs=1',
   '--warmup=500ms', `--duration=${process.env.DURATION ?? '5s'}`,
   `--receivers-addr=${nodes.at(-1).tcp}`, ...words);
 
-/** By how much `amount` grows with each message of `load`. */
+/** Runs `load` and returns the growth of `amount` per stored message. */
 async function perMessage(nodes, amount, load) {
   const [before, messages] = [amount(nodes), await stored(nodes[0])];
   await load();
@@ -74,7 +77,7 @@ const residentKb = (nodes) => sum(nodes.map(({ child }) =>
 const storeBytes = (nodes) =>
   sum(nodes.map((x) => statSync(join(x.dataFolder, 'store.db')).size));
 
-/** By how much memory grows at most during `load`. */
+/** Runs `load` and returns the peak growth of the nodes' memory, in KB. */
 async function peakKb(nodes, load) {
   const seen = [residentKb(nodes)];
   const timer = setInterval(() => seen.push(residentKb(nodes)), 20);
@@ -105,7 +108,7 @@ for (let run = 0; run < (process.env.RUNS ?? 5); ++run)
   for (const measure of parts)
     for (const kind of [NodeProcess, Cluster]) {
       const started = await kind.start(...options);
-      await sleep(2_000); // leaders spread meanwhile
+      await sleep(2_000); // wait until leadership is balanced
       await measure(started.nodes ?? [started]).finally(() => started.discard());
     }
 

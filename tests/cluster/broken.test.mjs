@@ -1,4 +1,4 @@
-// Each check fails on nodes that are broken on purpose.
+// Shows that each check can fail, by running it on nodes with a deliberate bug.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import { campaign } from './campaign.mjs';
 
 const calm = () => sleep(1_500);
 
-/** Disks that say "synced" of what a power cut then takes. */
+/** Makes the disks report a sync without doing it, then cuts the power. */
 async function lyingDisks(rig) {
   rig.nodes.forEach((x) => x.machine.set({ syncLies: 1 }));
   await calm();
@@ -20,7 +20,7 @@ async function killOne(rig) {
   await rig.nodes[0].kill();
 }
 
-/** Proposals meet their deadline, and are committed later. */
+/** Makes the disks so slow that proposals time out and commit later. */
 async function hangingDisks(rig) {
   rig.nodes.forEach((x) => x.machine.set({ syncMs: 6_000 }));
   await calm();
@@ -46,7 +46,8 @@ describe('broken nodes', { concurrency: 3 }, () => {
     it(`${labels.join(', ')} fail with ${mutant ?? fault.name}`, async () => {
       const found = new Map();
       const silent = () => labels.filter((x) => !found.has(x));
-      for (let i = 0; i < 5 && silent().length > 0; ++i) { // most need a race
+      // Try up to five seeds, because most of these bugs need a race.
+      for (let i = 0; i < 5 && silent().length > 0; ++i) {
         const { violations } = await campaign({ mutant, patienceMs: 2_000,
           seed: `${labels[0]}-${i}`, rounds: [['fault', fault], ['calm', calm]] });
         violations.forEach((x) => found.set(x.split(' ')[0], x));

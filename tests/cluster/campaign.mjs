@@ -1,4 +1,4 @@
-// Rounds of faults under load, on one cluster; then all checks.
+// Runs rounds of failures on one cluster under load, then runs all checks.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -18,7 +18,10 @@ class Campaign {
     this.load = new Workload(rig, this.history, new Dice(`load ${seed}`));
   }
 
-  /** For what holds only when all that is under way has arrived. */
+  /**
+   * Repeats `check` until it finds no violation or `patienceMs` has passed. It
+   * is for guarantees that hold only after all pending messages have arrived.
+   */
   async inTheEnd(check) {
     const end = Date.now() + this.patienceMs;
     for (;; await sleep(200)) {
@@ -57,7 +60,8 @@ class Campaign {
     if (name === 'rolling restart' && history.totals.errors !== errors)
       history.violations.push('R a client has got an error');
     history.tally(name);
-    // Under steady writes a wrong candidate lacks an entry and loses anyway.
+    // Some rounds have few writes. Under constant writes, a candidate that must
+    // not win lacks an entry and loses anyway, which hides election bugs.
     load.quiet = dice.chance(0.25);
   }
 
@@ -78,8 +82,8 @@ class Campaign {
 }
 
 /**
- * Plays `rounds`, pairs of a name and a fault, and returns the history. What the
- * nodes have logged stays in build/logs.
+ * Runs `rounds`, which are pairs of a name and a failure function, and returns
+ * the recorded history. The logs of the nodes are saved in build/logs.
  */
 export async function campaign({ rounds, seed, mutant, patienceMs = 20_000,
   say = () => {} }) {

@@ -1,5 +1,7 @@
-// JINDOU_CLUSTER_ROUNDS: how many faults; each kind once unless given.
-// JINDOU_CLUSTER_SEED: the same faults again, at other moments of the nodes.
+// Runs the failures of faults.mjs against three real nodes.
+// JINDOU_CLUSTER_ROUNDS sets the number of failures (default: each kind once).
+// JINDOU_CLUSTER_SEED repeats the failures of an earlier run. The timing inside
+// the nodes will still differ.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { test } from 'node:test';
@@ -12,7 +14,7 @@ const kinds = Object.entries(faults);
 const count = Number(process.env.JINDOU_CLUSTER_ROUNDS ?? kinds.length);
 const seed = process.env.JINDOU_CLUSTER_SEED ?? randomInt(1e9);
 
-test(`three nodes keep their promises through ${count} faults`, async () => {
+test(`three nodes keep their guarantees in ${count} failures`, async () => {
   console.log(`seed ${seed}`);
   const dice = new Dice(`order ${seed}`);
   const rounds = [];

@@ -1,5 +1,6 @@
-// What users were promised; README.md has the labels. Each check yields a
-// sentence for each violation. `rows` are a channel's at the end, by seq.
+// Checks the guarantees to users. README.md explains the labels V1 to V11. Each
+// check yields one sentence per violation. `rows` is always the final list of a
+// channel's messages, ordered by sequence number.
 
 const same = (row, x) =>
   row?.seq === x.seq && row.id === x.id && row.text === x.text;
@@ -24,7 +25,10 @@ function* numbered(rows, first, node) {
   }
 }
 
-/** Of messages whose first attempt was accepted. */
+/**
+ * Checks that each session's messages keep their order (V3). Only messages
+ * whose first attempt succeeded count.
+ */
 function* inOrderOfSessions(channel) {
   const last = new Map();
   const firsts = channel.messages.map((x) => ({ ...x.attempts[0], text: x.text }))
@@ -69,7 +73,10 @@ function* onlyWhatMayBe(channel, rows) {
       yield `V6 ${x.text} is stored, but was refused or never sent`;
 }
 
-/** A session is owed what others began to send behind its CONNACK. */
+/**
+ * Checks the pushes to one session (V7). It must receive, in order, every
+ * message that another user started to send after the session's CONNACK.
+ */
 function* heard(channel, rows, session, sent) {
   const who = `${session.uid} at node ${session.node}`;
   const recvs = session.recvs.filter((x) => x.channelType === channel.type
@@ -85,7 +92,7 @@ function* heard(channel, rows, session, sent) {
   }
 }
 
-/** V1 to V7. `ofNodes`: the rows of each node. */
+/** Checks V1 to V7 for one channel. `ofNodes` has the rows of each node. */
 export function* checkChannel(channel, ofNodes, sessions) {
   const [rows] = ofNodes;
   for (const [i, x] of ofNodes.entries()) {
@@ -105,7 +112,10 @@ export function* checkChannel(channel, ofNodes, sessions) {
       yield* heard(channel, rows, x, sent);
 }
 
-/** V8 and V10, of nodes that name nobody as missing; see `Rig.replicas`. */
+/**
+ * Checks V8 and V10 on the result of `Rig.replicas`. Call it only when no node
+ * reports a member as missing.
+ */
 export function* checkReplicas(ofNodes) {
   for (const [group, first] of ofNodes[0].entries()) {
     const all = ofNodes.map((x) => x[group]);
@@ -119,7 +129,7 @@ export function* checkReplicas(ofNodes) {
   }
 }
 
-/** V9. `ofNodes`: the uids that each node calls on line. */
+/** Checks V9. `ofNodes` has the uids that each node reports as online. */
 export function* checkPresence(ofNodes, sessions) {
   const living = sessions.filter((x) => !x.closed).map((x) => x.uid).sort();
   if (living.filter((x) => x === 'twin').length > 1)

@@ -1,4 +1,5 @@
-// JINDOU_CLUSTER_KILLS: how often a node is killed; 3 unless given.
+// Measures the time from the kill of a node until all channels accept SENDs
+// again. JINDOU_CLUSTER_KILLS sets the number of kills (default: 3).
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,19 +12,22 @@ import { Session } from './session.mjs';
 
 const kills = Number(process.env.JINDOU_CLUSTER_KILLS ?? 3);
 
-/** A kill costs most when the node leads its full share of the 33 groups. */
+/**
+ * Waits until the node leads a third of the 33 Raft groups. Killing it then is
+ * the worst case.
+ */
 const leadsItsShare = (node) => eventually(async () => {
   await sleep(200);
   const { rows } = await ask(node, 'raft');
   return rows.filter((x) => x.leader === node.id).length >= 11;
 }, `node ${node.id} to lead`, 60_000);
 
-test(`every channel takes SENDs again soon after each of ${kills} kills`, async (t) => {
+test(`all channels accept SENDs soon after each of ${kills} kills`, async (t) => {
   const cluster = await Cluster.start();
   t.after(() => cluster.discard());
   await cluster.node(1).addUsers('ann');
   const history = new History();
-  const chats = Array.from({ length: 256 }, // some in every group
+  const chats = Array.from({ length: 256 }, // enough to use every Raft group
     (_, i) => history.newChannel(['ann', `user${i}`]));
   const times = [];
   for (let i = 0; i < kills; ++i) {

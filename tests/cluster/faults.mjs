@@ -1,11 +1,14 @@
-// What a round of the campaign does to a rig. Its `heal` ends all of them.
+// The failures that a round of the campaign can inject. `Rig.heal` ends them.
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Mostly around an election; now and then beyond every deadline. */
+/**
+ * Waits for the length of a failure. It is usually near the election timeout,
+ * and sometimes longer than every request deadline.
+ */
 const aWhile = (dice) => sleep(dice.chance(0.2)
   ? dice.between(5_500, 8_000) : dice.between(200, 3_000));
 
-/** A minority, mostly. */
+/** Returns random nodes: usually one, sometimes two or all three. */
 const some = (rig, dice) =>
   dice.shuffle(rig.nodes).slice(0, dice.pick([1, 1, 1, 2, 3]));
 
@@ -29,7 +32,10 @@ export const faults = {
     await (dice.chance(0.1) ? sleep(20_000) : aWhile(dice));
   },
 
-  /** A node from both others, or from one; closed, silent, or one way. */
+  /**
+   * Separates a node from one or both other nodes. The links are closed, silent
+   * in both directions, or silent in one direction.
+   */
   async cut(rig, dice) {
     const [node, ...others] = dice.shuffle(rig.nodes);
     setAll(dice.shuffle(rig.linksOf(node)).slice(dice.pick([0, 0, 1])),
@@ -48,7 +54,10 @@ export const faults = {
     }
   },
 
-  /** Slow syncs in front of it leave something to lose. */
+  /**
+   * Simulates a power failure of all nodes. Syncs are slowed down first, so
+   * that there are unsynced writes to lose.
+   */
   async power(rig, dice, tally) {
     for (const x of rig.nodes)
       x.machine.set({ syncMs: dice.between(10, 120) });
@@ -58,7 +67,10 @@ export const faults = {
       tally('writes lost', x.machine.losePower(dice.pick([0, dice.between(0, 1)])));
   },
 
-  /** Then another node goes on where that clock has given ids. */
+  /**
+   * Shifts one node's clock, then kills that node. The next leader must
+   * continue after the message ids that were generated with the wrong clock.
+   */
   async clock(rig, dice) {
     const node = dice.pick(rig.nodes);
     node.machine.set({ clockSeconds: dice.pick([-3_600, 3_500, 3_700]) });
@@ -79,7 +91,7 @@ export const faults = {
   },
 };
 
-/** Starts the nodes of a new cluster, and kills one around the founding. */
+/** Starts a new cluster and kills one node around the time of the bootstrap. */
 export async function roughFounding(rig, dice) {
   await Promise.all(rig.nodes.map((x) => rig.start(x)));
   await sleep(dice.between(0, 600));

@@ -1,11 +1,14 @@
-// What clients and back ends have seen, by one clock.
+// Records what the clients and the back end have seen. All timestamps come from
+// the clock of the test process.
 
 export class Channel {
   messages = [];
-  /** Rows that history calls have given meanwhile. */
+  /** The messages that history reads returned during the run. */
   read = [];
 
-  /** A group, or without `id` the chat of two `members`. */
+  /**
+   * Creates a group, or a one-to-one chat of `members` if `id` is not given.
+   */
   constructor(members, id) {
     this.members = members;
     this.type = id ? 2 : 1;
@@ -16,14 +19,14 @@ export class Channel {
     return this.type === 2 ? this.name : this.members.find((x) => x !== uid);
   }
 
-  /** Its text is its client number, too. */
+  /** Creates a message. Its unique text is also its client message number. */
   newMessage(from) {
     const text = `${this.name}/${this.messages.length + 1}`;
     this.messages.push({ channel: this, from, text, attempts: [] });
     return this.messages.at(-1);
   }
 
-  /** Rows from seq `first` on, as `node` gives them. */
+  /** Reads up to `limit` messages from `node`, starting at sequence `first`. */
   async page(node, first, limit) {
     const [uid] = this.members;
     const { messages } = await node.must('/channel/messagesync', {
@@ -47,10 +50,10 @@ export class Channel {
 export class History {
   channels = [];
   sessions = [];
-  /** Sentences that begin with the label of a check. */
+  /** One sentence per violation. Each starts with the label of its check. */
   violations = [];
   totals = {};
-  /** The last acknowledgement: { channel, seq }. */
+  /** The most recently acknowledged message, as { channel, seq }. */
   newest;
 
   tally = (name, n = 1) => { this.totals[name] = (this.totals[name] ?? 0) + n; };

@@ -1,12 +1,16 @@
-// The wire between two nodes.
+// A TCP proxy between two nodes that can close, block or delay their link.
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 
 export class LinkProxy {
   faults = {};
-  sockets = new Map(); // to the id of the node that writes into it
+  /** Maps each socket to its sender's node id, its target and held data. */
+  sockets = new Map();
 
-  /** Takes the calls of `dialer` for `listener`, at `address`. */
+  /**
+   * Starts a proxy for the connections from the node `dialer` to the node
+   * `listener`. The result's `address` is where the proxy listens.
+   */
   static async open(dialer, listener) {
     const res = new LinkProxy();
     const [host, port] = listener.peerAddress.split(':');
@@ -34,7 +38,10 @@ export class LinkProxy {
       .on('close', () => hold(undefined));
   }
 
-  /** A close travels behind the bytes, so a mute link is half open, too. */
+  /**
+   * Forwards the held data that is due. A close is queued after the data, so a
+   * blocked link also hides a close and stays half open.
+   */
   pass(from, way) {
     clearTimeout(way.timer);
     while (way.held.length > 0 && !this.faults.mute?.includes(way.id)) {
@@ -54,8 +61,8 @@ export class LinkProxy {
   }
 
   /**
-   * Has these faults from now on: `cut` closes, `mute` lists the nodes whose
-   * bytes wait, `delayMs` holds all of them up.
+   * Replaces the current failures. `cut` closes all connections. `mute` lists
+   * the nodes whose data is held back. `delayMs` delays all data.
    */
   set(faults) {
     this.faults = faults;

@@ -1,4 +1,5 @@
-// The clock and the disk under one node; see preload/bad_machine.cpp.
+// Controls the simulated clock and disk of one node. The node's side is in
+// preload/bad_machine.cpp.
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync,
   writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,10 @@ import { binFolder } from '../e2e/support/node_process.mjs';
 
 const healthy = { clockSeconds: 0, full: 0, syncMs: 1, syncLies: 0 };
 
-/** The writes in an undo file; a kill may have torn the last one. */
+/**
+ * Returns the writes in an undo file as [offset, old bytes]. The last one is
+ * skipped if a kill has left it incomplete.
+ */
 function writesOf(bytes) {
   const res = [];
   for (let at = 0; at + 16 <= bytes.length;) {
@@ -32,15 +36,16 @@ export class Machine {
     });
   }
 
-  /** Has these faults from now on, and no others. */
+  /** Activates these failures and ends all others. */
   set(faults) {
     writeFileSync(join(this.folder, 'switches'),
       new Int32Array(Object.values({ ...healthy, ...faults })), { flag: 'r+' });
   }
 
   /**
-   * Behind a kill: takes back what was not synced, but for the first `share` of
-   * it. Returns the number of writes lost.
+   * Simulates a power failure after the node was killed. It undoes the unsynced
+   * writes, except for the oldest fraction `share` of them. Returns the number
+   * of lost writes.
    */
   losePower(share) {
     let lost = 0;

@@ -1,4 +1,5 @@
-// Three nodes, each on a machine and behind wires that can go wrong.
+// A cluster of three real nodes whose clocks, disks and links can be made to
+// fail.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -30,10 +31,13 @@ export class Dice {
 
 export class Rig {
   links = [];
-  /** What earlier lives of the nodes have logged. */
+  /** The log output of the earlier runs of the nodes. */
   logs = '';
 
-  /** `mutant` names the fault that all nodes are to have. Starts none. */
+  /**
+   * Prepares the nodes without starting them. `mutant` optionally names a
+   * deliberate bug that all nodes get.
+   */
   static async plan(mutant) {
     const res = new Rig();
     res.cluster = await Cluster.plan(['--storage.reserve-bytes=0']);
@@ -58,7 +62,10 @@ export class Rig {
     return this.links.filter((x) => x.ends.includes(node.id));
   }
 
-  /** A port that a node has given up may be anybody's by now. */
+  /**
+   * The nodes that are safe to connect to. The old port of a stopped node may
+   * now belong to another process.
+   */
   get listening() {
     return this.nodes.filter((x) => x.running && !x.starting);
   }
@@ -72,7 +79,7 @@ export class Rig {
     node.starting = false;
   }
 
-  /** Ends all faults and waits until all nodes serve. */
+  /** Ends all failures and waits until all nodes are ready. */
   async heal() {
     for (const x of this.links)
       x.set({});
@@ -83,7 +90,7 @@ export class Rig {
     await this.cluster.ready();
   }
 
-  /** What the store of each node says of each group. */
+  /** Reads each group's applied index, digest and members from every store. */
   replicas() {
     return this.nodes.map((x) => JSON.parse(execFileSync('sqlite3', [
       '-readonly', '-json', '-cmd', '.timeout 5000',

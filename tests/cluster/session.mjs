@@ -1,11 +1,12 @@
-// One connection of a user, which writes all that it sees into a history.
+// A client connection that records its SENDs and received frames in a
+// `History`.
 import { Client, type } from '../e2e/support/client5.mjs';
 
 export class Session extends Client {
   deviceFlag = 1;
   waiting = new Map();
 
-  /** Returns a session that is logged in at `node`, or nothing. */
+  /** Logs in at `node`. Returns the session, or undefined if that fails. */
   static async open(history, uid, node) {
     if (!node)
       return undefined;
@@ -40,7 +41,10 @@ export class Session extends Client {
     }
   }
 
-  /** Sends a message once. Returns the reason; none if the connection ends. */
+  /**
+   * Sends a message once. Returns the reason code of the SENDACK, or undefined
+   * if the connection closes first.
+   */
   async attempt(message) {
     if (this.closed)
       return undefined;

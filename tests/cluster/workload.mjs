@@ -1,4 +1,5 @@
-// Users and a back end that go on through all faults, at any node.
+// Simulated users and a back end. They keep making requests to random nodes
+// during all failures.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { eventually } from '../e2e/support/node_process.mjs';
@@ -12,8 +13,8 @@ const unansweredMax = 24;
 export class Workload {
   stopping = false;
   abandoned = false;
-  sessions = new Map(); // of each uid, as a promise
-  gates = new Map(); // the group whose deny list each node changes
+  sessions = new Map(); // uid -> promise of its session
+  gates = new Map(); // node -> the group whose deny list it changes
   unanswered = new Set();
 
   constructor(rig, history, dice) {
@@ -24,7 +25,7 @@ export class Workload {
     return this.dice.pick(this.rig.listening);
   }
 
-  /** Says whether the node has answered 200. */
+  /** Posts a request and returns whether the node responded with 200. */
   post(node, path, body) {
     return this.rig.listening.includes(node)
       && node.must(path, body).then(() => true, () => false);
@@ -60,7 +61,10 @@ export class Workload {
     });
   }
 
-  /** The living session of a user, made anew at `nodeOf()` if need be. */
+  /**
+   * Returns the user's open session. If there is none, it logs in at
+   * `nodeOf()`.
+   */
   sessionOf(uid, nodeOf = () => this.anyNode()) {
     if (!this.sessions.has(uid))
       this.sessions.set(uid, Session.open(this.history, uid, nodeOf()).then((x) => {
@@ -74,7 +78,10 @@ export class Workload {
     return this.sessions.get(uid);
   }
 
-  /** A few messages at once; sometimes an old one again, or a new connection. */
+  /**
+   * Sends one or three new messages. Sometimes it also resends an old message
+   * or closes the connection.
+   */
   async talk(uid) {
     if ([...this.unanswered].filter((x) => x.from === uid).length > unansweredMax)
       return;
@@ -88,7 +95,10 @@ export class Workload {
       (await this.sessionOf(uid))?.close();
   }
 
-  /** Tries until a node says yes or no; 15 says neither. */
+  /**
+   * Retries a message until a node accepts or rejects it. Reason 15
+   * (SystemError) means that the outcome is unknown, so it is retried too.
+   */
   async deliver(message) {
     this.unanswered.add(message);
     while (!this.abandoned) {
@@ -102,7 +112,10 @@ export class Workload {
     this.unanswered.delete(message);
   }
 
-  /** Right behind a change at one node, a SEND at each must meet it. */
+  /**
+   * Changes a deny list through the node `at`, then immediately sends at every
+   * node. Each SEND must see the change (V11).
+   */
   async banOrPardon(at) {
     if (!this.rig.listening.includes(at))
       return;
@@ -111,7 +124,8 @@ export class Workload {
     gate.closed = !gate.closed;
     if (!await this.post(at, `/channel/blacklist_${gate.closed ? 'add' : 'remove'}`,
       { channel_id: gate.name, channel_type: 2, uids: guests })) {
-      this.gates.delete(at); // that change may come at any time
+      // The failed change may still take effect later, so use a new group.
+      this.gates.delete(at);
       return sleep(1_000);
     }
     this.history.tally('changes');
@@ -137,13 +151,13 @@ export class Workload {
         + `${node.id} lacks the acknowledged ${seq}`);
   }
 
-  /** Master devices of one user, at all nodes at once. */
+  /** Logs in master devices of one user at all nodes at the same time. */
   logInTwins() {
     return Promise.all(this.rig.listening.map((x) =>
       Session.open(this.history, 'twin', x)));
   }
 
-  /** Waits for the answers to all that has been sent until now. */
+  /** Waits until all messages sent so far are accepted or rejected. */
   settle() {
     const open = new Set(this.unanswered);
     return eventually(() => {

@@ -1,4 +1,5 @@
-// Any client and any call at any of three nodes, also across an election.
+// Checks that any of three nodes can serve any client and any HTTP call, also
+// during an election.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
@@ -49,7 +50,7 @@ async function metric(node, name) {
   return Number(page.match(new RegExp(`^jindou_${name}\\S* (\\S+)`, 'm'))[1]);
 }
 
-/** Asks all nodes, insists on one answer and returns it. */
+/** Queries all running nodes, asserts equal results and returns the result. */
 async function atAll(ask) {
   const all = await Promise.all(
     cluster.nodes.filter((x) => x.running).map(ask));
@@ -58,7 +59,10 @@ async function atAll(ask) {
   return all[0];
 }
 
-/** All send at once. Each must get all of the others, in the order of seqs. */
+/**
+ * Lets all clients send at the same time. Each must receive all messages of the
+ * others, ordered by sequence number.
+ */
 async function talk(clients, id, rounds, meanwhile) {
   for (const c of clients)
     c.acks = [];
@@ -76,14 +80,15 @@ async function talk(clients, id, rounds, meanwhile) {
       seqs.filter((seq) => !c.acks.some((x) => x.seq === seq)), c.uid);
 }
 
-test('a chat of two wakes no channel at the third node', async () => {
+test('a one-to-one chat starts no channel actor on the third node', async () => {
   const spawned = await metric(two, 'channels_spawned_total');
   const ack = await ann.send('hello', 'cy');
   await cy.send('typing', 'ann', 1, noPersist);
   const m = await heard(cy, 'hello');
   assert.deepEqual([m.channelId, m.seq, m.id], ['ann', 1, ack.id]);
   assert.equal((await heard(ann, 'typing')).channelId, 'cy');
-  await get(two, '/user/systemuids'); // behind all that was acknowledged
+  // The read barrier of this call waits for all acknowledged messages.
+  await get(two, '/user/systemuids');
   assert.equal(await metric(two, 'channels_spawned_total'), spawned);
 });
 
@@ -103,7 +108,7 @@ test('every type of channel reaches another node, stored or not', async () => {
   }
 });
 
-test('a session hears the data channel that it subscribed to', async () => {
+test('a session receives from a data channel that it subscribed to', async () => {
   assert.equal((await cy.subscribe('feed')).reason, 1);
   await post(one, 'tick', named('feed', 7));
   await post(two, 'tock', named('feed', 7), { no_persist: 1 });
@@ -128,7 +133,7 @@ test('commands and messages to a list reach each receiver once', async () => {
   }
 });
 
-test('a change is in force on the other nodes at its 200', async () => {
+test('a change is visible on all nodes when its call returns 200', async () => {
   const club = named('club');
   const both = { uids: ['ann', 'cy'], subscribers: ['ann', 'cy'] };
   for (const [path, more, due] of [['/channel', both, 1],
@@ -172,12 +177,12 @@ test('lists that three nodes replace at once do not mix', async () => {
   assert.equal(new Set(list.map((x) => x.uid[0])).size, 1);
 });
 
-test('senders at all nodes hear each other in one order', async () => {
+test('senders at all nodes receive the messages in the same order', async () => {
   await one.must('/channel', { ...named('all'), subscribers: everybody });
   await talk([ann, ben, cy], 'all', 200);
 });
 
-test('the death of the founder is a pause for messages and calls', async () => {
+test('killing the bootstrap node only delays messages and calls', async () => {
   await one.must('/channel', { ...named('rest'), subscribers: everybody });
   let change;
   await talk([ben, cy], 'rest', 100, async () => {

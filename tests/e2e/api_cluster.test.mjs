@@ -1,4 +1,5 @@
-// A back end behind a load balancer: each call reaches another of three nodes.
+// Simulates a back end behind a load balancer, which sends each HTTP call to
+// the next of three nodes.
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { after, before, test } from 'node:test';
@@ -13,7 +14,8 @@ let cluster, apis, turn = 0;
 
 before(async () => {
   cluster = await Cluster.plan(['--auth.token-auth-on=false', '--cluster.groups=4']);
-  rmSync(`${cluster.node(3).dataFolder}/manager.token`); // it makes its own
+  // Node 3 then creates a token that differs from the others.
+  rmSync(`${cluster.node(3).dataFolder}/manager.token`);
   await cluster.run();
   apis = await Promise.all(cluster.nodes.map(Api.of));
 });
@@ -22,7 +24,7 @@ after(() => cluster.discard());
 
 const next = () => apis[turn++ % apis.length];
 
-/** Returns the answer, which all nodes must agree on. */
+/** Makes the call at all nodes, asserts equal responses and returns one. */
 async function everywhere(...call) {
   const all = await Promise.all(apis.map((x) => x.ok(...call)));
   all.forEach((x) => assert.deepEqual(x, all[0]));
@@ -51,7 +53,7 @@ test('a stream reaches every node in its order', async (t) => {
   }
 });
 
-test('moved and sent messages are found at every node', async () => {
+test('imported and sent messages are found at every node', async () => {
   const g = group('g');
   for (const first of [1, 4, 7])
     await next().ok('/import/messages',
@@ -101,7 +103,7 @@ test('a connection is served, listed and kicked from elsewhere', async (t) => {
   assert.equal((await apis[1].ok('/varz')).server_id, '2');
 });
 
-test('a named token counts at all nodes at once, and at none that is cut off', async () => {
+test('a named token works on all nodes at once, except on an isolated one', async () => {
   const statuses = (token) => Promise.all(apis.map(async (x) =>
     (await x.as(token).call('/varz')).status));
   assert.deepEqual(await statuses(cluster.node(3).token), [401, 401, 200]);

@@ -1,4 +1,4 @@
-// Single messages and moved history, in a store that a released version made.
+// Tests message lookups and history imports on a store from a released version.
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { after, before, test } from 'node:test';
@@ -37,12 +37,12 @@ async function findsEach(channel) {
   return all.length;
 }
 
-test('each message of store format 3 is found, and those behind it', async () => {
+test('each message of store format 3 is found, and so are later ones', async () => {
   await send(group('crew'));
   assert.ok(await findsEach(group('crew')) > 64);
 });
 
-test('moved ids are found though they fall, also after a kill', async () => {
+test('imported ids are found even if they decrease, also after a kill', async () => {
   assert.equal(await move(moved(group('mixed'), 1, 70)), 70);
   await move(moved(group('mixed'), 71, 1, { message_id: 2n ** 63n - 1n }));
   for (let i = 0; i < 5; ++i)
@@ -64,7 +64,7 @@ test('a look-up reads few messages of a long channel', async () => {
   assert.equal(newest.message_seq, 10_001);
 });
 
-test('wrong and oversized look-ups are refused', async () => {
+test('wrong and oversized lookups are rejected', async () => {
   const g = group('large');
   assert.deepEqual(await api.last(g), { status: 404 });
   await send(g, { payload: base64('x'.repeat(700_000)) });
@@ -84,7 +84,7 @@ test('wrong and oversized look-ups are refused', async () => {
     await api.refuses(...row);
 });
 
-test('a moved message is shown as it came, and pushed to nobody', async (t) => {
+test('an imported message is returned unchanged and is not pushed', async (t) => {
   const g = group('quiet');
   const eva = new Client('eva-q', 't');
   t.after(() => eva.close());
@@ -113,7 +113,7 @@ test('an import may be repeated, also while it runs', async () => {
   assert.equal(await api.counter('entries_appended'), entries + 5);
 });
 
-test('a refused import says where, and changes no channel', async () => {
+test('a rejected import names the bad item and changes no channel', async () => {
   const [g, used] = [group('strict'), group('used')];
   await move(moved(g, 1, 2));
   await send(used);
@@ -144,7 +144,7 @@ test('a refused import says where, and changes no channel', async () => {
   assert.equal(await api.counter('entries_appended'), entries);
 });
 
-test('moved chats keep their order and marks, commands theirs', async () => {
+test('imported chats and commands keep their order and read positions', async () => {
   const uid = 'mover';
   const [newer, older, commands] = ['newer', 'older', 'c____cmd'].map(group);
   await move(moved(newer, 1, 9), moved(commands, 1, 3));
@@ -161,7 +161,7 @@ test('moved chats keep their order and marks, commands theirs', async () => {
   assert.deepEqual(await api.ok('/message/sync', { uid }), []);
 });
 
-test('a moved stream keeps its newest state', async () => {
+test('an imported stream keeps its newest state', async () => {
   const g = group('told');
   await move(moved(g, 1, 1, { setting: 2 }));
   for (const [msg_event_seq, text] of [[1, 'a'], [4, 'b'], [2, 'c']])

@@ -97,8 +97,10 @@ test('the reference page is up to date', () => {
 });
 
 /**
- * Leaves out what the clock makes, the flags that v2 loses, the order of keys,
- * which it does not define, and the id that it forgets before `stream.finish`.
+ * Parses a response for comparison with v2. It ignores timestamps and ids, the
+ * header flags that v2 loses, and the order of event keys, which v2 does not
+ * define. It also ignores the message id that v2 forgets before
+ * `stream.finish`.
  */
 const comparable = (json) => JSON.parse(json, (name, x) => {
   if (/^(header|message_id|message_idstr|timestamp|occurred_at)$/.test(name))
@@ -203,7 +205,7 @@ test('lists are read whatever their names and lengths', async () => {
     await api.refuses(/channel_id/, `${at}/${id}/2/denylist`);
 });
 
-test('flags of a channel without a name were refused behind the log', async () => {
+test('flags for a channel without an id are rejected before the log', async () => {
   const entries = await api.counter('entries_appended');
   await api.refuses(/invalid_argument/, '/channel/info', {});
   assert.equal(await api.counter('entries_appended'), entries);
@@ -221,7 +223,7 @@ test('what is left out of v2 says what to use', async () => {
   assert.equal((await api.unchecked('/clusters')).body, '404 page not found');
 });
 
-test('a refusal says why, to the caller and in the log', async () => {
+test('the caller and the log get the reason for a rejection', async () => {
   for (const [headers, why] of [[{}, /'token' is missing/],
     [{ token: 'hush' }, /'token' does not hold/]]) {
     const res = await fetch(`http://${node.http}/varz?a=hush`, { headers });

@@ -1,4 +1,4 @@
-// Answers that grow: events of messages.
+// Tests streamed messages, whose content grows through message events.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
@@ -7,7 +7,7 @@ import { Api, group, plain, words } from './support/api.mjs';
 import { Client } from './support/client5.mjs';
 import { JsonClient } from './support/json_client.mjs';
 import { eventually, NodeProcess } from './support/node_process.mjs';
-import './support/sdk.mjs'; // what the SDK needs of a browser
+import './support/sdk.mjs'; // provides the browser APIs that the SDK needs
 
 let node, api;
 
@@ -85,7 +85,7 @@ test('each type of event leaves its state', async () => {
   assert.deepEqual([end, error], [1, 'late']);
 });
 
-test('a repeated event has one seq, a late delta spoils no answer', async () => {
+test('a duplicate event keeps its seq, and a late delta is ignored', async () => {
   const event = await api.stream(group('late'), 'late');
   const snapshot = event('snapshot', { kind: 'text', text: 'all' });
   for (const [x, seq] of [[snapshot, 1], [snapshot, 1], [event('close'), 2],
@@ -112,7 +112,7 @@ test('/message/eventsync filters and pages', async () => {
   await api.refuses(/channel_id/, '/message/eventsync', { client_msg_no: 'x' });
 });
 
-test('a wrong event is refused and leaves nothing', async () => {
+test('an invalid event is rejected and stores nothing', async () => {
   const event = await api.stream(group('wrong'), 'twice');
   await api.stream(group('other'), 'twice', 'ann');
   const entries = await api.counter('entries_appended');
@@ -141,7 +141,7 @@ test('a message that is full can still be ended', async () => {
   assert.ok(found.event_meta.completed);
 });
 
-test('a stream goes on behind a kill of the node', async () => {
+test('a stream continues after a kill of the node', async () => {
   const chat = { channel_id: 'ann', channel_type: 1, login_uid: 'bot' };
   const event = await api.stream(chat, 'long');
   const earlier = await statesOf(group('types'));

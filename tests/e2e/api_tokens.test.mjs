@@ -1,4 +1,5 @@
-// Manager tokens with names, on a node alone; api_cluster.test.mjs has three.
+// Tests named manager tokens on a single node. api_cluster.test.mjs tests them
+// on three nodes.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -46,7 +47,7 @@ test('log and store have the name, not the token', async () => {
   assert.ok(!(kept + node.output).includes(token));
 });
 
-test('grave calls, and no others, name their token at level info', async () => {
+test('only sensitive calls log their token name at level info', async () => {
   const named = api.as(await make('audit'));
   const crew = { channel_id: 'crew', channel_type: 2 };
   await named.ok('/retention/set', { ...crew, max_count: 5 });

@@ -1,4 +1,4 @@
-// --check-config beyond the bounds of single options.
+// Tests the checks of --check-config that go beyond the range of one option.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { binFolder } from './support/node_process.mjs';
 const check = (...options) => spawnSync(join(binFolder, 'jindou-node'),
   ['--check-config', ...options], { encoding: 'utf8' });
 
-test('a credential that only the unit will see is no fault', () => {
+test('a credential that only the systemd unit can read is not an error', () => {
   const withFilesIn = (folder) => check('--gateway.tls-addr=127.0.0.1:5110',
     `--gateway.tls-cert-file=${folder}/cert.pem`,
     `--gateway.tls-key-file=${folder}/key.pem`);
@@ -19,7 +19,7 @@ test('a credential that only the unit will see is no fault', () => {
   assert.notEqual(withFilesIn(join(binFolder, 'nowhere')).status, 0);
 });
 
-test('a wrong address of the back end is one', () => {
+test('a wrong webhook address is an error', () => {
   const got = check('--webhook.http-addr=server:6979');
   assert.notEqual(got.status, 0);
   assert.match(got.stderr, /webhook.http-addr must begin with http/);

@@ -1,4 +1,4 @@
-// jindou-client as people call it.
+// Tests the command line of jindou-client.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ before(async () => {
 
 after(() => node.discard());
 
-/** Runs the client to its end. `meanwhile` is called when it listens. */
+/** Runs the client until it exits. Calls `meanwhile` once it is listening. */
 async function run(args, meanwhile) {
   const child = spawn(join(binFolder, 'jindou-client'),
     [args[0], '--addr', node.tcp, ...args.slice(1)]);

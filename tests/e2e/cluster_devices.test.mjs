@@ -1,4 +1,4 @@
-// Devices of one user on three nodes.
+// Tests logins and logouts of one user's devices on three different nodes.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
@@ -35,7 +35,7 @@ async function seeOnLine(at, uid, flags) {
 
 const lastWords = (client) => eventually(() => client.disconnect, 'DISCONNECT');
 
-test('a phone throws out the other phone at another node', async () => {
+test('the login of a phone disconnects the phone on another node', async () => {
   await giveToken(3, 'ann', 't');
   await giveToken(3, 'ann', 't', 2);
   const desktop = await logIn(1, 'ann', 't', { deviceFlag: 2 });
@@ -74,7 +74,7 @@ test('a log-out reaches a session that has no device record', async () => {
   assert.equal((await lastWords(client)).reason, 12);
 });
 
-test('a SEND outlives a dead node, whose users are off line', async () => {
+test('SENDs succeed after a node dies, and its users are offline', async () => {
   await giveToken(1, 'cat', 't');
   await giveToken(1, 'dan', 't');
   await logIn(1, 'cat', 't');
@@ -86,7 +86,7 @@ test('a SEND outlives a dead node, whose users are off line', async () => {
   await seeOnLine(2, 'cat', []);
 });
 
-test('a node without a majority sends clients away without a word', async () => {
+test('a node without a majority closes connections without a frame', async () => {
   const dan = await logIn(2, 'dan', 't');
   await cluster.kill(3);
   await eventually(() => dan.closed, 'the close', 30_000);

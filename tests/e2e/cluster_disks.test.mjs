@@ -1,4 +1,5 @@
-// The disk of one member fails, fills up or is lost, and the others go on.
+// Checks that a cluster keeps serving when the disk of one member fails, fills
+// up or is lost.
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +19,7 @@ async function plan(t, groups, size = 3) {
   return res;
 }
 
-/** Says whether the node has acknowledged the message. */
+/** Sends a message and returns true if the node has acknowledged it. */
 const takes = async (node, text) => (await node.post('/message/send', {
   from_uid: 'a', channel_id: 'b', channel_type: 1, client_msg_no: text,
   payload: btoa(text),
@@ -29,7 +30,10 @@ const say = (node, text) => eventually(() => takes(node, text), text, patience);
 const said = async (node) =>
   (await node.history('a', 'b', 1)).map((x) => atob(x.payload));
 
-/** `reason` undefined: closed without a CONNACK, on which SDKs try again. */
+/**
+ * Logs in and asserts that the CONNACK has `reason`. If `reason` is undefined,
+ * the node must close the connection without a CONNACK, which makes SDKs retry.
+ */
 async function logIn(t, node, reason) {
   const res = new Client('a', '');
   t.after(() => res.close());
@@ -58,9 +62,9 @@ describe('the disk of a member', { concurrency: true }, () => {
     assert.deepEqual(await said(one), ['before', 'during', 'after']);
   });
 
-  test('is full: its clients are sent away, also if nobody writes', async (t) => {
+  test('is full: it disconnects its clients, even without writes', async (t) => {
     const cluster = await plan(t, 1);
-    const [one, , three] = cluster.nodes; // node 3 leads neither group
+    const [one, , three] = cluster.nodes; // node 3 leads no Raft group
     const machine = new Machine(three);
     t.after(() => machine.discard());
     three.env.ASAN_OPTIONS =
@@ -79,7 +83,7 @@ describe('the disk of a member', { concurrency: true }, () => {
     assert.deepEqual(await said(three), ['meanwhile']);
   });
 
-  test('is lost at the founder: it takes nothing by itself', async (t) => {
+  test('is lost at the bootstrap node: it accepts nothing alone', async (t) => {
     const cluster = await (await plan(t, 2)).run();
     const [one, two, three] = cluster.nodes;
     await say(one, 'kept');

@@ -1,4 +1,5 @@
-// Who does not belong to a cluster is told why, and so are its members.
+// Checks that a cluster rejects nodes that do not belong to it. Both the
+// rejected node and the members must log the reason.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -25,12 +26,15 @@ function copy(from, to) {
   cpSync(from, to, { recursive: true });
 }
 
-/** Runs the program of a node for one task. */
+/** Runs jindou-node with the options of `node` for one maintenance command. */
 const call = (node, ...args) => spawnSync(node.program,
   [`--node.data-dir=${node.dataFolder}`, ...node.clusterOptions(), ...args],
   { encoding: 'utf8', timeout: 60_000 });
 
-/** Another node 3, changed by `prepare`, dials node 1 and is refused. */
+/**
+ * Starts a new node 3, changed by `prepare`, and checks that node 1 rejects it.
+ * The log of node 1 must match `words`, and that of the new node `ownWords`.
+ */
 async function refused(cluster, prepare, words, ownWords = words) {
   const x = new Member(3, cluster.addresses, small);
   try {
@@ -47,7 +51,7 @@ async function refused(cluster, prepare, words, ownWords = words) {
   }
 }
 
-/** What is sent at one node is read at the other. */
+/** Checks that a message sent at the node `from` can be read at `to`. */
 async function replicates(from, to, bytes = 16) {
   const payload = randomBytes(bytes).toString('base64');
   await eventually(async () => (await from.post('/message/send', {
@@ -97,7 +101,8 @@ function strangers() {
   test('with random bytes, or none', async () => {
     const open = () => RawSocket.open(c.addresses[0]);
     const head = (hex) => Buffer.from(hex.padEnd(64, '0'), 'hex');
-    // The last two: a handshake of 2 GiB, and one without payload.
+    // The last two inputs are the header of a 2 GiB handshake and that of an
+    // empty one.
     for (const bytes of [randomBytes(99_999), head('010000007f'), head('01')]) {
       const raw = await open();
       raw.write(bytes);
@@ -122,7 +127,7 @@ function strangers() {
     await c.run();
   });
 
-  test('in place of the founder, which ends', async () => {
+  test('in place of the bootstrap node, which exits', async () => {
     const founder = c.node(1);
     await founder.stop();
     copy(at('before-founding'), founder.dataFolder);
@@ -157,7 +162,7 @@ function overTls() {
   test('replicate what is longer than a frame', () =>
     replicates(c.node(3), c.node(2), 700_000));
 
-  test('refuse other certificates, and none', async () => {
+  test('reject other certificates, and none', async () => {
     await refused(c, (x) => x.more.push(...tls('other', 'ca')), theirs, mine);
     await refused(c, (x) => x.more.push(...tls('ca', 'other')), mine, theirs);
     await refused(c, () => {}, /it does not speak TLS/, /does it want TLS/);
@@ -212,9 +217,10 @@ async function releasedDirectory(t) {
     read.messages['ann and cem'].length + 1);
 }
 
-// Each has a cluster of its own, and mostly waits.
+// These tests run in parallel, because each has its own cluster and mostly
+// waits.
 describe('members', { concurrency: true }, () => {
-  describe('refuse nodes', { concurrency: false }, strangers);
+  describe('reject nodes', { concurrency: false }, strangers);
   describe('over TLS', { concurrency: false }, overTls);
   test('begin with a directory of store format 3 and its copies',
     releasedDirectory);

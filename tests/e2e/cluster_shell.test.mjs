@@ -1,4 +1,5 @@
-// What an operator sees of three nodes: `make cluster`, shell and metrics.
+// Tests the operator's tools for a cluster: `make cluster`, the shell and the
+// metrics.
 import assert from 'node:assert/strict';
 import { exec, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -59,7 +60,7 @@ function shell() {
     await assert.rejects(rows('top --sort nothing'), /no column/);
   });
 
-  test('moves a lead for who may operate, which metrics show', async () => {
+  test('transfers leadership for the operate role, as metrics show', async () => {
     await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'), /may look/);
     await assert.rejects(rows('transfer 1 4'), /no voter/);
     for (const to of [3, 1]) {
@@ -76,7 +77,7 @@ function shell() {
       assert.match(page, new RegExp(`jindou_${line}`));
   });
 
-  test('names who is silent, and how far it is behind', async () => {
+  test('names an unresponsive node and shows its lag', async () => {
     c.node(3).child.kill('SIGSTOP');
     const top = await cells('top --limit 1', 'node', 'state');
     assert.match(top[1], /^3 silent: no/);

@@ -1,4 +1,5 @@
-// The stores of three nodes: old data that founds, copies, damaged messages.
+// Tests the stores of a cluster: a bootstrap from old data, joining with a
+// copy, and the repair of corrupt messages.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
@@ -29,7 +30,7 @@ async function backUp(node, status = 0) {
   return { dir, said: res.stderr };
 }
 
-/** Gives nodes 2 and 3 a copy of the founder in place of what they have. */
+/** Replaces the data of nodes 2 and 3 with a backup of the bootstrap node. */
 async function joinByCopy(cluster, status) {
   const { dir } = await backUp(cluster.node(1), status);
   for (const node of cluster.nodes.slice(1)) {
@@ -43,7 +44,10 @@ async function joinByCopy(cluster, status) {
   await cluster.run();
 }
 
-/** Sends from a to b, each text under its own number; returns the last seq. */
+/**
+ * Sends the texts from user a to user b, each with its text as the client
+ * message number. Returns the last sequence number.
+ */
 async function say(node, ...texts) {
   const client = new Client('a', '');
   try {
@@ -65,7 +69,10 @@ const said = async (node) => (await node.history('a', 'b', 1))
 const logs = (node, words) =>
   eventually(() => words.test(node.output), String(words), patience);
 
-/** Restarts a node with a flipped bit in a message that a cut covers. */
+/**
+ * Restarts a node with a flipped bit in the message `text`. The clean stop puts
+ * that message into a state checkpoint first.
+ */
 async function damage(node, text) {
   await node.stop();
   const file = new StoreFile(node.dataFolder);
@@ -86,7 +93,7 @@ function withCluster(options, body) {
 }
 
 describe('stores of a cluster', { concurrency: true }, () => {
-  test('data of store format 3 founds, and the others begin with a copy',
+  test('data of store format 3 bootstraps, and the others join with a copy',
     withCluster([], async (cluster, one, two, three) => {
       cpSync(join(golden, 'killed'), one.dataFolder, { recursive: true });
       await assert.rejects(one.run());
@@ -104,7 +111,7 @@ describe('stores of a cluster', { concurrency: true }, () => {
       assert.deepEqual(await readAll(three), read.killed);
     }));
 
-  test('a damaged message comes back; the last member goes on alone',
+  test('a corrupt message is repaired, and the last member continues alone',
     withCluster(small, async (cluster, one, two, three) => {
       const texts = ['first', 'needle', 'third'];
       await cluster.run();
@@ -137,11 +144,11 @@ describe('stores of a cluster', { concurrency: true }, () => {
       }
     }));
 
-  test('a founder that misses a message hands out copies, not its log',
+  test('a bootstrap node that lacks a message can only be joined with a copy',
     withCluster(small, async (cluster, one, two, three) => {
       await Promise.all([one.run(), three.run()]);
       await one.ready();
-      await three.kill(); // from now on the founder serves alone
+      await three.kill(); // from now on, the bootstrap node serves alone
       await say(one, 'first', 'needle', 'third');
       await damage(one, 'needle');
       assert.deepEqual(await said(one), ['first', 'third']);
@@ -152,7 +159,7 @@ describe('stores of a cluster', { concurrency: true }, () => {
       assert.deepEqual(await said(two), ['first', 'third', 'fourth']);
     }));
 
-  test('a node alone follows its options on duplicates', async () => {
+  test('a single node follows its options on duplicates', async () => {
     const node = await NodeProcess.start(...small);
     try {
       assert.equal(await say(node, 'again', 'again'), 1);

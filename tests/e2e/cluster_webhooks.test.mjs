@@ -1,4 +1,5 @@
-// Webhooks of three nodes: one reports for each group, and another after it.
+// Tests webhooks in a cluster. One node sends the webhooks of each Raft group,
+// and another node continues if it fails.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -20,7 +21,10 @@ test('three nodes report', async (t) => {
     await logIn(t, node, `master${node.id}`, 1);
   await logIn(t, cluster.node(2), 'slave');
 
-  /** Sends to each channel, at the nodes in turn; returns the texts. */
+  /**
+   * Sends one message to each channel, rotating through the nodes. Returns the
+   * texts.
+   */
   const round = (name, header) => Promise.all(channels.map(async (id, i) => {
     const nodes = cluster.nodes.filter((x) => x.running);
     await say(nodes[i % nodes.length], `${name} ${id}`, id, 2, header);
@@ -32,11 +36,12 @@ test('three nodes report', async (t) => {
   await t.test('exactly those without a master device on any node', async () => {
     const texts = await round('first');
     assert.deepEqual(await listsOf(texts), ['away,slave']);
-    // A lead that moves may repeat some; each node for itself would triple all.
+    // A change of leader may cause a few duplicates. If every node sent its own
+    // webhooks, each message would arrive three times.
     assert.ok((await back.hears('msg.notify', ...texts)).length < 2 * texts.length);
   });
 
-  await t.test('what is not stored once, where it was taken', async () => {
+  await t.test('a noPersist message once, from the node that received it', async () => {
     const texts = await round('typing', { no_persist: 1 });
     assert.deepEqual(await listsOf(texts), ['away,slave']);
     await listsOf(await round('behind'));
@@ -53,7 +58,7 @@ test('three nodes report', async (t) => {
     assert.equal(entries().length, 5);
   });
 
-  await t.test('all that a node has not told before it died', async () => {
+  await t.test('all webhooks that a node had not sent before it died', async () => {
     back.answer = () => 503;
     const untold = await round('untold');
     const dead = (await eventually(() => back.of('msg.offline')

@@ -1,7 +1,9 @@
-// Reads behind expired messages. The golden stores have what ann has sent to
-// ben's groups: to `a` 150 messages, numbered as their seqs, of which all but
-// 1, 71 and 141 expire; to `b` one, behind the 145th. In that of format 5 they
-// are tombstones already; format 4 knew no retention.
+// Tests reads in channels with expired messages. In the golden stores, ann has
+// sent messages to two groups of ben. Group `a` has 150 messages, whose client
+// message numbers equal their sequence numbers. All of them expire except 1, 71
+// and 141. Group `b` has one message, sent after message 145 of `a`. In the
+// store of format 5, the expired messages are already tombstones. Format 4 had
+// no retention.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,14 +57,14 @@ async function checkReads(node) {
   assert.deepEqual(await chats(node, { only_unread: 1 }), ['b 1 1', 'a 141 2']);
 }
 
-test('reads pass the tombstones of a store of format 5', async (t) => {
+test('reads skip the tombstones in a store of format 5', async (t) => {
   const node = await open(t, 5);
   await checkReads(node);
   await node.must('/conversations/clearUnread', a);
   assert.deepEqual(await chats(node), ['b 1 1', 'a 141 0']);
 });
 
-test('reads pass what expires in a store of format 4', async (t) => {
+test('reads skip messages that expire in a store of format 4', async (t) => {
   const node = await open(t, 4, '--retention.expire-on=true',
     '--retention.interval=100ms', '--storage.cut-age=20ms',
     '--storage.fold-age=100ms');

@@ -1,5 +1,5 @@
-// Data directories that released versions have written open whole: one of a
-// node that was stopped, one of a node that was killed.
+// Checks that data directories from released versions open without loss. One is
+// from a node that was stopped, and one is from a node that was killed.
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

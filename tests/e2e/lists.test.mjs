@@ -1,5 +1,5 @@
-// Changes of long lists: who is told that one is done finds all of it in force,
-// also behind a crash.
+// Tests changes of long member lists. After a successful response, the whole
+// change must be visible, even after a crash.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -9,7 +9,7 @@ const groups = Array.from({ length: 6 }, (_, i) => `crew${i}`);
 const members = (group) =>
   Array.from({ length: 4_000 }, (_, i) => `${group}-${i}`);
 
-/** The status of a call, 0 if the node was gone before it answered. */
+/** Returns the HTTP status, or 0 if the node died before it responded. */
 const status = (call) => call.then((x) => x.status, () => 0);
 
 const join = (node, group) => status(node.post('/channel',
@@ -17,7 +17,7 @@ const join = (node, group) => status(node.post('/channel',
 const leave = (node, group) => status(node.post('/channel/subscriber_remove',
   { channel_id: group, channel_type: 2, subscribers: members(group) }));
 
-/** How many of some members of the group have it in their list. */
+/** Samples 20 members and returns how many have the group as a conversation. */
 async function chats(node, group) {
   let found = 0;
   for (const uid of members(group).filter((_, i) => i % 200 === 199)) {
@@ -28,8 +28,8 @@ async function chats(node, group) {
 }
 
 /**
- * Starts all changes, kills the node when the first has its answer, and returns
- * what each was answered.
+ * Starts a change of every group, kills the node after the first response, and
+ * restarts it. Returns the HTTP status of each change.
  */
 async function changeAndKill(node, change) {
   const calls = groups.map((group) => change(node, group));
@@ -41,12 +41,12 @@ async function changeAndKill(node, change) {
   return answers;
 }
 
-test('a list change that was answered is whole behind a kill', async () => {
+test('an acknowledged list change is complete after a kill', async () => {
   const node = await NodeProcess.start();
   try {
     const joined = await changeAndKill(node, join);
     for (const [i, group] of groups.entries()) {
-      if (joined[i] !== 200) // sent again, as back ends do
+      if (joined[i] !== 200) // retry, as a back end would
         assert.equal(await join(node, group), 200);
       assert.equal(await chats(node, group), 20, `${group}: ${joined[i]}`);
     }

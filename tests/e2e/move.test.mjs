@@ -1,4 +1,4 @@
-// jindou-move between a mock of WuKongIM v2 and a real node.
+// Tests imports with jindou-move from a mock of WuKongIM v2 into a real node.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -21,7 +21,10 @@ before(async () => {
 beforeEach(() => { v2.meddle = () => false; });
 after(() => node.discard());
 
-/** Runs it, insists on an exit code or signal, and returns what it printed. */
+/**
+ * Runs jindou-move, asserts that it ends with the exit code or signal `end`,
+ * and returns its output.
+ */
 async function move(end, ...more) {
   const [error, out, err] = await new Promise((done) => {
     mover = execFile(join(binFolder, 'jindou-move'), ['--from', from,
@@ -47,7 +50,7 @@ async function login(uid, deviceFlag, token, meanwhile = () => {}) {
   return reason;
 }
 
-test('a run reports both sides, and what v2 does not tell', async () => {
+test('a run reports both sides, and the data that v2 does not expose', async () => {
   const out = await move(0, '--final');
   assert.match(out, /^messages +188 +188 +188$/m);
   assert.match(out, /^tokens +24 +24 +24$/m);
@@ -164,7 +167,7 @@ test('of a cluster the leaders are asked, and none may be missing', async (t) =>
   assert.equal((await history('far')).length, 5);
 });
 
-test('what faults of v2 have left does not bar the switch', async () => {
+test('bad data left by bugs in v2 does not block the import', async () => {
   v2.add('a@example.org@ben', 1, { from_uid: 'a@example.org' });
   v2.used('a@example.org@ben').channel_type = 1;
   v2.answers['/cluster/channels/far/2/subscribers'] = [' ', 'leo'];

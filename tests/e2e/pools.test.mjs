@@ -1,4 +1,4 @@
-// What jindou-shell shows of the pools and actors of a node that has much to do.
+// Tests what jindou-shell shows about the pools and actors of a busy node.
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ let node;
 let slow;
 const clients = [];
 
-/** Sends without waiting for an answer. */
+/** Sends `n` messages without waiting for their SENDACKs. */
 const pour = (from, n) => {
   for (let i = 0; i < n; ++i)
     from.socket.write(from.sendFrame(`m${i}`, 'g', 2));
@@ -72,7 +72,7 @@ test('pools shows queues and times, and each event of one', async () => {
   }, 'the last minute');
 });
 
-test('show tells of a user, its sessions and a channel', async () => {
+test('show describes a user, its sessions and a channel', async () => {
   const user = await ask(node, 'show user:a');
   assert.equal(user.rows[0].device, 'phone-a');
   const { session, address } = user.rows[0];
@@ -135,7 +135,7 @@ test('a disk that hangs shows in top, queue, show and alerts', async () => {
     (await ask(node, `queue ${group}`)).rows.length === 0, 'an empty queue');
 });
 
-test('lists are bounded and say of how many they show some', async () => {
+test('lists are limited and show the total number of rows', async () => {
   const ps = await ask(node, 'ps user --limit 2');
   assert.deepEqual(ps.rows.map((x) => x.actor), ['user:a', 'user:b']);
   assert.equal(ps.total, 3);

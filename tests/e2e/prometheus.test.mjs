@@ -1,4 +1,4 @@
-// What Prometheus reads of a node, judged by its own tool.
+// Checks the metrics of a node and the alert rules with promtool.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,7 +20,7 @@ const clients = [];
 const page = async (of = node) =>
   (await fetch(`http://${of.monitor}/metrics`)).text();
 
-/// Value of a sample; its labels must hold `labels`.
+// Returns the value of the first sample of `name` that has all of `labels`.
 function value(text, name, labels = []) {
   const line = text.split('\n').find((x) => x.match(`^${name}[{ ]`)
     && labels.every((y) => x.includes(y)));
@@ -56,13 +56,13 @@ test('metrics are clean for promtool', async () => {
   assert.equal(code, 0);
 });
 
-test('each rule is broken by what it is for', async () => {
+test('each alert rule fires in its intended situation', async () => {
   await run(promtool, ['check', 'rules', file('../../configs/alerts.rules.yml')]);
   await run(promtool, ['test', 'rules', file('prometheus/alerts.test.yml')]);
 });
 
 test('rules and dashboard ask for metrics that exist', async (t) => {
-  // Only a member has the links that the dashboard shows.
+  // The dashboard uses link metrics, which only a cluster member has.
   const cluster = await Cluster.start();
   t.after(() => cluster.discard());
   for (const [path, of] of [['alerts.rules.yml', node],
@@ -76,7 +76,7 @@ test('rules and dashboard ask for metrics that exist', async (t) => {
   }
 });
 
-test('events last from their queue to their answer', async () => {
+test('event durations cover the time from queue to response', async () => {
   const [a, b] = clients;
   assert.equal((await a.send('hi', 'b')).reason, 1);
   await eventually(() => b.recvs.length === 1, 'the RECV');

@@ -1,4 +1,5 @@
-// Policies, purges and expiry at a node alone and on three.
+// Tests retention policies, purges and message expiry on a single node and on
+// three nodes.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -82,7 +83,7 @@ describe('retention', { concurrency: true }, () => {
     assert.deepEqual(await seqs(node, 'kept'), [1, 2, 3, 4]);
   });
 
-  test('a chat of two is found by each of its names', async (t) => {
+  test('a one-to-one chat is found by each of its names', async (t) => {
     const node = await NodeProcess.start(...quick);
     t.after(() => node.discard());
     for (const id of ['ben', 'ann@ben', 'ben@ann']) {
@@ -114,7 +115,7 @@ describe('retention', { concurrency: true }, () => {
     await until(async () => await removed(node, 'a') === 3);
   });
 
-  test('a damaged page of purged messages stops no node', async (t) => {
+  test('a corrupt page of purged messages does not stop the node', async (t) => {
     const node = await NodeProcess.start(...quick);
     t.after(() => node.discard());
     const messages = Array.from({ length: 200 }, (_, i) => ({

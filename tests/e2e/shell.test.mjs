@@ -1,4 +1,4 @@
-// jindou-shell as people and scripts use it, against a running node.
+// Tests interactive and scripted use of jindou-shell against a running node.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -37,7 +37,7 @@ async function login(uid, at = node) {
   return c;
 }
 
-/** A listener that does `what` with its connections. */
+/** Starts a TCP server that passes each connection to `what`. */
 async function listener(what) {
   const server = createServer(what);
   await new Promise((done) => { server.listen(0, '127.0.0.1', done); });
@@ -74,7 +74,7 @@ test('the shell finds the secret of a node in the folder where it is called',
     assert.equal(got.code, 0, got.err);
   });
 
-test('config shows what is in force and what differs from the default',
+test('config shows the current options and which are not the default',
   async () => {
     const { rows, total, notes } = await ask(node, 'config --limit 1000');
     assert.equal(rows.length, total);
@@ -95,7 +95,8 @@ test('help has a working example for each command', async () => {
     assert.ok(help.out.includes(example), example);
     assert.ok(example.startsWith(command.split(' ')[0]), example);
     const shell = start([...toNode(node, 'look'), '-e', example]);
-    const enough = setTimeout(() => shell.child.kill('SIGINT'), 3_000); // tap
+    // Interrupt commands that keep running, such as `tap`.
+    const enough = setTimeout(() => shell.child.kill('SIGINT'), 3_000);
     const said = await shell.ended;
     clearTimeout(enough);
     assert.notEqual(said.code, 2, `${example}: ${said.err}`);
@@ -109,7 +110,7 @@ test('--watch asks again until it is interrupted', async () => {
   assert.equal((await shell.ended).code, 130);
 });
 
-// -- orders ---------------------------------------------------------------------
+// -- admin commands -------------------------------------------------------------
 
 test('kick ends the sessions of a user, and the log says who did it', async () => {
   const alice = await login('alice');
@@ -128,7 +129,7 @@ test('kick ends the sessions of a user, and the log says who did it', async () =
   bob.socket.destroy();
 });
 
-test('the number of a session does not come again behind a restart', async (t) => {
+test('the number of a session is not reused after a restart', async (t) => {
   const twice = await NodeProcess.start();
   t.after(() => twice.discard());
   await twice.addUsers('alice');
@@ -144,7 +145,7 @@ test('the number of a session does not come again behind a restart', async (t) =
   assert.ok(await firstSession() > earlier);
 });
 
-test('log level changes one room for a while', async () => {
+test('log level changes one module for a while', async () => {
   const level = async (line) => (await ask(node, line)).rows
     .find((x) => x.room === 'actors').level;
   assert.equal(await level('log level actors=debug --for 1s'), 'debug');
@@ -156,7 +157,7 @@ test('log level changes one room for a while', async () => {
     assert.equal((await run([...toNode(node), '-e', line])).code, 2, line);
 });
 
-test('an order is logged whatever the level of the log', async (t) => {
+test('an admin command is logged at every log level', async (t) => {
   const terse = await NodeProcess.start('--log.level=error');
   t.after(() => terse.discard());
   await ask(terse, 'quarantine drop all');
@@ -173,9 +174,9 @@ test('quarantine is empty on a node where nothing failed', async () => {
   assert.equal(drop.code, 4);
 });
 
-// No input makes a handler throw, so the rows are put there as
-// tests/unit/node/quarantine_test.cpp finds them behind a fault.
-test('quarantine shows what was set aside without its bytes, and drops it',
+// No input can make a handler throw, so this test inserts the rows itself. They
+// are like those that the unit test quarantine_test.cpp finds after a failure.
+test('quarantine shows events without their bytes, and drops them',
   async (t) => {
     const hurt = await NodeProcess.start();
     t.after(() => hurt.discard());
@@ -211,9 +212,10 @@ test('a terminal has completion, hints, history and Ctrl-C', async () => {
   first.type('vers\t\r');
   await shows(first, /node +1/);
   first.type('kick user:alice');
-  await shows(first, /user:ID\|session:NUMBER/); // the hint
+  await shows(first, /user:ID\|session:NUMBER/); // the usage hint
   first.type('\x03');
-  await shows(first, /\njindou> $/); // typed before, it would be lost
+  // Wait for the prompt, because earlier input would be lost.
+  await shows(first, /\njindou> $/);
   first.type('nonsense\r');
   await shows(first, /there is no command 'nonsense'/);
   assert.ok(!alice.closed);
@@ -226,7 +228,7 @@ test('a terminal has completion, hints, history and Ctrl-C', async () => {
 
   const second = onTerminal(node, home);
   await shows(second, /jindou> /);
-  second.type('\x1b[A'); // the line before
+  second.type('\x1b[A'); // arrow up recalls the previous line
   await shows(second, /config node\.id/);
   second.type('\rexit\r');
   await second.ended;
@@ -248,9 +250,9 @@ test('there is colour on a terminal only, and none with NO_COLOR', async () => {
   assert.ok(!piped.out.includes('\x1b'));
 });
 
-// -- who is not there -----------------------------------------------------------
+// -- connection failures --------------------------------------------------------
 
-test('whoever is no node is named within three seconds', async () => {
+test('an address without a node is diagnosed within three seconds', async () => {
   const silent = await listener(() => {});
   const greeter = await listener((x) => { x.end('220 mail ready\r\n'); });
   const nobody = await listener(() => {});
@@ -294,7 +296,7 @@ test('a stopped node is named as one, and serves shells again afterwards',
 
 // -- bad input ------------------------------------------------------------------
 
-test('a wrong secret is refused in words and logged', async () => {
+test('a wrong secret is rejected with a message and logged', async () => {
   const wrong = join(folder, 'wrong.secret');
   writeFileSync(wrong, 'guess\n');
   const got = await run([shellAddress(node), '--secret-file', wrong,
@@ -305,7 +307,7 @@ test('a wrong secret is refused in words and logged', async () => {
   assert.ok(!node.output.includes('guess'));
 });
 
-test('lines beyond sense and bounds are refused in words', async () => {
+test('invalid and oversized lines are rejected with a message', async () => {
   for (const line of ['top\x00\x07', 'config --limit 0', 'config --limit 1001',
     'config "half a line', 'config a b', `config ${'x'.repeat(20_000)}`,
     'x '.repeat(100), 'config --sort price', 'version --watch 1ms']) {
@@ -336,7 +338,7 @@ test('random bytes on the port and 100 shells at once do no harm', async () => {
   assert.equal((await ask(node, 'version')).node, 1);
 });
 
-// -- beyond this machine --------------------------------------------------------
+// -- remote access with TLS -----------------------------------------------------
 
 test('with certificates only those of the same CA get in', async () => {
   makeCertificates(folder, 'ca', 'other');
@@ -350,7 +352,7 @@ test('with certificates only those of the same CA get in', async () => {
       at(`${ca}-me.pem`), '--key', at(`${ca}-me.key`), '--ca', at(`${ca}.pem`)];
     const good = await run(by('ca'));
     assert.equal(good.code, 0, good.err);
-    rmSync(at('ca-me.pem')); // the node keeps what it has read
+    rmSync(at('ca-me.pem')); // the node has already loaded this file
     for (const args of [by('other'), [...toNode(far), '-e', 'version']]) {
       const got = await run(args);
       assert.equal(got.code, 3, got.err);

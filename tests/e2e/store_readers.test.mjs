@@ -1,4 +1,4 @@
-// Other programs that have the store of a running node open.
+// Tests how a running node behaves while another program has its store open.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { erased } from './support/verbs.mjs';
 
-/** Somebody with the shell of SQLite. */
+/** A sqlite3 command-line shell that has the node's store open. */
 class Visitor {
   output = '';
 
@@ -22,7 +22,7 @@ class Visitor {
     this.ended = new Promise((done) => { this.child.on('exit', done); });
   }
 
-  /** Runs statements and waits for them. */
+  /** Runs SQL statements and waits until they have finished. */
   async run(sql) {
     this.output = '';
     this.child.stdin.write(`${sql}\n.print done\n`);
@@ -37,7 +37,10 @@ class Visitor {
   }
 }
 
-/** Sends messages one after the other; the reasons and the longest wait. */
+/**
+ * Sends messages one at a time. Returns their distinct reason codes and the
+ * longest latency in ms.
+ */
 async function sendMany(client, count, text, to = 'b') {
   const reasons = new Set();
   let longest = 0;
@@ -55,7 +58,7 @@ async function login(node, uid = 'a') {
   return c;
 }
 
-test('who reads the store holds up no start and no SEND', async (t) => {
+test('another reader of the store delays neither a start nor a SEND', async (t) => {
   const node = await NodeProcess.start('--auth.token-auth-on=false');
   const dump = new Visitor(node, '-readonly');
   try {
@@ -67,7 +70,8 @@ test('who reads the store holds up no start and no SEND', async (t) => {
     const wal = join(node.dataFolder, 'store.db-wal');
     const some = 'x'.repeat(30_000);
     let longest = 0;
-    while (statSync(wal).size < 70 << 20) { // a long log waits for readers
+    // Grow the WAL to a size at which a WAL checkpoint would wait for readers.
+    while (statSync(wal).size < 70 << 20) {
       const sent = await sendMany(c, 50, some);
       assert.deepEqual(sent.reasons, [1]);
       longest = Math.max(longest, sent.longest);
@@ -84,7 +88,7 @@ test('who reads the store holds up no start and no SEND', async (t) => {
   }
 });
 
-test('who writes the store has SENDs refused, not the node ended', async () => {
+test('another writer makes the node reject SENDs, but not exit', async () => {
   const node = await NodeProcess.start('--auth.token-auth-on=false');
   const other = new Visitor(node);
   try {
@@ -93,7 +97,8 @@ test('who writes the store has SENDs refused, not the node ended', async () => {
     assert.deepEqual((await sendMany(c, 3, 'before')).reasons, [1]);
     assert.deepEqual((await sendMany(d, 3, 'before', 'e')).reasons, [1]);
     await other.run('BEGIN IMMEDIATE;');
-    const underWay = sendMany(c, 1, 'meanwhile'); // kept for the next flush
+    // This SEND is already being written, so it is kept for the next flush.
+    const underWay = sendMany(c, 1, 'meanwhile');
     await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
     const refused = await sendMany(d, 10, 'meanwhile', 'e');
     assert.deepEqual(refused.reasons, [15]);
@@ -109,7 +114,7 @@ test('who writes the store has SENDs refused, not the node ended', async () => {
   }
 });
 
-test('nothing is called erased while cuts cannot be written', async (t) => {
+test('no erasure is reported while state checkpoints are blocked', async (t) => {
   const node = await NodeProcess.start('--auth.token-auth-on=false',
     '--retention.interval=50ms', '--storage.cut-age=20ms');
   const other = new Visitor(node);

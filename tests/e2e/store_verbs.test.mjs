@@ -1,4 +1,4 @@
-// --check-store and --export, on running, stopped, old and damaged stores.
+// Tests --check-store and --export on running, stopped, old and corrupt stores.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync,
@@ -58,7 +58,7 @@ test('a backup prints one line, and a check leaves it as it is', async () => {
     /^date \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC$/m);
 });
 
-test('an export has what history shows, also before a cut', async () => {
+test('an export has what history shows, even before a state checkpoint', async () => {
   assert.deepEqual((await exported(backup)).texts, [...texts, '2 kept']);
   const facts = (x) => [x.message_idstr, x.message_seq, x.client_msg_no,
     x.from_uid, x.timestamp, x.payload];
@@ -68,7 +68,7 @@ test('an export has what history shows, also before a cut', async () => {
       (await exported(node.dataFolder, '--channel', id)).all.map(facts), shown);
 });
 
-test('a backup that has changed or is unfinished is damaged', async () => {
+test('a backup that has changed or is unfinished is corrupt', async () => {
   const dir = copyOf(backup);
   rmSync(join(dir, 'backup.txt'));
   assert.match((await verb('--check-store', dir)).out, /no whole backup/);
@@ -79,7 +79,7 @@ test('a backup that has changed or is unfinished is damaged', async () => {
 });
 
 for (const page of [false, true])
-  test(`a damaged ${page ? 'page' : 'row'} costs its messages`, async () => {
+  test(`a corrupt ${page ? 'page' : 'row'} costs its messages`, async () => {
     await node.stop();
     const dir = copyOf(node.dataFolder);
     damage(dir, '<30>', page);
@@ -95,10 +95,10 @@ for (const page of [false, true])
   });
 
 for (const [what, sql] of [
-  ['is set aside', 'UPDATE cut SET applied = 0'],
+  ['is quarantined', 'UPDATE cut SET applied = 0'],
   ['has lost its duplicates', "UPDATE dedupe SET b = x'00'"],
   ['counts too many channels', 'UPDATE cut SET next_chan = 60000000'],
-  ['has no cut', 'DELETE FROM cut']])
+  ['has no state checkpoint', 'DELETE FROM cut']])
   test(`the messages of a group that ${what} are exported`, async () => {
     await node.stop();
     const dir = copyOf(node.dataFolder);
@@ -141,7 +141,7 @@ test('a long export keeps its order, and ends on a full disk', async (t) => {
   assert.match(full.stderr, /write the export/);
 });
 
-test('an old store is read as it is; a start tells of its upgrade', async (t) => {
+test('an old store is read as it is, and a start logs its upgrade', async (t) => {
   const old = new NodeProcess();
   t.after(() => old.discard());
   cpSync(fileURLToPath(new URL('../golden/data-v3/killed', import.meta.url)),
@@ -156,7 +156,7 @@ test('an old store is read as it is; a start tells of its upgrade', async (t) =>
     (await old.history('ann', 'crew', 2)).map((x) => x.message_idstr));
 });
 
-test('what cannot be done is said', async () => {
+test('invalid commands print an error', async () => {
   for (const [code, words, ...args] of [
     [1, /store.db is not there/, '--check-store', folder],
     [1, /no channel 2\/x/, '--export', node.dataFolder, '--channel=2/x'],

@@ -1,5 +1,6 @@
-// Every call that the server of TangSengDaoDao makes, as Go words it: without
-// a token, with all fields of a struct, and null for a list that is not set.
+// Makes every HTTP call that the TangSengDaoDao server makes, encoded as its Go
+// code does. Requests have no token, contain all fields of a struct, and use
+// null for a list that is not set.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -28,7 +29,7 @@ test('TangSengDaoDao, set up as docs/back-end/webhooks.md says', async (t) => {
   const chats = (last_msg_seqs = '') => api.ok('/conversation/sync',
     { uid: 'ben', version: 0, last_msg_seqs, msg_count: 1, larges: null });
 
-  await t.test('finds the node, and who is on line', async () => {
+  await t.test('finds the node, and the online users', async () => {
     assert.equal((await api.ok('/route?uid=ann')).tcp_addr, node.tcp);
     assert.deepEqual(await api.ok('/user/onlinestatus', ['ann', 'ben']),
       [{ uid: 'ann', device_flag: 0, online: 1 }]);
@@ -61,7 +62,7 @@ test('TangSengDaoDao, set up as docs/back-end/webhooks.md says', async (t) => {
     }
   });
 
-  await t.test('sends, is told, and finds each message again', async () => {
+  await t.test('sends, gets webhooks, and finds each message again', async () => {
     await api.ok('/message/send', message('tip', team));
     await api.ok('/message/sendbatch', { header: header({ red_dot: 1 }),
       from_uid: 'u_10000', subscribers: ['ben'], payload: btoa('news') });
@@ -94,7 +95,7 @@ test('TangSengDaoDao, set up as docs/back-end/webhooks.md says', async (t) => {
     assert.equal(await ofTeam(), undefined);
   });
 
-  await t.test('sends commands, which wait for who is away', async () => {
+  await t.test('sends commands, which are kept for offline users', async () => {
     const all = { avatar: { subscribers: ['ben'] }, friend: person('ben'),
       members: team, revoke: { ...person('ben'), from_uid: 'ann' } };
     for (const [text, to] of Object.entries(all)) {
@@ -121,7 +122,7 @@ test('TangSengDaoDao, set up as docs/back-end/webhooks.md says', async (t) => {
       { uid: 'ann', token: 't', device_level: 1, device_flag: 0 }), { status: 19 });
   });
 
-  await t.test('is refused what v2 refuses, too', async () => {
+  await t.test('gets an error for the calls that v2 rejects too', async () => {
     await api.refuses(/login_uid/,
       '/channel/max_message_seq?channel_id=ben&channel_type=1');
     await api.refuses(/subscribers/, '/message/send',

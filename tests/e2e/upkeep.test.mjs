@@ -1,4 +1,5 @@
-// Backups that run by themselves, and the metrics of a long life.
+// Tests scheduled backups, and the metrics for store size, version and
+// certificate expiry.
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync,
@@ -17,7 +18,10 @@ const day = (n, node = 1) => `node-${node}-2020-01-0${n}T030000Z`;
 
 after(() => rmSync(folder, { recursive: true }));
 
-/** A directory with earlier backups, and the options that name it. */
+/**
+ * Creates a backup directory that holds earlier backups with these names.
+ * Returns it together with the node options that use it.
+ */
 function series(...names) {
   const dir = mkdtempSync(join(folder, 'series'));
   for (const name of names) {
@@ -35,7 +39,9 @@ async function started(t, ...options) {
   return node;
 }
 
-/** Waits until the metric whose line begins with `name` is as wanted. */
+/**
+ * Waits until `wanted` accepts the value of the metric starting with `name`.
+ */
 const metric = (node, name, wanted) => eventually(async () => {
   await new Promise((done) => setTimeout(done, 100));
   const res = await fetch(`http://${node.monitor}/metrics`,
@@ -51,7 +57,7 @@ describe('a node', { concurrency: true }, () => {
   test('makes up for a missed backup, once, and removes its own', async (t) => {
     const { dir, list, options } =
       series('mine', day(1), day(2), `${day(1)}.keep`, day(1, 2));
-    mkdirSync(join(dir, day(3))); // unfinished
+    mkdirSync(join(dir, day(3))); // an unfinished backup
     const node = await started(t, ...options);
     await backedUp(node);
     await eventually(() => !list().includes(day(1)), 'the oldest to go');
@@ -65,7 +71,7 @@ describe('a node', { concurrency: true }, () => {
     assert.deepEqual(list(), names);
   });
 
-  test('keeps its old backups and alerts if there is no room', async (t) => {
+  test('keeps its old backups and alerts if the disk is too full', async (t) => {
     const { list, options } = series(day(1), day(2));
     const node = await started(t, ...options, '--backup.free-bytes-min=1048576G');
     await eventually(() => /backup-failed.*backup.free-bytes-min/
@@ -74,7 +80,7 @@ describe('a node', { concurrency: true }, () => {
     assert.deepEqual(list(), [day(1), day(2)]);
   });
 
-  test('lets no backup of damage displace a good one', async (t) => {
+  test('never replaces a good backup with a corrupt one', async (t) => {
     const { list, options } = series(day(1), day(2), `${day(3)}.doubtful`,
       `${day(4)}.doubtful`);
     const node = await started(t);
@@ -97,7 +103,10 @@ describe('a node', { concurrency: true }, () => {
     const node = new NodeProcess([options[0], options[2], '--backup.keep=1',
       '--cluster.id=same', '--cluster.groups=1', '--storage.reserve-bytes=0']);
     t.after(() => node.discard());
-    /** Loses its data, starts, and makes the backup of day `n`. */
+    /**
+     * Deletes the node's data and optionally restores `backup`. Then it starts
+     * the node and lets it make the backup of day `n`.
+     */
     const beginAnew = async (n, backup) => {
       rmSync(node.dataFolder, { recursive: true });
       if (backup)

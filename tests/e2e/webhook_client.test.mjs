@@ -1,4 +1,5 @@
-// The way to the back end (HTTPS, proxies, signatures), and what it is asked.
+// Tests the node's HTTP client for the back end (HTTPS, proxies, signatures),
+// and the veto and data source requests.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -26,7 +27,10 @@ const { isSigned } = await import(
 
 const logged = (node, line) => eventually(() => line.test(node.output), `${line}`);
 
-/** Answers plain requests itself; all its tunnels lead to `back`. */
+/**
+ * Starts an HTTP proxy. It responds to plain requests itself, and connects all
+ * CONNECT tunnels to `back`.
+ */
 async function proxyTo(t, back) {
   const proxy = await BackEnd.start(t);
   proxy.tunnels = [];
@@ -44,7 +48,7 @@ async function proxyTo(t, back) {
 }
 
 describe('the client of the back end', { concurrency: 4 }, () => {
-  it('signs, keeps its HTTPS connection, heeds no environment', async (t) => {
+  it('signs, keeps its HTTPS connection, ignores proxy variables', async (t) => {
     const back = await BackEnd.start(t, tls, '127.0.0.1:0');
     const proxy = await proxyTo(t, back);
     const node = await nodeFor(t, [...back.options, trust,
@@ -65,7 +69,7 @@ describe('the client of the back end', { concurrency: 4 }, () => {
     }
   });
 
-  it('tells nothing to a certificate that is unknown or of another', async (t) => {
+  it('sends nothing if the certificate is unknown or for another host', async (t) => {
     for (const [address, options, why] of [['127.0.0.1:0', [], /TLS: self.signed/],
       [undefined, [trust], /TLS: IP address mismatch/]]) {
       const back = await BackEnd.start(t, tls, address);
@@ -98,7 +102,7 @@ describe('the client of the back end', { concurrency: 4 }, () => {
     assert.doesNotMatch(node.output, /hunter2/);
   });
 
-  it('lets the back end refuse SENDs, which keep their order', async (t) => {
+  it('lets the back end reject SENDs, which keep their order', async (t) => {
     const back = await BackEnd.start(t);
     const node = await nodeFor(t,
       [`--webhook.veto-addr=${back.url}`, '--webhook.veto-timeout=4s']);
@@ -114,7 +118,7 @@ describe('the client of the back end', { concurrency: 4 }, () => {
     assert.deepEqual(ann.acks, []);
     release([true]);
     assert.deepEqual((await Promise.all(acks)).map((x) => x.reason), [1, 11, 1]);
-    await say(node, 'spam'); // its own
+    await say(node, 'spam'); // messages from the HTTP API skip the veto
     assert.deepEqual((await node.history('ann', 'ben', 1)).map(textOf),
       ['slow', 'fine', 'spam']);
     const [first] = back.of('msg.veto')[0].body;
@@ -122,7 +126,7 @@ describe('the client of the back end', { concurrency: 4 }, () => {
   });
 
   for (const [open, reason] of [[true, 1], [false, 15]])
-    it(`answers ${reason} without a verdict if fail-open is ${open}`, async (t) => {
+    it(`returns ${reason} if the veto fails and fail-open is ${open}`, async (t) => {
       const back = await BackEnd.start(t);
       const node = await nodeFor(t, [`--webhook.veto-addr=${back.url}`,
         '--webhook.veto-timeout=100ms', `--webhook.veto-fail-open=${open}`]);

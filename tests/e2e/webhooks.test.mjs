@@ -1,4 +1,5 @@
-// What a back end is told: as by v2, and nothing lost whoever fails.
+// Checks that webhooks have the same bodies as in v2, and that none is lost
+// when the node or the receiver fails.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
@@ -14,7 +15,10 @@ const recorded = JSON.parse(
   readFileSync(new URL('../golden/webhooks.json', import.meta.url)));
 const events = ['msg.notify', 'msg.offline'];
 
-/** The texts of single messages, without what differs from run to run. */
+/**
+ * Splits webhook bodies into one JSON text per message, and masks the values
+ * that differ between runs.
+ */
 const masked = (bodies) => bodies
   .flatMap((x) => x.replace(/^\[|\]$/g, '').split(/,(?=\{"header)/))
   .map((x) => x
@@ -46,7 +50,8 @@ describe('webhooks', { concurrency: 4 }, () => {
         assert.equal((await clients[0].send(...send, { flags: 2 })).reason, 1);
       for (const call of x.calls)
         await node.must(...call);
-      await say(node, 'end'); // then all before it has been looked at
+      // When this marker arrives, all earlier messages have been processed.
+      await say(node, 'end');
       for (const event of events) {
         await back.hears(event, 'end');
         const got = () => masked(back.of(event).map((r) => r.text))
@@ -91,7 +96,7 @@ describe('webhooks', { concurrency: 4 }, () => {
     assert.deepEqual(back.of(undefined), [], 'no redirect is followed');
   });
 
-  it('tell each message once, and none of the time they were off', async (t) => {
+  it('report each message once, and none from while they were off', async (t) => {
     const back = await BackEnd.start(t);
     const node = await nodeFor(t, []);
     for (const [i, on] of [true, true, false, true].entries()) {
@@ -109,13 +114,14 @@ describe('webhooks', { concurrency: 4 }, () => {
     const ack = await ann.send('last', 'ben');
     const [last] = await back.hears('msg.notify', 'last');
     assert.deepEqual([last.message_idstr, last.message_seq], [`${ack.id}`, ack.seq]);
-    // Whether the last one before a switch-off is told is a matter of time.
+    // Timing decides whether the last message before webhooks are turned off is
+    // still reported, so that message is ignored.
     assert.deepEqual(
       back.taken('msg.notify').map(textOf).filter((x) => x !== 'before 2'),
       ['on 0', 'before 1', 'on 1', 'on 3', 'twice', 'last']);
   });
 
-  it('tell logins past a batch that hangs, and logouts at a stop', async (t) => {
+  it('report logins despite a hanging batch, and logouts at a stop', async (t) => {
     const [back, node] = await pair(t, '--webhook.timeout=60s',
       '--webhook.focus-events=user.onlinestatus');
     let release;

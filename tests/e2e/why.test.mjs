@@ -1,4 +1,5 @@
-// Incidents made on purpose: the shell must name the cause that was made.
+// Causes delivery problems on purpose, and checks that the shell's `why`
+// command names the right cause.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +23,7 @@ async function login(uid, changes = {}) {
 const make = (channel, ...subscribers) => node.must('/channel',
   { channel_id: channel, channel_type: group, subscribers });
 
-/** Writes a SEND and does not wait; returns its client message number. */
+/** Sends a message without waiting. Returns its client message number. */
 function begin(client, channel, type = group) {
   const clientMsgNo = `${channel}-${client.uid}-${client.lastSeq + 1}`;
   client.socket.write(client.sendFrame('secret text', channel, type,
@@ -33,7 +34,10 @@ function begin(client, channel, type = group) {
 const why = (channel, message, uid) =>
   ask(node, `why ${channel} ${message} ${uid}`);
 
-/** Asks until the answer is there: what is asked about goes on meanwhile. */
+/**
+ * Repeats `why` until it gives the expected answer, because the message may
+ * still be in progress.
+ */
 async function expectWhy(channel, message, uid, answer, note = /./) {
   let said;
   await eventually(async () => {
@@ -83,7 +87,7 @@ test('a denied sender is named', async () => {
   a.close();
 });
 
-test('a receiver off line is named', async () => {
+test('an offline receiver is named', async () => {
   await make('quiet', 'a', 'sleeper');
   const a = await login('a');
   const { seq } = await a.send('secret text', 'quiet', group);
@@ -100,7 +104,8 @@ test('a held channel is named, and its full queue', async () => {
   const waits = begin(a, 'held');
   await expectWhy('held/2', waits, 'b', "waits in the channel's queue",
     /held by an operator/);
-  for (const c of crowd) // each may have 64 unanswered SENDs
+  // Each connection may have only 64 unacknowledged SENDs, so use three.
+  for (const c of crowd)
     for (let i = 0; i < 60; ++i)
       begin(c, 'held');
   const refused = await eventually(() => crowd.flatMap((c) => c.acks
@@ -150,7 +155,9 @@ test('a slow reader is named', async () => {
   let seq;
   for (let n = 0; n < 200; ++n)
     ({ seq } = await a.send(text, 'slow', group));
-  let said; // the newest came when the connection had been closed for it
+  // Skip the newest messages, which arrived after the slow connection was
+  // closed.
+  let said;
   do {
     said = await why('slow/2', seq--, 'lazy');
   } while (said.answer === 'off line');

@@ -1,5 +1,6 @@
-// Makes a folder with two data directories, of a node that was stopped and of
-// one that was killed, and `read.json`: what it answered and what can be read.
+// Creates the golden data of a release in FOLDER. It has the data directory of
+// a stopped node and that of a killed node. `read.json` holds the node's
+// SENDACKs and everything that can be read from the two directories.
 // usage: JINDOU_BIN_DIR=... node make_data.mjs FOLDER
 import { cpSync, mkdirSync, rmSync, statSync,
   writeFileSync } from 'node:fs';
@@ -9,11 +10,12 @@ import { lastWords, readAll, talk } from '../e2e/support/golden_talk.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 
 const folder = process.argv[2];
-mkdirSync(folder); // fails if it is there: what was released stays as it is
+// Fails if the folder exists, because released data must not change.
+mkdirSync(folder);
 
 function keep(node, name) {
   cpSync(node.dataFolder, join(folder, name), { recursive: true });
-  // What each start makes anew.
+  // Remove the files that a node recreates when it starts.
   for (const made of ['LOCK', 'reserve', 'store.made', 'manager.token',
     'store.db-shm'])
     rmSync(join(folder, name, made), { force: true });
@@ -23,8 +25,9 @@ function keep(node, name) {
 }
 
 /**
- * Who has answered has nothing unread from before; programs of store format 3
- * forgot answers that lay more than 100 messages back.
+ * Corrects the expected unread counts. A user has no unread messages from
+ * before their own last message. Releases with store format 3 ignored that
+ * message if it was more than 100 messages back.
  */
 function mendUnread({ chats, messages }) {
   for (const [uid, all] of Object.entries(chats)) {

@@ -1,11 +1,12 @@
-"""What schemathesis asks of each answer beside its own checks."""
+"""Additional checks that schemathesis runs on each response."""
 import os
 import re
 import urllib.request
 
 import schemathesis
 
-# These are said by the rule of a command, which stands in the log by then.
+# These errors are found when a command is applied, so the rejected command is
+# already in the Raft log.
 REFUSED_BY_RULE = re.compile("stream closed|256 event keys")
 
 direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -13,7 +14,7 @@ grown = {}
 
 
 def entries():
-    """Nothing changes but by an entry of the log."""
+    """Returns the number of Raft log entries. Every state change adds one."""
     with direct.open(os.environ["JINDOU_METRICS"], timeout=10) as page:
         text = page.read().decode()
     return float(re.search(r"^jindou_entries_appended_total (\S+)", text, re.M)[1])
@@ -33,7 +34,7 @@ def after_call(ctx, case, response):
 def refusal_is_clean(ctx, response, case):
     if response.status_code < 400:
         return
-    # As in v2, faults of the node and deadlines are a 400, too.
+    # As in v2, internal errors and timeouts also have status 400.
     assert not re.search('"(internal error|unknown|lost)"', response.text), response.text
     if not REFUSED_BY_RULE.search(response.text):
         assert grown[case.id] == 0, "a refused request has written to the log"

@@ -1,4 +1,5 @@
-// Lets schemathesis call a node of its own; see scripts/api-fuzz.sh.
+// Starts a temporary node and runs schemathesis against it. See
+// scripts/api-fuzz.sh.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
@@ -13,7 +14,8 @@ try {
     'run', `http://${node.http}/docs/openapi.json`, `--url=http://${node.http}`,
     '--checks=not_a_server_error,response_schema_conformance,refusal_is_clean',
     `--header=token: ${node.token}`,
-    '--workers=1', // so that an entry of the log belongs to one request
+    // With one worker, each new Raft log entry belongs to one request.
+    '--workers=1',
     '--phases=coverage,fuzzing', '--request-timeout=10', '--warnings=off',
     '--suppress-health-check=all', `--max-examples=${examples}`, ...more,
   ], { cwd: venv, stdio: 'inherit', env: { ...process.env,

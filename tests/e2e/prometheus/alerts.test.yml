@@ -1,4 +1,5 @@
-# Shows for each rule that it is broken by what it is for, and by nothing less:
+# Checks that each alert rule fires in its intended situation, and not in a
+# milder one. Run it with:
 # promtool test rules alerts.test.yml
 rule_files: [../../../configs/alerts.rules.yml]
 evaluation_interval: 15s

@@ -8,7 +8,7 @@ import { description } from '../../../scripts/api-reference.mjs';
 export const base64 = (text) => Buffer.from(text).toString('base64');
 export const plain = (coded) => Buffer.from(coded, 'base64').toString();
 
-/** As JSON.stringify, with BigInts as numbers. */
+/** Like JSON.stringify, but writes a BigInt as a JSON number. */
 const stringify = (x) => JSON.stringify(x,
   (_, v) => typeof v === 'bigint' ? `<big>${v}` : v)
   .replace(/"<big>(\d+)"/g, '$1');
@@ -20,12 +20,15 @@ export class Api {
     return Object.assign(new Api(), { node });
   }
 
-  /** The same node, called with another token. */
+  /** Returns a client for the same node that uses another token. */
   as(token) {
     return Object.assign(new Api(), { node: { http: this.node.http, token } });
   }
 
-  /** Insists that `value` is what the description says at `...place`. */
+  /**
+   * Asserts that `value` matches the schema at the path `place` in the OpenAPI
+   * description.
+   */
   static check(value, ...place) {
     const pointer = place
       .map((x) => encodeURIComponent(x.replaceAll('/', '~1'))).join('/');
@@ -33,7 +36,10 @@ export class Api {
       `${place.join(' ')}: ${ajv.errorsText()}`);
   }
 
-  /** A POST if there is a body, which may be JSON already. */
+  /**
+   * Sends a request without validating the response. It is a POST if there is a
+   * `body`, which may be an object or JSON text.
+   */
   async unchecked(target, body) {
     const res = await fetch(`http://${this.node.http}${target}`, {
       method: body ? 'POST' : 'GET',
@@ -57,7 +63,7 @@ export class Api {
     return res;
   }
 
-  /** Returns the body of a 200. */
+  /** Asserts that the response has status 200, and returns its body. */
   async ok(target, body) {
     const res = await this.call(target, body);
     assert.equal(res.status, 200, `${target}: ${res.body.msg}`);
@@ -70,7 +76,7 @@ export class Api {
     assert.match(res.body.msg, words);
   }
 
-  /** The value of `jindou_<name>_total`. */
+  /** Returns the value of the metric `jindou_<name>_total`. */
   async counter(name) {
     return Number(new RegExp(`^jindou_${name}_total (\\S+)`, 'm')
       .exec(await this.ok('/metrics'))[1]);
@@ -80,7 +86,10 @@ export class Api {
     return this.ok(`/channel/last_message?${new URLSearchParams(channel)}`);
   }
 
-  /** Sends a message that will have events; returns what words its events. */
+  /**
+   * Sends a stream message. Returns a function that builds the path and the
+   * body of a request for one of its events.
+   */
   async stream(channel, client_msg_no, from_uid = 'bot') {
     await this.ok('/message/send', { ...channel, client_msg_no, from_uid,
       is_stream: 1, payload: base64('{"type":1,"content":""}') });
@@ -94,10 +103,13 @@ export class Api {
 export const group = (channel_id) => ({ channel_id, channel_type: 2 });
 export const words = (delta) => ({ kind: 'text', delta });
 
-/** Ids of messages of another server: they fall within each four. */
+/**
+ * Returns the id of an imported message. The ids decrease within each block of
+ * four messages, as ids from another server can.
+ */
 export const movedId = (seq) => 1724551110456246272n + BigInt(seq ^ 3);
 
-/** A channel of /import/messages. */
+/** Builds one element of `channels` in a request to /import/messages. */
 export const moved = (channel, first, count, more) => ({ ...channel,
   messages: Array.from({ length: count }, (_, i) => ({
     message_seq: first + i, message_id: movedId(first + i),

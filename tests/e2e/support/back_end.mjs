@@ -1,4 +1,4 @@
-// A back end that receives webhooks, as well or as badly as a test wants.
+// A mock back end that receives webhooks. Each test decides how it responds.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
@@ -8,13 +8,21 @@ import { freeAddresses } from './cluster.mjs';
 import { eventually, NodeProcess } from './node_process.mjs';
 
 export class BackEnd {
-  /** { event, url, headers, text, body, socket, taken } of each request. */
+  /**
+   * All requests, each as { event, url, headers, text, body, socket, taken }.
+   */
   requests = [];
 
-  /** Returns a status, a body for 200, or 'hang', 'reset' or 'garbage'. */
+  /**
+   * Decides the response to a request. It returns a status code, an object as
+   * the body of a 200 response, or 'hang', 'reset' or 'garbage'.
+   */
   answer = () => 200;
 
-  /** Ends with the test `t`. `tls`: key and certificate. */
+  /**
+   * Starts a back end that stops when the test `t` ends. For HTTPS, `tls` holds
+   * the key and the certificate.
+   */
   static async start(t, tls, address) {
     const res = new BackEnd();
     res.server = tls ? createTlsServer(tls) : createServer();
@@ -37,7 +45,7 @@ export class BackEnd {
     this.server.closeAllConnections();
   }
 
-  /** Of a node that tells this back end. */
+  /** The options that make a node send its webhooks to this back end. */
   get options() {
     return [`--webhook.http-addr=${this.url}`,
       '--webhook.msg-notify-event-push-interval=20ms'];
@@ -64,12 +72,17 @@ export class BackEnd {
     return this.requests.filter((x) => x.event === event);
   }
 
-  /** The messages or entries that it has taken, in their order. */
+  /**
+   * Returns the items of all accepted requests for `event`, in arrival order.
+   */
   taken(event) {
     return this.of(event).filter((x) => x.taken).flatMap((x) => x.body);
   }
 
-  /** Waits until it has taken a message with each of these texts. */
+  /**
+   * Waits until the back end has accepted a message with each of these texts,
+   * and returns those messages.
+   */
   async hears(event, ...texts) {
     await eventually(() => {
       const heard = new Set(this.taken(event).map(textOf));
@@ -81,7 +94,7 @@ export class BackEnd {
 
 export const textOf = (message) => atob(message.payload);
 
-/** A node that ends with the test `t`. */
+/** Starts a node that is stopped and removed when the test `t` ends. */
 export async function nodeFor(t, options, env = {}) {
   const node = new NodeProcess(['--cluster.groups=4', ...options]);
   node.env = env;
@@ -90,7 +103,10 @@ export async function nodeFor(t, options, env = {}) {
   return node;
 }
 
-/** Logs in a master device (level 1, flag 0) or another (flag 1). */
+/**
+ * Logs in a client. Level 1 (master) uses device flag 0 (app), and level 0
+ * (slave) uses device flag 1 (web).
+ */
 export async function logIn(t, node, uid, level = 0) {
   const deviceFlag = 1 - level;
   await node.must('/user/token',
@@ -101,7 +117,7 @@ export async function logIn(t, node, uid, level = 0) {
   return client;
 }
 
-/** Has the back end send as `ann`. */
+/** Sends a message from `ann` through the HTTP API. */
 export const say = (node, text, to = 'ben', type = 1, header = {}) =>
   node.must('/message/send', { from_uid: 'ann', channel_id: to,
     channel_type: type, payload: btoa(text), header });
@@ -112,7 +128,10 @@ export async function metricOf(node, name) {
     ?.slice(name.length));
 }
 
-/** Says whether each channel is told from seq 1 on, with repeats but no jump. */
+/**
+ * Returns true if the messages of each channel start at sequence number 1 and
+ * have no gaps. Duplicates are allowed.
+ */
 export function inOrder(messages) {
   const last = new Map();
   return messages.every(({ channel_id: id, message_seq: seq }) => {

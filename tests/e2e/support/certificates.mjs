@@ -1,7 +1,10 @@
-// Certificates for mutual TLS.
+// Creates test certificates for mutual TLS.
 import { execFileSync } from 'node:child_process';
 
-/** Makes NAME.pem of a CA, and NAME-me.pem and .key by it, for each name. */
+/**
+ * For each name, creates the CA certificate NAME.pem, and a certificate
+ * NAME-me.pem that this CA has signed. The keys are NAME.key and NAME-me.key.
+ */
 export function makeCertificates(folder, ...names) {
   const ssl = (...args) => execFileSync('openssl', args,
     { cwd: folder, stdio: 'ignore' });

@@ -1,4 +1,5 @@
-// Starts the real processes of a cluster on free ports and temporary data.
+// Starts a cluster of real node processes with free ports and temporary data
+// directories.
 import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -7,8 +8,8 @@ import { join } from 'node:path';
 import { eventually, NodeProcess } from './node_process.mjs';
 
 /**
- * Addresses at which nobody listens. They are on a loopback address of their
- * own, so that no other test takes the port of a node that is down.
+ * Returns `count` unused addresses. They share a random loopback IP address, so
+ * that no other test takes the port of a node while it is down.
  */
 export async function freeAddresses(count) {
   const ip = `127.${[1, 2, 3].map(() => randomInt(1, 255)).join('.')}`;
@@ -21,13 +22,16 @@ export async function freeAddresses(count) {
   return res;
 }
 
-/** The text of `cluster.members` for nodes 1, 2, ... at these addresses. */
+/**
+ * Returns the value of `cluster.members` for nodes 1, 2, ... at `addresses`.
+ */
 export const membersAt = (addresses) =>
   addresses.map((x, i) => `${i + 1}@${x}`).join(',');
 
 /**
- * One node. `id`, `clusterId`, `members`, `more` (options), `env` and `program`
- * may be changed before each `run`, which waits for the banner alone.
+ * One node of a cluster. A test may change `id`, `clusterId`, `members`, `more`
+ * (extra options), `env` and `program` before each `run`. `run` waits only for
+ * the start banner, not until the node is ready.
  */
 export class Member extends NodeProcess {
   constructor(id, addresses, more = []) {
@@ -46,7 +50,10 @@ export class Member extends NodeProcess {
       { mode: 0o600 });
   }
 
-  /** What makes it a member, also for --backup-to and --restore-from. */
+  /**
+   * Returns the options that make this node a cluster member. --backup-to and
+   * --restore-from need them too.
+   */
   clusterOptions() {
     return [`--node.id=${this.id}`, `--cluster.id=${this.clusterId}`,
       `--cluster.members=${this.members}`,
@@ -62,7 +69,7 @@ export class Member extends NodeProcess {
     return this.child !== undefined && this.exit === undefined;
   }
 
-  /** Waits for a line of its log. */
+  /** Waits until the node's log matches `pattern`. */
   async says(pattern) {
     await eventually(() => pattern.test(this.output), pattern, 30_000)
       .catch((cause) => { throw new Error(this.output, { cause }); });
@@ -74,7 +81,10 @@ export class Member extends NodeProcess {
     return { status: res.status, text: await res.text() };
   }
 
-  /** Waits until it serves; `whole`: and misses no other member. */
+  /**
+   * Waits until the node is ready. If `whole` is true, it also waits until the
+   * node reports no member as missing.
+   */
   async ready(whole = false, ms = 60_000) {
     let last;
     await eventually(async () => {
@@ -91,7 +101,7 @@ export class Member extends NodeProcess {
 }
 
 export class Cluster {
-  /** Makes the nodes, with `options` for each, and starts none. */
+  /** Prepares the nodes, each with `options`, without starting them. */
   static async plan(options = [], size = 3) {
     const res = new Cluster();
     res.addresses = await freeAddresses(size);
@@ -100,12 +110,15 @@ export class Cluster {
     return res;
   }
 
-  /** Three nodes that all vote and serve. */
+  /** Starts three nodes and waits until all are voters and ready. */
   static async start(...options) {
     return (await Cluster.plan(options)).run();
   }
 
-  /** Starts those that do not run and waits for all; a failure ends them. */
+  /**
+   * Starts the nodes that are not running and waits until all are ready. If
+   * that fails, it kills all nodes.
+   */
   async run() {
     try {
       await Promise.all(this.nodes.filter((x) => !x.running)
@@ -122,7 +135,10 @@ export class Cluster {
     return this.nodes[id - 1];
   }
 
-  /** Waits until those that run serve and, if all run, none misses another. */
+  /**
+   * Waits until the running nodes are ready. If all nodes are running, it also
+   * waits until none reports a member as missing.
+   */
   async ready() {
     const running = this.nodes.filter((x) => x.running);
     for (const x of running)
@@ -133,7 +149,10 @@ export class Cluster {
     return this.node(id).kill();
   }
 
-  /** Stops it if it runs. Only its port for other nodes stays the same. */
+  /**
+   * Restarts a node, and stops it first if it is running. Only its cluster port
+   * stays the same.
+   */
   async restart(id) {
     if (this.node(id).running)
       await this.node(id).stop();
@@ -141,7 +160,7 @@ export class Cluster {
     await this.ready();
   }
 
-  /** Kills all and removes their data. */
+  /** Kills all nodes and removes their data. */
   async discard() {
     await Promise.all(this.nodes.filter((x) => x.running).map((x) => x.kill()));
     await Promise.all(this.nodes.map((x) => x.discard()));

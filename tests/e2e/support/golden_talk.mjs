@@ -1,5 +1,5 @@
-// Fills a node with something of everything that it keeps, and asks for all of
-// it: what the data directories of a release are made and checked with.
+// Writes every kind of persistent data to a node and reads it all back. These
+// functions create and check the golden data directories of a release.
 import { Client } from './client5.mjs';
 import { eventually } from './node_process.mjs';
 
@@ -8,7 +8,7 @@ const crew = { channel_id: 'crew', channel_type: 2 };
 const tea = { channel_id: '茶 time', channel_type: 2 };
 const desk = { channel_id: 'visitor|desk', channel_type: 3 };
 
-/** Groups that only have a record, with what is asked of each. */
+/** Groups without messages. Each entry starts with the id and the flags. */
 const rooms = [
   ['banned', { ban: 1 }, 13], ['gone', {}, 14], ['quiet', { send_ban: 1 }, 23],
   ['vast', { large: 1 }, 1],
@@ -22,7 +22,10 @@ async function login(node, uid, flag = 0) {
   return c;
 }
 
-/** Sends all at once: they stand in few transactions. */
+/**
+ * Sends all messages in one write, so that they need few transactions. Returns
+ * [reason, sequence number] for each.
+ */
 async function say(from, all) {
   const first = from.lastSeq + 1;
   from.socket.write(Buffer.concat(all.map(([text, id, type, number, flags]) =>
@@ -58,7 +61,7 @@ async function makeLists(node) {
 const command = (node, text, to) => node.must('/message/send', {
   header: { sync_once: 1 }, from_uid: 'backend', payload: base64(text), ...to });
 
-/** What a node has when it is stopped. Returns the answers to all SENDs. */
+/** Writes the data of the stopped node. Returns the results of all SENDs. */
 export async function talk(node) {
   await makeLists(node);
   const ann = await login(node, 'ann');
@@ -93,9 +96,9 @@ export async function talk(node) {
 }
 
 /**
- * What comes on top in the half second in which the node is killed: the log
- * has it, the tables do not. Numbers are used again, with the same text and
- * with another.
+ * Writes more data and kills the node within half a second. This data is then
+ * in the Raft log but not yet in a state checkpoint. Client message numbers are
+ * reused, both with the same text and with a different one.
  */
 export async function lastWords(node) {
   const ben = await login(node, 'ben');
@@ -148,14 +151,14 @@ async function readChats(node, uid) {
     `${a.channel}` < `${b.channel}` ? -1 : 1);
 }
 
-/** The numbers of messages that a channel has, and all that they say. */
+/** Returns the sequence number and the main fields of a channel's messages. */
 async function readMessages(node, uid, id, type) {
   return (await node.history(uid, id, type)).map((m) => [m.message_seq,
     m.message_idstr, m.from_uid, m.client_msg_no, m.timestamp,
     Buffer.from(m.payload, 'base64').toString()]);
 }
 
-/** Everything that can be read. Changes nothing that is kept. */
+/** Reads all data of the node, without changing anything that is stored. */
 export async function readAll(node) {
   const out = { chats: {}, commands: {} };
   for (const uid of people) {

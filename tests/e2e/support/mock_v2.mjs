@@ -1,16 +1,19 @@
-// Plays WuKongIM v2.2.5 with the rows and answers that a real node gave
-// (tests/golden/v2-move), and with its faults.
+// A mock of WuKongIM v2.2.5, including its bugs. It serves the rows and
+// responses that were recorded from a real node (tests/golden/v2-move).
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
 const golden = (name) => JSON.parse(readFileSync(
   new URL(`../../golden/v2-move/${name}.json`, import.meta.url)));
 
-/** What was written into that node, by the first word of its heading. */
+/**
+ * The data that was written to the recorded v2 node. Each key is the first word
+ * of a heading in expected.json.
+ */
 export const written = Object.fromEntries(Object.entries(golden('expected'))
   .map(([name, rows]) => [name.split(' ')[0], rows]));
 
-// Numbers beyond 53 bits are BigInts here, and bare on the wire.
+// Numbers above 53 bits are BigInts in this file and plain numbers in JSON.
 const parse = (text) => JSON.parse(text.replace(/":(\d{16,})/g, '":"$1n"'),
   (_, x) => (typeof x === 'string' && /^\d+n$/.test(x)
     ? BigInt(x.slice(0, -1)) : x));
@@ -24,13 +27,16 @@ const keyOf = (path, body) =>
 
 export class MockV2 {
   token = 'old secret';
-  /** Rows of the paged lists by path, messages by stored id, other answers. */
+  /**
+   * `rows` holds the paged lists by path. `messages` holds the messages by
+   * stored channel id. `answers` holds all other responses.
+   */
   rows = {};
   messages = {};
   answers = {};
-  /** Messages given out. */
+  /** The number of messages that the mock has returned. */
   given = 0;
-  /** May answer in its place; true: it has. */
+  /** A hook that sees each request first. It returns true if it handled it. */
   meddle = () => false;
 
   constructor() {
@@ -51,7 +57,10 @@ export class MockV2 {
       (this.messages[page.channel_id] ??= [])[m.message_seq - 1] ??= m;
   }
 
-  /** Starts one more node, which has only the messages that it leads. */
+  /**
+   * Starts a mock node and returns its address. It has only the messages of the
+   * channels that it leads.
+   */
   async listen(id = 1) {
     const server = createServer(async (req, res) => {
       const text = Buffer.concat(await req.toArray().catch(() => [])).toString();
@@ -83,7 +92,7 @@ export class MockV2 {
     }).reverse();
   }
 
-  /** Pages are short, whatever is asked for. */
+  /** Returns one page of a list. It has at most 7 rows, whatever the limit. */
   page(path, query) {
     const all = this.rows[path];
     if (query.has('current_page'))
@@ -103,7 +112,10 @@ export class MockV2 {
     return this.rows[usedPath].find((x) => x.channel_id === id);
   }
 
-  /** Writes to a group. Ids fall, and each two new groups have one time. */
+  /**
+   * Adds `count` messages with decreasing ids to a group. New groups get the
+   * same creation time in pairs.
+   */
   add(id, count, more = {}) {
     const used = this.rows[usedPath];
     if (!this.used(id))

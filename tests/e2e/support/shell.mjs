@@ -6,15 +6,17 @@ import { binFolder } from './node_process.mjs';
 
 const program = join(binFolder, 'jindou-shell');
 
-/** Where the shells of a node connect, as its banner says. */
+/** Returns the address of the node's shell port, from its start banner. */
 export const shellAddress = (node) =>
   node.address(/look inside with: \S+ ([\d.]+:\d+)/);
 
-/** The arguments with which a shell finds `node`, as the role `role`. */
+/**
+ * Returns the arguments that connect a shell to `node` with the role `role`.
+ */
 export const toNode = (node, role = 'operate') => [
   shellAddress(node), '--secret-file', join(node.dataFolder, `${role}.secret`)];
 
-/** Starts a shell; `ended` brings { code, out, err, ms }. */
+/** Starts a shell. The promise `ended` resolves to { code, out, err, ms }. */
 export function start(args, { input, env, cwd } = {}) {
   const begun = Date.now();
   const child = spawn(program, args,
@@ -34,7 +36,10 @@ export function start(args, { input, env, cwd } = {}) {
 
 export const run = (args, more) => start(args, more).ended;
 
-/** Carries out one line and returns its JSON; the shell must end with 0. */
+/**
+ * Runs one shell command and returns its JSON output. Throws unless the shell
+ * exits with 0.
+ */
 export async function ask(node, line, role) {
   const got = await run([...toNode(node, role), '--json', '-e', line]);
   if (got.code !== 0)
@@ -42,7 +47,7 @@ export async function ask(node, line, role) {
   return JSON.parse(got.out);
 }
 
-/** A shell on a terminal of its own; `type` types. */
+/** Starts a shell on a pseudo-terminal. The result's `type` sends it input. */
 export function onTerminal(node, env = {}) {
   const quoted = [program, ...toNode(node)].map((x) => `'${x}'`).join(' ');
   const child = spawn('script', ['-qec', quoted, '/dev/null'],

@@ -1,16 +1,16 @@
-// Damage for stores.
+// Helpers that corrupt a store file.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Changes the bytes of a store that nobody has open. */
+/** Changes the bytes of a store file. No process may have the store open. */
 export class StoreFile {
   constructor(folder) {
     this.path = join(folder, 'store.db');
     this.bytes = readFileSync(this.path);
   }
 
-  /** Every place where `needle` stands. */
+  /** Returns all offsets at which `needle` occurs in the file. */
   find(needle) {
     const res = [];
     for (let at = this.bytes.indexOf(needle); at >= 0;

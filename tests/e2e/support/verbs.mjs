@@ -1,4 +1,5 @@
-// What an operator does to a data directory, and what a disk does.
+// Helpers that run the maintenance commands of jindou-node and simulate disk
+// corruption.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -6,18 +7,21 @@ import { join } from 'node:path';
 
 import { binFolder, eventually } from './node_process.mjs';
 
-/** Runs jindou-node to its end. */
+/** Runs jindou-node until it exits, and returns { code, out, err }. */
 export const verb = (...args) => new Promise((done) => {
   execFile(join(binFolder, 'jindou-node'), args, { maxBuffer: 1 << 26 },
     (e, out, err) => done({ code: e ? e.code : 0, out, err }));
 });
 
-/** Stores a message of ann. */
+/** Sends a one-to-one message from `ann` through the HTTP API. */
 export const say = (node, text, id = 'ben') => node.must('/message/send', {
   from_uid: 'ann', channel_id: id, channel_type: 1, payload: btoa(text),
 });
 
-/** Exports; `texts` are "seq payload". */
+/**
+ * Runs --export. In the result, `all` has the parsed messages, and `texts` has
+ * one string "seq payload" for each.
+ */
 export async function exported(...args) {
   const got = await verb('--export', ...args);
   const all = got.out.split('\n').slice(0, -1).map((x) => JSON.parse(x));
@@ -25,7 +29,9 @@ export async function exported(...args) {
     texts: all.map((x) => `${x.message_seq} ${atob(x.payload)}`) };
 }
 
-/** Waits until what a node has removed by now has left its store. */
+/**
+ * Waits until the node has erased all messages removed so far from its store.
+ */
 export async function erased(node) {
   const now = Date.now() / 1000;
   await eventually(async () => {
@@ -34,7 +40,10 @@ export async function erased(node) {
   }, 'a sweep', 60_000);
 }
 
-/** Damages `text` wherever it stands in a store, or its whole page. */
+/**
+ * Corrupts every occurrence of `text` in the store. If `page` is true, it also
+ * overwrites the database page from its start up to the text.
+ */
 export function damage(dir, text, page = false) {
   const bytes = readFileSync(join(dir, 'store.db'));
   assert.ok(bytes.includes(text));
