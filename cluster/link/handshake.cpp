@@ -10,7 +10,7 @@ namespace jindou::cluster::link {
 
 namespace {
 
-bool speak_alike(const handshake& a, const handshake& b) {
+bool have_common_protocol(const handshake& a, const handshake& b) {
   return a.protocol_min <= b.protocol_max && b.protocol_min <= a.protocol_max;
 }
 
@@ -21,12 +21,12 @@ std::string list_of(const handshake& x) {
   return "(" + res + ")";
 }
 
-std::string other_settings(const handshake& a, const handshake& b) {
+std::string settings_mismatch(const handshake& a, const handshake& b) {
   auto differs = [&](const std::string& what, auto text_of) {
     return what + " differs: " + name_of(a.node) + " has " + text_of(a) + ", "
            + name_of(b.node) + " has " + text_of(b);
   };
-  if (!speak_alike(a, b))
+  if (!have_common_protocol(a, b))
     return differs("the protocol",
                    [](auto& x) { return std::to_string(x.protocol_max); });
   if (a.cluster_id != b.cluster_id)
@@ -50,7 +50,7 @@ bool in_any_group(const handshake& a, const handshake& b, Test holds) {
                              [&](auto& x, auto& y) { return !holds(x, y); });
 }
 
-bool founds(const handshake& x) {
+bool is_bootstrap_node(const handshake& x) {
   return !x.members.empty() && x.members.front() == x.node;
 }
 
@@ -60,7 +60,7 @@ bool has_lost_data(const handshake& x, const handshake& witness) {
   });
 }
 
-std::string held_against(const handshake& x, const handshake& witness) {
+std::string identity_objection(const handshake& x, const handshake& witness) {
   auto name = name_of(x.node);
   if (witness.to != x.node)
     return name_of(witness.node) + " looks for " + name_of(witness.to)
@@ -73,11 +73,11 @@ std::string held_against(const handshake& x, const handshake& witness) {
     return name
            + " was rolled back: its directory is from before the "
              "founding of the cluster";
-  if (founds(x) && !witness.founder_uuid.empty()
+  if (is_bootstrap_node(x) && !witness.founder_uuid.empty()
       && witness.founder_uuid != x.data_uuid)
     return name + " has lost its data: " + name_of(witness.node)
            + " has followed another directory of it";
-  if (x.blank && founds(witness) && witness.hands_out_copies)
+  if (x.blank && is_bootstrap_node(witness) && witness.hands_out_copies)
     return "give " + name + " a copy first (--backup-to, --restore-from): the "
            + "log of " + name_of(witness.node) + " cannot be replayed";
   return {};
@@ -99,9 +99,10 @@ handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
     auto voter = std::ranges::find(group.members, to, &raft::member::node);
     if (voter != group.members.end())
       said.yours = voter->id;
-    auto heard = std::ranges::find(group.peers, to, &raft_snapshot::peer::node);
-    if (heard != group.peers.end())
-      said.your_applied = heard->applied;
+    auto progress
+      = std::ranges::find(group.peers, to, &raft_snapshot::peer::node);
+    if (progress != group.peers.end())
+      said.your_applied = progress->applied;
   }
   x.blank = std::ranges::all_of(x.groups, [](auto& g) { return g.last <= 1; });
   return x;
@@ -116,9 +117,9 @@ byte_vector encode(const handshake& x) {
   append_le(out, x.boot);
   append_le(out, x.process);
   for (auto* text : {&x.cluster_id, &x.data_uuid, &x.founder_uuid}) {
-    auto cut = text->substr(0, UINT8_MAX);
-    append_le(out, static_cast<std::uint8_t>(cut.size()));
-    append_text(out, cut);
+    auto truncated = text->substr(0, UINT8_MAX);
+    append_le(out, static_cast<std::uint8_t>(truncated.size()));
+    append_text(out, truncated);
   }
   append_le(out, static_cast<std::uint8_t>(x.hands_out_copies));
   append_le(out, static_cast<std::uint8_t>(x.blank));
@@ -140,7 +141,7 @@ std::optional<handshake> decode_handshake(byte_span bytes) {
   x.protocol_min = in.number<std::uint16_t>();
   x.protocol_max = in.number<std::uint16_t>();
   x.node = in.number<node_id>();
-  if (in.good() && !speak_alike(x, {}))
+  if (in.good() && !have_common_protocol(x, {}))
     return x;
   x.to = in.number<node_id>();
   x.boot = in.number<std::uint64_t>();
@@ -171,13 +172,13 @@ std::optional<handshake> decode_handshake(byte_span bytes) {
 std::string objection(const handshake& a, const handshake& b) {
   auto& low = a.node <= b.node ? a : b;
   auto& high = a.node <= b.node ? b : a;
-  if (auto why = other_settings(low, high); !why.empty())
+  if (auto why = settings_mismatch(low, high); !why.empty())
     return why;
   if (!a.data_uuid.empty() && a.data_uuid == b.data_uuid)
     return name_of(low.node) + " and " + name_of(high.node)
            + " run on copies of one directory";
-  auto why = held_against(low, high);
-  return why.empty() ? held_against(high, low) : why;
+  auto why = identity_objection(low, high);
+  return why.empty() ? identity_objection(high, low) : why;
 }
 
 std::string objection_to_successor(const handshake& own,
@@ -203,7 +204,7 @@ std::string objection_to_successor(const handshake& own,
 }
 
 bool is_rolled_back(const handshake& own, const handshake& other) {
-  return founds(own) && other_settings(own, other).empty()
+  return is_bootstrap_node(own) && settings_mismatch(own, other).empty()
          && in_any_group(own, other, [](auto& here, auto& there) {
               return here.voters == 1 && there.voters > 1;
             });

@@ -55,10 +55,10 @@ void sort_into(std::vector<peer::batch>& all, piece x) {
 } // namespace
 
 inbound::inbound(const bounds& limits, std::function<void()> wake)
-    : bounds_(limits), worked_off_(std::make_shared<tally>()) {
-  worked_off_->wake = std::move(wake);
+    : bounds_(limits), processed_(std::make_shared<tally>()) {
+  processed_->wake = std::move(wake);
   for (std::size_t i = 0; i < peer::lane_count; ++i)
-    worked_off_->quarter[i] = std::max<std::uint64_t>(limits.window[i] / 4, 1);
+    processed_->quarter[i] = std::max<std::uint64_t>(limits.window[i] / 4, 1);
 }
 
 void inbound::restart() {
@@ -103,7 +103,7 @@ void inbound::attach_credit(peer::batch& to) {
   for (auto& x : to.records)
     bytes += cost_of(x);
   taken_[lane] += bytes;
-  to.credit = std::make_shared<receipt>(worked_off_, lane, bytes);
+  to.credit = std::make_shared<receipt>(processed_, lane, bytes);
   JINDOU_MUTANT_POINT("credit-on-receipt", to.credit = nullptr);
 }
 
@@ -115,7 +115,7 @@ const lane_bytes& inbound::grant() {
 bool inbound::grant_due() const {
   auto now = limits();
   for (std::size_t i = 1; i < now.size(); ++i)
-    if (now[i] >= granted_[i] + worked_off_->quarter[i])
+    if (now[i] >= granted_[i] + processed_->quarter[i])
       return true;
   return false;
 }
@@ -123,7 +123,7 @@ bool inbound::grant_due() const {
 lane_bytes inbound::held() const {
   lane_bytes res{};
   for (std::size_t i = 0; i < res.size(); ++i)
-    res[i] = taken_[i] - worked_off_->bytes[i];
+    res[i] = taken_[i] - processed_->bytes[i];
   return res;
 }
 

@@ -53,7 +53,7 @@ private:
   void attach_credit(peer::batch& to);
 
   bounds bounds_;
-  std::shared_ptr<tally> worked_off_;
+  std::shared_ptr<tally> processed_;
   /// Byte counts for each lane. `taken_` counts the bytes received on all links
   /// so far, and `received_` those on the current link. `granted_` is the limit
   /// that was last sent to the peer.

@@ -26,7 +26,7 @@ struct peer_transport::member {
   peer::link_state state;
   peer::link_status shown;
   /// The last handshake that was accepted from this member.
-  std::optional<handshake> greeted;
+  std::optional<handshake> last_handshake;
   inbound in;
   /// The fields from here on are valid only from an accepted handshake until
   /// its connection closes.
@@ -57,7 +57,7 @@ peer_transport::member* peer_transport::find(node_id node) const {
 void peer_transport::dialled(connection on, node_id node) {
   streams_[on] = {.node = node, .dialled = true};
   options_.write(
-    on, encode_frame(frame_kind::handshake, encode(greeting_for(node))));
+    on, encode_frame(frame_kind::handshake, encode(handshake_for(node))));
 }
 
 void peer_transport::accepted(connection on) {
@@ -109,12 +109,12 @@ void peer_transport::closed(connection on, const std::string& why) {
     {was_up ? notice::kind::down : notice::kind::refused, node, on, why});
   options_.close(on);
   if (was_up)
-    tell(*of);
+    notify_receivers(*of);
 }
 
 // -- the handshake ------------------------------------------------------------
 
-handshake peer_transport::greeting_for(node_id node) const {
+handshake peer_transport::handshake_for(node_id node) const {
   auto x = options_.greeting(node);
   x.node = options_.self;
   x.to = node;
@@ -127,7 +127,7 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
   if (!other)
     return refuse(on, "a greeting is malformed");
   auto node = from.node = from.dialled ? from.node : other->node;
-  auto own = greeting_for(node);
+  auto own = handshake_for(node);
   // Reply with a handshake even if the peer will be rejected. A bootstrap node
   // needs the reply to detect that it was rolled back.
   if (!from.dialled)
@@ -136,8 +136,9 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
   auto why = objection(own, *other);
   if (of == nullptr)
     return refuse(on, why.empty() ? name_of(node) + " is no member" : why);
-  if (why.empty() && of->greeted)
-    why = objection_to_successor(own, *of->greeted, *other, of->state.up);
+  if (why.empty() && of->last_handshake)
+    why
+      = objection_to_successor(own, *of->last_handshake, *other, of->state.up);
   if (why.empty())
     return accept(on, *of, *std::move(other));
   refuse(on, why);
@@ -147,12 +148,12 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
 
 /// Accepts the handshake of a member. The first `records` frame confirms this
 /// to the peer and grants the initial credit.
-void peer_transport::accept(connection on, member& x, handshake greeting) {
+void peer_transport::accept(connection on, member& x, handshake other) {
   if (x.out)
     closed(x.on, "it has dialled anew");
-  options_.met(greeting);
+  options_.met(other);
   streams_[on].of = &x;
-  x.greeted = std::move(greeting);
+  x.last_handshake = std::move(other);
   x.on = on;
   x.overrun = false;
   x.in.restart();
@@ -163,19 +164,19 @@ void peer_transport::accept(connection on, member& x, handshake greeting) {
 void peer_transport::come_up(member& x) {
   x.state.up = true;
   x.state.epoch = ++epochs_;
-  x.state.boot = x.shown.boot = x.greeted->boot;
-  x.state.replicas.resize(x.greeted->groups.size());
-  std::ranges::transform(x.greeted->groups, x.state.replicas.begin(),
+  x.state.boot = x.shown.boot = x.last_handshake->boot;
+  x.state.replicas.resize(x.last_handshake->groups.size());
+  std::ranges::transform(x.last_handshake->groups, x.state.replicas.begin(),
                          &handshake::group::replica);
   x.shown.why.clear();
   ++x.shown.links;
   options_.note({notice::kind::up, x.state.node, x.on});
-  tell(x);
+  notify_receivers(x);
 }
 
 // -- batches ------------------------------------------------------------------
 
-void peer_transport::tell(member& x) const {
+void peer_transport::notify_receivers(member& x) const {
   x.state.open = {};
   if (x.state.up)
     x.state.open = x.out->open();
@@ -229,7 +230,7 @@ void peer_transport::flush(member& to) {
     return refuse(to.on, name_of(options_.self)
                            + " has more to send than a link may hold");
   if (to.state.open != to.out->open())
-    tell(to);
+    notify_receivers(to);
   // A frame without records serves as a heartbeat and carries the current
   // credit.
   if (!to.out->ready().empty() || to.ticks_since_frame > 1 || to.in.grant_due())

@@ -107,11 +107,11 @@ private:
 
   member* find(node_id node) const;
   void refuse(connection on, const std::string& why);
-  handshake greeting_for(node_id node) const;
+  handshake handshake_for(node_id node) const;
   void on_handshake(connection on, stream& from, byte_span body);
-  void accept(connection on, member& x, handshake greeting);
+  void accept(connection on, member& x, handshake other);
   void come_up(member& x);
-  void tell(member& x) const;
+  void notify_receivers(member& x) const;
   void on_records(member& from, const shared_bytes& body);
   void write_records(member& to) const;
   void flush(member& to);

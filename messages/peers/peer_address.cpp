@@ -60,13 +60,14 @@ std::optional<address> parse_member(std::string_view text) {
 
 std::string fault_beside(const address& x, const std::vector<address>& others) {
   if (x.host == "0.0.0.0" || x.host == "::")
-    return "must say where a node is reached, not " + to_string(x)
-           + "; that is for cluster.listen-addr";
+    return "must list addresses that other nodes can connect to, not "
+           + to_string(x)
+           + " (set a wildcard address in cluster.listen-addr instead)";
   for (auto& other : others) {
     if (other.node == x.node)
-      return "names node " + std::to_string(x.node) + " twice";
+      return "lists node " + std::to_string(x.node) + " twice";
     if (other.host == x.host && other.port == x.port)
-      return "names " + to_string(x) + " twice";
+      return "lists " + to_string(x) + " twice";
   }
   return {};
 }

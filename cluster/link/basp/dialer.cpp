@@ -33,7 +33,7 @@ result<int, std::string> first_socket(const std::string& verb,
     why = errno == EINPROGRESS ? ETIMEDOUT : errno;
     if (fd >= 0)
       ::close(fd);
-    // If the port is in use, do not try the next address. Peers could then
+    // If the port is in use, do not try the next address. Otherwise peers could
     // reach the process that owns the port instead of this node.
     if (why == EADDRINUSE)
       break;

@@ -19,9 +19,9 @@ public:
   void tick();
 
 private:
-  bool is_news(node_id node, const std::string& text);
+  bool should_log(node_id node, const std::string& text);
 
-  std::set<std::string> said_;
+  std::set<std::string> logged_;
   std::uint32_t ticks_ = 0;
 };
 

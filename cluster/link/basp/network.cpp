@@ -48,7 +48,7 @@ struct network::inner {
 
   network_config config;
   caf::actor_system system;
-  caf::actor peer_transport;
+  caf::actor transport;
 };
 
 result<std::unique_ptr<network>, std::string>
@@ -62,7 +62,7 @@ network::open(network_options options) {
 network::network(network_options options, int listener)
     : inner_(std::make_unique<inner>(options)) {
   caf::actor_config where{&inner_->system.middleman().backend()};
-  inner_->peer_transport
+  inner_->transport
     = inner_->system.spawn_class<transport_actor, caf::no_spawn_options>(
       where, std::move(options), listener);
 }
@@ -72,12 +72,12 @@ network::~network() {
 }
 
 void network::close() {
-  if (!inner_->peer_transport)
+  if (!inner_->transport)
     return;
   caf::scoped_actor self{inner_->system};
-  self->send_exit(inner_->peer_transport, caf::exit_reason::user_shutdown);
-  self->wait_for(inner_->peer_transport);
-  inner_->peer_transport = nullptr;
+  self->send_exit(inner_->transport, caf::exit_reason::user_shutdown);
+  self->wait_for(inner_->transport);
+  inner_->transport = nullptr;
 }
 
 } // namespace jindou::cluster::link

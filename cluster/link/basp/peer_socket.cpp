@@ -74,10 +74,10 @@ void peer_socket::end() {
 
 void peer_socket::tick() {
   if (ended_ && ++ticks_since_end_ > 1)
-    cut();
+    close_now();
 }
 
-void peer_socket::cut() {
+void peer_socket::close_now() {
   ended_ = true;
   ::shutdown(fd(), SHUT_RDWR);
 }

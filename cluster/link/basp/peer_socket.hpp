@@ -39,7 +39,7 @@ public:
   void end();
   void tick();
   /// Closes the connection immediately.
-  void cut();
+  void close_now();
 
   /// Returns the reason to report when the peer has just closed the connection.
   std::string why_closed() const;

@@ -35,7 +35,7 @@ void dialer(const peer::address& to, const caf::actor& asker) {
                  fd ? std::string{} : fd.error());
 }
 
-std::string words_of_thrown(const std::exception_ptr& thrown) {
+std::string exception_text(const std::exception_ptr& thrown) {
   try {
     std::rethrow_exception(thrown);
   } catch (const std::exception& e) {
@@ -53,7 +53,8 @@ transport_actor::transport_actor(caf::actor_config& config,
 
 caf::behavior transport_actor::make_behavior() {
   set_exception_handler([this](caf::scheduled_actor*, std::exception_ptr& x) {
-    options_.fatal("the hub has thrown: " + words_of_thrown(x));
+    options_.fatal("the peer transport threw an exception: "
+                   + exception_text(x));
     return caf::make_error(caf::sec::runtime_error);
   });
   start();
@@ -103,7 +104,7 @@ void transport_actor::on_exit() {
   // Shut the sockets down. Otherwise CAF would wait forever to finish writing
   // to a peer that does not read.
   for (auto& [on, socket] : sockets_)
-    socket.cut();
+    socket.close_now();
   sockets_.clear();
   transport_.reset();
 }
@@ -135,7 +136,7 @@ void transport_actor::on_accepted(caf::io::connection_handle handle) {
   auto left = sockets_.size();
   for (auto& [on, socket] : sockets_)
     if (left > peer_sockets_max && !socket.linked && socket.dialled_node == 0) {
-      socket.cut();
+      socket.close_now();
       transport_->closed(on, "too many connections wait for their greeting");
       --left;
     }
@@ -169,7 +170,7 @@ void transport_actor::on_bytes(const caf::io::new_data_msg& x) {
 
 void transport_actor::on_closed(caf::io::connection_handle handle) {
   auto at = socket_of(handle);
-  at->second.cut();
+  at->second.close_now();
   transport_->closed(at->first, at->second.why_closed());
   if (at->second.dialled_node != 0)
     targets_[at->second.dialled_node].busy = false;

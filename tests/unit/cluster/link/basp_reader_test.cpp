@@ -45,37 +45,39 @@ protected:
   caf::actor_system system{
     config.set("scheduler.policy", caf::atom("testing"))};
   caf::scoped_execution_unit unit{&system};
-  caf::io::basp::header to_hub{message_type::direct_message,
-                               1,
-                               0,
-                               caf::make_message_id().integer_value(),
-                               0,
-                               static_cast<std::uint64_t>(transport_name)};
+  caf::io::basp::header to_transport{
+    message_type::direct_message,
+    1,
+    0,
+    caf::make_message_id().integer_value(),
+    0,
+    static_cast<std::uint64_t>(transport_name)};
 };
 
 TEST_F(basp_reader_test, passes_frames_of_every_size_up_to_its_bound) {
   for (std::size_t size : {0U, 127U, 128U, 16'383U, 16'384U, 262'200U})
-    EXPECT_TRUE(passes(to_hub, text_of(size))) << size;
-  EXPECT_FALSE(passes(to_hub, text_of(basp_reader::payload_bytes_max)));
+    EXPECT_TRUE(passes(to_transport, text_of(size))) << size;
+  EXPECT_FALSE(passes(to_transport, text_of(basp_reader::payload_bytes_max)));
 }
 
 // An actor handle would make CAF open a route through its sender. Messages
 // could then bypass a link that is down.
 TEST_F(basp_reader_test, passes_no_handle_and_nothing_for_a_third_node) {
   caf::strong_actor_ptr handle;
-  EXPECT_FALSE(passes(to_hub, caf::make_message(std::string{"x"}, handle)));
-  EXPECT_FALSE(passes(to_hub, text_of(1), {handle}));
-  auto named = to_hub, routed = to_hub;
+  EXPECT_FALSE(
+    passes(to_transport, caf::make_message(std::string{"x"}, handle)));
+  EXPECT_FALSE(passes(to_transport, text_of(1), {handle}));
+  auto named = to_transport, routed = to_transport;
   named.source_actor = 7;
   routed.operation = message_type::routed_message;
   EXPECT_FALSE(passes(named, text_of(1)));
   EXPECT_FALSE(passes(routed, text_of(1)));
 }
 
-TEST_F(basp_reader_test, lets_nobody_end_the_hub_or_reach_another_actor) {
-  EXPECT_FALSE(passes(to_hub, caf::make_message(caf::exit_msg{})));
-  to_hub.dest_actor = static_cast<std::uint64_t>(caf::atom("SpawnServ"));
-  EXPECT_FALSE(passes(to_hub, text_of(1)));
+TEST_F(basp_reader_test, rejects_exit_messages_and_other_receivers) {
+  EXPECT_FALSE(passes(to_transport, caf::make_message(caf::exit_msg{})));
+  to_transport.dest_actor = static_cast<std::uint64_t>(caf::atom("SpawnServ"));
+  EXPECT_FALSE(passes(to_transport, text_of(1)));
 }
 
 } // namespace

@@ -91,9 +91,9 @@ protected:
     settle();
   }
 
-  void cut() {
-    a.it->closed(on, "cut");
-    b.it->closed(on, "cut");
+  void disconnect() {
+    a.it->closed(on, "disconnected");
+    b.it->closed(on, "disconnected");
   }
 
   void pass(int ticks) {
@@ -131,7 +131,7 @@ protected:
   connection on = 0;
 };
 
-TEST_F(peer_transport_test, tells_services_of_a_link_with_all_lanes_open) {
+TEST_F(peer_transport_test, reports_a_new_link_with_all_lanes_open) {
   dial();
   ASSERT_EQ(a.states.size(), 1u);
   EXPECT_EQ(a.states[0].node, 2u);
@@ -141,8 +141,7 @@ TEST_F(peer_transport_test, tells_services_of_a_link_with_all_lanes_open) {
   EXPECT_TRUE(b.up());
 }
 
-TEST_F(peer_transport_test,
-       puts_one_turn_into_one_frame_and_one_parcel_for_each_lane) {
+TEST_F(peer_transport_test, sends_one_frame_per_flush_and_one_batch_per_lane) {
   dial();
   b.send(lane::append, "1");
   b.send(lane::control, "");
@@ -154,8 +153,7 @@ TEST_F(peer_transport_test,
   EXPECT_EQ(a.texts(), (std::vector<std::string>{"1", "2", ""}));
 }
 
-TEST_F(peer_transport_test,
-       gives_credit_for_what_is_worked_off_not_for_what_came) {
+TEST_F(peer_transport_test, grants_credit_after_processing_not_on_arrival) {
   dial();
   fill(lane::append, 6);
   pass(3);
@@ -174,7 +172,7 @@ TEST_F(peer_transport_test,
 TEST_F(peer_transport_test, counts_what_an_earlier_link_has_left) {
   dial();
   fill(lane::append, 3);
-  cut();
+  disconnect();
   dial();
   fill(lane::append, 3);
   EXPECT_EQ(a.kept.size(), 4u);
@@ -184,7 +182,7 @@ TEST_F(peer_transport_test, drops_what_was_meant_for_an_earlier_link) {
   dial();
   fill(lane::bulk, 3);
   auto epoch = b.states.back().epoch;
-  cut();
+  disconnect();
   a.kept.clear();
   dial();
   b.it->send({{1, epoch, peer::service::raft, {{}}}});
@@ -197,7 +195,7 @@ TEST_F(peer_transport_test, forgets_half_a_record_with_its_link) {
   b.send(lane::append, std::string(300, 'x'));
   b.it->flush();
   a.it->received(on, share(b.out[on].front()));
-  cut();
+  disconnect();
   dial();
   b.send(lane::append, "whole");
   settle();
@@ -226,7 +224,7 @@ TEST_F(peer_transport_test,
   EXPECT_TRUE(sent == got);
 }
 
-TEST_F(peer_transport_test, closes_a_lane_of_which_nothing_is_worked_off) {
+TEST_F(peer_transport_test, closes_a_lane_that_the_peer_does_not_process) {
   dial();
   b.send(lane::request, "x");
   pass(8);
@@ -271,7 +269,7 @@ TEST_F(peer_transport_test, ends_the_link_rather_than_queue_without_end) {
   EXPECT_FALSE(a.up());
 }
 
-TEST_F(peer_transport_test, ends_the_link_of_who_breaks_its_rules) {
+TEST_F(peer_transport_test, closes_the_link_on_a_protocol_violation) {
   auto of = [](std::size_t size) {
     return piece{{}, {0, lane::bulk, share(std::string(size, 'x'))}};
   };
@@ -293,7 +291,7 @@ TEST_F(peer_transport_test, ends_the_link_of_who_breaks_its_rules) {
 
 TEST_F(peer_transport_test, lets_the_same_process_replace_a_half_open_link) {
   dial();
-  b.it->closed(on, "cut");
+  b.it->closed(on, "disconnected");
   dial();
   ASSERT_EQ(a.states.size(), 3u);
   EXPECT_FALSE(a.states[1].up);
@@ -301,7 +299,7 @@ TEST_F(peer_transport_test, lets_the_same_process_replace_a_half_open_link) {
 }
 
 TEST_F(peer_transport_test,
-       refuses_other_settings_with_the_same_words_on_both_sides) {
+       rejects_other_settings_with_the_same_reason_on_both_sides) {
   expect_refusal("node 2 looks for node 3 where node 1 listens", 3);
   b.self.groups.emplace_back();
   expect_refusal("node 1 has 1, node 2 has 2");
@@ -338,7 +336,7 @@ TEST_F(peer_transport_test, keeps_a_link_when_another_process_claims_its_id) {
 TEST_F(peer_transport_test,
        refuses_an_earlier_copy_however_often_it_is_started) {
   dial();
-  cut();
+  disconnect();
   b.self.process = 1;
   expect_refusal("an earlier copy");
   b.self.boot = 6;
@@ -351,19 +349,19 @@ TEST_F(peer_transport_test,
 }
 
 TEST_F(peer_transport_test,
-       takes_a_new_directory_of_a_guest_but_not_of_a_voter) {
+       accepts_a_new_directory_of_a_learner_but_not_of_a_voter) {
   dial();
-  cut();
+  disconnect();
   b.self.data_uuid = "new";
   b.self.boot = 1;
   dial();
   EXPECT_TRUE(a.up());
-  cut();
+  disconnect();
   a.self.groups[1].yours = 77;
   expect_refusal("node 2 has lost its data");
 }
 
-TEST_F(peer_transport_test, keeps_a_guest_from_a_log_that_it_must_not_take) {
+TEST_F(peer_transport_test, rejects_a_learner_that_cannot_follow_the_log) {
   a.self.hands_out_copies = b.self.blank = true;
   expect_refusal("give node 2 a copy first");
   b.self.founder_uuid = "gone";
@@ -371,7 +369,7 @@ TEST_F(peer_transport_test, keeps_a_guest_from_a_log_that_it_must_not_take) {
 }
 
 TEST_F(peer_transport_test,
-       ends_a_founder_that_was_rolled_back_only_for_its_own_cluster) {
+       stops_a_rolled_back_bootstrap_node_only_for_its_own_cluster) {
   a.self.groups[0].voters = 1;
   b.self.groups[0].voters = 3;
   expect_refusal("node 1 was rolled back");
