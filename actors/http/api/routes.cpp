@@ -73,12 +73,12 @@ http_answer no_such_call(const http_request& head) {
 /// Also a refused order is told: a part of it may have been done.
 void log_call(const http_call& call, unsigned status) {
   if (!call.order.empty())
-    log().info("[http-operates] {} asks to {}: {}",
-               call.caller.empty() ? "a caller without token"
-                                   : "token " + call.caller,
-               visible(call.order), status);
+    log().info(
+      "[http-operates] admin request: {}, {}, status {}", visible(call.order),
+      call.caller.empty() ? "no token" : "token \"" + call.caller + '"',
+      status);
   if (!call.caller.empty() && log().should_log(spdlog::level::debug))
-    log().debug("[http-call] {} calls {} {}: {}", call.caller,
+    log().debug("[http-call] token {} called {} {}, status {}", call.caller,
                 call.request.method, visible(call.request.path), status);
 }
 
@@ -144,7 +144,9 @@ private:
       log_call(call, answer.status);
       co_return answer;
     } catch (const std::exception& e) {
-      log().error("[http-endpoint-threw] {} threw: {}", request.path, e.what());
+      log().error("[http-endpoint-threw] the handler of {} threw an "
+                  "exception: {}",
+                  request.path, e.what());
     }
     co_return failure("internal error");
   }

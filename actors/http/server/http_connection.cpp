@@ -287,7 +287,8 @@ void http_connection::note_refusal(const http_answer& answer) {
   error_code ec;
   auto peer = socket_.remote_endpoint(ec).address();
   auto asked = request();
-  log().debug("[http-call-refused] {} {} of {} gets {}: {}",
+  log().debug("[http-call-refused] rejected {} {} from {} with "
+              "status {}: {}",
               asked.method.substr(0, shown),
               visible(asked.path.substr(0, shown)),
               client_of(peer, forwarded_, shared_.proxies), answer.status,
@@ -330,9 +331,9 @@ void http_shared::complain(const asio::ip::tcp::socket& peer,
   auto others = complaints.admit(why, steady_ms());
   boost::system::error_code ec;
   if (auto from = peer.remote_endpoint(ec); others && !ec)
-    log().info("[http-refused] {} is refused: {} ({} others since the last "
-               "line)",
-               client_of(from.address(), forwarded, proxies), why, *others);
+    log().info(
+      "[http-refused] {} was rejected: {} ({} similar lines suppressed)",
+      client_of(from.address(), forwarded, proxies), why, *others);
 }
 
 waiting<bool> http_connection::refuse(error_code why) {

@@ -30,7 +30,9 @@ void report(const std::exception_ptr& thrown) {
     if (thrown)
       std::rethrow_exception(thrown);
   } catch (const std::exception& e) {
-    log().error("[http-connection-threw] a connection threw: {}", e.what());
+    log().error("[http-connection-threw] an HTTP connection was closed after "
+                "an exception: {}",
+                e.what());
   }
 }
 

@@ -13,7 +13,7 @@ void account_source::step(bool stopping) {
     return;
   auto done = [this](const response& x) {
     asking_ = false;
-    heard_ = true;
+    first_attempt_done_ = true;
     if (!take(x))
       return pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
     pause_ = {};
@@ -32,8 +32,9 @@ bool account_source::take(const response& x) {
   auto uids = body.as_names();
   if (!body.good()) {
     if (!std::exchange(warned_, true))
-      log().warn("[datasource-wrong] the answer to getSystemUIDs is no JSON "
-                 "array of uids; the system accounts stay as they are");
+      log().warn("[datasource-wrong] the response to getSystemUIDs is not a "
+                 "JSON array of uids. The previous system accounts are still "
+                 "in use. Check the service at datasource.addr.");
     return false;
   }
   warned_ = false;

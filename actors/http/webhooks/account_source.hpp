@@ -21,7 +21,7 @@ public:
   void step(bool stopping) override;
 
   bool started() const override {
-    return heard_;
+    return first_attempt_done_;
   }
 
   bool drained() const override {
@@ -36,7 +36,7 @@ private:
   std::int64_t next_ms_ = 0;
   backoff pause_;
   bool asking_ = false;
-  bool heard_ = false;
+  bool first_attempt_done_ = false;
   bool warned_ = false;
 };
 

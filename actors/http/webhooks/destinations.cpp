@@ -28,7 +28,7 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     // v2 accepts this event name but never sends the event.
     else if (name != "msg.stream")
       return "webhook.focus-events: '" + std::string{name}
-             + "' is none of msg.notify, msg.offline, user.onlinestatus";
+             + "' is not one of msg.notify, msg.offline, user.onlinestatus";
   }
   return res;
 }

@@ -22,7 +22,8 @@ struct event_loop::parts {
           continue;
         wait_ms = step();
       } catch (const std::exception& e) {
-        log().error("[webhook-threw] a step of webhooks failed: {}", e.what());
+        log().error("[webhook-threw] a webhook task threw an exception: {}",
+                    e.what());
         wait_ms = 1'000;
       }
   }

@@ -46,8 +46,8 @@ struct feed_services {
   /// feeds.
   template <class T, class F>
   reply_ptr<T> reply_to(F f) const {
-    return make_reply<T>([to = run, heard = std::move(f)](result<T> x) {
-      to([heard, got = std::move(x)]() mutable { heard(std::move(got)); });
+    return make_reply<T>([to = run, fun = std::move(f)](result<T> x) {
+      to([fun, got = std::move(x)]() mutable { fun(std::move(got)); });
     });
   }
 };

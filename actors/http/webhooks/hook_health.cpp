@@ -21,8 +21,8 @@ void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
   stats_->add(counter::webhook_requests);
   if (x.taken()) {
     if (std::exchange(warned, false))
-      log().info("[webhook-recovered] {} takes {} again", shown.origin,
-                 shown.name);
+      log().info("[webhook-recovered] {} accepts {} requests again",
+                 shown.origin, shown.name);
     return;
   }
   ++shown.failed;
@@ -33,8 +33,8 @@ void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
   if (!warnings.admit(now_ms))
     return;
   warned = true;
-  log().warn("[webhook-failed] {} does not take {}: {}", shown.origin,
-             shown.name, shown.last_failure);
+  log().warn("[webhook-failed] {} request to {} failed: {}", shown.name,
+             shown.origin, shown.last_failure);
 }
 
 void hook_health::note(hook which, webhook_backlog x) {

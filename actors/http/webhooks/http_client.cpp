@@ -8,12 +8,12 @@
 namespace jindou::actors::webhooks {
 
 http_client::http_client(shared_options config, destinations all,
-                         tls_context_ptr trust,
+                         tls_context_ptr tls_context,
                          std::shared_ptr<hook_health> health)
     : config_(std::move(config)),
       all_(std::move(all)),
       health_(std::move(health)),
-      pool_([this, tls = std::move(trust)](
+      pool_([this, tls = std::move(tls_context)](
               const url& to) { return make_connection(loop_, all_, to, tls); },
             config_->webhook.pool_size) {
   loop_.start("webhook-http", [this] { return pool_.step(steady_ms()); });

@@ -11,8 +11,8 @@ namespace jindou::actors::webhooks {
 /// wait for its `msg.veto` responses.
 class http_client {
 public:
-  http_client(shared_options config, destinations all, tls_context_ptr trust,
-              std::shared_ptr<hook_health> health);
+  http_client(shared_options config, destinations all,
+              tls_context_ptr tls_context, std::shared_ptr<hook_health> health);
   ~http_client();
 
   /// Returns a function that posts requests from any thread. The callbacks run

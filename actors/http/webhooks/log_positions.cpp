@@ -21,7 +21,7 @@ std::string position_name(hook which) {
 
 log_positions::log_positions(const feed_services& services, hook which,
                              const std::vector<log_cursor>& at_start)
-    : services_(services), name_(position_name(which)), order_(services.node) {
+    : services_(services), name_(position_name(which)), random_(services.node) {
   for (auto& x : at_start)
     places_[x.group].begin = x.applied;
 }
@@ -103,7 +103,7 @@ std::vector<log_cursor> log_positions::cursors() {
       res.push_back({group, x.passed});
   // Shuffle instead of rotating. With rotation, a busy group would nearly
   // always be read before the next group and delay it.
-  std::shuffle(res.begin(), res.end(), order_);
+  std::shuffle(res.begin(), res.end(), random_);
   return res;
 }
 

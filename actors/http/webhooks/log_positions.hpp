@@ -71,7 +71,7 @@ private:
   const feed_services& services_;
   std::string name_;
   std::map<group_id, place> places_;
-  std::minstd_rand order_;
+  std::minstd_rand random_;
   bool loading_ = false;
   /// The retry delays after the store has failed to load or save a position.
   backoff load_pause_, save_pause_;

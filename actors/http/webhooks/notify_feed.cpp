@@ -138,7 +138,8 @@ bool notify_feed::gives_up(const batch& x, const response& answer) {
   auto most = services_.config->webhook.refusals_max;
   if (most == 0 || refusals < most)
     return false;
-  log().warn("[webhook-gave-up] {} leaves out message {} after {} refusals",
+  log().warn("[webhook-gave-up] {} skipped message {} because the back end "
+             "rejected it {} times (webhook.refusals-max)",
              name_of(which_), x.id, refusals);
   services_.stats->add(counter::webhook_notify_dropped);
   return true;

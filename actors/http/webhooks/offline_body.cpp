@@ -16,14 +16,14 @@ std::string gzipped(std::string_view text) {
   namespace zlib = boost::beast::zlib;
   constexpr std::string_view head{"\x1f\x8b\x08\0\0\0\0\0\0\xff", 10};
   constexpr std::size_t tail_bytes = 8;
-  auto room = zlib::deflate_upper_bound(text.size());
+  auto capacity = zlib::deflate_upper_bound(text.size());
   std::string res{head};
-  res.resize(head.size() + room + tail_bytes);
+  res.resize(head.size() + capacity + tail_bytes);
   zlib::z_params io;
   io.next_in = text.data();
   io.avail_in = text.size();
   io.next_out = res.data() + head.size();
-  io.avail_out = room;
+  io.avail_out = capacity;
   boost::beast::error_code end_of_stream;
   zlib::deflate_stream{}.write(io, zlib::Flush::finish, end_of_stream);
   auto* tail = static_cast<std::byte*>(io.next_out);

@@ -65,18 +65,18 @@ void receiver_lists::on_page(const key& of,
       found(page.error());
     return;
   }
-  auto guest = permission::guest_of(std::get<0>(of), std::get<1>(of));
+  auto visitor = permission::guest_of(std::get<0>(of), std::get<1>(of));
   auto more = page->size() == page_size;
   if (more)
     read(of, page->back().uid);
   std::vector<std::string> uids;
   for (auto& x : *page) {
     bytes_ += sizeof x + x.uid.size();
-    if (x.uid != guest)
+    if (x.uid != visitor)
       uids.push_back(std::move(x.uid));
   }
-  if (!more && !guest.empty())
-    uids.emplace_back(guest);
+  if (!more && !visitor.empty())
+    uids.emplace_back(visitor);
   auto& list = lists_.at(of);
   list.parts.push_back(shared_uids(std::move(uids)));
   if (!more)

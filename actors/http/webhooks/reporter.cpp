@@ -60,7 +60,7 @@ reporter::reporter(feed_services services, const destinations& all,
                      hook which, std::string body, response_fun done) {
     post(which, std::move(body),
          [run, f = std::move(done)](response x) mutable {
-           run([heard = std::move(f), got = std::move(x)] { heard(got); });
+           run([fun = std::move(f), got = std::move(x)] { fun(got); });
          });
   };
   for (auto& [which, groups] : positions)

@@ -21,13 +21,13 @@ class socket_connection final
       public std::enable_shared_from_this<socket_connection> {
 public:
   socket_connection(boost::asio::io_context& io, const destinations& all,
-                    const url& to, tls_context_ptr trust)
+                    const url& to, tls_context_ptr tls_context)
       : resolver_(io),
         socket_(io),
         to_(to),
         first_hop_(all.proxy.value_or(to)),
         tunnel_(all.tunnel_head(to)),
-        trust_(std::move(trust)) {
+        tls_context_(std::move(tls_context)) {
     // nop
   }
 
@@ -94,7 +94,7 @@ private:
   void secure() {
     if (!to_.tls)
       return send_request();
-    stream_->secure(trust_, {});
+    stream_->secure(tls_context_, {});
     stream_->tls()->expect_server(to_.host);
     shake_hands();
   }
@@ -186,7 +186,7 @@ private:
   /// The CONNECT request for the proxy. It is cleared when the proxy has
   /// responded.
   std::string tunnel_;
-  tls_context_ptr trust_;
+  tls_context_ptr tls_context_;
   std::deque<tcp::endpoint> addresses_;
   std::optional<byte_stream> stream_;
   std::optional<response_reader> reader_;
@@ -203,9 +203,9 @@ private:
 std::shared_ptr<connection> make_connection(const event_loop& loop,
                                             const destinations& all,
                                             const url& to,
-                                            tls_context_ptr trust) {
+                                            tls_context_ptr tls_context) {
   return std::make_shared<socket_connection>(loop.context(), all, to,
-                                             std::move(trust));
+                                             std::move(tls_context));
 }
 
 } // namespace jindou::actors::webhooks

@@ -9,10 +9,10 @@ namespace jindou::actors::webhooks {
 
 /// Creates a connection to `to`, through the proxy in `all` if one is
 /// configured. Use the connection only on the thread of `loop`. HTTPS requires
-/// the TLS context `trust`.
+/// the TLS context `tls_context`.
 std::shared_ptr<connection> make_connection(const event_loop& loop,
                                             const destinations& all,
                                             const url& to,
-                                            tls_context_ptr trust);
+                                            tls_context_ptr tls_context);
 
 } // namespace jindou::actors::webhooks

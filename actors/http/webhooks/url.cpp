@@ -56,7 +56,7 @@ std::string url::origin() const {
 
 result<url, std::string_view> parse_url(std::string_view text) {
   if (std::ranges::any_of(text, [](char c) { return c <= ' ' || c > '~'; }))
-    return "has a blank or a character that must be escaped"sv;
+    return "contains a space or another character that must be escaped"sv;
   url res;
   res.tls = text.starts_with("https://");
   if (!res.tls && !text.starts_with("http://"))
@@ -71,7 +71,7 @@ result<url, std::string_view> parse_url(std::string_view text) {
     authority.remove_prefix(at + 1);
   }
   if (!read_authority(authority, res))
-    return "must name a host, and a port from 1 to 65535 if any"sv;
+    return "must have a host, and any port must be from 1 to 65535"sv;
   return res;
 }
 

@@ -39,8 +39,9 @@ struct veto_judge {
       return *std::move(said);
     }
     if (x.taken() && warnings.admit(steady_ms()))
-      log().warn("[veto-wrong] the answer to msg.veto is no JSON array with "
-                 "true or false for each message");
+      log().warn("[veto-wrong] the response to msg.veto is not a JSON array "
+                 "with true or false for each message. Check the service at "
+                 "webhook.veto-addr.");
     stats->add(counter::sends_unjudged, count);
     std::vector<errc> res(count, without_verdict(x));
     return res;

@@ -72,13 +72,16 @@ policy_request parse_policy(json_fields& x) {
 
 std::string scope_in_words(const channel_key& x) {
   auto type = std::to_string(x.type);
-  return x.id.empty() ? "type " + type : "channel " + type + '/' + x.id;
+  return x.id.empty() ? "channel type " + type
+                      : "channel " + x.id + " (type " + type + ')';
 }
 
 auto put_policy(http_call& call, const policy_request& x) {
-  call.order = x.policy ? fmt::format("set max_age {} and max_count {} for ",
-                                      x.policy->age_s_max, x.policy->count_max)
-                        : "clear the policy of ";
+  call.order
+    = x.policy
+        ? fmt::format("set retention to max_age {} and max_count {} for ",
+                      x.policy->age_s_max, x.policy->count_max)
+        : "clear the retention policy of ";
   call.order += scope_in_words(x.of);
   const command::any put{
     command::control_put{policy_name(x.of), policy_value(x.policy)}};

@@ -19,7 +19,7 @@ std::uint32_t read_u32(json_fields& x, std::string_view name) {
 
 /// Reads the message id. `message_idstr` takes precedence over `message_id`,
 /// because a JSON number may have lost precision in a double.
-message_id read_moved_id(json_fields& x) {
+message_id read_imported_id(json_fields& x) {
   auto digits = x.name("message_idstr");
   auto id = digits.empty() ? x.number("message_id", 0, INT64_MAX) : 0;
   auto end = digits.data() + digits.size();
@@ -28,11 +28,11 @@ message_id read_moved_id(json_fields& x) {
   return static_cast<message_id>(id);
 }
 
-imported_message read_moved_message(json_fields& x) {
+imported_message read_imported_message(json_fields& x) {
   namespace bits = command::append_flags;
   imported_message out;
   auto& to = out.numbers;
-  to.message_id = read_moved_id(x);
+  to.message_id = read_imported_id(x);
   to.moved_seq = read_u32(x, "message_seq");
   to.expire = read_u32(x, "expire");
   to.setting = static_cast<std::uint8_t>(x.number("setting", 0, UINT8_MAX));
@@ -65,12 +65,12 @@ bad_request gap_in(const channel_key& channel, message_seq before,
                   fmt::format("message {} does not follow {}", seq, before));
 }
 
-imported_history read_moved_history(json_fields& x) {
+imported_history read_imported_history(json_fields& x) {
   imported_history out{read_stored_channel(x), {}};
   message_seq before = 0;
   for (auto& one : import_rows(x, "messages")) {
     auto seq
-      = out.messages.emplace_back(read_moved_message(one)).numbers.moved_seq;
+      = out.messages.emplace_back(read_imported_message(one)).numbers.moved_seq;
     if (before != 0 && seq != before + 1)
       x.refuse_if(true, gap_in(out.channel, before, seq).text);
     before = seq;
@@ -126,7 +126,7 @@ std::vector<imported_history> parse_imported_histories(json_fields& x) {
   std::set<channel_key> seen;
   std::size_t messages = 0;
   for (auto& row : import_rows(x, "channels")) {
-    auto one = read_moved_history(row);
+    auto one = read_imported_history(row);
     if (!seen.insert(one.channel).second)
       x.refuse_if(true, fault_in(one.channel, "is named twice").text);
     messages += one.messages.size();

@@ -103,14 +103,29 @@ void add_handlers(families& to, const metrics& from) {
   if (all.empty())
     return;
   add_durations(to, all, "jindou_handler_duration_seconds",
-                "Time of one run of one handler of a chain.", {0, 20});
+                "Duration of one run of an event handler, in seconds. One run "
+                "can process a batch of events. Labels: pool is the actor "
+                "pool (user, channel or pusher), event is the event type, and "
+                "handler is the name of the handler.",
+                {0, 20});
   add_counts(to, all, "jindou_handler_events_total",
-             "Events that a handler was given.", &handler_metric::events);
+             "Number of events passed to an event handler. Labels: pool is "
+             "the actor pool (user, channel or pusher), event is the event "
+             "type, and handler is the name of the handler.",
+             &handler_metric::events);
   add_counts(to, all, "jindou_handler_errors_total",
-             "Events that a handler failed on; refusals by a rule are none.",
+             "Number of events on which an event handler failed with an "
+             "error. Rejections by a rule, such as a deny list, are not "
+             "counted. Labels: pool is the actor pool (user, channel or "
+             "pusher), event is the event type, and handler is the name of "
+             "the handler.",
              &handler_metric::errors);
   add_counts(to, all, "jindou_handler_timeouts_total",
-             "Runs of a handler that passed its time limit.",
+             "Number of runs of an event handler that took longer than its "
+             "time limit (1 second by default, see "
+             "scheduler.handler-time). Labels: pool is the actor pool "
+             "(user, channel or pusher), event is the event type, and "
+             "handler is the name of the handler.",
              &handler_metric::late);
 }
 
@@ -119,13 +134,22 @@ void add_events(families& to, const metrics& from) {
   if (all.empty())
     return;
   add_durations(to, all, "jindou_event_duration_seconds",
-                "Time of an event from its place in the queue to its answer.",
+                "Time from the arrival of an event in its queue until its "
+                "processing is complete, in seconds. Labels: pool is the "
+                "actor pool (user, channel or pusher), and event is the event "
+                "type.",
                 {6, 25}); // 49 us to 26 s, 100 ms among them
   add_counts(to, all, "jindou_event_errors_total",
-             "Events that ended by a fault; refusals by a rule are none.",
+             "Number of events that ended with an error. Rejections by a "
+             "rule, such as a deny list, are not counted. Labels: pool is "
+             "the actor pool (user, channel or pusher), and event is the "
+             "event type.",
              &handler_metric::errors);
   add_counts(to, all, "jindou_event_timeouts_total",
-             "Events that had no answer within their deadline.",
+             "Number of events that took longer than 5 seconds from their "
+             "arrival in the queue until their processing was complete. "
+             "Labels: pool is the actor pool (user, channel or pusher), "
+             "and event is the event type.",
              &handler_metric::late);
 }
 
@@ -204,15 +228,24 @@ void add_process(families& to) {
   auto gauge = [&to](const char* name, const char* help, double value) {
     add_value(add_family(to, name, help, MetricType::Gauge), value);
   };
-  gauge("process_resident_memory_bytes", "Resident memory.",
+  gauge("process_resident_memory_bytes",
+        "Resident memory size of the node process, in bytes.",
         process->resident_bytes);
-  gauge("process_open_fds", "Open file descriptors.",
+  gauge("process_open_fds",
+        "Number of open file descriptors of the node process, "
+        "including sockets. The value is updated at most every 10 "
+        "seconds.",
         files.count(steady_clock::now()));
-  gauge("process_start_time_seconds", "Start of the process since the epoch.",
+  gauge("process_start_time_seconds",
+        "Start time of the node process, in seconds since the Unix "
+        "epoch.",
         process->start_seconds);
-  add_value(add_family(to, "process_cpu_seconds_total",
-                       "User and system time used.", MetricType::Counter),
-            process->cpu_seconds);
+  add_value(
+    add_family(to, "process_cpu_seconds_total",
+               "Total user and system CPU time used by the node process, in "
+               "seconds.",
+               MetricType::Counter),
+    process->cpu_seconds);
 }
 
 } // namespace

@@ -50,7 +50,7 @@ waiting<http_answer> backup_begin(http_call& call) {
   auto dir = fields.text("dir", 4'095); // PATH_MAX
   if (!fields.good())
     return ready_answer(failure(fields.error().text));
-  call.order = "back up into " + dir;
+  call.order = "back up to " + dir;
   auto why = call.options.node.begin_backup(dir);
   return ready_answer(why.empty() ? http_answer{200, ok_json()} : failure(why));
 }

@@ -63,7 +63,8 @@ void end_manager_sessions(const http_options& of) {
 
 waiting<result<void, bad_request>>
 change_token(http_call& call, const std::string& name, std::string token) {
-  call.order = (token.empty() ? "remove the token " : "set the token ") + name;
+  call.order
+    = (token.empty() ? "remove manager token " : "set manager token ") + name;
   auto names = co_await token_names(call, {});
   if (!names)
     co_return names.error();

@@ -16,7 +16,7 @@ namespace {
 /// command holds a payload up to three times: as received, as a snapshot and as
 /// text. It holds an imported snapshot up to twice.
 constexpr std::size_t event_payload_bytes_max = 320 << 10;
-constexpr std::size_t moved_snapshot_bytes_max = 480 << 10;
+constexpr std::size_t imported_snapshot_bytes_max = 480 << 10;
 
 /// The maximum number of bytes of an error text that are stored. Online
 /// receivers get the full text.
@@ -99,7 +99,7 @@ command::event_put read_event(json_fields& x) {
   return out;
 }
 
-command::event_put read_moved_stream(json_fields& x) {
+command::event_put read_imported_stream(json_fields& x) {
   auto out = read_event(x);
   out.effect = event_effect::restore;
   auto& to = out.event;
@@ -111,11 +111,11 @@ command::event_put read_moved_stream(json_fields& x) {
   to.end_reason
     = static_cast<std::uint8_t>(x.number("end_reason", 0, UINT8_MAX));
   to.error = x.text("error", SIZE_MAX).substr(0, error_bytes_kept);
-  auto given = x.text("snapshot", moved_snapshot_bytes_max);
+  auto given = x.text("snapshot", imported_snapshot_bytes_max);
   take_snapshot(compact_json(given), to);
   x.refuse_if(to.snapshot.empty() && !given.empty() && given != "null",
               "field snapshot must be a string that holds JSON");
-  x.refuse_if(to.snapshot.size() > moved_snapshot_bytes_max,
+  x.refuse_if(to.snapshot.size() > imported_snapshot_bytes_max,
               "field snapshot is too long");
   return out;
 }
@@ -145,7 +145,7 @@ std::vector<command::event_put> parse_imported_streams(json_fields& x) {
   std::vector<command::event_put> out;
   out.reserve(rows.size());
   for (auto& one : rows)
-    out.push_back(read_moved_stream(one));
+    out.push_back(read_imported_stream(one));
   return out;
 }
 

@@ -21,7 +21,7 @@ account_uids parse_accounts(json_fields& x) {
 std::string accounts_in_words(const account_uids& uids) {
   if (uids.empty())
     return "no system account";
-  auto first = "the system account " + uids.front();
+  auto first = "system account " + uids.front();
   return uids.size() == 1
            ? first
            : first + " and " + std::to_string(uids.size() - 1) + " more";

@@ -11,11 +11,11 @@ class call_barriers_test : public http_fixture {
 protected:
   call_barriers_test() {
     options.node = node.functions();
-    options.node.barrier = [this](bool in_force, const reply_ptr<void>& to) {
+    options.node.barrier = [this](bool after_write, const reply_ptr<void>& to) {
       std::lock_guard guard{node.mx};
-      barriers += in_force ? " in force " : "caught up ";
+      barriers += after_write ? " visible " : "caught up ";
       barriers += std::to_string(node.channels.size() + node.users.size());
-      to->answer(failing == in_force ? errc::unavailable : result<void>{});
+      to->answer(failing == after_write ? errc::unavailable : result<void>{});
     };
   }
 
@@ -42,14 +42,14 @@ TEST_F(call_barriers_test, a_read_catches_up_first) {
   EXPECT_EQ(node.channels.size(), 1u);
 }
 
-TEST_F(call_barriers_test, a_list_is_in_force_before_its_200) {
+TEST_F(call_barriers_test, a_list_is_visible_on_all_nodes_before_its_200) {
   EXPECT_EQ(deny().status, 200u);
-  EXPECT_EQ(barriers, "caught up 0 in force 1");
+  EXPECT_EQ(barriers, "caught up 0 visible 1");
 }
 
-TEST_F(call_barriers_test, a_token_is_in_force_before_its_200) {
+TEST_F(call_barriers_test, a_token_is_visible_on_all_nodes_before_its_200) {
   EXPECT_EQ(post("/user/token", R"({"uid":"a","token":"t"})").status, 200u);
-  EXPECT_EQ(barriers, "caught up 0 in force 1");
+  EXPECT_EQ(barriers, "caught up 0 visible 1");
 }
 
 TEST_F(call_barriers_test, a_node_that_cannot_catch_up_changes_nothing) {
@@ -58,7 +58,7 @@ TEST_F(call_barriers_test, a_node_that_cannot_catch_up_changes_nothing) {
   EXPECT_TRUE(node.channels.empty());
 }
 
-TEST_F(call_barriers_test, a_change_that_is_not_in_force_is_unknown) {
+TEST_F(call_barriers_test, a_failed_barrier_after_a_write_returns_unknown) {
   failing = true;
   EXPECT_EQ(deny().body, R"({"msg":"unknown","status":400})");
 }

@@ -106,7 +106,7 @@ TEST_F(demo_endpoints_test, shows_the_newest_messages_of_the_chats) {
   EXPECT_EQ(few.body, R"({"device_flag":0,"chats":[]})");
 }
 
-TEST_F(demo_endpoints_test, is_no_door_where_the_page_is_off) {
+TEST_F(demo_endpoints_test, rejects_requests_if_the_page_is_disabled) {
   tokens[{"alice", 0}] = "t";
   options.demo_folder.clear();
   EXPECT_EQ(ask(of_alice, "t").status, 401u);

@@ -26,7 +26,7 @@ protected:
     raw(request);
     listener.reset();
     auto line = lines.with("[http-refused] ").at(0);
-    line.erase(line.find(" is refused"));
+    line.erase(line.find(" was rejected"));
     return line.substr(line.find(' ') + 1);
   }
 };

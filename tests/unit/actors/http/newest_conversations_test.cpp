@@ -45,7 +45,7 @@ TEST(newest_conversations_test, keeps_those_with_the_newest_messages) {
   }
 }
 
-TEST(newest_conversations_test, keeps_all_when_it_is_not_told_how_many) {
+TEST(newest_conversations_test, keeps_all_if_the_limit_is_zero) {
   conversation_sync_request by;
   newest_conversations all{by, 0};
   for (std::uint64_t i = 1; i <= 100; ++i)

@@ -8,7 +8,7 @@ namespace jindou::actors::webhooks {
 
 class connection_pool_test : public testing::Test {
 protected:
-  struct played_connection final : connection {
+  struct fake_connection final : connection {
     void exchange(shared_bytes, response_fun f) override {
       done = std::move(f);
     }
@@ -27,7 +27,7 @@ protected:
 
   void ask(const url& to, std::int64_t deadline_ms = 1'000) {
     pool.add({&to, {}, deadline_ms, [this](response x) {
-                heard.push_back(std::move(x));
+                responses.push_back(std::move(x));
               }});
     pool.step(0);
   }
@@ -40,11 +40,11 @@ protected:
 
   const url a = *parse_url("http://a");
   const url b = *parse_url("http://b");
-  std::vector<std::shared_ptr<played_connection>> lines;
-  std::vector<response> heard;
+  std::vector<std::shared_ptr<fake_connection>> lines;
+  std::vector<response> responses;
   connection_pool pool{[this](const url&) {
                          return lines.emplace_back(
-                           std::make_shared<played_connection>());
+                           std::make_shared<fake_connection>());
                        },
                        2};
 };
@@ -57,17 +57,17 @@ TEST_F(connection_pool_test, shares_its_connections_by_origin) {
   answer(0, 200);
   EXPECT_TRUE(lines[0]->ended) << "to make room";
   answer(2, 200);
-  EXPECT_EQ(heard.size(), 3U);
+  EXPECT_EQ(responses.size(), 3U);
 }
 
-TEST_F(connection_pool_test, tries_once_more_if_a_kept_connection_was_closed) {
+TEST_F(connection_pool_test, retries_once_if_a_reused_connection_was_closed) {
   ask(a);
   answer(0, 200);
   ask(a);
   answer(0, 0);
-  EXPECT_EQ(heard.size(), 1U);
+  EXPECT_EQ(responses.size(), 1U);
   answer(1, 0);
-  EXPECT_EQ(heard.size(), 2U);
+  EXPECT_EQ(responses.size(), 2U);
   EXPECT_EQ(lines.size(), 2U);
 }
 
@@ -75,21 +75,21 @@ TEST_F(connection_pool_test, answers_by_the_deadline_and_closes_what_is_idle) {
   for (auto deadline : {1'000, 9'000, 500})
     ask(a, deadline);
   EXPECT_EQ(pool.step(500), 500);
-  EXPECT_EQ(heard.at(0).failure, "no connection was free in time");
+  EXPECT_EQ(responses.at(0).failure, "no connection was free in time");
   pool.step(1'000);
-  EXPECT_EQ(heard.at(1).failure, "no answer in time");
+  EXPECT_EQ(responses.at(1).failure, "no answer in time");
   EXPECT_TRUE(lines[0]->ended);
   answer(1, 200);
   pool.step(connection_pool::idle_ms_max);
   EXPECT_TRUE(lines[1]->ended);
-  EXPECT_EQ(heard.size(), 3U);
+  EXPECT_EQ(responses.size(), 3U);
 }
 
-TEST_F(connection_pool_test, refuses_at_once_when_too_many_wait) {
+TEST_F(connection_pool_test, rejects_a_request_when_the_queue_is_full) {
   for (std::size_t i = 0; i < connection_pool::waiting_max + 3; ++i)
     ask(a);
-  ASSERT_EQ(heard.size(), 1U);
-  EXPECT_TRUE(heard[0].crowded);
+  ASSERT_EQ(responses.size(), 1U);
+  EXPECT_TRUE(responses[0].crowded);
 }
 
 } // namespace jindou::actors::webhooks

@@ -70,7 +70,7 @@ void feed_world::pass(std::int64_t ms) {
   }
 }
 
-feed_world::texts feed_world::told() const {
+feed_world::texts feed_world::delivered() const {
   texts res;
   for (auto& body : taken)
     for (auto& x : body.is_array() ? body : json::array({body}))

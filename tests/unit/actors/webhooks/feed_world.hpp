@@ -39,7 +39,7 @@ protected:
 
   /// Returns the `client_msg_no` or the status text of everything that the back
   /// end accepted, in order.
-  texts told() const;
+  texts delivered() const;
 
   std::uint64_t count(counter x) const {
     return services.stats->value(x);

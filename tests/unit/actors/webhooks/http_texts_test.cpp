@@ -87,7 +87,7 @@ TEST(response_reader_test, reads_every_framing_in_pieces_of_any_size) {
   EXPECT_EQ(outcome_of(rows[0].first + ok, 1'000), "200 ab");
 }
 
-TEST(response_reader_test, ends_what_has_no_end) {
+TEST(response_reader_test, stops_reading_an_endless_response) {
   std::string filler(response_reader::body_bytes_max + 1, 'a');
   for (auto begin : {"X: ", "\r\n", "Transfer-Encoding: chunked\r\n\r\n1;"}) {
     response_reader reader;

@@ -23,7 +23,7 @@ TEST_F(notify_feed_test, begins_at_the_end_of_the_log_and_saves_that_at_once) {
   EXPECT_TRUE(tested->started());
   store(1, "new");
   start();
-  EXPECT_EQ(told(), texts{"new"});
+  EXPECT_EQ(delivered(), texts{"new"});
 }
 
 TEST_F(notify_feed_test, gathers_for_its_interval_unless_a_batch_is_full) {
@@ -32,16 +32,16 @@ TEST_F(notify_feed_test, gathers_for_its_interval_unless_a_batch_is_full) {
   pass(400);
   EXPECT_EQ(requests, 0U);
   pass(100);
-  EXPECT_EQ(told(), texts{"first"});
+  EXPECT_EQ(delivered(), texts{"first"});
   taken.clear();
   auto all = store_many(1, 230);
   pass(100);
   ASSERT_EQ(taken.size(), 3U);
   EXPECT_EQ(taken[2].size(), 30U);
-  EXPECT_EQ(told(), all);
+  EXPECT_EQ(delivered(), all);
 }
 
-TEST_F(notify_feed_test, tells_everything_in_order_after_an_hour_down) {
+TEST_F(notify_feed_test, sends_everything_in_order_after_a_long_outage) {
   start();
   status = 0;
   auto all = store_many(1, 150);
@@ -52,7 +52,7 @@ TEST_F(notify_feed_test, tells_everything_in_order_after_an_hour_down) {
   EXPECT_EQ(tested->backlog().waiting, 150U);
   status = 200;
   pass(8'000);
-  EXPECT_EQ(told(), all);
+  EXPECT_EQ(delivered(), all);
   EXPECT_EQ(tested->backlog().lag_ms, 0);
   EXPECT_EQ(tested->backlog().waiting, 0U);
 }
@@ -67,7 +67,7 @@ TEST_F(notify_feed_test, writes_one_position_for_messages_and_none_when_idle) {
   pass(20'000);
   EXPECT_EQ(logs[1].entries.size(), busy + 1);
   EXPECT_EQ(logs[2].entries.size(), quiet);
-  EXPECT_EQ(told().size(), 5U);
+  EXPECT_EQ(delivered().size(), 5U);
 }
 
 TEST_F(notify_feed_test, goes_on_where_the_last_leader_has_got_to) {
@@ -80,10 +80,10 @@ TEST_F(notify_feed_test, goes_on_where_the_last_leader_has_got_to) {
   logs[1].values[position_name(hook::notify)] = std::to_string(index);
   logs[1].led = true;
   pass(500);
-  EXPECT_EQ(told(), texts{"mine"});
+  EXPECT_EQ(delivered(), texts{"mine"});
 }
 
-TEST_F(notify_feed_test, tells_no_history_that_a_new_member_has_copied) {
+TEST_F(notify_feed_test, skips_history_that_a_new_member_has_copied) {
   logs[1].entries.resize(1);
   logs[1].led = false;
   start();
@@ -92,29 +92,30 @@ TEST_F(notify_feed_test, tells_no_history_that_a_new_member_has_copied) {
   pass(100);
   store(1, "new");
   pass(500);
-  EXPECT_EQ(told(), texts{"new"});
+  EXPECT_EQ(delivered(), texts{"new"});
 }
 
-TEST_F(notify_feed_test, takes_over_how_often_one_message_may_be_refused) {
+TEST_F(notify_feed_test, applies_a_reloaded_limit_of_rejections) {
   start();
   for (auto number : {"before", "bad", "behind"})
     store(1, number);
   pass(60'000);
   store(2, "elsewhere");
   pass(1'500);
-  EXPECT_EQ(told(), (texts{"before", "elsewhere"}));
+  EXPECT_EQ(delivered(), (texts{"before", "elsewhere"}));
   test::edit(services.config)->webhook.refusals_max = 3;
   status_of_bad = 0;
   pass(10'000);
-  EXPECT_EQ(told().size(), 2U) << "no answer is no refusal";
+  EXPECT_EQ(delivered().size(), 2U) << "no answer is no refusal";
   for (auto status : {429U, 502U, 503U, 504U}) {
     status_of_bad = status;
     pass(10'000);
-    EXPECT_EQ(told().size(), 2U) << status << " says nothing of the message";
+    EXPECT_EQ(delivered().size(), 2U)
+      << status << " says nothing of the message";
   }
   status_of_bad = 400;
   pass(10'000);
-  EXPECT_EQ(told(), (texts{"before", "elsewhere", "behind"}));
+  EXPECT_EQ(delivered(), (texts{"before", "elsewhere", "behind"}));
   EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
 }
 
@@ -127,7 +128,7 @@ TEST_F(notify_feed_test, goes_on_while_the_disk_is_full_and_saves_later) {
   store_full = false;
   pass(2'000);
   start();
-  EXPECT_EQ(told(), texts{"a"});
+  EXPECT_EQ(delivered(), texts{"a"});
 }
 
 TEST_F(notify_feed_test, saves_the_last_answer_when_it_stops) {
@@ -152,10 +153,10 @@ TEST_F(notify_feed_test, leaves_agents_to_their_own_address) {
   store(1, "person");
   pass(500);
   start(hook::agent);
-  EXPECT_EQ(told(), (texts{"person", "agent"}));
+  EXPECT_EQ(delivered(), (texts{"person", "agent"}));
 }
 
-TEST_F(notify_feed_test, tells_nothing_of_the_time_when_it_was_off) {
+TEST_F(notify_feed_test, skips_messages_stored_while_it_was_disabled) {
   start();
   store_full = true;
   restart(std::make_unique<position_eraser>(services, hook::notify,

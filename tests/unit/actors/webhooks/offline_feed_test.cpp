@@ -37,7 +37,7 @@ protected:
   const std::string large = std::string(offline_feed::bytes_max / 16 * 3, 'x');
 };
 
-TEST_F(offline_feed_test, names_who_has_no_master_device_but_the_sender) {
+TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   using namespace channel_type;
   subscribers["g"] = {"____system", "ann", "ben", "cat"};
   subscribers["eve"] = {"cat", "eve"};
@@ -66,7 +66,7 @@ TEST_F(offline_feed_test, reads_a_list_in_pages_and_once_until_it_changes) {
   EXPECT_EQ(receivers_of(g), texts{"new"});
 }
 
-TEST_F(offline_feed_test, looks_who_is_off_line_at_each_try) {
+TEST_F(offline_feed_test, checks_who_is_offline_at_each_attempt) {
   subscribers["g"] = {"ben", "cat"};
   masters = {"ben"};
   status = 500;
@@ -83,13 +83,13 @@ TEST_F(offline_feed_test, tries_for_five_minutes_and_counts_what_it_drops) {
   pass(299'000);
   store(1, "good");
   pass(1'000);
-  EXPECT_EQ(told(), texts{"good"});
+  EXPECT_EQ(delivered(), texts{"good"});
   EXPECT_EQ(tested->backlog().lag_ms, 300'000);
   EXPECT_EQ(count(counter::webhook_offline_dropped), 0U);
   pass(3'000);
   start();
   EXPECT_EQ(count(counter::webhook_offline_dropped), 1U);
-  EXPECT_EQ(told(), texts{"good"});
+  EXPECT_EQ(delivered(), texts{"good"});
 }
 
 TEST_F(offline_feed_test, keeps_its_position_in_front_of_what_has_failed) {
@@ -98,7 +98,7 @@ TEST_F(offline_feed_test, keeps_its_position_in_front_of_what_has_failed) {
   pass(3'000);
   status_of_bad = 200;
   start();
-  EXPECT_EQ(told(), (texts{"a", "c", "bad", "c"}));
+  EXPECT_EQ(delivered(), (texts{"a", "c", "bad", "c"}));
 }
 
 TEST_F(offline_feed_test, loses_nothing_when_the_lead_goes_and_comes_back) {
@@ -108,10 +108,10 @@ TEST_F(offline_feed_test, loses_nothing_when_the_lead_goes_and_comes_back) {
   logs[1].led = false;
   status = 200;
   pass(3'000);
-  EXPECT_EQ(told(), texts{});
+  EXPECT_EQ(delivered(), texts{});
   logs[1].led = true;
   pass(1'000);
-  EXPECT_EQ(told(), texts{"a"});
+  EXPECT_EQ(delivered(), texts{"a"});
 }
 
 TEST_F(offline_feed_test, leaves_half_of_the_connections_to_others) {
@@ -129,10 +129,10 @@ TEST_F(offline_feed_test, reads_no_further_than_its_window_but_past_bad_ones) {
   pass(100);
   store(2, "later");
   pass(1'000);
-  EXPECT_EQ(told(), texts{});
+  EXPECT_EQ(delivered(), texts{});
   hanging.at(0)({400});
   pass(100);
-  EXPECT_EQ(told(), texts{"later"});
+  EXPECT_EQ(delivered(), texts{"later"});
   EXPECT_EQ(count(counter::webhook_offline_dropped), 1U);
 }
 
@@ -144,11 +144,11 @@ TEST_F(offline_feed_test, tries_once_what_is_not_stored) {
   pass(0);
   status = 200;
   pass(2'000);
-  EXPECT_EQ(told(), texts{"listed"});
+  EXPECT_EQ(delivered(), texts{"listed"});
   EXPECT_EQ(count(counter::webhook_offline_dropped), 1U);
 }
 
-TEST_F(offline_feed_test, bounds_what_is_in_no_log) {
+TEST_F(offline_feed_test, limits_the_memory_of_unlogged_reports) {
   for (int i = 0; i < 6; ++i)
     add_unlogged("typing", 0, large);
   EXPECT_EQ(count(counter::webhook_offline_dropped), 2U);

@@ -6,7 +6,7 @@ namespace jindou::actors::webhooks {
 
 using account_source_test = feed_world;
 
-TEST_F(account_source_test, keeps_the_last_good_answer_in_force) {
+TEST_F(account_source_test, keeps_using_the_last_valid_response) {
   auto accounts = std::make_shared<system_accounts>();
   status = 0;
   restart(std::make_unique<account_source>(services, accounts));
@@ -53,7 +53,7 @@ TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
   EXPECT_EQ(count(counter::sends_unjudged), 0U);
 }
 
-TEST_F(veto_hook_test, takes_over_what_holds_without_a_verdict) {
+TEST_F(veto_hook_test, follows_veto_fail_open_if_the_request_fails) {
   for (auto open : {false, true}) {
     test::edit(services.config)->webhook.veto_fail_open = open;
     std::vector both(2, open ? errc::none : errc::unavailable);

@@ -26,14 +26,14 @@ TEST_F(status_feed_test, lets_later_logins_pass_a_batch_that_hangs_or_fails) {
   pass(3'000);
   change("b", false);
   pass(0);
-  EXPECT_EQ(told(), (texts{"a-x-2-1-7-1-2", "b-2-0-7-0-1"}));
+  EXPECT_EQ(delivered(), (texts{"a-x-2-1-7-1-2", "b-2-0-7-0-1"}));
   status_of_bad = 200;
   pass(1'000);
-  EXPECT_EQ(told().back(), "bad-2-1-7-1-2");
+  EXPECT_EQ(delivered().back(), "bad-2-1-7-1-2");
   EXPECT_EQ(tested->backlog().waiting, 0U);
 }
 
-TEST_F(status_feed_test, never_tells_a_login_behind_its_logout) {
+TEST_F(status_feed_test, never_reports_a_login_after_its_logout) {
   status = hang;
   change("a", true);
   pass(0);
@@ -43,7 +43,7 @@ TEST_F(status_feed_test, never_tells_a_login_behind_its_logout) {
   now += 100; // Make the new entry due before the retry of the old one.
   hanging.at(0)({});
   pass(1'000);
-  EXPECT_EQ(told(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));
+  EXPECT_EQ(delivered(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));
 }
 
 TEST_F(status_feed_test, gives_up_after_five_minutes) {
@@ -55,7 +55,7 @@ TEST_F(status_feed_test, gives_up_after_five_minutes) {
   EXPECT_EQ(tested->backlog().lag_ms, 0);
 }
 
-TEST_F(status_feed_test, makes_room_for_what_is_new_and_has_a_bound) {
+TEST_F(status_feed_test, drops_failed_entries_first_at_the_memory_limit) {
   change("bad", true);
   pass(0);
   for (int i = 0; i < 5; ++i)
