@@ -137,7 +137,8 @@ result<std::int64_t> check(connection& db) {
     return error{fault::foreign, 0, 0, "the file belongs to another program"};
   if (*found < 0 || *found > version)
     return error{fault::newer_schema, 0, 0,
-                 "schema " + std::to_string(*found) + ", known "
+                 "schema " + std::to_string(*found)
+                   + ", but this version supports up to "
                    + std::to_string(version)};
   return *found;
 }

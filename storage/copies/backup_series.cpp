@@ -18,7 +18,7 @@ namespace jindou::storage {
 namespace {
 
 constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
-constexpr std::string_view doubtful_suffix = ".doubtful";
+constexpr std::string_view suspect_suffix = ".doubtful";
 
 /// True if the backup in `dir` was made by an unrelated store, as decided by
 /// `store_lineage::owns`.
@@ -46,10 +46,10 @@ backup_series::backup_series(std::string dir, node_id node, store_lineage store)
   // nop
 }
 
-std::string backup_series::path_at(std::int64_t now, bool doubtful) const {
+std::string backup_series::path_at(std::int64_t now, bool suspect) const {
   return std::filesystem::path{dir_}
          / (prefix_ + utc_text(now, series_time_format))
-             .append(doubtful ? doubtful_suffix : "");
+             .append(suspect ? suspect_suffix : "");
 }
 
 std::vector<backup_series::entry>
@@ -62,7 +62,7 @@ backup_series::newest_first(std::int64_t now) const {
     std::tm begun{};
     auto rest = ::strptime(name.c_str(), (prefix_ + series_time_format).c_str(),
                            &begun);
-    if (rest == nullptr || (*rest != '\0' && rest != doubtful_suffix)
+    if (rest == nullptr || (*rest != '\0' && rest != suspect_suffix)
         || ::timegm(&begun) > now || i->is_symlink(code))
       continue;
     // A backup that cannot be inspected is left out of the list, so it is
@@ -83,8 +83,8 @@ backup_series::newest backup_series::look(std::int64_t now) const {
   for (const auto& x : newest_first(now)) {
     if (x.whole && !x.foreign) {
       res.whole = std::max(res.whole, x.begun);
-      res.good = std::max(res.good, x.doubtful ? 0 : x.begun);
-    } else if (x.foreign && !x.doubtful && res.good == 0
+      res.good = std::max(res.good, x.suspect ? 0 : x.begun);
+    } else if (x.foreign && !x.suspect && res.good == 0
                && res.foreign.empty()) {
       res.foreign = x.path;
     }
@@ -93,9 +93,9 @@ backup_series::newest backup_series::look(std::int64_t now) const {
 }
 
 result<void> backup_series::doubt(const std::string& path) {
-  if (path.ends_with(doubtful_suffix))
+  if (path.ends_with(suspect_suffix))
     return {};
-  auto marked = path + std::string{doubtful_suffix};
+  auto marked = path + std::string{suspect_suffix};
   if (std::rename(path.c_str(), marked.c_str()) != 0)
     return system_error(errno, "rename " + path);
   return sync_folder(std::filesystem::path{path}.parent_path());
@@ -110,11 +110,11 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
   // suspect backups are removed.
   auto newcomer = !look(now).foreign.empty();
   for (const auto& x : newest_first(now)) {
-    if (x.foreign || (newcomer && !x.doubtful))
+    if (x.foreign || (newcomer && !x.suspect))
       continue;
-    if (x.whole && (x.doubtful ? whole : good) < keep) {
+    if (x.whole && (x.suspect ? whole : good) < keep) {
       ++whole;
-      good += x.doubtful ? 0 : 1;
+      good += x.suspect ? 0 : 1;
       continue;
     }
     drop_copy(x.path);

@@ -22,7 +22,7 @@ public:
 
   /// Returns the path for a backup that starts at `now`. The path of a suspect
   /// backup ends in `.doubtful`.
-  std::string path_at(std::int64_t now, bool doubtful) const;
+  std::string path_at(std::int64_t now, bool suspect) const;
 
   /// The start times of this store's newest complete backup (`whole`) and
   /// newest good backup (`good`). A time is 0 if there is no such backup.
@@ -51,7 +51,7 @@ private:
   struct entry {
     std::string path;
     std::int64_t begun = 0;
-    bool whole = false, doubtful = false, foreign = false;
+    bool whole = false, suspect = false, foreign = false;
   };
 
   std::vector<entry> newest_first(std::int64_t now) const;

@@ -15,15 +15,15 @@ bool joins(const restore_target& x) {
   return !x.members.empty() && x.members.front() != x.node;
 }
 
-bool has_company(const replica_start& x) {
+bool has_other_members(const replica_start& x) {
   return x.healthy() && x.members().all.size() != 1;
 }
 
 /// True if the state checkpoint or the log sets the duplicate window before the
-/// first message after the checkpoint. Otherwise each node would apply that
-/// message with the window from its own options, and the replicas could
+/// first message after the state checkpoint. Otherwise each node would apply
+/// that message with the window from its own options, and the replicas could
 /// diverge.
-bool says_its_window(const replica_start& x) {
+bool sets_duplicate_window(const replica_start& x) {
   if (x.cut.window.known())
     return true;
   for (const auto& t : x.tail) {
@@ -38,33 +38,36 @@ bool says_its_window(const replica_start& x) {
 std::string objection_to_joining(const start_report& copy,
                                  const restore_target& to) {
   if (copy.cluster_id != to.cluster_id)
-    return "the backup is of cluster " + copy.cluster_id
+    return "the backup is from cluster " + copy.cluster_id
            + ", but cluster.id is " + to.cluster_id;
   if (copy.node_id != to.members.front())
-    return "the backup is of node " + std::to_string(copy.node_id)
+    return "the backup is from node " + std::to_string(copy.node_id)
            + ", which cluster.members must list first";
   for (const auto& x : copy.replicas) {
     if (!x.healthy())
       return "group " + std::to_string(x.row.group)
-             + " of the backup is damaged; no member can begin with it";
-    if (!says_its_window(x))
-      return "the backup is too old for a new member: make one when this "
-             "version has run on the founder for a few seconds";
+             + " in the backup is corrupt, so a new member cannot start from "
+               "it";
+    if (!sets_duplicate_window(x))
+      return "the backup is too old for a new member. Run this version on the "
+             "bootstrap node for a few seconds, then make a new backup";
   }
   return "";
 }
 
 std::string objection_to(const start_report& copy, const restore_target& to) {
   if (to.alone && joins(to))
-    return "--alone makes a new cluster: remove cluster.members, or list this "
-           "node first";
+    return "--alone creates a new cluster. Remove cluster.members, or list "
+           "this node first in it";
   if (to.alone && to.cluster_id == copy.cluster_id)
-    return "--alone makes a new cluster: remove cluster.id, or choose another";
+    return "--alone creates a new cluster. Remove cluster.id, or set it to a "
+           "new id";
   if (to.alone)
     return "";
-  if (std::ranges::any_of(copy.replicas, has_company))
-    return "the backup is of a member of a cluster, whose place no copy can "
-           "take; --alone makes a new cluster of one from it";
+  if (std::ranges::any_of(copy.replicas, has_other_members))
+    return "the backup is from a cluster member, and a restored copy cannot "
+           "replace a member. Use --alone to create a new single-node cluster "
+           "from it";
   return joins(to) ? objection_to_joining(copy, to) : "";
 }
 
@@ -118,10 +121,10 @@ result<state_change> new_identity(const start_report& copy,
   put("data_uuid", data_uuid);
   put("origin_uuid", lineage_of(copy).origin_uuid);
   put("node_id", number(as.node));
-  res.puts.push_back(founder_row(as.guest ? copy.data_uuid : ""));
+  res.puts.push_back(founder_row(as.learner ? copy.data_uuid : ""));
   // A learner catches up with the bootstrap node, so its restore does not roll
   // back anything that clients have seen.
-  if (!as.guest)
+  if (!as.learner)
     put("restored_at", now_ms);
   if (to.alone)
     put("cluster_id", to.cluster_id.empty() ? data_uuid : to.cluster_id);

@@ -30,7 +30,7 @@ result<void> copy_store(const std::string& from, const std::string& to,
       return written;
     return progress(sum, wanted.bytes)
              ? result<void>{}
-             : error{fault::io, 0, 0, "the restore was given up"};
+             : error{fault::io, 0, 0, "the restore was cancelled"};
   });
   if (!done)
     return done;
@@ -156,8 +156,9 @@ result<restored_store> restore(const std::string& backup_dir,
   if (!folder)
     return folder.error();
   if (holds_store(folder->store_path()))
-    return error{fault::foreign, 0, 0,
-                 data_dir + " holds a store; a restore replaces none"};
+    return error{
+      fault::foreign, 0, 0,
+      data_dir + " holds a store already. A restore never overwrites a store"};
   auto path = folder->restoring_path();
   if (auto done = begin(path, data_dir); !done)
     return done.error();

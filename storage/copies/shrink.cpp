@@ -49,7 +49,7 @@ result<void> write_compacted(const std::string& from, const std::string& to) {
   if (!emptied)
     return emptied.error();
   if (emptied->log_frames > 0)
-    return error{fault::locked, 0, 0, "another program reads " + from};
+    return error{fault::locked, 0, 0, "another program is reading " + from};
   return statement{*db, "VACUUM INTO ?"}.bind(std::string_view{to}).run();
 }
 
@@ -63,7 +63,7 @@ result<std::uint64_t> make_draft(const std::string& path,
   // run as a different user than the node.
   if (::chown(draft.c_str(), old.st_uid, old.st_gid) != 0
       || ::chmod(draft.c_str(), old.st_mode & ACCESSPERMS) != 0)
-    return system_error(errno, "give its owner to " + draft);
+    return system_error(errno, "set the owner and mode of " + draft);
   if (auto done = write_compacted(path, draft); !done)
     return done.error();
   if (auto done = file->sync(); !done)
@@ -79,7 +79,7 @@ result<shrunk_store> shrink(const std::string& data_dir) {
   auto path = data_dir + "/store.db";
   struct stat old {};
   if (::stat(path.c_str(), &old) != 0)
-    return system_error(errno, "look at " + path);
+    return system_error(errno, "access " + path);
   auto folder = data_folder::open(data_dir);
   if (!folder)
     return folder.error();

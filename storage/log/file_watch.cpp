@@ -10,8 +10,8 @@ namespace {
 error gone(const std::string& path, int code) {
   return {fault::gone, 0, code,
           path
-            + " is no longer the file that this node writes: removed, "
-              "replaced, or its disk is unmounted"};
+            + " is no longer the file that this node opened. It was removed or "
+              "replaced, or its disk was unmounted"};
 }
 
 } // namespace

@@ -30,7 +30,8 @@ void log_writer_state::start(log_writer_options options) {
   options_ = std::move(options);
   self_->set_exit_handler([this](caf::exit_msg& x) { on_exit(x.reason); });
   self_->set_exception_handler([this](std::exception_ptr&) -> caf::error {
-    log().critical("[log-writer-threw] log writer ends by an exception");
+    log().critical("[log-writer-threw] the log writer threw an exception, so "
+                   "the node stops");
     if (!std::exchange(failed_, true))
       options_.fatal({fault::threw, 0, 0, "exception in the log writer"});
     return caf::exit_reason::unhandled_exception;
@@ -60,16 +61,18 @@ void log_writer_state::close() {
     return;
   if (done.error().what != fault::full)
     return fail(done.error());
-  log().warn("[log-not-emptied] the disk is full: the next start empties the "
-             "write-ahead log");
+  log().warn("[log-not-emptied] cannot empty the write-ahead log at shutdown "
+             "because the disk is full. Keep store.db-wal and free some disk "
+             "space. The next start empties the log.");
 }
 
 void log_writer_state::fail(const error& why) {
   if (std::exchange(failed_, true))
     return;
-  log().critical(
-    "[writing-failed] log writer gives up ({}, sqlite {}, errno {}): {}",
-    to_string(why.what), why.sqlite_code, why.os_errno, why.context);
+  log().critical("[writing-failed] cannot write to the store, so the node "
+                 "stops ({}, sqlite {}, errno {}): {}",
+                 to_string(why.what), why.sqlite_code, why.os_errno,
+                 why.context);
   options_.fatal(why);
 }
 
@@ -122,8 +125,8 @@ void log_writer_state::flush() {
   // Deleting a row touches the pages beside it, and each start would try again.
   if (!done && is_malformed_page(done.error()) && mine.fold
       && mine.fold->erases) {
-    log().error("[erasure-damaged] store has removed messages beside a damaged "
-                "page, whose rows stay in the file");
+    log().error("[erasure-damaged] cannot erase removed messages next to a "
+                "corrupt page. Their rows stay in store.db.");
     mine.fold = nullptr;
     done = write(mine);
   }
@@ -306,8 +309,9 @@ void log_writer_state::checkpoint() {
     return;
   options_.counters->add(counter::checkpoints);
   if ((*done)->waited && (*done)->log_frames != 0)
-    log().warn("[log-held] somebody reads store.db for so long that its "
-               "write-ahead log has grown to {} MiB",
+    log().warn("[log-held] a long read of store.db blocks WAL checkpoints, and "
+               "the write-ahead log has grown to {} MiB. Stop the reading "
+               "program if disk space is low.",
                options_.store->wal_pages() >> 7);
 }
 

@@ -82,8 +82,8 @@ void log_writer_state::set_aside() {
     if (!told)
       self_->send(work->from, work);
     if (!told && !done) // applier and host know
-      log().warn("[damage-not-noted] group {} is damaged, which is noted "
-                 "later: {}",
+      log().warn("[damage-not-noted] cannot record in the store that group {} "
+                 "is corrupt, will retry: {}",
                  work->group, done.error().context);
     if (!done)
       asides_.push_back({work, true}); // the next flush tries again
@@ -127,20 +127,25 @@ void log_writer_state::held_up(const error& why) {
   auto before = std::exchange(held_up_, why.what);
   if (why.what == fault::full) {
     if (before != fault::full)
-      log().error("[disk-full] the store has no room: {}", why.context);
+      log().error("[disk-full] cannot write to the store because the disk is "
+                  "full: {}. Free some disk space.",
+                  why.context);
     use_reserve();
   } else if (before != fault::locked) {
-    log().warn("[store-locked] another program writes store.db; until it is "
-               "done the store takes no messages");
+    log().warn(
+      "[store-locked] another program holds the write lock of store.db. The "
+      "node rejects new messages until that program releases the lock.");
     show_space();
   }
 }
 
 void log_writer_state::freed() {
   if (std::exchange(held_up_, fault::none) == fault::full)
-    log().info("[disk-room] the store has room again");
+    log().info("[disk-room] disk space is available again, and writes to the "
+               "store succeed");
   else
-    log().info("[store-unlocked] the store can be written again");
+    log().info("[store-unlocked] the other program has released store.db, and "
+               "writes to the store succeed again");
   show_space();
 }
 
@@ -152,7 +157,9 @@ void log_writer_state::use_reserve() {
   show_space();
   if (freed == 0)
     return;
-  log().warn("[reserve-used] the store frees {} bytes of its reserve", freed);
+  log().warn("[reserve-used] the disk is full, so the node released {} bytes "
+             "of its reserve file. Free some disk space.",
+             freed);
   // Begins the write-ahead log anew, so that it does not take that space.
   auto done = options_.store->checkpoint();
   if (!done && done.error().what != fault::full)
@@ -172,12 +179,12 @@ void log_writer_state::show_space() {
   if (health.no_space.exchange(low) == low)
     return;
   if (low)
-    log().error("[store-refuses] the store takes no new messages, reads and "
-                "log-ins go on: {}",
+    log().error("[store-refuses] the node rejects new messages because disk "
+                "space is low: {}. Reads and logins still work.",
                 space_.what_lacks());
   else
-    log().info("[store-accepts] the store takes messages again, {} MiB are "
-               "free",
+    log().info("[store-accepts] the node accepts messages again, {} MiB of "
+               "disk space are free",
                health.free_bytes >> 20);
 }
 

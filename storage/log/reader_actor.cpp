@@ -124,7 +124,8 @@ errc reader_state::errc_of(const error& why) const {
     return errc::unavailable;
   if (why.what == fault::full)
     return errc::too_large;
-  log().error("[history-read-failed] reading failed ({}, sqlite {}): {}",
+  log().error("[history-read-failed] cannot read message history from the "
+              "store, so the node stops ({}, sqlite {}): {}",
               to_string(why.what), why.sqlite_code, why.context);
   options_.fatal(why);
   return errc::disk_failed;

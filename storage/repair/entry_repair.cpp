@@ -47,7 +47,8 @@ result<void> entry_repair::on_tick() {
       continue;
     if (row.fetched) {
       options_.counters->add(counter::messages_repaired);
-      log().info("[message-repaired] store has entry {} of group {} again",
+      log().info("[message-repaired] replaced the corrupt log entry {} of "
+                 "group {} with a copy from another member",
                  row.entry->name.index, row.entry->name.group);
     }
     // Delete the stored corruption note now. The next start would also clear
@@ -156,10 +157,12 @@ void entry_repair::on_answer(const repair_record& x) {
     row.fetched = true;
   } else if (row.asked >= quick_questions
              && !std::exchange(row.reported, true)) {
-    log().error("[message-not-repaired] no linked member has entry {} of group "
-                "{}; a new node cannot follow the log beyond it: give it a "
-                "copy (--backup-to here, --restore-from there)",
-                x.name.index, x.name.group);
+    log().error(
+      "[message-not-repaired] cannot repair log entry {} of group {} because "
+      "no connected member has it. A new node cannot replicate the log past "
+      "this entry. Start a new node from a backup (--backup-to on this node, "
+      "--restore-from on the new one).",
+      x.name.index, x.name.group);
   }
   if (open_ == x.name)
     ask_next();

@@ -37,11 +37,12 @@ message_age age_of(stored_history& in, channel& of, message_seq seq,
 
 void policy_walk::go_on(stored_history& in, const retention_terms& by,
                         retention_step& out) {
-  while (next_ < in.cut().next_chan && !out.full() && visit(in, by, out)) {
+  while (next_ < in.checkpoint().next_chan && !out.full()
+         && visit(in, by, out)) {
     ++next_;
     looked_to_ = 0;
   }
-  if (next_ >= in.cut().next_chan)
+  if (next_ >= in.checkpoint().next_chan)
     next_ = 0;
 }
 
@@ -82,11 +83,11 @@ bool policy_walk::visit(stored_history& in, const retention_terms& by,
 }
 
 void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
-  if (busy() || in.cut().hidden_at == 0)
+  if (busy() || in.checkpoint().hidden_at == 0)
     return;
-  bounds now{in.cut().hidden_at, trimmed, in.entry_position(trimmed),
+  bounds now{in.checkpoint().hidden_at, trimmed, in.entry_position(trimmed),
              in.entry_position(std::min(trimmed, in.reported()))};
-  if (now == bounds_ && !awaits_fold_)
+  if (now == bounds_ && !awaits_compaction_)
     return;
   *this = {};
   bounds_ = now;
@@ -94,7 +95,7 @@ void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
 }
 
 void removal_walk::go_on(stored_history& in, retention_step& out) {
-  auto end = in.cut().next_chan;
+  auto end = in.checkpoint().next_chan;
   while (next_ < end && !out.full()) {
     out.reads += reads_per_scan;
     auto last = std::min(next_ + channels_per_scan, end) - 1;
@@ -118,7 +119,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
                          retention_step& out) {
   auto before = std::max(removed_to_, x.row.removed_to);
   command::messages_remove res{x.row.chan_no, before, {}};
-  awaits_fold_ = awaits_fold_ || x.head.last_seq < x.row.hidden_to;
+  awaits_compaction_ = awaits_compaction_ || x.head.last_seq < x.row.hidden_to;
   auto last = std::min<message_seq>(x.row.hidden_to, x.head.last_seq);
   // Message rows are read only if the channel has streams. Old rows are
   // expensive to read, because they are not cached and each is in a different
@@ -129,7 +130,8 @@ bool removal_walk::visit(stored_history& in, const channel& x,
     // If this node has lost the message's position, other members may still
     // need the message. So the check uses the position of the entry before the
     // last hide command instead.
-    if (!may_go(pos != 0 ? pos : in.entry_position(in.cut().hidden_at - 1)))
+    if (!may_go(pos != 0 ? pos
+                         : in.entry_position(in.checkpoint().hidden_at - 1)))
       break;
     if (!streamed)
       continue;

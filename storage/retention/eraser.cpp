@@ -28,7 +28,7 @@ constexpr std::size_t erasure_rows_per_load = 1'024;
 eraser::eraser(connection& db, damage_list* damage)
     : db_(db),
       damage_(damage),
-      given_up_(db, "SELECT k, b FROM erasure WHERE k > ? ORDER BY k LIMIT ?"),
+      released_(db, "SELECT k, b FROM erasure WHERE k > ? ORDER BY k LIMIT ?"),
       row_(db, "SELECT rec FROM log WHERE pos = ?") {
   // nop
 }
@@ -38,7 +38,7 @@ void eraser::begin() {
   left_.clear();
   taken_ = erased_ = 0;
   loading_ = true;
-  damage_told_ = false;
+  damage_logged_ = false;
 }
 
 result<erasure_step> eraser::step(std::size_t bytes) {
@@ -69,13 +69,14 @@ result<erasure_step> eraser::step(std::size_t bytes) {
 
 result<void> eraser::load() {
   auto before = keys_.size();
-  given_up_.bind(keys_.empty() ? 0 : keys_.back(), erasure_rows_per_load);
-  auto done = given_up_.each([this] {
-    keys_.push_back(given_up_.integer(0));
-    auto all = decode_erasure(given_up_.blob(1));
+  released_.bind(keys_.empty() ? 0 : keys_.back(), erasure_rows_per_load);
+  auto done = released_.each([this] {
+    keys_.push_back(released_.integer(0));
+    auto all = decode_erasure(released_.blob(1));
     if (!all)
-      return log().error("[erasure-damaged] store has lost the places of some "
-                         "removed messages, whose rows stay in the file");
+      return log().error(
+        "[erasure-damaged] cannot erase some removed messages because the list "
+        "of their positions is corrupt. Their rows stay in store.db.");
     for (auto pos : *all)
       left_[pos / chunk].set(pos % chunk);
   });
@@ -107,9 +108,9 @@ result<void> eraser::erase(position pos, erasure_step& out) {
   if (!there && !is_malformed_page(there.error()))
     return there.error();
   if (!there) {
-    if (!std::exchange(damage_told_, true))
-      log().error("[erasure-damaged] store has removed messages in a damaged "
-                  "page, whose rows stay in the file");
+    if (!std::exchange(damage_logged_, true))
+      log().error("[erasure-damaged] cannot erase removed messages in a "
+                  "corrupt page. Their rows stay in store.db.");
     return {};
   }
   auto size = *there ? row_.blob(0).size() : 0;

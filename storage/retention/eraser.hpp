@@ -58,7 +58,7 @@ private:
 
   connection& db_;
   damage_list* damage_;
-  statement given_up_;
+  statement released_;
   statement row_;
   /// The keys of the `erasure` rows that this sweep has loaded. These rows are
   /// deleted at the end of the sweep.
@@ -68,7 +68,7 @@ private:
   position taken_ = 0;
   position erased_ = 0;
   bool loading_ = false;
-  bool damage_told_ = false;
+  bool damage_logged_ = false;
 };
 
 } // namespace jindou::storage

@@ -42,10 +42,10 @@ std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
 
 void expiry_scan::go_on(stored_history& in, std::uint64_t now,
                         raft::log_index removable, retention_step& out) {
-  if (next_ == 0 && end_ != in.cut().applied) {
+  if (next_ == 0 && end_ != in.checkpoint().applied) {
     // The last block may have gained entries, so forget its due time.
     due_.resize(end_ / position_block::capacity);
-    end_ = in.cut().applied;
+    end_ = in.checkpoint().applied;
     due_.resize(end_ / position_block::capacity + 1);
   }
   for (; next_ < due_.size() && !out.full(); ++next_)

@@ -8,7 +8,7 @@ result<void> group_retention::look(stored_history& in,
                                    const retention_terms& by, bool policies) {
   if (!in.open(group_))
     return in.outcome();
-  const auto& cut = in.cut();
+  const auto& checkpoint = in.checkpoint();
   if (policies
       && (by.expire || by.by_default != retention_policy{}
           || in.has_policies()))
@@ -17,9 +17,10 @@ result<void> group_retention::look(stored_history& in,
     expiry_.begin();
   else
     expiry_ = {};
-  trimmed_ = std::max(trimmed_, cut.keep_from);
+  trimmed_ = std::max(trimmed_, checkpoint.keep_from);
   auto wanted
-    = std::max(cut.hidden_at - (cut.hidden_at > 0 ? 1 : 0), expiry_.wanted());
+    = std::max(checkpoint.hidden_at - (checkpoint.hidden_at > 0 ? 1 : 0),
+               expiry_.wanted());
   away_ = by.held_by_all == 0;
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
@@ -27,7 +28,7 @@ result<void> group_retention::look(stored_history& in,
     // The last entry that all members have is kept, because a member that
     // catches up needs its term. If that entry must be removed too, the trim
     // command adds a newer entry, so the next trim can remove it.
-    trim_to_ = std::min(by.held_by_all, cut.applied) - 1;
+    trim_to_ = std::min(by.held_by_all, checkpoint.applied) - 1;
     trims_ = wanted > trimmed_;
     removal_.begin(in, trimmed_);
   }

@@ -23,9 +23,10 @@ position nth_position(const position_block& in, std::uint64_t n) {
 stored_history::stored_history(connection db)
     : db_(std::move(db)),
       tables_(db_),
-      cut_of_(db_, "SELECT " + schema::column_names(table::cut)
-                     + " FROM cut WHERE rep = (SELECT rep FROM replica WHERE "
-                       "grp = ? AND state = 1)"),
+      checkpoint_of_(db_,
+                     "SELECT " + schema::column_names(table::cut)
+                       + " FROM cut WHERE rep = (SELECT rep FROM replica WHERE "
+                         "grp = ? AND state = 1)"),
       policies_(db_, "SELECT 1 FROM control WHERE rep = ?1 AND name > ?2 AND "
                      "name < ?2 || '~' AND length(value) > 0 LIMIT 1"),
       reported_(
@@ -56,63 +57,66 @@ std::int64_t stored_history::number_from(statement& query) {
 
 bool stored_history::open(group_id group) {
   outcome_ = {};
-  if (!or_absent(cut_of_.bind(group).step()))
+  if (!or_absent(checkpoint_of_.bind(group).step()))
     return false;
-  auto wrong = read_row(cut_of_, cut_);
-  cut_of_.reset();
+  auto wrong = read_row(checkpoint_of_, checkpoint_);
+  checkpoint_of_.reset();
   return wrong.number.empty() && !wrong.blob;
 }
 
 bool stored_history::has_policies() {
-  return number_from(policies_.bind(cut_.rep, policy_prefix)) != 0;
+  return number_from(policies_.bind(checkpoint_.rep, policy_prefix)) != 0;
 }
 
 std::string stored_history::policy_of(const channel_key& key) {
-  auto own = or_absent(tables_.control(cut_.rep, policy_name(key)));
+  auto own = or_absent(tables_.control(checkpoint_.rep, policy_name(key)));
   if (!own || own->empty())
-    own = or_absent(tables_.control(cut_.rep, policy_name({key.type, {}})));
+    own = or_absent(
+      tables_.control(checkpoint_.rep, policy_name({key.type, {}})));
   return own.value_or("");
 }
 
 raft::log_index stored_history::reported() {
-  auto least = number_from(reported_.bind(cut_.rep));
+  auto least = number_from(reported_.bind(checkpoint_.rep));
   return least > 0 ? static_cast<raft::log_index>(least) : index_max;
 }
 
 std::optional<channel> stored_history::channel_at(chan_t chan_no) {
-  auto row = or_absent(tables_.channel(cut_.rep, chan_no));
+  auto row = or_absent(tables_.channel(checkpoint_.rep, chan_no));
   if (!row)
     return std::nullopt;
   return channel{
     *std::move(row),
-    or_absent(tables_.head(cut_.rep, chan_no)).value_or(channel_head{})};
+    or_absent(tables_.head(checkpoint_.rep, chan_no)).value_or(channel_head{})};
 }
 
 chan_t stored_history::first_with_hidden(chan_t first, chan_t last) {
-  hidden_.bind(chan_key(cut_.rep, first), chan_key(cut_.rep, last));
+  hidden_.bind(chan_key(checkpoint_.rep, first),
+               chan_key(checkpoint_.rep, last));
   return static_cast<chan_t>(number_from(hidden_) & chan_max);
 }
 
 bool stored_history::has_expired(channel& in, message_seq seq) {
-  message_overlay nodes{tables_, cut_.rep};
+  message_overlay nodes{tables_, checkpoint_.rep};
   return or_absent(expired_seqs{nodes, in.row}.contains(seq));
 }
 
 bool stored_history::has_streams(chan_t chan_no) {
-  return number_from(any_stream_.bind(chan_key(cut_.rep, chan_no))) != 0;
+  return number_from(any_stream_.bind(chan_key(checkpoint_.rep, chan_no))) != 0;
 }
 
 bool stored_history::has_streams(chan_t chan_no,
                                  const std::string& client_msg_no) {
-  streams_.bind(chan_key(cut_.rep, chan_no), std::string_view{client_msg_no});
+  streams_.bind(chan_key(checkpoint_.rep, chan_no),
+                std::string_view{client_msg_no});
   return number_from(streams_) != 0;
 }
 
 position_block stored_history::log_block(std::uint64_t no) {
-  if (no != cut_.applied / position_block::capacity)
-    return or_absent(tables_.block(log_ix_key(cut_.rep, no)))
+  if (no != checkpoint_.applied / position_block::capacity)
+    return or_absent(tables_.block(log_ix_key(checkpoint_.rep, no)))
       .value_or(position_block{});
-  auto last = position_block::decode(cut_.log_block);
+  auto last = position_block::decode(checkpoint_.log_block);
   return last ? *std::move(last) : position_block{};
 }
 
@@ -130,14 +134,14 @@ position_block stored_history::block_of(const channel& in, message_seq seq) {
   auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
   if (no == in.head.last_seq / position_block::capacity)
     return in.head.open;
-  return or_absent(tables_.block(ix_key(cut_.rep, in.row.chan_no, no)))
+  return or_absent(tables_.block(ix_key(checkpoint_.rep, in.row.chan_no, no)))
     .value_or(position_block{});
 }
 
-std::vector<journal_entry> stored_history::unfolded() {
+std::vector<journal_entry> stored_history::uncompacted() {
   std::vector<journal_entry> res;
   std::uint64_t cut_no = 0;
-  while (auto row = or_absent(tables_.journal_from(cut_.rep, cut_no))) {
+  while (auto row = or_absent(tables_.journal_from(checkpoint_.rep, cut_no))) {
     if (auto x = decode_journal(row->bytes))
       res.insert(res.end(), x->entries.begin(), x->entries.end());
     cut_no = row->cut_no + 1;
@@ -166,10 +170,10 @@ message_facts stored_history::message_at(position pos) {
   res.client_msg_no = x->client_msg_no;
   res.chan_no = x->chan_no;
   if (res.chan_no == 0)
-    res.chan_no
-      = or_absent(tables_.channel(cut_.rep, x->channel_type, x->channel_id))
-          .value_or(channel_row{})
-          .chan_no;
+    res.chan_no = or_absent(tables_.channel(checkpoint_.rep, x->channel_type,
+                                            x->channel_id))
+                    .value_or(channel_row{})
+                    .chan_no;
   return res;
 }
 

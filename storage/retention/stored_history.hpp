@@ -44,8 +44,8 @@ public:
   /// group has no healthy replica.
   bool open(group_id group);
 
-  const cut_row& cut() const {
-    return cut_;
+  const cut_row& checkpoint() const {
+    return checkpoint_;
   }
 
   /// Returns the first error since `open`, or success if there was none.
@@ -98,7 +98,7 @@ public:
 
   /// Returns the journal entries of all channels. These are the messages that
   /// wait for journal compaction.
-  std::vector<journal_entry> unfolded();
+  std::vector<journal_entry> uncompacted();
 
   message_facts message_at(position pos);
 
@@ -113,13 +113,13 @@ private:
 
   connection db_;
   state_tables tables_;
-  statement cut_of_;
+  statement checkpoint_of_;
   statement policies_;
   statement reported_;
   statement hidden_;
   statement any_stream_;
   statement streams_;
-  cut_row cut_;
+  cut_row checkpoint_;
   result<void> outcome_;
 };
 

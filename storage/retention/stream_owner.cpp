@@ -40,7 +40,7 @@ bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
   // Read the journal before the channel head. In the other order, a concurrent
   // journal compaction could move entries from the journal to the head, and
   // both reads would miss them.
-  auto others = in.unfolded();
+  auto others = in.uncompacted();
   auto of = in.channel_at(x.chan_no).value_or(channel{});
   add_neighbours(in, of, seq, others);
   out.reads += others.size() / position_block::capacity;

@@ -61,7 +61,8 @@ void damage_list::add(damaged_row x) {
     // the group, whereas a later read can name the message.
     rows_.insert_or_assign(key, x.what);
   }
-  log().error("[message-damaged] store has lost {}; everything else goes on",
+  log().error("[message-damaged] cannot read {} because the stored data is "
+              "corrupt. The node skips it and keeps running.",
               x.what);
   if (on_new_)
     on_new_(x);

@@ -147,7 +147,7 @@ std::uint64_t data_folder::use_reserve() {
 result<std::uint64_t> data_folder::free_bytes() const {
   struct statvfs now {};
   if (::statvfs(path_.c_str(), &now) != 0)
-    return system_error(errno, "look for free space of " + path_);
+    return system_error(errno, "get the free disk space of " + path_);
   return std::uint64_t{now.f_bavail} * now.f_frsize;
 }
 

@@ -14,7 +14,7 @@ void name_replica(replica_start& x, const replica_origin& as) {
   x.row.replica_id = as.offset + x.row.group + 1;
   x.row.hard_state.vote = 0;
   x.row.first_members = {};
-  if (!as.guest)
+  if (!as.learner)
     x.row.first_members = {1, {{x.row.replica_id, as.node}}};
   x.cut.members = x.row.first_members;
 }

@@ -12,7 +12,7 @@ struct replica_origin {
   node_id node = 0;
   /// True for a learner. A learner's member list is empty until it receives one
   /// in the log of the bootstrap node.
-  bool guest = false;
+  bool learner = false;
   /// This offset is added to the id of each replica. See `replica_offset_of`.
   raft::replica_id offset = 0;
 };

@@ -24,25 +24,28 @@ std::string nodes_in_words(const std::vector<node_id>& nodes) {
 
 std::string misfit_of_voters(const std::vector<node_id>& voters, node_id self,
                              const std::vector<node_id>& listed) {
-  auto founds = listed.empty() || listed.front() == self;
+  auto is_bootstrap_node = listed.empty() || listed.front() == self;
   auto me = "node " + std::to_string(self);
   if (voters.size() == 1)
-    return founds
+    return is_bootstrap_node
              ? ""
-             : "this directory has a cluster of its own: list " + me
-                 + " first in cluster.members, or give it an empty directory";
+             : "this data directory has started its own cluster. List " + me
+                 + " first in cluster.members, or use an empty data directory";
   if (listed.empty())
-    return "this directory is of a member of a cluster: set cluster.members; "
-           "to go on without the others, restore a backup with --alone";
+    return "this data directory belongs to a cluster member, so you must set "
+           "cluster.members. To continue without the other members, restore a "
+           "backup with --alone";
   if (voters.empty())
-    return founds ? "this directory follows another founder: do not list " + me
-                      + " first in cluster.members"
-                  : "";
+    return is_bootstrap_node
+             ? "this data directory was set up to join another bootstrap "
+               "node. Do not list "
+                 + me + " first in cluster.members"
+             : "";
   if (std::ranges::is_permutation(voters, listed))
     return "";
-  return "this cluster was founded with " + nodes_in_words(voters)
+  return "this cluster was bootstrapped with " + nodes_in_words(voters)
          + ", but cluster.members lists " + nodes_in_words(listed)
-         + "; members cannot be changed";
+         + ". The members of a cluster cannot be changed";
 }
 
 } // namespace
@@ -59,8 +62,8 @@ std::string misfit_of(const start_report& found,
   }
   constexpr auto boot_max = proposal_number::of(UINT64_MAX).boot;
   if (!listed.empty() && next_boot(found) > boot_max)
-    return "a member starts at most " + std::to_string(boot_max)
-           + " times, since the numbers of its proposals name the start";
+    return "a cluster member can start at most " + std::to_string(boot_max)
+           + " times, because each proposal number contains the boot number";
   return "";
 }
 

@@ -105,10 +105,9 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
       return done;
   auto done = tx->commit();
   if (done && found != 0 && !x.dir.empty()) // a restore has its backup
-    log().warn("[store-upgraded] store has format {} in place of {}, which "
-               "earlier versions refuse. No copy was made: nothing less than a "
-               "backup from before leads back, since they cannot read what the "
-               "log gets from now on",
+    log().warn("[store-upgraded] upgraded the store to format {} from format "
+               "{}. No copy was made. Earlier versions cannot read the new "
+               "format, so a downgrade needs a backup from before the upgrade.",
                schema::version, found);
   return done;
 }
@@ -127,9 +126,9 @@ result<void> empty_log(connection& db) {
 error gone(const std::string& path, const std::string& sign) {
   return {fault::gone, 0, 0,
           path + " is missing or empty, but " + sign
-            + " says that it was made before: mount its disk, restore a "
+            + " shows that a store existed here. Mount its disk, restore a "
               "backup, or remove "
-            + sign + " to begin anew"};
+            + sign + " to start with an empty store"};
 }
 
 // -- reading ------------------------------------------------------------------
@@ -234,8 +233,8 @@ result<void> check_space(const data_folder& folder, const store_options& x) {
   std::error_code ignored;
   if (std::filesystem::exists(folder.restoring_path(), ignored))
     return error{fault::foreign, 0, 0,
-                 "a restore into it was interrupted or has failed: restore "
-                 "again, or remove store.restoring there"};
+                 "a restore into this directory was interrupted or failed. Run "
+                 "the restore again, or remove the file store.restoring"};
   if (folder.has_store() || !x.sign.empty())
     return {}; // `open_store` says what is missing
   auto free = folder.free_bytes();
@@ -246,7 +245,8 @@ result<void> check_space(const data_folder& folder, const store_options& x) {
   if (x.config->storage.free_bytes_min == 0 || *free >= wanted)
     return {};
   return error{fault::full, 0, 0,
-               std::to_string(*free >> 20) + " MiB are free, a new store wants "
+               std::to_string(*free >> 20)
+                 + " MiB are free, but a new store needs "
                  + std::to_string(wanted >> 20)
                  + " MiB (storage.free-bytes-min and storage.reserve-bytes)"};
 }
@@ -256,13 +256,13 @@ result<void> check_space(const data_folder& folder, const store_options& x) {
 result<std::string> random_name() {
   std::uint8_t bytes[16];
   if (::getrandom(bytes, sizeof(bytes), 0) != sizeof(bytes))
-    return error{fault::io, 0, 0, "no random bytes"};
+    return error{fault::io, 0, 0, "cannot get random bytes from the system"};
   return hex_of(std::as_bytes(std::span{bytes}));
 }
 
 std::string validate(const store_options& x) {
   if (x.dir.empty())
-    return "the data directory has no name";
+    return "the path of the data directory is empty";
   return {};
 }
 

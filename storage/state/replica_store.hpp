@@ -55,7 +55,7 @@ public:
   state_change seal();
 
   journal_compaction& fold() {
-    return channels_.fold();
+    return channels_.compaction();
   }
 
   /// Begins a fold of all channels that wait. Shape: no cut is on its way.

@@ -111,7 +111,7 @@ TEST_F(store_cut_fold_test, a_step_has_a_bounded_number_of_rows) {
   std::size_t steps = 0;
   while (x.fold().active()) {
     auto step = x.next_fold_step();
-    EXPECT_LE(step.puts.size(), storage::fold_rows_max);
+    EXPECT_LE(step.puts.size(), storage::compaction_rows_max);
     twin.write(step);
     x.done(storage::state_change::kind::fold);
     ++steps;

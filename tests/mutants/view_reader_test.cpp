@@ -13,7 +13,7 @@ class view_reader_test : public actor_fixture {
 protected:
   /// Changes Ben's allow and deny lists while the response to a read of them is
   /// in flight. The outdated response must not be served from the cache.
-  void change_behind_a_read() {
+  void change_during_a_read() {
     auto slots = fake_slots(sys, std::make_shared<replica_script>());
     actors::view_reader aut;
     auto answers = 0;
@@ -43,12 +43,12 @@ protected:
     return outcome_of([&] {
       // NOLINTNEXTLINE(concurrency-mt-unsafe): a forked process has one thread
       ::setenv("JINDOU_MUTANT", name, 1);
-      change_behind_a_read();
+      change_during_a_read();
     });
   }
 };
 
-TEST_F(view_reader_test, a_version_that_is_read_behind_the_view_is_found) {
+TEST_F(view_reader_test, detects_a_version_read_after_the_view) {
   EXPECT_EQ(with_fault(""), outcome::green);
   EXPECT_EQ(with_fault("version-behind-view"), outcome::red);
 }

@@ -12,7 +12,8 @@ namespace jindou::storage {
 std::string validate(const applier_options& x) {
   if (!x.report || !x.groups || !x.cache_validity || !x.counters || !x.writer
       || !x.fatal)
-    return "report, groups, versions, counters, writer and fatal are needed";
+    return "report, groups, cache_validity, counters, writer and fatal are "
+           "needed";
   if (x.readers.empty())
     return "at least one reader is needed";
   return {};
@@ -26,7 +27,7 @@ applier(applier_actor::stateful_pointer<applier_state> self,
 
 applier_actor::behavior_type applier_state::handlers() {
   return {
-    [this](const apply_order_ptr& x) { orders_.on_order(x); },
+    [this](const apply_order_ptr& x) { orders_.on_request(x); },
     [this](const cut_work_ptr& x) { on_durable(*x); },
     [this](const fetch_user_ptr& x) { reads_.on_fetch_user(*x); },
     [this](const fetch_channel_ptr& x) { reads_.on_fetch_channel(*x); },
@@ -52,7 +53,8 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
   options_ = std::move(options);
   self_->set_exit_handler([this](caf::exit_msg& x) { on_exit(x.reason); });
   self_->set_exception_handler([this](std::exception_ptr&) -> caf::error {
-    log().critical("[applier-threw] applier ends by an exception");
+    log().critical(
+      "[applier-threw] the applier threw an exception, so the node stops");
     replicas_.give_up({fault::threw, 0, 0, "exception in the applier"});
     return caf::exit_reason::unhandled_exception;
   });
@@ -73,13 +75,13 @@ void applier_state::on_durable(const cut_work& work) {
   auto i = cuts_.on_durable(work);
   if (!i)
     return;
-  orders_.carry_out(*i);
+  orders_.apply_queued(*i);
   cuts_.plan_tick();
 }
 
 void applier_state::on_exit(const caf::error& reason) {
   for (std::size_t i = 0; i < replicas_.size() && !replicas_.dead(); ++i) {
-    cuts_.cut_last(i);
+    cuts_.final_state_checkpoint(i);
     orders_.refuse_all(i);
   }
   self_->quit(reason);
@@ -99,7 +101,8 @@ std::string applier_state::on_status() const {
          + line("waiting_orders", orders_.waiting())
          + line("channels", channels)
          + line("clean_bytes", replicas_.clean_bytes())
-         + line("journal_bytes", journal) + line("to_cut", cuts_.to_cut())
+         + line("journal_bytes", journal)
+         + line("to_cut", cuts_.changed_replicas())
          + line("under_way", cuts_.under_way());
 }
 

@@ -34,7 +34,7 @@ private:
   applier_actor::pointer self_;
   applier_options options_;
   served_replicas replicas_{options_,
-                            [this](std::size_t i) { cuts_.set_aside(i); }};
+                            [this](std::size_t i) { cuts_.quarantine(i); }};
   applier_checkpoints cuts_{self_, options_, replicas_};
   applier_requests orders_{self_, options_, replicas_, cuts_};
   applier_reads reads_{self_, options_, replicas_, cuts_};

@@ -26,20 +26,21 @@ constexpr std::size_t journal_bytes_due = 8 << 20;
 
 void applier_checkpoints::start() {
   const auto& chosen = options_.config->storage;
-  cuts_ = cut_scheduler{replicas_.size(), chosen.cut_age};
-  folds_ = fold_scheduler{replicas_.size(), chosen.fold_age};
+  checkpoints_ = cut_scheduler{replicas_.size(), chosen.cut_age};
+  compactions_ = fold_scheduler{replicas_.size(), chosen.fold_age};
   plan_tick();
 }
 
 void applier_checkpoints::changed(std::size_t i) {
-  cuts_.changed(i, self_->clock().now());
+  checkpoints_.changed(i, self_->clock().now());
 }
 
-void applier_checkpoints::awaits_fold(std::size_t i) {
-  folds_.waits(i, {replicas_[i].fold().waiting(), false}, self_->clock().now());
+void applier_checkpoints::schedule_compaction(std::size_t i) {
+  compactions_.waits(i, {replicas_[i].fold().waiting(), false},
+                     self_->clock().now());
 }
 
-bool applier_checkpoints::cut_if_due(std::size_t i) {
+bool applier_checkpoints::state_checkpoint_if_due(std::size_t i) {
   auto& x = replicas_[i];
   auto rows = x.open_rows();
   auto messages = x.channels().open_messages();
@@ -47,33 +48,32 @@ bool applier_checkpoints::cut_if_due(std::size_t i) {
     return true;
   if (x.cut_under_way())
     return rows < rows_max && messages < messages_max;
-  cut(i, false);
+  seal_state_checkpoint(i, false);
   return true;
 }
 
-void applier_checkpoints::cut_last(std::size_t i) {
-  if (has_no_cut_under_way(i) && replicas_[i].loaded()
-      && replicas_[i].changed())
-    cut(i, true);
+void applier_checkpoints::final_state_checkpoint(std::size_t i) {
+  if (can_checkpoint(i) && replicas_[i].loaded() && replicas_[i].changed())
+    seal_state_checkpoint(i, true);
 }
 
-/// Seals a state checkpoint and sends it to the log writer. `in_turn` is true
+/// Seals a state checkpoint and sends it to the log writer. `by_age` is true
 /// if it was due by age. An early one does not delay the state checkpoints of
 /// the other replicas.
-void applier_checkpoints::cut(std::size_t i, bool in_turn) {
+void applier_checkpoints::seal_state_checkpoint(std::size_t i, bool by_age) {
   hand_over(i, replicas_[i].seal());
-  if (in_turn)
-    cuts_.sealed(i, self_->clock().now());
+  if (by_age)
+    checkpoints_.sealed(i, self_->clock().now());
   else
-    cuts_.sealed_early(i);
+    checkpoints_.sealed_early(i);
 }
 
-void applier_checkpoints::fold(std::size_t i) {
+void applier_checkpoints::seal_compaction_step(std::size_t i) {
   auto& x = replicas_[i];
   if (!x.fold().active())
     x.begin_fold();
   hand_over(i, x.next_fold_step());
-  fold_under_way_ = true;
+  compaction_under_way_ = true;
 }
 
 void applier_checkpoints::hand_over(std::size_t i, state_change&& x) {
@@ -103,20 +103,20 @@ applier_checkpoints::on_durable(const cut_work& work) {
   auto& x = replicas_[i];
   auto now = self_->clock().now();
   x.done(work.what);
-  auto folded = work.what == state_change::kind::fold;
-  if (folded)
-    fold_under_way_ = false;
+  auto compacted = work.what == state_change::kind::fold;
+  if (compacted)
+    compaction_under_way_ = false;
   if (replicas_.broken(i))
     // A corrupt replica is not scheduled for journal compaction again.
     return i;
-  if (folded)
-    folds_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
+  if (compacted)
+    compactions_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
   auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
   auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
-  folds_.waits(i, {left, overdue}, now);
+  compactions_.waits(i, {left, overdue}, now);
   // Start a due compaction step now. The waiting entries may trigger the next
   // state checkpoint immediately, which would block the step.
-  fold_if_due(now);
+  compact_if_due(now);
   return i;
 }
 
@@ -130,23 +130,23 @@ void applier_checkpoints::on_tick() {
     next_tick_.reset();
   if (next_to_load_ < replicas_.size())
     load_next();
-  auto may = [this](std::size_t i) { return has_no_cut_under_way(i); };
-  if (auto i = cuts_.due(now, may))
-    cut(*i, true);
-  fold_if_due(now);
+  auto may = [this](std::size_t i) { return can_checkpoint(i); };
+  if (auto i = checkpoints_.due(now, may))
+    seal_state_checkpoint(*i, true);
+  compact_if_due(now);
   plan_tick();
 }
 
 /// Starts the next journal compaction step if one is due. A step writes channel
 /// heads as of a durable state checkpoint, so it waits while the replica has
 /// one in flight.
-void applier_checkpoints::fold_if_due(clock_type::time_point now) {
-  if (auto i = folds_.due(now);
-      i && !fold_under_way_ && has_no_cut_under_way(*i))
-    fold(*i);
+void applier_checkpoints::compact_if_due(clock_type::time_point now) {
+  if (auto i = compactions_.due(now);
+      i && !compaction_under_way_ && can_checkpoint(*i))
+    seal_compaction_step(*i);
 }
 
-bool applier_checkpoints::has_no_cut_under_way(std::size_t i) const {
+bool applier_checkpoints::can_checkpoint(std::size_t i) const {
   return !replicas_.broken(i) && !replicas_[i].cut_under_way();
 }
 
@@ -155,7 +155,7 @@ bool applier_checkpoints::has_no_cut_under_way(std::size_t i) const {
 void applier_checkpoints::load_next() {
   auto i = next_to_load_++;
   if (replicas_.usable(i))
-    awaits_fold(i);
+    schedule_compaction(i);
 }
 
 void applier_checkpoints::plan_tick() {
@@ -166,10 +166,10 @@ void applier_checkpoints::plan_tick() {
   std::optional<clock_type::time_point> at;
   if (next_to_load_ < replicas_.size())
     at = now;
-  else if (cuts_.active() > 0)
+  else if (checkpoints_.active() > 0)
     at = soon;
-  if (auto fold = folds_.next(); fold && !at && !fold_under_way_)
-    at = std::max(*fold, soon);
+  if (auto step = compactions_.next(); step && !at && !compaction_under_way_)
+    at = std::max(*step, soon);
   if (!at || (next_tick_ && *next_tick_ <= *at))
     return;
   next_tick_ = *at;
@@ -177,7 +177,7 @@ void applier_checkpoints::plan_tick() {
                       atom::tick::value);
 }
 
-void applier_checkpoints::set_aside(std::size_t i) {
+void applier_checkpoints::quarantine(std::size_t i) {
   forget(i);
   auto work = std::make_shared<cut_work>();
   work->what = state_change::kind::aside;
@@ -187,8 +187,8 @@ void applier_checkpoints::set_aside(std::size_t i) {
 }
 
 void applier_checkpoints::forget(std::size_t i) {
-  cuts_.sealed(i, self_->clock().now());
-  folds_.forget(i);
+  checkpoints_.sealed(i, self_->clock().now());
+  compactions_.forget(i);
 }
 
 } // namespace jindou::storage

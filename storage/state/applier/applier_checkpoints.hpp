@@ -33,19 +33,19 @@ public:
 
   /// Schedules a journal compaction for data of the replica `i` that did not
   /// come from a new state checkpoint, such as the journal loaded at startup.
-  void awaits_fold(std::size_t i);
+  void schedule_compaction(std::size_t i);
 
   /// Starts a state checkpoint early if the replica has many unsaved changes.
   /// Returns false if the replica must stop applying entries until its previous
   /// state checkpoint is durable.
-  bool cut_if_due(std::size_t i);
+  bool state_checkpoint_if_due(std::size_t i);
 
   /// Starts a final state checkpoint for the replica's unsaved changes at
   /// shutdown.
-  void cut_last(std::size_t i);
+  void final_state_checkpoint(std::size_t i);
 
   /// Asks the log writer to mark a corrupt replica as quarantined in the store.
-  void set_aside(std::size_t i);
+  void quarantine(std::size_t i);
 
   /// Handles the log writer's confirmation that `work` is durable. Returns the
   /// index of the affected replica, or nothing if the work is unknown to this
@@ -58,8 +58,8 @@ public:
   /// work.
   void plan_tick();
 
-  std::size_t to_cut() const {
-    return cuts_.active();
+  std::size_t changed_replicas() const {
+    return checkpoints_.active();
   }
 
   std::size_t under_way() const {
@@ -69,10 +69,10 @@ public:
 private:
   using clock_type = std::chrono::steady_clock;
 
-  void cut(std::size_t i, bool in_turn);
-  void fold_if_due(clock_type::time_point now);
-  bool has_no_cut_under_way(std::size_t i) const;
-  void fold(std::size_t i);
+  void seal_state_checkpoint(std::size_t i, bool by_age);
+  void compact_if_due(clock_type::time_point now);
+  bool can_checkpoint(std::size_t i) const;
+  void seal_compaction_step(std::size_t i);
   void hand_over(std::size_t i, state_change&& x);
   void forget(std::size_t i);
   void load_next();
@@ -80,10 +80,10 @@ private:
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
-  cut_scheduler cuts_{0, {}};
-  fold_scheduler folds_{0, {}};
+  cut_scheduler checkpoints_{0, {}};
+  fold_scheduler compactions_{0, {}};
   std::map<const cut_work*, std::size_t> under_way_;
-  bool fold_under_way_ = false;
+  bool compaction_under_way_ = false;
   std::size_t next_to_load_ = 0;
   std::uint64_t next_number_ = 1;
   std::optional<clock_type::time_point> next_tick_;

@@ -158,8 +158,8 @@ void applier_reads::on_searched(const search_own& x) {
   auto last = x.found != 0 ? last_sent{x.found, true}
                            : last_sent{x.first - 1, x.first == 1};
   of.channels().found_last(**to, range.own_of, last);
-  cuts_.awaits_fold(*index);
-  cuts_.plan_tick();
+  checkpoints_.schedule_compaction(*index);
+  checkpoints_.plan_tick();
   on_history(x.request);
 }
 

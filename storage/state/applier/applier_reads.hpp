@@ -12,8 +12,11 @@ namespace jindou::storage {
 class applier_reads {
 public:
   applier_reads(applier_actor::pointer self, const applier_options& options,
-                served_replicas& replicas, applier_checkpoints& cuts)
-      : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
+                served_replicas& replicas, applier_checkpoints& checkpoints)
+      : self_(self),
+        options_(options),
+        replicas_(replicas),
+        checkpoints_(checkpoints) {
     // nop
   }
 
@@ -40,7 +43,7 @@ private:
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
-  applier_checkpoints& cuts_;
+  applier_checkpoints& checkpoints_;
   std::size_t next_reader_ = 0;
 };
 

@@ -28,7 +28,7 @@ void applier_requests::start() {
   notifier_ = change_notifier{std::move(x)};
 }
 
-void applier_requests::on_order(const apply_order_ptr& order) {
+void applier_requests::on_request(const apply_order_ptr& order) {
   using namespace std::chrono;
   if (replicas_.dead())
     return; // After a fatal error, the applier sends no responses.
@@ -37,21 +37,21 @@ void applier_requests::on_order(const apply_order_ptr& order) {
     return refuse(*order, errc::unavailable);
   auto now
     = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
-  queues_[*i].orders.push_back(
+  queues_[*i].requests.push_back(
     {apply_progress{order, now.count()},
      caf::actor_cast<raft_host_actor>(self_->current_sender())});
-  carry_out(*i);
-  cuts_.plan_tick();
+  apply_queued(*i);
+  checkpoints_.plan_tick();
 }
 
-void applier_requests::carry_out(std::size_t i) {
-  auto& orders = queues_[i].orders;
-  for (; !orders.empty(); orders.pop_front()) {
+void applier_requests::apply_queued(std::size_t i) {
+  auto& requests = queues_[i].requests;
+  for (; !requests.empty(); requests.pop_front()) {
     if (notifier_.crowded() && !replicas_.broken(i)) {
       paused_at_ = paused_at_.value_or(i);
       return;
     }
-    auto& x = orders.front();
+    auto& x = requests.front();
     auto done = replicas_.usable(i) && apply_items(i, x);
     // Report the applied entries even if the request now has to wait, because
     // reads can already see them.
@@ -71,17 +71,17 @@ void applier_requests::carry_out(std::size_t i) {
 void applier_requests::resume() {
   auto last = std::exchange(paused_at_, std::nullopt);
   for (std::size_t n = 1; last && n <= queues_.size(); ++n)
-    carry_out((*last + n) % queues_.size());
+    apply_queued((*last + n) % queues_.size());
 }
 
 /// Applies the remaining entries of a request. Returns false if it had to stop
 /// early, to wait for a state checkpoint or because of an error.
-bool applier_requests::apply_items(std::size_t i, open_order& order) {
+bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   auto& x = order.progress;
   auto& to = replicas_[i];
   std::uint64_t stored = 0;
   auto before = x.next();
-  while (!x.done() && cuts_.cut_if_due(i)) {
+  while (!x.done() && checkpoints_.state_checkpoint_if_due(i)) {
     if (change_notifier::due_before_next(x)) {
       answer(order, queues_[i].parts);
       if (!replicas_.usable(i))
@@ -103,14 +103,14 @@ bool applier_requests::apply_items(std::size_t i, open_order& order) {
   options_.counters->add(counter::entries_applied, x.next() - before);
   options_.counters->add(counter::messages_stored, stored);
   if (x.next() != before)
-    cuts_.changed(i);
+    checkpoints_.changed(i);
   return x.done();
 }
 
 /// Sends change notifications to the channel actors and responses to the
 /// proposers for the entries applied so far.
-void applier_requests::answer(open_order& x, proposal_parts& parts) {
-  while (const auto* origin = notifier_.tell(x.progress, x.told))
+void applier_requests::answer(pending_request& x, proposal_parts& parts) {
+  while (const auto* origin = notifier_.notify(x.progress, x.notified))
     if (auto batch = parts.add(x.progress, *origin); batch && origin->from)
       self_->send(origin->from, std::move(batch));
 }
@@ -153,15 +153,15 @@ void applier_requests::refuse(const apply_order& x, errc why,
 }
 
 void applier_requests::refuse_all(std::size_t i) {
-  for (const auto& x : queues_[i].orders)
-    refuse(*x.progress.order(), errc::unknown, x.told.origin);
+  for (const auto& x : queues_[i].requests)
+    refuse(*x.progress.order(), errc::unknown, x.notified.origin);
   queues_[i] = {};
 }
 
 std::size_t applier_requests::waiting() const {
   std::size_t res = 0;
   for (const auto& x : queues_)
-    res += x.orders.size();
+    res += x.requests.size();
   return res;
 }
 

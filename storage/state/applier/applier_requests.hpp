@@ -17,8 +17,11 @@ namespace jindou::storage {
 class applier_requests {
 public:
   applier_requests(applier_actor::pointer self, const applier_options& options,
-                   served_replicas& replicas, applier_checkpoints& cuts)
-      : self_(self), options_(options), replicas_(replicas), cuts_(cuts) {
+                   served_replicas& replicas, applier_checkpoints& checkpoints)
+      : self_(self),
+        options_(options),
+        replicas_(replicas),
+        checkpoints_(checkpoints) {
     // nop
   }
 
@@ -27,12 +30,12 @@ public:
   /// `applier_options::report` is still set.
   void start();
 
-  void on_order(const apply_order_ptr& order);
+  void on_request(const apply_order_ptr& order);
 
   /// Applies the queued requests of the replica `i`. It stops early if the
   /// replica must wait for a state checkpoint or too many change notifications
   /// are pending.
-  void carry_out(std::size_t i);
+  void apply_queued(std::size_t i);
 
   /// Continues applying after a pause that was caused by too many pending
   /// change notifications.
@@ -47,21 +50,21 @@ public:
 
 private:
   /// An apply request whose entries have not all been applied yet.
-  struct open_order {
+  struct pending_request {
     apply_progress progress;
     raft_host_actor host;
-    change_notifier::cursor told = {};
+    change_notifier::cursor notified = {};
   };
 
   /// The pending apply requests of one replica and its partly collected
   /// response.
   struct queue {
-    std::deque<open_order> orders;
+    std::deque<pending_request> requests;
     proposal_parts parts;
   };
 
-  bool apply_items(std::size_t i, open_order& order);
-  void answer(open_order& x, proposal_parts& parts);
+  bool apply_items(std::size_t i, pending_request& order);
+  void answer(pending_request& x, proposal_parts& parts);
   void refuse(const apply_order& x, errc why, std::size_t answered = 0);
   std::optional<channel_key> key_of(group_id group, std::uint32_t chan_no);
   std::shared_ptr<const channel_view> lists_of(const channel_key& key);
@@ -69,7 +72,7 @@ private:
   applier_actor::pointer self_;
   const applier_options& options_;
   served_replicas& replicas_;
-  applier_checkpoints& cuts_;
+  applier_checkpoints& checkpoints_;
   std::vector<queue> queues_;
   std::vector<slot_id> changed_slots_;
   change_notifier notifier_;

@@ -11,14 +11,14 @@ namespace jindou::storage {
 namespace {
 
 /// Describes whether and how a channel actor is notified of a log entry.
-struct news_kind {
-  bool told = false;
+struct notification_kind {
+  bool notified = false;
   bool changes = false;
   bool pushed = false;
   /// True if only channel actors propose entries of this kind.
   bool by_channel = false;
 
-  bool operator==(const news_kind&) const = default;
+  bool operator==(const notification_kind&) const = default;
 };
 
 /// Returns the op code of an entry. If the entry is not a command, returns 0,
@@ -69,27 +69,28 @@ bool changes_channel(command::op x) {
   return effect_of(x) == effect::channel;
 }
 
-news_kind news_kind_of(const apply_item& x) {
+notification_kind notification_kind_of(const apply_item& x) {
   using namespace command::append_flags;
   if (auto message = command::decode_append(x.record.span()))
-    return {.told = true,
+    return {.notified = true,
             .pushed = (message->flags & (moved | no_fan_out)) == 0,
             .by_channel = (message->flags & moved) == 0};
   if (effect_of(op_in(x)) == effect::stream)
-    return {.told = true, .pushed = true};
+    return {.notified = true, .pushed = true};
   if (changes_channel(op_in(x)))
-    return {.told = true, .changes = true, .by_channel = true};
+    return {.notified = true, .changes = true, .by_channel = true};
   return {};
 }
 
 /// Classifies an entry after it has been applied. A rejected or duplicate entry
 /// causes no notification. An entry that was in the log before this process
 /// started is not pushed to clients.
-news_kind news_kind_of(const apply_item& x, const command::applied& result,
-                       position first_fresh) {
+notification_kind notification_kind_of(const apply_item& x,
+                                       const command::applied& result,
+                                       position first_fresh) {
   if (result.error != errc::none || result.duplicate || result.chan_no == 0)
     return {};
-  auto res = news_kind_of(x);
+  auto res = notification_kind_of(x);
   res.pushed = res.pushed && x.pos >= first_fresh;
   return res;
 }
@@ -120,20 +121,20 @@ void change_notifier::note(const apply_progress& x) const {
     options_.listener->on_command(*what, item.pos < options_.first_fresh);
 }
 
-const apply_order::origin* change_notifier::tell(const apply_progress& x,
-                                                 cursor& at) {
+const apply_order::origin* change_notifier::notify(const apply_progress& x,
+                                                   cursor& at) {
   auto& order = *x.order();
   if (at.origin == order.origins.size()) {
-    tell_items(x, at, x.next(), nullptr);
+    notify_items(x, at, x.next(), nullptr);
     return nullptr;
   }
   auto& own = order.origins[at.origin];
   std::size_t end = own.first + own.count;
-  tell_items(x, at, std::min<std::size_t>(own.first, x.next()), nullptr);
+  notify_items(x, at, std::min<std::size_t>(own.first, x.next()), nullptr);
   auto by_channel = own.from && own.count > 0
-                    && news_kind_of(order.items[own.first]).by_channel;
+                    && notification_kind_of(order.items[own.first]).by_channel;
   if (!by_channel || own.before != 0 || own.behind != 0)
-    tell_items(x, at, std::min(end, x.next()), by_channel ? &own : nullptr);
+    notify_items(x, at, std::min(end, x.next()), by_channel ? &own : nullptr);
   if (end > x.next())
     return nullptr;
   at = {end, at.origin + 1};
@@ -142,32 +143,32 @@ const apply_order::origin* change_notifier::tell(const apply_progress& x,
 
 /// Sends the notifications for the items from `at` up to `end`. Consecutive
 /// items of the same channel and kind share one notification.
-void change_notifier::tell_items(const apply_progress& x, cursor& at,
-                                 std::size_t end,
-                                 const apply_order::origin* own) {
+void change_notifier::notify_items(const apply_progress& x, cursor& at,
+                                   std::size_t end,
+                                   const apply_order::origin* own) {
   auto* items = x.order()->items.data();
   auto* results = x.results().data();
   auto kind_at = [&](std::size_t i) {
-    return news_kind_of(items[i], results[i], options_.first_fresh);
+    return notification_kind_of(items[i], results[i], options_.first_fresh);
   };
   while (options_.listener && at.item < end) {
     auto first = at.item++;
     auto kind = kind_at(first);
-    if (!kind.told)
+    if (!kind.notified)
       continue;
     while (at.item < end && results[at.item].chan_no == results[first].chan_no
            && kind_at(at.item) == kind)
       ++at.item;
-    channel_news news;
-    news.entries.assign(items + first, items + at.item);
-    news.results.assign(results + first, results + at.item);
-    news.changes = kind.changes;
-    news.pushed = kind.pushed;
+    channel_news notification;
+    notification.entries.assign(items + first, items + at.item);
+    notification.results.assign(results + first, results + at.item);
+    notification.changes = kind.changes;
+    notification.pushed = kind.pushed;
     if (own != nullptr) {
-      news.request = own->request;
-      news.first = own->before + first - own->first;
+      notification.request = own->request;
+      notification.first = own->before + first - own->first;
     }
-    send(x.order()->group, std::move(news));
+    send(x.order()->group, std::move(notification));
   }
 }
 

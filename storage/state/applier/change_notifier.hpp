@@ -66,7 +66,7 @@ public:
   /// proposal, and returns that proposal. The caller must respond to it before
   /// the next call. Returns null when all items applied so far have been
   /// handled.
-  const apply_order::origin* tell(const apply_progress& x, cursor& at);
+  const apply_order::origin* notify(const apply_progress& x, cursor& at);
 
   /// True if so many notifications are pending that the applier must not start
   /// another apply request.
@@ -82,8 +82,8 @@ private:
 
   /// Shape: `own` is the proposal of the items if a channel actor of this node
   /// proposed them, and null otherwise.
-  void tell_items(const apply_progress& x, cursor& at, std::size_t end,
-                  const apply_order::origin* own);
+  void notify_items(const apply_progress& x, cursor& at, std::size_t end,
+                    const apply_order::origin* own);
   void send(group_id group, channel_news x);
 
   notifier_options options_;

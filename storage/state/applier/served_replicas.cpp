@@ -58,17 +58,18 @@ bool served_replicas::usable(std::size_t i) {
 
 errc served_replicas::failed(std::size_t i, const error& why) {
   if (is_damage(why)) {
-    log().error("[replica-damaged] group {} has a damaged row ({}), takes part "
-                "no more",
+    log().error("[replica-damaged] the replica of group {} has a corrupt row "
+                "({}). It is quarantined and serves no more requests.",
                 (*this)[i].group(), why.context);
     if (take_out(i))
       on_damage_(i);
     return errc::corrupt;
   }
   if (!dead_)
-    log().critical(
-      "[reading-failed] applier gives up ({}, sqlite {}, errno {}): {}",
-      to_string(why.what), why.sqlite_code, why.os_errno, why.context);
+    log().critical("[reading-failed] the applier cannot read the store, so the "
+                   "node stops ({}, sqlite {}, errno {}): {}",
+                   to_string(why.what), why.sqlite_code, why.os_errno,
+                   why.context);
   give_up(why);
   return errc::disk_failed;
 }

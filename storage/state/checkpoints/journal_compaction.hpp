@@ -9,7 +9,7 @@
 namespace jindou::storage {
 
 /// The maximum number of rows that one journal compaction step writes.
-constexpr std::size_t fold_rows_max = 96;
+constexpr std::size_t compaction_rows_max = 96;
 
 /// Moves the journal of one replica into channel heads and position blocks, a
 /// few rows per step. Only the last step deletes the journal rows. Until then
@@ -42,7 +42,7 @@ public:
   }
 
   bool active() const {
-    return fold_.active;
+    return compaction_.active;
   }
 
   /// Returns an estimate of the number of steps left in the current compaction.
@@ -62,33 +62,33 @@ public:
 
 private:
   /// Describes what one compaction step writes for one channel.
-  struct folded_part {
+  struct channel_part {
     chan_t chan_no = 0;
     std::size_t blocks = 0;
     std::optional<message_seq> head_seq;
   };
 
-  struct fold_state {
+  struct compaction_state {
     bool active = false;
     bool under_way = false;
     bool last_step = false;
-    std::uint64_t to_cut = 0;
+    std::uint64_t to_checkpoint = 0;
     std::size_t bytes = 0;
     std::vector<chan_t> chans;
     std::size_t next = 0;
-    std::vector<folded_part> step;
+    std::vector<channel_part> step;
   };
 
-  bool fold_channel(chan_t chan_no, state_change& to);
-  bool fold_senders(cached_channel& of, state_change& to) const;
-  void senders_folded(cached_channel& of);
-  static byte_vector head_as_of_cut(const cached_channel& x);
+  bool compact_channel(chan_t chan_no, state_change& to);
+  bool compact_senders(cached_channel& of, state_change& to) const;
+  void senders_compacted(cached_channel& of);
+  static byte_vector head_at_checkpoint(const cached_channel& x);
 
   channel_cache& cache_;
   rep_t rep_;
   std::vector<chan_t> awaiting_;
   backlog left_;
-  fold_state fold_;
+  compaction_state compaction_;
 };
 
 } // namespace jindou::storage

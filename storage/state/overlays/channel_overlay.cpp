@@ -25,7 +25,7 @@ channel_overlay::channel_overlay(const replica_context& shared, cut_row& mark)
     : shared_(shared),
       mark_(mark),
       cache_(shared.clean),
-      fold_(cache_, mark.rep) {
+      compaction_(cache_, mark.rep) {
   // nop
 }
 
@@ -98,11 +98,11 @@ void channel_overlay::append(channel& x, position pos, std::uint16_t hint,
   if (head.open.full()) {
     c.full.push_back(std::move(head.open));
     head.open.clear();
-    ++fold_.left().full_blocks;
+    ++compaction_.left().full_blocks;
   }
   pending_.push_back({c.row.chan_no, head.last_seq, pos, hint});
   if (!sender.empty() && notes_of(c).sent(sender, head.last_seq))
-    ++fold_.left().senders;
+    ++compaction_.left().senders;
   if (c.listed)
     // The channel now has unsaved changes, so take it off the eviction list.
     cache_.used(c);
@@ -151,8 +151,8 @@ void channel_overlay::found_last(channel& x, std::string_view uid,
                                  last_sent found) {
   auto& c = cached(x);
   if (notes_of(c).found(uid, found))
-    ++fold_.left().senders;
-  fold_.await(c);
+    ++compaction_.left().senders;
+  compaction_.await(c);
 }
 
 result<position> channel_overlay::locate(channel& x, message_seq seq) {
@@ -207,7 +207,7 @@ void channel_overlay::pass_over(const channel& of, message_seq seq,
       {table::log, static_cast<std::int64_t>(pos), words_of(of.row.key, seq)});
 }
 
-// -- cuts ---------------------------------------------------------------------
+// -- state checkpoints --------------------------------------------------------
 
 void channel_overlay::seal(state_change& to) {
   seal_journal(to);
@@ -238,7 +238,7 @@ void channel_overlay::seal_journal(state_change& to) {
     auto* c = cache_.find(last);
     JINDOU_ASSERT(c != nullptr);
     c->cut_seq = c->head.last_seq;
-    fold_.await(*c);
+    compaction_.await(*c);
     if (c->senders)
       c->senders->seal([&](std::string_view uid, message_seq seq) {
         all.senders.push_back({last, seq, uid});
@@ -246,7 +246,7 @@ void channel_overlay::seal_journal(state_change& to) {
   }
   all.entries = std::move(pending_);
   auto blob = encode_journal(all);
-  fold_.left().journal_bytes += blob.size();
+  compaction_.left().journal_bytes += blob.size();
   to.puts.push_back(
     {table::journal, {serial_key(mark_.rep, mark_.cut_no), std::move(blob)}});
   pending_.clear();
@@ -262,7 +262,7 @@ void channel_overlay::done() {
   sealed_.clear();
 }
 
-// -- the start ----------------------------------------------------------------
+// -- loading ------------------------------------------------------------------
 
 result<void> channel_overlay::load() {
   if (auto checked = check_channels(); !checked)
@@ -278,7 +278,7 @@ result<void> channel_overlay::load() {
       return damaged("journal");
     if (auto done = replay(*found); !done)
       return done;
-    fold_.left().journal_bytes += (*row)->bytes.size();
+    compaction_.left().journal_bytes += (*row)->bytes.size();
     cut_no = (*row)->cut_no + 1;
   }
 }
@@ -303,7 +303,7 @@ result<void> channel_overlay::replay(const journal& from) {
   cached_channel* x = nullptr;
   for (auto& entry : from.entries) {
     if (x == nullptr || x->row.chan_no != entry.chan_no) {
-      auto found = await_fold(entry.chan_no);
+      auto found = await_compaction(entry.chan_no);
       if (!found)
         return found.error();
       x = *found;
@@ -321,14 +321,14 @@ result<void> channel_overlay::replay(const journal& from) {
   return replay_senders(from);
 }
 
-result<cached_channel*> channel_overlay::await_fold(chan_t chan_no) {
+result<cached_channel*> channel_overlay::await_compaction(chan_t chan_no) {
   auto found = find(chan_no);
   if (!found)
     return found.error();
   if (*found == nullptr)
     return damaged("channel of a journal entry is missing");
   auto& x = cached(**found);
-  fold_.await(x);
+  compaction_.await(x);
   return &x;
 }
 
@@ -338,7 +338,7 @@ result<void> channel_overlay::replay_senders(const journal& from) {
     if (x == nullptr || !x->awaits_fold)
       return damaged("journal names a sender without a message");
     if (notes_of(*x).found(sender.uid, {sender.seq, true}))
-      ++fold_.left().senders;
+      ++compaction_.left().senders;
   }
   return {};
 }

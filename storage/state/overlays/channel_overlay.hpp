@@ -76,12 +76,12 @@ public:
     return cache_.size();
   }
 
-  journal_compaction& fold() {
-    return fold_;
+  journal_compaction& compaction() {
+    return compaction_;
   }
 
 private:
-  result<cached_channel*> await_fold(chan_t chan_no);
+  result<cached_channel*> await_compaction(chan_t chan_no);
   result<void> replay_senders(const journal& from);
   result<void> check_channels();
   result<void> replay(const journal& from);
@@ -92,7 +92,7 @@ private:
   replica_context shared_;
   cut_row& mark_;
   channel_cache cache_;
-  journal_compaction fold_;
+  journal_compaction compaction_;
   // The channels whose rows the next state checkpoint must write.
   std::vector<chan_t> touched_;
   // The channels whose rows are in the state checkpoint that is being written.

@@ -45,7 +45,7 @@ void message_overlay::drop_streams(chan_t chan_no,
 }
 
 result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
-  if (auto x = moved_.find(std::pair{chan_no, id}))
+  if (auto x = imported_.find(std::pair{chan_no, id}))
     return x->value_or(moved_row{}).seq;
   auto row = tables_.moved(chan_key(rep_, chan_no), id);
   if (!row)
@@ -54,11 +54,11 @@ result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
 }
 
 void message_overlay::put_moved(chan_t chan_no, const moved_row& x) {
-  moved_.set({chan_no, x.id}, x);
+  imported_.set({chan_no, x.id}, x);
 }
 
 void message_overlay::drop_moved(chan_t chan_no, message_id id) {
-  moved_.set({chan_no, id}, std::nullopt);
+  imported_.set({chan_no, id}, std::nullopt);
 }
 
 result<byte_vector> message_overlay::expired_node(chan_t chan_no,
@@ -85,7 +85,7 @@ void message_overlay::seal(state_change& to) {
       to.drops.back().key.emplace_back(key.second);
   });
   streams_.seal(put);
-  moved_.seal([&](const auto& key, const auto& row) {
+  imported_.seal([&](const auto& key, const auto& row) {
     if (row)
       put(key, row);
     else
@@ -103,7 +103,7 @@ void message_overlay::seal(state_change& to) {
 void message_overlay::done() {
   dropped_.done();
   streams_.done();
-  moved_.done();
+  imported_.done();
   expired_.done();
 }
 

@@ -37,7 +37,8 @@ public:
 
   /// Returns the number of rows changed since the last state checkpoint.
   std::size_t open() const {
-    return streams_.open() + dropped_.open() + moved_.open() + expired_.open();
+    return streams_.open() + dropped_.open() + imported_.open()
+           + expired_.open();
   }
 
 private:
@@ -51,7 +52,7 @@ private:
   /// whole channel). A deletion hides rows of the table, but not the newer rows
   /// in `streams_`.
   overlay<std::pair<chan_t, std::string>, bool> dropped_;
-  overlay<std::pair<chan_t, message_id>, moved_row> moved_;
+  overlay<std::pair<chan_t, message_id>, moved_row> imported_;
   overlay<std::int64_t, byte_vector> expired_;
 };
 

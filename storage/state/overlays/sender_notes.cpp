@@ -29,12 +29,12 @@ bool sender_notes::found(std::string_view uid, last_sent found) {
   auto& x = i->second;
   if (added || (!x.fresh && says_more(found, x.last))) {
     x.last = found;
-    await_fold(x);
+    await_compaction(x);
   }
   return added;
 }
 
-void sender_notes::folded() {
+void sender_notes::compacted() {
   for (auto i : written_) {
     auto& x = i->second;
     if (!x.written)

@@ -42,7 +42,7 @@ public:
       auto& x = i->second;
       f(std::string_view{i->first}, x.last.seq);
       x.fresh = false;
-      await_fold(x);
+      await_compaction(x);
     }
     fresh_.clear();
   }
@@ -50,26 +50,26 @@ public:
   /// Calls `f(uid, last_sent)` for at most `limit` rows that the next journal
   /// compaction step must write. Returns false if more rows remain.
   template <class F>
-  bool fold(std::size_t limit, F f) {
-    auto i = notes_.upper_bound(folded_to_);
+  bool compact(std::size_t limit, F f) {
+    auto i = notes_.upper_bound(compacted_to_);
     for (; i != notes_.end(); ++i) {
       auto& x = i->second;
       if (!x.open || x.written)
         continue;
       if (written_.size() == limit)
         return false;
-      f(i->first, x.cut);
+      f(i->first, x.checkpointed);
       x.written = true;
       written_.push_back(i);
-      folded_to_ = i->first;
+      compacted_to_ = i->first;
     }
-    folded_to_.clear();
+    compacted_to_.clear();
     return true;
   }
 
   /// Records that the journal compaction step is durable, and drops the notes
   /// that the table now has.
-  void folded();
+  void compacted();
 
   std::size_t size() const {
     return notes_.size();
@@ -85,7 +85,7 @@ private:
     last_sent last;
     /// The value at the last state checkpoint. While `open` is true, the table
     /// does not have this value yet.
-    last_sent cut = {};
+    last_sent checkpointed = {};
     bool fresh = false;
     bool open = false;
     // True if the compaction step in flight writes this note.
@@ -94,8 +94,8 @@ private:
 
   using map_type = std::map<std::string, note, std::less<>>;
 
-  void await_fold(note& x) {
-    x.cut = x.last;
+  void await_compaction(note& x) {
+    x.checkpointed = x.last;
     x.written = false;
     if (!std::exchange(x.open, true))
       ++open_;
@@ -106,7 +106,7 @@ private:
   std::vector<map_type::iterator> written_;
   // The last uid that the running compaction has written. An empty string means
   // the start, because uids are never empty.
-  std::string folded_to_;
+  std::string compacted_to_;
   std::size_t open_ = 0;
 };
 

@@ -9,8 +9,8 @@ namespace jindou::storage {
 
 namespace {
 
-result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
-                           message_id id) {
+result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
+                              message_id id) {
   if (seq > of.row.moved_to)
     return {};
   auto named = in.messages().moved_seq(of.row.chan_no, id);
@@ -25,7 +25,7 @@ result<void> drop_moved_id(state& in, const channel& of, message_seq seq,
 /// Deletes the row of `moved` for the imported message `seq`. If the message's
 /// row or page is corrupt, its id cannot be read. The row of `moved` then
 /// stays, which is harmless.
-result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
+result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
   auto at = in.channels().locate(of, seq);
   if (!at)
     return at.error();
@@ -33,7 +33,7 @@ result<void> drop_moved_id(state& in, channel& of, message_seq seq) {
   if (!rec)
     return is_malformed_page(rec.error()) ? result<void>{} : rec.error();
   auto x = command::decode_append(*rec);
-  return x ? drop_moved_id(in, of, seq, x->message_id) : result<void>{};
+  return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
 }
 
 /// Removes the messages after `removed_to` up to `to`, together with their
@@ -43,7 +43,7 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
   for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
     auto done = expired.mark(seq, false);
     if (done && seq <= of.row.moved_to)
-      done = drop_moved_id(in, of, seq);
+      done = drop_imported_id(in, of, seq);
     if (!done)
       return done;
   }
@@ -134,7 +134,7 @@ result<void> applying::on(const command::message_expire& x) {
   if (!x.client_msg_no.empty())
     state_.messages().drop_streams(x.chan_no, x.client_msg_no);
   res_.changed = 1;
-  return drop_moved_id(state_, **found, x.seq, x.message_id);
+  return drop_imported_id(state_, **found, x.seq, x.message_id);
 }
 
 result<void> applying::on(const command::log_trim& x) {

@@ -9,14 +9,14 @@ namespace {
 struct recording_listener : applied_listener {
   void on_news(channel_news x, const read_fun& read) override {
     x.lists = read(x.channel);
-    news.push_back(std::move(x));
+    notifications.push_back(std::move(x));
   }
 
   void on_command(const command::any& x, bool replayed) override {
     commands.emplace_back(command::op_of(x), replayed);
   }
 
-  std::vector<channel_news> news;
+  std::vector<channel_news> notifications;
   std::vector<std::pair<command::op, bool>> commands;
 };
 
@@ -27,7 +27,7 @@ protected:
 
   void listen() {
     auto x = options();
-    x.listener = heard;
+    x.listener = listener;
     aut = sys.spawn(applier, x);
     settle();
   }
@@ -45,88 +45,87 @@ protected:
     return res;
   }
 
-  std::shared_ptr<recording_listener> heard
+  std::shared_ptr<recording_listener> listener
     = std::make_shared<recording_listener>();
-  std::vector<channel_news>& news = heard->news;
+  std::vector<channel_news>& notifications = listener->notifications;
   channel_key g{2, "g"};
 };
 
-TEST_F(applier_changes_test, says_nothing_but_the_answer_of_a_whole_proposal) {
+TEST_F(applier_changes_test, sends_only_the_response_to_a_whole_proposal) {
   listen();
   run({message("g", "1"), message("g", "2")});
   run({command::members_add{g, members, false, {"a"}}});
   EXPECT_EQ(answers.size(), 2u);
-  EXPECT_TRUE(news.empty());
-  EXPECT_EQ(heard->commands.size(), 1u);
+  EXPECT_TRUE(notifications.empty());
+  EXPECT_EQ(listener->commands.size(), 1u);
 }
 
-TEST_F(applier_changes_test, tells_neighbours_together_and_no_duplicate) {
+TEST_F(applier_changes_test, batches_notifications_and_skips_duplicates) {
   listen();
   send(order_of({message("g", "1"), message("g", "2"), message("g", "1"),
                  message("h", "1")}));
-  ASSERT_EQ(news.size(), 2u);
-  EXPECT_EQ(news[0].channel, g);
-  EXPECT_EQ(news[0].entries.size(), 2u);
-  EXPECT_TRUE(news[0].pushed);
-  EXPECT_EQ(news[1].channel.id, "h");
+  ASSERT_EQ(notifications.size(), 2u);
+  EXPECT_EQ(notifications[0].channel, g);
+  EXPECT_EQ(notifications[0].entries.size(), 2u);
+  EXPECT_TRUE(notifications[0].pushed);
+  EXPECT_EQ(notifications[1].channel.id, "h");
 }
 
-TEST_F(applier_changes_test, tells_a_message_before_its_lists_change) {
+TEST_F(applier_changes_test, notifies_of_a_message_before_lists_change) {
   listen();
   send(order_of({command::members_add{g, members, false, {"a"}},
                  message("g", "1"), command::members_clear{g, members}}));
-  ASSERT_EQ(news.size(), 3u);
-  EXPECT_EQ(news[1].lists->subscribers, names{"a"});
-  EXPECT_TRUE(news[2].changes);
+  ASSERT_EQ(notifications.size(), 3u);
+  EXPECT_EQ(notifications[1].lists->subscribers, names{"a"});
+  EXPECT_TRUE(notifications[2].changes);
 }
 
-TEST_F(applier_changes_test, puts_an_answer_between_the_news_around_it) {
+TEST_F(applier_changes_test, keeps_responses_and_notifications_in_order) {
   auto one = message("g", "");
   apply_progress x{order_of({one, one, one}, {{proposer, 1, 1, 1}})};
   for (message_seq seq = 1; seq <= 3; ++seq)
     x.note({.chan_no = 1, .seq = seq}, 0);
-  change_notifier notifier{{heard, [&](auto, auto) { return g; },
+  change_notifier notifier{{listener, [&](auto, auto) { return g; },
                             [](auto&) { return nullptr; }, [] {}}};
   change_notifier::cursor at;
-  EXPECT_NE(notifier.tell(x, at), nullptr);
-  EXPECT_EQ(news.size(), 1u);
-  EXPECT_EQ(notifier.tell(x, at), nullptr);
-  EXPECT_EQ(news.at(1).results.at(0).seq, 3u);
+  EXPECT_NE(notifier.notify(x, at), nullptr);
+  EXPECT_EQ(notifications.size(), 1u);
+  EXPECT_EQ(notifier.notify(x, at), nullptr);
+  EXPECT_EQ(notifications.at(1).results.at(0).seq, 3u);
 }
 
-TEST_F(applier_changes_test, names_request_and_place_of_a_parted_proposal) {
+TEST_F(applier_changes_test, names_request_and_offset_of_a_split_proposal) {
   listen();
   send(order_of({message("g", "1")}, {{proposer, 9, 0, 1, 0, 1}}));
   send(order_of({message("g", "2"), message("g", "3")},
                 {{proposer, 9, 1, 1, 1, 0}}));
-  ASSERT_EQ(news.size(), 3u);
-  EXPECT_EQ(news[0].request, 9u);
-  EXPECT_EQ(news[1].request, 0u);
-  EXPECT_EQ(news[2].request, 9u);
-  EXPECT_EQ(news[2].first, 1u);
+  ASSERT_EQ(notifications.size(), 3u);
+  EXPECT_EQ(notifications[0].request, 9u);
+  EXPECT_EQ(notifications[1].request, 0u);
+  EXPECT_EQ(notifications[2].request, 9u);
+  EXPECT_EQ(notifications[2].first, 1u);
   EXPECT_EQ(answers.size(), 1u);
 }
 
-TEST_F(applier_changes_test,
-       has_no_message_pushed_that_is_not_for_subscribers) {
+TEST_F(applier_changes_test, does_not_push_a_message_without_fan_out) {
   listen();
   send(order_of({flagged(command::append_flags::no_fan_out)}));
-  EXPECT_FALSE(news.at(0).pushed);
+  EXPECT_FALSE(notifications.at(0).pushed);
 }
 
-TEST_F(applier_changes_test, has_nothing_pushed_that_was_there_at_the_start) {
+TEST_F(applier_changes_test, does_not_push_entries_from_before_the_start) {
   auto old = order_of({message("g", "1"), command::user_put{"a", ""}});
   driver.report.next_position = old->items.back().pos + 1;
   listen();
   send(old);
   send(order_of({message("g", "2"), command::user_put{"b", ""}}));
-  EXPECT_FALSE(news.at(0).pushed);
-  EXPECT_TRUE(news.at(1).pushed);
-  EXPECT_TRUE(heard->commands.at(0).second);
-  EXPECT_FALSE(heard->commands.at(1).second);
+  EXPECT_FALSE(notifications.at(0).pushed);
+  EXPECT_TRUE(notifications.at(1).pushed);
+  EXPECT_TRUE(listener->commands.at(0).second);
+  EXPECT_FALSE(listener->commands.at(1).second);
 }
 
-TEST_F(applier_changes_test, tells_what_is_applied_before_it_waits_for_a_cut) {
+TEST_F(applier_changes_test, notifies_before_waiting_for_a_state_checkpoint) {
   listen();
   hold = true;
   std::vector<command::any> all{message("g", "1")};
@@ -135,10 +134,10 @@ TEST_F(applier_changes_test, tells_what_is_applied_before_it_waits_for_a_cut) {
     all.emplace_back(command::user_put{std::to_string(i), ""});
   send(order_of(all));
   EXPECT_TRUE(progress.empty());
-  EXPECT_EQ(news.size(), 1u);
+  EXPECT_EQ(notifications.size(), 1u);
 }
 
-TEST_F(applier_changes_test, waits_until_channels_have_worked_off_their_news) {
+TEST_F(applier_changes_test, pauses_while_many_notifications_are_pending) {
   listen();
   std::vector<command::any> all(change_notifier::weight_max
                                 / change_notifier::weight_of_one);
@@ -147,12 +146,12 @@ TEST_F(applier_changes_test, waits_until_channels_have_worked_off_their_news) {
   send(order_of(all));
   send(order_of({message("g", "")}));
   EXPECT_EQ(progress.size(), 1u);
-  news.clear();
+  notifications.clear();
   settle();
   EXPECT_EQ(progress.size(), 2u);
 }
 
-TEST_F(applier_changes_test, says_who_has_no_conversation) {
+TEST_F(applier_changes_test, lists_users_without_a_conversation) {
   listen();
   run({command::conversations_open{g, 0, 0, {"a"}}});
   EXPECT_EQ(*fetch<names>(fetch_unopened{g, {"a", "b"}, {}}), names{"b"});

@@ -5,16 +5,16 @@
 
 namespace jindou::storage {
 
-TEST(damage_list_test, tells_of_each_row_once_and_of_a_better_name) {
+TEST(damage_list_test, reports_a_row_again_only_with_a_new_description) {
   test::caught_lines quiet;
-  std::vector<damaged_row> told;
+  std::vector<damaged_row> reported;
   damage_list aut{{{table::log, 7, "an entry of group 3"}},
-                  [&](const damaged_row& x) { told.push_back(x); }};
+                  [&](const damaged_row& x) { reported.push_back(x); }};
   damaged_row known{table::log, 7, words_of({2, "g"}, 5)};
   damaged_row other{table::ix, 7, "b"};
   for (const auto& x : {known, other, known, other})
     aut.add(x);
-  EXPECT_EQ(told, (std::vector<damaged_row>{known, other}));
+  EXPECT_EQ(reported, (std::vector<damaged_row>{known, other}));
   EXPECT_EQ(aut.size(), 2U);
   EXPECT_EQ(aut.first(), "message 5 of channel 2/g");
 }

@@ -19,7 +19,7 @@ protected:
     for (auto& term = node.make.head().term; term <= 200; ++term) {
       node.run(node.make.other(record::kind::noop));
       if (term == 150)
-        node.cut();
+        node.state_checkpoint();
     }
   }
 
@@ -37,7 +37,7 @@ protected:
 
 } // namespace
 
-TEST_F(entry_lookup_test, knows_the_term_in_front_where_the_cut_forgot_it) {
+TEST_F(entry_lookup_test, finds_the_previous_term_of_old_entries) {
   for (raft::log_index first :
        {2U, 3U, 64U, 65U, 66U, 137U, 138U, 193U, 200U}) {
     auto x = fetch(first, UINT64_MAX);
@@ -56,7 +56,7 @@ TEST_F(entry_lookup_test, gives_what_is_applied_and_fits_but_at_least_one) {
     EXPECT_EQ(fetch(first, 300).error().what, fault::not_found);
 }
 
-TEST_F(entry_lookup_test, stops_in_front_of_damage_and_names_it) {
+TEST_F(entry_lookup_test, stops_before_a_corrupt_row_and_reports_it) {
   node.damage(9);
   EXPECT_EQ(fetch(5, 20)->entries.size(), 5U);
   EXPECT_EQ(damage.first(), "entry 10 of group 1");

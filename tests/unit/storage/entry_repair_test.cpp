@@ -27,7 +27,7 @@ protected:
       ASSERT_TRUE(x.drv.flush({x.drv.append(0, std::vector<std::string>(id))}));
       for (int i = 0; i < 70; ++i)
         x.run(x.message(""));
-      x.cut();
+      x.state_checkpoint();
       x.repair.emplace(*connection::open({.path = x.tables.path}),
                        options_of(id));
       for (node_id other = 1; other <= 3; ++other)
@@ -96,7 +96,7 @@ TEST_F(entry_repair_test, brings_back_damaged_and_missing_rows_in_one_tick) {
   EXPECT_EQ(node(1).open(), "");
 }
 
-TEST_F(entry_repair_test, misses_no_row_that_was_erased_after_its_repair) {
+TEST_F(entry_repair_test, does_not_report_a_row_erased_after_its_repair) {
   lose(10);
   node(1).sql("INSERT INTO store_meta VALUES('" + name_of({table::log, 10, {}})
               + "', 'x')");
@@ -120,17 +120,17 @@ TEST_F(entry_repair_test, asks_the_next_member_if_one_lacks_it_or_is_silent) {
   EXPECT_TRUE(whole(20));
 }
 
-TEST_F(entry_repair_test, waits_for_cuts_and_asks_less_often_meanwhile) {
+TEST_F(entry_repair_test, waits_for_state_checkpoints_with_back_off) {
   for (auto& x : nodes)
     x.run(x.message(""));
   lose(72);
   tick(2);
   EXPECT_EQ(sent, 0);
-  node(1).cut();
+  node(1).state_checkpoint();
   tick(200);
   EXPECT_LT(sent, 50);
   EXPECT_EQ(node(1).damaged->size(), 1U);
-  node(3).cut();
+  node(3).state_checkpoint();
   tick(60);
   EXPECT_TRUE(whole(72));
 }

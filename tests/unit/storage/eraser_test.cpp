@@ -25,12 +25,12 @@ struct eraser_test : testing::Test {
 
   /// Lists every `stride`th row from `first` on for erasure, as a state
   /// checkpoint does when it removes a channel's messages.
-  void give_up(position first, position stride) {
+  void release(position first, position stride) {
     std::vector<position> all;
     for (auto pos = first; pos <= 3'000; pos += stride)
       all.insert(all.begin(), pos);
-    EXPECT_TRUE(
-      row_writer{db}.put({table::erasure, {++cuts, encode_erasure(all)}}));
+    EXPECT_TRUE(row_writer{db}.put(
+      {table::erasure, {++checkpoints, encode_erasure(all)}}));
   }
 
   /// Runs and commits one eraser step. Returns the number of pages written.
@@ -60,30 +60,30 @@ struct eraser_test : testing::Test {
 
   test::member_store node;
   connection db;
-  std::int64_t cuts = 0;
+  std::int64_t checkpoints = 0;
 };
 
 } // namespace
 
 TEST_F(eraser_test, writes_a_page_for_many_rows_however_channels_are_mixed) {
   for (position channel = 0; channel < 1'500; ++channel)
-    give_up(2 + channel * 37 % 1'500, 1'500);
+    release(2 + channel * 37 % 1'500, 1'500);
   EXPECT_LT(sweep(), 400U);
   EXPECT_EQ(rows(), 1);
 }
 
 TEST_F(eraser_test, takes_small_steps_where_each_row_has_a_page_of_its_own) {
-  give_up(50, 50);
+  release(50, 50);
   sweep();
   EXPECT_EQ(rows(), 2'940);
 }
 
-TEST_F(eraser_test, leaves_to_the_next_sweep_what_is_given_up_meanwhile) {
-  give_up(2, 2);
+TEST_F(eraser_test, leaves_newly_released_rows_to_the_next_sweep) {
+  release(2, 2);
   eraser x{db, nullptr};
   x.begin();
   step(x);
-  give_up(3, 2);
+  release(3, 2);
   while (x.busy())
     step(x);
   EXPECT_EQ(rows(), 1'500);
@@ -92,21 +92,21 @@ TEST_F(eraser_test, leaves_to_the_next_sweep_what_is_given_up_meanwhile) {
 }
 
 TEST_F(eraser_test, spares_an_entry_that_is_not_trimmed) {
-  give_up(1, 3'000);
+  release(1, 3'000);
   sweep();
   EXPECT_EQ(rows(), 3'000);
 }
 
-TEST_F(eraser_test, erases_nothing_on_the_word_of_a_damaged_row) {
-  give_up(2, 3'000);
+TEST_F(eraser_test, ignores_a_corrupt_erasure_row) {
+  release(2, 3'000);
   node.sql("UPDATE erasure SET b = CAST(b || x'01' AS BLOB)");
-  give_up(9, 3'000);
+  release(9, 3'000);
   sweep();
   EXPECT_EQ(rows(), 2'999);
 }
 
 TEST_F(eraser_test, is_finished_by_a_shrink) {
-  give_up(2, 1);
+  release(2, 1);
   db = {};
   ASSERT_TRUE(shrink(node.folder.path()));
   EXPECT_EQ(rows(), 1);

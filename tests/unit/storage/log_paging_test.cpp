@@ -34,12 +34,12 @@ TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
   auto by_number = message("", "2");
   by_number.chan_no = 1;
   auto refused = message("", "3");
-  auto moved = message("old", "1");
-  moved.flags = command::append_flags::moved;
-  moved.moved_seq = 1;
+  auto imported = message("old", "1");
+  imported.flags = command::append_flags::moved;
+  imported.moved_seq = 1;
   run({message("g", "1"), message("g", "1"),
        command::control_put{"position", "7"}, refused, message("h", "1"),
-       by_number, moved});
+       by_number, imported});
   ASSERT_EQ(answers.at(0)->results.back().seq, 1U);
   EXPECT_EQ(next(9, 5), "");
   EXPECT_EQ(next(2), "g1 h1 ");
@@ -51,7 +51,7 @@ TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
   EXPECT_TRUE(page.cursors[0].had_messages);
 }
 
-TEST_F(log_paging_test, knows_seqs_when_their_hints_have_come_round) {
+TEST_F(log_paging_test, finds_seqs_after_their_hints_wrap_around) {
   for (int i = 0; i < 16; ++i)
     run(std::vector<command::any>(4'097, command::any{message("g", "")}));
   EXPECT_EQ(next(2), "g1 g2 ");
@@ -71,7 +71,7 @@ TEST_F(log_paging_test, shortens_a_page_of_large_messages_and_skips_none) {
   EXPECT_EQ(next(9), "g3 ");
 }
 
-TEST_F(log_paging_test, goes_on_behind_a_damaged_row_and_an_unknown_group) {
+TEST_F(log_paging_test, skips_a_corrupt_row_and_an_unknown_group) {
   run({message("g", "1"), message("g", "2")});
   auto db = storage::connection::open({.path = folder.path() + "/store.db"});
   ASSERT_TRUE(db->run("UPDATE log SET rec = x'00' "

@@ -14,7 +14,7 @@ using test::says;
 class member_start_test : public testing::Test {
 protected:
   void SetUp() override {
-    ASSERT_EQ(founder.open(), "");
+    ASSERT_EQ(bootstrap_node.open(), "");
   }
 
   static std::string open_with(test::member_store& x, const char* members) {
@@ -28,8 +28,8 @@ protected:
                    const restore_target& to) const {
     test::temp_folder backup;
     auto go_on = [](auto, auto) { return true; };
-    founder.sql("PRAGMA wal_checkpoint(TRUNCATE)");
-    std::filesystem::copy_file(founder.tables.path,
+    bootstrap_node.sql("PRAGMA wal_checkpoint(TRUNCATE)");
+    std::filesystem::copy_file(bootstrap_node.tables.path,
                                copy_store_path(backup.path()));
     EXPECT_TRUE(seal_copy(backup.path(), 5, go_on));
     auto done = restore(backup.path(), into.folder.path(), go_on, to);
@@ -37,32 +37,32 @@ protected:
   }
 
   static constexpr auto two_first = "2@127.0.0.1:2,1@127.0.0.1:1,3@127.0.0.1:3";
-  const restore_target as_guest{2, "c", {1, 2, 3}};
-  test::member_store founder{1};
-  test::member_store guest{2};
+  const restore_target as_learner{2, "c", {1, 2, 3}};
+  test::member_store bootstrap_node{1};
+  test::member_store learner{2};
 };
 
 } // namespace
 
-TEST_F(member_start_test,
-       makes_a_sole_voter_of_the_first_and_guests_of_others) {
-  ASSERT_EQ(guest.open(), "");
-  EXPECT_EQ(restored_of(founder.start()).first_members.all.size(), 1U);
-  EXPECT_TRUE(restored_of(guest.start()).first_members.all.empty());
-  EXPECT_EQ(founder.start().cut.apply_schema, state_by_log);
+TEST_F(member_start_test, starts_all_but_the_first_node_as_learners) {
+  ASSERT_EQ(learner.open(), "");
+  EXPECT_EQ(restored_of(bootstrap_node.start()).first_members.all.size(), 1U);
+  EXPECT_TRUE(restored_of(learner.start()).first_members.all.empty());
+  EXPECT_EQ(bootstrap_node.start().cut.apply_schema, state_by_log);
 }
 
 TEST_F(member_start_test, comes_back_as_another_replica_after_a_lost_disk) {
   test::member_store again{1};
   ASSERT_EQ(again.open(), "");
-  EXPECT_NE(again.start().row.replica_id, founder.start().row.replica_id);
+  EXPECT_NE(again.start().row.replica_id,
+            bootstrap_node.start().row.replica_id);
 }
 
-TEST_F(member_start_test, knows_its_company_after_a_restart) {
-  for (auto* x : {&founder, &guest}) {
+TEST_F(member_start_test, remembers_the_members_after_a_restart) {
+  for (auto* x : {&bootstrap_node, &learner}) {
     ASSERT_EQ(x->open(), "");
     x->run(x->bootstrap());
-    x->cut();
+    x->state_checkpoint();
     ASSERT_EQ(x->open(), "");
     EXPECT_EQ(restored_of(x->start()).first_members.all.size(), 3U);
     x->sql("UPDATE replica SET replica_id = 9 WHERE grp = 1");
@@ -70,74 +70,80 @@ TEST_F(member_start_test, knows_its_company_after_a_restart) {
   }
 }
 
-TEST_F(member_start_test, refuses_a_list_that_names_another_founder) {
-  EXPECT_TRUE(says(open_with(founder, two_first), "list node 1 first"));
-  ASSERT_EQ(guest.open(), "");
-  EXPECT_TRUE(says(open_with(guest, two_first), "follows another founder"));
-  EXPECT_TRUE(says(open_with(guest, ""), "set cluster.members"));
-  EXPECT_EQ(open_with(founder, ""), "") << "nobody has joined it yet";
+TEST_F(member_start_test, rejects_a_list_with_another_bootstrap_node) {
+  EXPECT_TRUE(says(open_with(bootstrap_node, two_first), "List node 1 first"));
+  ASSERT_EQ(learner.open(), "");
+  EXPECT_TRUE(
+    says(open_with(learner, two_first), "join another bootstrap node"));
+  EXPECT_TRUE(says(open_with(learner, ""), "set cluster.members"));
+  EXPECT_EQ(open_with(bootstrap_node, ""), "") << "nobody has joined it yet";
 }
 
-TEST_F(member_start_test, refuses_other_members_once_the_founding_is_durable) {
-  founder.run(founder.bootstrap());
-  EXPECT_TRUE(says(open_with(founder, ""), "--alone"));
+TEST_F(member_start_test, rejects_other_members_after_the_bootstrap) {
+  bootstrap_node.run(bootstrap_node.bootstrap());
+  EXPECT_TRUE(says(open_with(bootstrap_node, ""), "--alone"));
   EXPECT_TRUE(
-    says(open_with(founder, "1@127.0.0.1:1,2@127.0.0.1:2,4@127.0.0.1:3"),
-         "founded with nodes 1, 2, 3"));
-  EXPECT_EQ(open_with(founder, test::member_store::three), "");
+    says(open_with(bootstrap_node, "1@127.0.0.1:1,2@127.0.0.1:2,4@127.0.0.1:3"),
+         "bootstrapped with nodes 1, 2, 3"));
+  EXPECT_EQ(open_with(bootstrap_node, test::member_store::three), "");
 }
 
 TEST_F(member_start_test, names_the_right_cluster_and_node) {
-  test::edit(founder.drv.options.config)->cluster.id = "d";
-  EXPECT_TRUE(says(founder.open(), "cluster c, but cluster.id is d"));
-  test::edit(founder.drv.options.config)->node.id = 2;
-  EXPECT_TRUE(says(founder.open(), "node 1, but node.id is 2"));
+  test::edit(bootstrap_node.drv.options.config)->cluster.id = "d";
+  EXPECT_TRUE(says(bootstrap_node.open(), "cluster c, but cluster.id is d"));
+  test::edit(bootstrap_node.drv.options.config)->node.id = 2;
+  EXPECT_TRUE(says(bootstrap_node.open(), "node 1, but node.id is 2"));
 }
 
 TEST_F(member_start_test, refuses_a_boot_that_proposals_cannot_name) {
-  founder.sql("UPDATE store_meta SET value = 262142 WHERE name = 'boot_id'");
-  EXPECT_EQ(founder.open(), "");
-  EXPECT_TRUE(says(founder.open(), "at most 262143 times"));
-  EXPECT_EQ(open_with(founder, ""), "");
+  bootstrap_node.sql(
+    "UPDATE store_meta SET value = 262142 WHERE name = 'boot_id'");
+  EXPECT_EQ(bootstrap_node.open(), "");
+  EXPECT_TRUE(says(bootstrap_node.open(), "at most 262143 times"));
+  EXPECT_EQ(open_with(bootstrap_node, ""), "");
 }
 
-TEST_F(member_start_test, makes_a_guest_of_a_copy_that_goes_on_as_the_founder) {
-  founder.run(founder.message("1"));
-  founder.cut();
-  ASSERT_EQ(copy(guest, as_guest), "");
-  ASSERT_EQ(guest.open(), "");
-  EXPECT_TRUE(guest.start().members().all.empty());
-  EXPECT_NE(guest.start().row.replica_id, founder.start().row.replica_id);
-  EXPECT_EQ(guest.drv.report.founder_uuid, founder.drv.report.data_uuid);
-  auto again = founder.message("1");
-  EXPECT_EQ(guest.run(again), founder.run(again));
-  EXPECT_EQ(guest.replica().mark().digest, founder.replica().mark().digest);
+TEST_F(member_start_test, restores_a_learner_that_applies_identically) {
+  bootstrap_node.run(bootstrap_node.message("1"));
+  bootstrap_node.state_checkpoint();
+  ASSERT_EQ(copy(learner, as_learner), "");
+  ASSERT_EQ(learner.open(), "");
+  EXPECT_TRUE(learner.start().members().all.empty());
+  EXPECT_NE(learner.start().row.replica_id,
+            bootstrap_node.start().row.replica_id);
+  EXPECT_EQ(learner.drv.report.founder_uuid,
+            bootstrap_node.drv.report.data_uuid);
+  auto again = bootstrap_node.message("1");
+  EXPECT_EQ(learner.run(again), bootstrap_node.run(again));
+  EXPECT_EQ(learner.replica().mark().digest,
+            bootstrap_node.replica().mark().digest);
 }
 
-TEST_F(member_start_test, refuses_a_copy_whose_tail_is_left_to_options) {
-  founder.sql("UPDATE cut SET dd_records = 0 WHERE rep = 2");
-  ASSERT_EQ(founder.open(), "");
-  EXPECT_TRUE(says(copy(guest, as_guest), "too old"));
-  founder.run(founder.message("1"));
-  founder.run(founder.window({}));
-  EXPECT_TRUE(says(copy(guest, as_guest), "too old"));
-  founder.cut();
-  EXPECT_EQ(copy(guest, as_guest), "");
+TEST_F(member_start_test, rejects_a_copy_without_a_duplicate_window) {
+  bootstrap_node.sql("UPDATE cut SET dd_records = 0 WHERE rep = 2");
+  ASSERT_EQ(bootstrap_node.open(), "");
+  EXPECT_TRUE(says(copy(learner, as_learner), "too old"));
+  bootstrap_node.run(bootstrap_node.message("1"));
+  bootstrap_node.run(bootstrap_node.window({}));
+  EXPECT_TRUE(says(copy(learner, as_learner), "too old"));
+  bootstrap_node.state_checkpoint();
+  EXPECT_EQ(copy(learner, as_learner), "");
 }
 
 TEST_F(member_start_test, refuses_a_copy_that_could_not_follow_or_would_vote) {
-  EXPECT_TRUE(says(copy(guest, {2, "d", {1, 2, 3}}), "of cluster c"));
-  EXPECT_TRUE(says(copy(guest, {2, "c", {3, 2, 1}}), "of node 1"));
-  EXPECT_TRUE(says(copy(guest, {2, "c", {}, true}), "remove cluster.id"));
-  EXPECT_TRUE(says(copy(guest, {2, "d", {1, 2, 3}, true}), "cluster.members"));
-  founder.run(founder.bootstrap());
-  EXPECT_TRUE(says(copy(guest, as_guest), "no copy can take"));
-  EXPECT_TRUE(says(copy(guest, {}), "no copy can take"));
+  EXPECT_TRUE(says(copy(learner, {2, "d", {1, 2, 3}}), "from cluster c"));
+  EXPECT_TRUE(says(copy(learner, {2, "c", {3, 2, 1}}), "from node 1"));
+  EXPECT_TRUE(says(copy(learner, {2, "c", {}, true}), "Remove cluster.id"));
+  EXPECT_TRUE(
+    says(copy(learner, {2, "d", {1, 2, 3}, true}), "cluster.members"));
+  bootstrap_node.run(bootstrap_node.bootstrap());
+  EXPECT_TRUE(says(copy(learner, as_learner), "cannot replace a member"));
+  EXPECT_TRUE(says(copy(learner, {}), "cannot replace a member"));
 }
 
 TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
-  founder.run(founder.bootstrap());
-  founder.run(founder.message("1"));
+  bootstrap_node.run(bootstrap_node.bootstrap());
+  bootstrap_node.run(bootstrap_node.message("1"));
   // The membership entry comes after the state checkpoint in the first
   // iteration, and before it in the second.
   for (auto schema : {state_by_log, state_by_copy}) {
@@ -150,14 +156,14 @@ TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
               (std::vector<raft::member>{{alone.start().row.replica_id, 7}}));
     EXPECT_EQ(alone.start().last(), 3U);
     EXPECT_EQ(alone.start().cut.apply_schema, schema);
-    founder.cut();
+    bootstrap_node.state_checkpoint();
   }
 }
 
-TEST_F(member_start_test, could_not_restore_the_backup_of_any_node_but_1) {
-  founder.sql("UPDATE store_meta SET value = 2 WHERE name = 'node_id'");
-  ASSERT_EQ(copy(guest, {}), "");
-  EXPECT_EQ(open_with(guest, ""), "");
+TEST_F(member_start_test, restores_the_backup_of_a_node_other_than_1) {
+  bootstrap_node.sql("UPDATE store_meta SET value = 2 WHERE name = 'node_id'");
+  ASSERT_EQ(copy(learner, {}), "");
+  EXPECT_EQ(open_with(learner, ""), "");
 }
 
 } // namespace jindou::storage

@@ -60,7 +60,7 @@ public:
     return *storage::apply(replica(), rec, last_at, changed);
   }
 
-  void cut() {
+  void state_checkpoint() {
     EXPECT_TRUE(drv.flush_cut(replica().seal()));
     replica().done(storage::state_change::kind::cut);
   }
@@ -98,8 +98,8 @@ public:
   }
 
   /// Writes a state checkpoint and then compacts the whole journal.
-  void fold() {
-    cut();
+  void compact() {
+    state_checkpoint();
     for (replica().begin_fold(); replica().fold().active();) {
       auto step = replica().next_fold_step();
       EXPECT_TRUE(drv.store->flush({nullptr, &step, {}, {}}));

@@ -32,7 +32,7 @@ protected:
   test::twin_driver twin;
 };
 
-TEST_F(message_lookup_test, takes_moved_messages_only_at_their_own_seqs) {
+TEST_F(message_lookup_test, stores_imported_messages_only_at_their_seqs) {
   twin.run(std::vector{message(50, 1), message(60, 3), message(50, 1),
                        message(70, 1), message(40, 2), message(80),
                        message(90, 3), message(91, 4)});

@@ -85,13 +85,13 @@ class migration_test : public testing::TestWithParam<const char*> {};
 
 } // namespace
 
-TEST_P(migration_test, is_whole_wherever_the_power_goes) {
+TEST_P(migration_test, is_atomic_under_power_loss_at_any_point) {
   former_store whole{GetParam()};
   ASSERT_EQ(whole.version(), 3);
   ASSERT_TRUE(whole.open());
   EXPECT_EQ(whole.version(), schema::version);
   EXPECT_GT(whole.report.unnoted_to, 0U);
-  auto cuts = 0;
+  auto power_cuts = 0;
   for (std::uint64_t calls = 1;; ++calls) {
     SCOPED_TRACE("power cut in call " + std::to_string(calls));
     former_store x{GetParam()};
@@ -99,12 +99,12 @@ TEST_P(migration_test, is_whole_wherever_the_power_goes) {
     if (x.open() && !x.disk.off())
       break;
     x.disk.power_on();
-    ++cuts;
+    ++power_cuts;
     ASSERT_TRUE(x.open());
     EXPECT_EQ(x.version(), schema::version);
     expect_same(x.report, whole.report);
   }
-  EXPECT_GT(cuts, 10);
+  EXPECT_GT(power_cuts, 10);
 }
 
 INSTANTIATE_TEST_SUITE_P(nodes, migration_test,

@@ -27,7 +27,7 @@ protected:
   }
 
   void restart() {
-    a.cut();
+    a.state_checkpoint();
     ASSERT_EQ(a.open(), "");
   }
 
@@ -58,7 +58,7 @@ TEST_F(replicated_state_test, lets_a_no_op_take_the_place_of_a_number) {
   EXPECT_EQ(numbered({2, 1, 2}), 1U);
 }
 
-TEST_F(replicated_state_test, starts_above_every_boot_in_cut_and_tail) {
+TEST_F(replicated_state_test, starts_above_every_stored_boot_number) {
   numbered({1, 40, 1});
   numbered({2, 90, 1});
   restart();
@@ -80,7 +80,7 @@ TEST_F(replicated_state_test, notices_every_flipped_bit_of_the_marks) {
   }
 }
 
-TEST_F(replicated_state_test, depends_on_no_option_salt_cut_or_restart) {
+TEST_F(replicated_state_test, is_independent_of_options_salt_and_restarts) {
   b.tables.dedupe = {2, 1};
   b.tables.salt = 99;
   ASSERT_EQ(b.open(), "");
@@ -96,7 +96,7 @@ TEST_F(replicated_state_test, depends_on_no_option_salt_cut_or_restart) {
     duplicates += first.duplicate ? 1 : 0;
     if (random() % 30 != 0)
       continue;
-    b.cut();
+    b.state_checkpoint();
     ASSERT_EQ(b.open(), "");
   }
   EXPECT_GT(duplicates, 50);
@@ -138,7 +138,7 @@ TEST_F(replicated_state_test,
   EXPECT_EQ(a.replica().mark().digest, b.replica().mark().digest);
 }
 
-TEST_F(replicated_state_test, refuses_the_rest_of_a_reset_behind_another_one) {
+TEST_F(replicated_state_test, rejects_the_rest_of_a_superseded_reset) {
   part(true, 7, "a1");
   part(true, 8, "b1");
   part(true, 9, "other", command::list::deny);

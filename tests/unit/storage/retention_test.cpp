@@ -105,12 +105,12 @@ struct retention_world {
   /// Compacts the journal, erases rows and runs one round of retention. Returns
   /// the number of commands that retention proposed.
   int round() {
-    node.fold();
+    node.compact();
     EXPECT_TRUE(!erases || erase());
-    return unfolded_round();
+    return round_without_compaction();
   }
 
-  int unfolded_round() {
+  int round_without_compaction() {
     stored_history store{node.connect()};
     EXPECT_TRUE(work.look(store, terms, true));
     auto res = 0;
@@ -235,7 +235,7 @@ TEST_F(retention_test, purges_repeats_and_streams_too_and_counts_on) {
   for (const auto* number : {"1", "70"})
     for (const auto* id : {"a", "b"})
       stream(id, number);
-  node.cut();
+  node.state_checkpoint();
   stream("a", "2");
   purge("a");
   EXPECT_EQ(shown("a"), 0U);
@@ -274,9 +274,9 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
   purge("a");
   round();
   send_streamed("ben");
-  node.cut();
-  unfolded_round();
-  node.cut();
+  node.state_checkpoint();
+  round_without_compaction();
+  node.state_checkpoint();
   erase();
   EXPECT_EQ(on_disk("a"), 0);
   EXPECT_EQ(count("msg_event"), 1);
@@ -299,7 +299,7 @@ TEST_F(retention_test, keeps_what_a_member_may_still_fetch) {
   EXPECT_EQ(node.replica().mark().apply_schema, state_by_copy);
 }
 
-TEST_F(retention_test, keeps_what_a_webhook_has_not_told) {
+TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
   fill(1, 10);
   run(command::control_put{"webhook x", "6"});
   run(command::control_put{"webhook y", "21"});
@@ -388,7 +388,7 @@ TEST_F(retention_test, takes_no_expired_message_for_the_newest_or_unread) {
   EXPECT_EQ(count("expired"), 0);
 }
 
-TEST_F(retention_test, counts_the_tombstones_of_format_5_folded_or_not) {
+TEST_F(retention_test, counts_tombstones_of_format_5_compacted_or_not) {
   erases = false;
   leave_three();
   send("a", 301, 1);
@@ -396,7 +396,7 @@ TEST_F(retention_test, counts_the_tombstones_of_format_5_folded_or_not) {
   send("a", 302);
   run(command::log_trim{index});
   run(command::message_expire{1, 301, index, 0, {}});
-  node.cut();
+  node.state_checkpoint();
   node.close();
   auto db = node.connect();
   for (position pos = 1; pos <= node.last_at; ++pos) {
@@ -421,7 +421,7 @@ TEST_F(retention_test, counts_the_tombstones_of_format_5_folded_or_not) {
 
 TEST_F(retention_test, forgets_a_damaged_block_that_it_has_dropped) {
   fill(1, 70);
-  node.fold();
+  node.compact();
   for (chan_t chan_no : {1U, 2U}) {
     damaged_row x{table::ix, ix_key(2, chan_no, 0), "x"};
     node.sql("UPDATE ix SET b = x'00' WHERE k = " + std::to_string(x.key)
@@ -494,7 +494,7 @@ TEST_F(retention_test, uses_freed_pages_again) {
   EXPECT_LT(pages[4], pages[1] + 10) << "each round writes 22";
 }
 
-TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
+TEST(retention_power_test, survives_power_loss_at_any_point) {
   std::uint64_t calls = 1;
   for (auto cut_off = true; cut_off; ++calls) {
     SCOPED_TRACE(calls);
@@ -519,7 +519,7 @@ TEST(retention_power_test, loses_no_other_row_and_goes_on_wherever_it_is_cut) {
     std::vector<slot_id> changed;
     for (const auto& t : x.node.start().tail)
       ASSERT_TRUE(apply(state, t.entry.bytes.span(), t.pos, changed));
-    x.node.cut();
+    x.node.state_checkpoint();
     EXPECT_TRUE(x.erase());
     EXPECT_EQ(state.mark().digest, x.follower->mark().digest);
     EXPECT_EQ(x.on_disk("a"), 3);

@@ -10,7 +10,7 @@ namespace {
 
 using note_rows = std::map<std::string, last_sent>;
 
-note_rows cut_of(sender_notes& notes) {
+note_rows checkpoint_of(sender_notes& notes) {
   note_rows res;
   notes.seal([&](std::string_view uid, message_seq seq) {
     res[std::string{uid}] = {seq, true};
@@ -19,9 +19,9 @@ note_rows cut_of(sender_notes& notes) {
 }
 
 /// Returns the rows that one journal compaction step would write.
-note_rows fold_of(sender_notes& notes, std::size_t limit = 100) {
+note_rows compaction_of(sender_notes& notes, std::size_t limit = 100) {
   note_rows res;
-  notes.fold(limit, [&](auto& uid, auto& x) { res[uid] = x; });
+  notes.compact(limit, [&](auto& uid, auto& x) { res[uid] = x; });
   return res;
 }
 
@@ -37,61 +37,63 @@ TEST(sender_notes_test, keeps_the_last_message_of_each) {
   EXPECT_EQ(aut.find("c"), nullptr);
 }
 
-TEST(sender_notes_test, gives_each_cut_what_is_new) {
+TEST(sender_notes_test, gives_new_notes_to_each_state_checkpoint) {
   sender_notes aut;
   aut.sent("a", 1);
   aut.sent("b", 2);
-  EXPECT_EQ(cut_of(aut), (note_rows{{"a", {1, true}}, {"b", {2, true}}}));
+  EXPECT_EQ(checkpoint_of(aut),
+            (note_rows{{"a", {1, true}}, {"b", {2, true}}}));
   aut.sent("b", 3);
-  EXPECT_EQ(cut_of(aut), (note_rows{{"b", {3, true}}}));
-  EXPECT_TRUE(cut_of(aut).empty());
+  EXPECT_EQ(checkpoint_of(aut), (note_rows{{"b", {3, true}}}));
+  EXPECT_TRUE(checkpoint_of(aut).empty());
 }
 
-TEST(sender_notes_test, folds_what_the_last_cut_had) {
+TEST(sender_notes_test, compacts_the_values_of_the_last_state_checkpoint) {
   sender_notes aut;
   aut.sent("a", 1);
   aut.sent("b", 2);
-  EXPECT_TRUE(fold_of(aut).empty());
-  cut_of(aut);
+  EXPECT_TRUE(compaction_of(aut).empty());
+  checkpoint_of(aut);
   aut.sent("b", 3);
-  EXPECT_EQ(fold_of(aut), (note_rows{{"a", {1, true}}, {"b", {2, true}}}));
+  EXPECT_EQ(compaction_of(aut),
+            (note_rows{{"a", {1, true}}, {"b", {2, true}}}));
   EXPECT_EQ(*aut.find("a"), (last_sent{1, true})) << "not on disk yet";
-  aut.folded();
+  aut.compacted();
   EXPECT_EQ(aut.find("a"), nullptr);
   EXPECT_EQ(*aut.find("b"), (last_sent{3, true}));
   EXPECT_EQ(aut.open(), 0U);
-  cut_of(aut);
-  EXPECT_EQ(fold_of(aut), (note_rows{{"b", {3, true}}}));
+  checkpoint_of(aut);
+  EXPECT_EQ(compaction_of(aut), (note_rows{{"b", {3, true}}}));
 }
 
 TEST(sender_notes_test, keeps_what_changed_while_a_step_was_written) {
   sender_notes aut;
   aut.sent("a", 1);
-  cut_of(aut);
-  fold_of(aut);
+  checkpoint_of(aut);
+  compaction_of(aut);
   aut.sent("a", 2);
-  aut.folded();
+  aut.compacted();
   EXPECT_EQ(*aut.find("a"), (last_sent{2, true}));
-  EXPECT_EQ(cut_of(aut), (note_rows{{"a", {2, true}}}));
+  EXPECT_EQ(checkpoint_of(aut), (note_rows{{"a", {2, true}}}));
 }
 
-TEST(sender_notes_test, folds_many_step_by_step) {
+TEST(sender_notes_test, compacts_many_notes_in_steps) {
   sender_notes aut;
   for (message_seq i = 1; i <= 10; ++i)
     aut.sent("u" + std::to_string(i), i);
-  cut_of(aut);
+  checkpoint_of(aut);
   note_rows all;
   for (auto steps = 1; aut.size() > 0; ++steps) {
     ASSERT_LE(steps, 4);
-    auto some = fold_of(aut, 3);
+    auto some = compaction_of(aut, 3);
     EXPECT_LE(some.size(), 3U);
     all.merge(some);
-    aut.folded();
+    aut.compacted();
   }
   EXPECT_EQ(all.size(), 10U);
 }
 
-TEST(sender_notes_test, believes_who_knows_more) {
+TEST(sender_notes_test, prefers_the_more_precise_note) {
   sender_notes aut;
   aut.found("a", {9, false});
   aut.found("a", {5, false});
@@ -102,7 +104,7 @@ TEST(sender_notes_test, believes_who_knows_more) {
   EXPECT_EQ(*aut.find("a"), (last_sent{3, true}));
   aut.found("a", {4, true}); // A later journal row has a newer message.
   EXPECT_EQ(*aut.find("a"), (last_sent{4, true}));
-  EXPECT_EQ(fold_of(aut), (note_rows{{"a", {4, true}}}));
+  EXPECT_EQ(compaction_of(aut), (note_rows{{"a", {4, true}}}));
 }
 
 } // namespace jindou::storage

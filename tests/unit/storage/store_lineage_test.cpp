@@ -15,7 +15,7 @@ TEST(store_lineage_test,
   EXPECT_FALSE(clone.owns({"c", "c", 0}, 100));
 }
 
-TEST(store_lineage_test, begins_at_the_founder_and_outlasts_a_new_one) {
+TEST(store_lineage_test, keeps_the_first_bootstrap_node_as_origin) {
   start_report x;
   x.data_uuid = "guest";
   x.founder_uuid = "founder";

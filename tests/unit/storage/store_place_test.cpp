@@ -57,7 +57,7 @@ protected:
 
 // -- a store that is gone -----------------------------------------------------
 
-TEST_F(store_place_test, began_anew_where_a_store_was_lost) {
+TEST_F(store_place_test, does_not_silently_replace_a_lost_store) {
   leave_a_store();
   lose_the_store();
   expect_lost("store.made");
@@ -67,13 +67,13 @@ TEST_F(store_place_test, began_anew_where_a_store_was_lost) {
   EXPECT_TRUE(drv.report.created);
 }
 
-TEST_F(store_place_test, took_an_empty_file_for_a_new_store) {
+TEST_F(store_place_test, treats_an_empty_file_as_a_lost_store) {
   leave_a_store();
   fs::resize_file(folder / "store.db", 0);
   expect_lost("store.made");
 }
 
-TEST_F(store_place_test, took_a_file_without_tables_for_a_new_store) {
+TEST_F(store_place_test, treats_a_file_without_tables_as_a_lost_store) {
   leave_a_store();
   lose_the_store();
   {
@@ -133,7 +133,7 @@ TEST_F(store_place_test, leaves_no_sign_before_the_first_commit_is_synced) {
 
 // -- a store that vanishes ----------------------------------------------------
 
-TEST_F(store_place_test, acknowledged_what_it_wrote_into_a_removed_file) {
+TEST_F(store_place_test, fails_a_flush_into_a_removed_file) {
   drv.open();
   ASSERT_TRUE(drv.flush({drv.append(1, {"a"})}));
   EXPECT_TRUE(drv.store->look_at_files());

@@ -31,7 +31,7 @@ protected:
 
 } // namespace
 
-TEST_F(store_readers_test, refused_to_start_while_somebody_read_the_store) {
+TEST_F(store_readers_test, starts_while_another_program_reads) {
   drv.open();
   ASSERT_TRUE(drv.flush({drv.append(1, {"a"})}));
   drv.store.reset(); // As after a kill, the write-ahead log is not empty.
@@ -43,7 +43,7 @@ TEST_F(store_readers_test, refused_to_start_while_somebody_read_the_store) {
   EXPECT_EQ(drv.tail(1), (texts{"a", "b"}));
 }
 
-TEST_F(store_readers_test, built_on_a_log_that_had_never_reached_the_disk) {
+TEST_F(store_readers_test, syncs_the_wal_again_after_a_failed_sync) {
   test::sim_disk disk{1};
   auto vfs = test::register_vfs(disk);
   drv.options.vfs = disk.vfs();
@@ -67,7 +67,7 @@ TEST_F(store_readers_test, built_on_a_log_that_had_never_reached_the_disk) {
   drv.store.reset();
 }
 
-TEST_F(store_readers_test, counts_what_a_checkpoint_moves_past_a_reader) {
+TEST_F(store_readers_test, counts_frames_of_a_blocked_wal_checkpoint) {
   auto db = connection::open({.path = folder / "store.db", .create = true});
   ASSERT_TRUE(db);
   ASSERT_TRUE(db->use_wal());
