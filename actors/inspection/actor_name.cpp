@@ -30,7 +30,8 @@ result<channel_key, std::string> read_channel_name(std::string_view text) {
       type = 0;
   }
   if (slash == 0 || type == 0 || type > 255)
-    return quoted(text) + " is no channel; one is written ID/TYPE, as in g1/2";
+    return quoted(text)
+           + " is not a valid channel. Use ID/TYPE, for example g1/2.";
   channel_key res{static_cast<std::uint8_t>(type),
                   std::string{text.substr(0, slash)}};
   if (auto ends = split_channel_id(without_command_suffix(res.id));
@@ -52,7 +53,8 @@ result<actor_name, std::string> read_actor_name(std::string_view text) {
   }
   if (text.starts_with(user_word) && text.size() > user_word.size())
     return actor_name{user_name{std::string{text.substr(user_word.size())}}};
-  return quoted(text) + " names no actor; write user:ID or channel:ID/TYPE";
+  return quoted(text)
+         + " is not a valid actor name. Use user:ID or channel:ID/TYPE.";
 }
 
 std::string spell(const channel_key& x) {

@@ -13,7 +13,7 @@ constexpr std::size_t words_max = 64;
 
 /// The options that every command accepts.
 constexpr std::array<option, 2> general_options{{
-  {"limit", option::type::number, 1, rows_max, "Rows at most"},
+  {"limit", option::type::number, 1, rows_max, "Maximum number of rows"},
   {"sort", option::type::text, 1, 40, "Column to sort by"},
 }};
 
@@ -61,14 +61,14 @@ std::string fault_of(const option& x, const std::string& text) {
     value = whole_number(text);
   } else if (x.is == option::type::time) {
     value = nanoseconds_of(text);
-    wanted = "a time such as 60s or 5m";
+    wanted = "a duration (such as 60s or 5m)";
   } else {
     value = static_cast<std::int64_t>(text.size());
-    wanted = "a text";
+    wanted = "a string with a length";
   }
   if (value && *value >= x.min && *value <= x.max)
     return {};
-  return "--" + std::string{x.name} + " takes " + wanted + ", "
+  return "--" + std::string{x.name} + " must be " + wanted + " from "
          + bound(x, x.min) + " to " + bound(x, x.max);
 }
 
@@ -133,7 +133,7 @@ result<std::vector<std::string>, std::string> words_of(std::string_view line) {
   if (quote != 0)
     return std::string{"a quote is not closed"};
   if (words.size() > words_max)
-    return "more than " + std::to_string(words_max) + " words";
+    return "the command has more than " + std::to_string(words_max) + " words";
   return words;
 }
 

@@ -19,7 +19,7 @@ struct shell_command {
   role needs = role::look;
   /// A first argument that requires `role::operate` although the command is
   /// otherwise read-only, such as `drop` in `quarantine drop`.
-  std::string_view order;
+  std::string_view admin_argument;
   /// The syntax of the arguments, such as `user:ID|channel:ID/TYPE`. Empty if
   /// the command has no arguments.
   std::string_view usage;

@@ -56,8 +56,7 @@ public:
     /// The number of words written. These words never change again.
     std::atomic<std::size_t> used{0};
     std::int64_t last_us = 0;
-    // Left uninitialised, so that the memory is not touched before its first
-    // use.
+    /// Not initialised, so that the memory is not touched before its first use.
     std::array<std::uint64_t, chunk_words> words;
   };
   using chunk_ptr = std::shared_ptr<chunk>;

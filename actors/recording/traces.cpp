@@ -92,7 +92,7 @@ traces_ptr no_traces() {
   return none;
 }
 
-// -- the way in ---------------------------------------------------------------
+// -- incoming messages --------------------------------------------------------
 
 void traces::read(connection_id from, const user_batch& x,
                   std::int64_t since_us) {
@@ -201,15 +201,15 @@ void traces::refused(connection_id from, std::uint32_t client_seq,
   answered(from, {&x, 1});
 }
 
-void traces::stored_late(message_id told, message_id stored) {
+void traces::stored_late(message_id reported, message_id stored) {
   if (memory_.is_on())
     memory_.put(trace_event::late, steady_us(), 2, [&](trace_word* to) {
-      to[0] = told;
+      to[0] = reported;
       to[1] = stored;
     });
 }
 
-// -- the way out --------------------------------------------------------------
+// -- pushes to receivers ------------------------------------------------------
 
 traces::push traces::push_that(session::pushed how) {
   switch (how) {
@@ -275,7 +275,7 @@ void traces::resent(connection_id to, message_id id, unsigned attempts) {
   });
 }
 
-// -- connections and lists ----------------------------------------------------
+// -- connections and subscriber lists -----------------------------------------
 
 void traces::note(trace_event what, connection_id who) {
   if (memory_.is_on())
@@ -294,31 +294,33 @@ void traces::note(trace_event what, connection_id who, std::string_view uid) {
   });
 }
 
-void traces::listed(std::uint64_t channel_hash, const command::any& x,
-                    const std::function<bool(const std::string&)>& is_news) {
+void traces::listed(
+  std::uint64_t channel_hash, const command::any& x,
+  const std::function<bool(const std::string&)>& has_changed) {
   constexpr auto mine = command::list::subscriber;
   auto* add = std::get_if<command::members_add>(&x);
   auto* remove = std::get_if<command::members_remove>(&x);
   auto* clear = std::get_if<command::members_clear>(&x);
   if (add && add->list == mine) {
     if (add->reset)
-      note_list(trace_event::left_all, channel_hash, {}, is_news);
-    note_list(trace_event::joined, channel_hash, add->uids, is_news);
+      note_list(trace_event::left_all, channel_hash, {}, has_changed);
+    note_list(trace_event::joined, channel_hash, add->uids, has_changed);
   } else if (remove && remove->list == mine) {
-    note_list(trace_event::left, channel_hash, remove->uids, is_news);
+    note_list(trace_event::left, channel_hash, remove->uids, has_changed);
   } else if (clear && clear->list == mine) {
-    note_list(trace_event::left_all, channel_hash, {}, is_news);
+    note_list(trace_event::left_all, channel_hash, {}, has_changed);
   }
 }
 
-void traces::note_list(trace_event what, std::uint64_t channel_hash,
-                       const std::vector<std::string>& uids,
-                       const std::function<bool(const std::string&)>& is_news) {
+void traces::note_list(
+  trace_event what, std::uint64_t channel_hash,
+  const std::vector<std::string>& uids,
+  const std::function<bool(const std::string&)>& has_changed) {
   if (!memory_.is_on())
     return;
   std::vector<trace_word> words{channel_hash};
   for (auto& uid : uids)
-    if (is_news(uid))
+    if (has_changed(uid))
       words.push_back(hash_of_user(uid));
   if (words.size() > 1 || what == trace_event::left_all)
     memory_.put(what, steady_us(), words.size(), [&](trace_word* to) {
@@ -326,12 +328,12 @@ void traces::note_list(trace_event what, std::uint64_t channel_hash,
     });
 }
 
-// -- reading ------------------------------------------------------------------
+// -- decoding records ---------------------------------------------------------
 
 namespace {
 
 /// Removes the first `n` bytes from `from` and returns them.
-std::string_view cut(std::string_view& from, std::size_t n) {
+std::string_view take_prefix(std::string_view& from, std::size_t n) {
   auto res = from.substr(0, n);
   from.remove_prefix(res.size());
   return res;
@@ -349,9 +351,9 @@ read_trace::read_trace(const trace& x)
       channel_type(static_cast<std::uint8_t>(x.words[1] >> 24)),
       over_http((trip & http_bit) != 0) {
   auto texts = texts_in(x.words.subspan(2));
-  from_uid = cut(texts, x.words[1] >> 16 & 0xff);
-  channel_id = cut(texts, x.words[1] >> 8 & 0xff);
-  client_msg_no = cut(texts, x.words[1] & 0xff);
+  from_uid = take_prefix(texts, x.words[1] >> 16 & 0xff);
+  channel_id = take_prefix(texts, x.words[1] >> 8 & 0xff);
+  client_msg_no = take_prefix(texts, x.words[1] & 0xff);
 }
 
 answers_trace::answers_trace(const trace& x) {

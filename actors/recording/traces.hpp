@@ -55,8 +55,8 @@ public:
   void proposed(const submit_batch& x);
 
   /// Records that a message was stored with the id `stored`, although its
-  /// sender had already got an error response with the id `told`.
-  void stored_late(message_id told, message_id stored);
+  /// sender had already got an error response with the id `reported`.
+  void stored_late(message_id reported, message_id stored);
 
   /// Records that the sender got the results of `items`. `committed_us` is the
   /// time of the Raft commit, or 0 if it is unknown.
@@ -102,10 +102,10 @@ public:
   void note(trace_event what, connection_id who, std::string_view uid);
 
   /// Records which users became subscribers of a channel, or stopped being
-  /// subscribers, because of the command `x`. `is_news` returns true for a uid
-  /// whose membership has really changed.
+  /// subscribers, because of the command `x`. `has_changed` returns true for a
+  /// uid whose membership has really changed.
   void listed(std::uint64_t channel_hash, const command::any& x,
-              const std::function<bool(const std::string&)>& is_news);
+              const std::function<bool(const std::string&)>& has_changed);
 
   trace_memory::view look() const {
     return memory_.look();
@@ -114,7 +114,7 @@ public:
 private:
   void note_list(trace_event what, std::uint64_t channel_hash,
                  const std::vector<std::string>& uids,
-                 const std::function<bool(const std::string&)>& is_news);
+                 const std::function<bool(const std::string&)>& has_changed);
 
   trace_memory memory_;
 };
@@ -125,7 +125,7 @@ using traces_ptr = std::shared_ptr<traces>;
 /// components that were given no other instance.
 traces_ptr no_traces();
 
-// -- how the words of a record are to be read ---------------------------------
+// -- decoded records ----------------------------------------------------------
 
 /// A decoded `trace_event::read` record.
 struct read_trace {

@@ -48,11 +48,11 @@ int code_of(outcome x) {
 std::string who_asks() {
   std::array<char, 256> host{};
   ::gethostname(host.data(), host.size() - 1);
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): before any other thread
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no other thread runs yet
   auto* known = ::getpwuid(::geteuid());
   std::string res = known == nullptr ? std::to_string(::geteuid())
                                      : std::string{known->pw_name};
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   if (auto* before = std::getenv("SUDO_USER"))
     res += " for " + std::string{before};
   return res + " at " + host.data();
@@ -72,14 +72,15 @@ conversation::conversation(settings x)
   // nop
 }
 
-// -- the way in ---------------------------------------------------------------
+// -- connecting ---------------------------------------------------------------
 
 int conversation::open() {
   auto named = !settings_.secret_file.empty();
   if (!named && !is_here(settings_.at))
-    return complain(exit_code::refused,
-                    "--secret-file must name a secret of that node: "
-                    "operate.secret or look.secret of its data folder");
+    return complain(
+      exit_code::refused,
+      "a remote node requires --secret-file. Use a copy of operate.secret or "
+      "look.secret from the node's data directory.");
   auto link = node_link::open(settings_.at, settings_.files);
   if (!link)
     return complain(exit_code::cannot_connect, link.error());
@@ -96,28 +97,29 @@ int conversation::choose_secret(const secret_search& all) {
     if (!said)
       return complain(exit_code::failed, said.error());
     if (said->end != outcome::refused) {
-      greeting_ = "jindou";
+      node_summary_ = "jindou";
       for (auto& f : said->facts)
-        greeting_ += (f.name == "version" ? " " : ", " + f.name + " ")
-                     + harmless(f.text);
+        node_summary_ += (f.name == "version" ? " " : ", " + f.name + " ")
+                         + harmless(f.text);
       return exit_code::ok;
     }
     refused.push_back(x.path);
   }
   if (!refused.empty())
     return complain(exit_code::refused,
-                    "the node refuses the secret of " + listed(refused)
-                      + "; --secret-file names another one");
+                    "the node rejected the secret in " + listed(refused)
+                      + ". Use --secret-file to select another file.");
   if (!all.closed.empty())
-    return complain(exit_code::refused,
-                    "cannot read " + listed(all.closed)
-                      + "; try it as root or as the user of the node");
+    return complain(
+      exit_code::refused,
+      "cannot read " + listed(all.closed)
+        + ". Run the shell as root or as the user that runs the node.");
   auto where = settings_.secret_file.empty() ? listed(known_folders())
                                              : settings_.secret_file;
   return complain(exit_code::refused,
-                  "no secret in " + where
-                    + "; --secret-file names operate.secret or look.secret of "
-                      "the node's data folder");
+                  "no secret found in " + where
+                    + ". Set --secret-file to operate.secret or look.secret in "
+                      "the node's data directory.");
 }
 
 node_link::answer conversation::ask(const std::string& line, bool complete) {
@@ -129,7 +131,7 @@ node_link::answer conversation::ask(const std::string& line, bool complete) {
   return link_->ask(x, interrupted);
 }
 
-// -- lines --------------------------------------------------------------------
+// -- running commands ---------------------------------------------------------
 
 int conversation::run(const std::string& line) {
   auto begin = line.find_first_not_of(" \t\r\n");

@@ -44,8 +44,8 @@ public:
 
   /// Returns the version and id of the node, for the first line of an
   /// interactive session.
-  const std::string& greeting() const {
-    return greeting_;
+  const std::string& node_summary() const {
+    return node_summary_;
   }
 
 private:
@@ -60,7 +60,7 @@ private:
   std::unique_ptr<node_link> link_;
   std::string secret_;
   std::string who_;
-  std::string greeting_;
+  std::string node_summary_;
 };
 
 } // namespace jindou::shell

@@ -48,18 +48,18 @@ public:
     return error;
   }
 
-  enum class heard { nothing, end, something };
+  enum class read_result { nothing, end, something };
 
   /// Waits at most `limit` for data, and appends the received bytes to `to`.
-  heard read(std::string& to, milliseconds limit) const {
+  read_result read(std::string& to, milliseconds limit) const {
     std::array<char, 256> bytes{};
     if (!wait(POLLIN, limit))
-      return heard::nothing;
+      return read_result::nothing;
     auto n = ::recv(fd_, bytes.data(), bytes.size(), 0);
     if (n <= 0)
-      return heard::end;
+      return read_result::end;
     to.append(bytes.data(), static_cast<std::size_t>(n));
-    return heard::something;
+    return read_result::something;
   }
 
   void write(std::string_view text) const {
@@ -77,42 +77,43 @@ private:
 
 std::string unreachable(const std::string& where, int error) {
   if (error == ECONNREFUSED)
-    return "nobody listens at " + where
-           + ": is the node running, with inspection.addr set to it?";
+    return "connection refused at " + where
+           + ". Check that the node is running, and that its inspection.addr "
+             "is this address.";
   if (error == ETIMEDOUT)
     return where
-           + " does not take connections: a firewall, a machine that is "
-             "off, or a node that hangs";
+           + " did not accept the connection in time. A firewall may block it, "
+             "the machine may be off, or the node may hang.";
   return where
          + " cannot be reached: " + std::generic_category().message(error);
 }
 
 /// Finds out which kind of server accepted the connection. Returns an empty
 /// string if it looks like a node's shell port, or else an error message.
-std::string stranger(const tcp_socket& peer, const std::string& where) {
-  using heard = tcp_socket::heard;
+std::string identify_server(const tcp_socket& peer, const std::string& where) {
+  using read_result = tcp_socket::read_result;
   constexpr auto other
-    = "; the port of shells is inspection.addr of the node, 5301 by default";
-  std::string greeting;
-  auto got = peer.read(greeting, 1s);
-  if (got == heard::something && greeting.front() == '\0')
+    = ". Use the address in the node's inspection.addr (port 5301 by default).";
+  std::string received;
+  auto got = peer.read(received, 1s);
+  if (got == read_result::something && received.front() == '\0')
     return {}; // A CAF server sends its handshake first.
-  if (got == heard::something)
-    return where + " speaks another protocol" + other;
-  if (got == heard::nothing) {
+  if (got == read_result::something)
+    return where + " uses another protocol" + other;
+  if (got == read_result::nothing) {
     peer.write("GET / HTTP/1.0\r\n\r\n");
-    got = peer.read(greeting, 500ms);
+    got = peer.read(received, 500ms);
   }
-  if (greeting.starts_with("HTTP/"))
+  if (received.starts_with("HTTP/"))
     return where + " is an HTTP server" + other;
-  if (got == heard::end)
+  if (got == read_result::end)
     return where
-           + " closes the connection: it wants TLS (--cert, --key, "
-             "--ca), has too many shells, or is no port for them"
+           + " closes the connection. It requires TLS (--cert, --key, --ca), "
+             "has too many shell connections, or is not a shell port"
            + other;
   return where
-         + " takes the connection and says nothing: the node is stopped "
-           "or hangs, or it wants TLS (--cert, --key, --ca)";
+         + " accepts the connection but sends nothing. The node is stopped or "
+           "hangs, or it requires TLS (--cert, --key, --ca).";
 }
 
 } // namespace
@@ -124,13 +125,14 @@ std::string first_look(const address& at, bool tls) {
   auto port = std::to_string(at.port);
   auto fault = ::getaddrinfo(at.host.c_str(), port.c_str(), &wanted, &found);
   if (fault != 0)
-    return "there is no machine '" + at.host + "': " + ::gai_strerror(fault);
+    return "cannot resolve the host name '" + at.host
+           + "': " + ::gai_strerror(fault);
   std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all{found,
                                                            ::freeaddrinfo};
   tcp_socket peer{found->ai_family};
   if (auto error = peer.connect(*found, 1s); error != 0)
     return unreachable(to_string(at), error);
-  return tls ? std::string{} : stranger(peer, to_string(at));
+  return tls ? std::string{} : identify_server(peer, to_string(at));
 }
 
 } // namespace jindou::shell

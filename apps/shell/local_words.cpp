@@ -33,10 +33,11 @@ std::string take(const std::string& word, const std::string& value,
     auto time = watch_time(value);
     to.watch = time.value_or(std::chrono::milliseconds{0});
     return time ? ""
-                : "--watch takes a time such as 500ms or 2s, at least 100ms";
+                : "--watch must be a duration (such as 500ms or 2s) from 100ms "
+                  "to 1h";
   }
   to.as = word == "--json" ? format::json : format_named(value);
-  return to.as ? "" : "-o takes table, json or csv";
+  return to.as ? "" : "-o must be table, json or csv";
 }
 
 } // namespace

@@ -39,7 +39,8 @@ struct arguments {
 /// Returns the list of commands for `--help`, each with an example and a
 /// description.
 std::string examples() {
-  std::string res = "Commands, by an example each; `help COMMAND` says more:\n";
+  std::string res
+    = "Commands, each shown as an example (run `help COMMAND` for details):\n";
   auto known = jindou::actors::inspection::known_commands();
   for (auto& x : known.all())
     res += "  " + std::string{x.example}
@@ -49,27 +50,37 @@ std::string examples() {
 }
 
 constexpr const char* footer
-  = "Without -e it reads lines: from a terminal with history and completion.\n"
-    "--limit ROWS and --sort COLUMN go with every list; --json, -o and "
-    "--watch\n"
-    "with every line.\n\n"
-    "Exit codes: 0 ok, 1 failed, 2 wrong use, 3 cannot connect, 4 refused,\n"
-    "5 unhealthy, 130 interrupted.\n";
+  = "Without -e, the shell reads commands from standard input. On a\n"
+    "terminal, it has a history and tab completion.\n"
+    "Every list accepts --limit ROWS and --sort COLUMN.\n"
+    "Every command accepts --json, -o FORMAT and --watch INTERVAL.\n\n"
+    "Exit codes: 0 success, 1 command failed, 2 wrong usage,\n"
+    "3 cannot connect, 4 secret or command rejected, 5 node unhealthy,\n"
+    "130 interrupted.\n";
 
 void add_options(CLI::App& app, arguments& to) {
-  app.add_option("address", to.address,
-                 "host:port of the node; 127.0.0.1:5301 if not given");
-  app.add_option("-e", to.lines,
-                 "Carry out this line and end; may be repeated");
-  app.add_flag("--json", to.json, "Answer in JSON, one object a line");
-  app.add_option("-o", to.format, "table, json or csv")->capture_default_str();
-  app.add_option("--watch", to.watch, "Ask again after so long, like 1s");
+  app.add_option(
+    "address", to.address,
+    "The node's shell port as host:port (default: 127.0.0.1:5301)");
+  app.add_option(
+    "-e", to.lines,
+    "Run this command and exit. Repeat -e to run several commands");
+  app.add_flag("--json", to.json, "Print each response as one line of JSON");
+  app.add_option("-o", to.format, "Output format: table, json or csv")
+    ->capture_default_str();
+  app.add_option("--watch", to.watch,
+                 "Repeat the command at this interval, such as 1s");
   app.add_option("--secret-file", to.all.secret_file,
-                 "operate.secret or look.secret of the node's data folder");
-  auto* cert = app.add_option("--cert", to.all.files.cert,
-                              "Certificate for a node beyond this machine");
-  auto* key = app.add_option("--key", to.all.files.key, "Its key");
-  auto* ca = app.add_option("--ca", to.all.files.ca, "The CA of both");
+                 "Path of the node's operate.secret or look.secret (default: "
+                 "search ., data and /var/lib/jindou)");
+  auto* cert
+    = app.add_option("--cert", to.all.files.cert,
+                     "Client certificate for mutual TLS with a remote node");
+  auto* key = app.add_option("--key", to.all.files.key,
+                             "Private key of the client certificate");
+  auto* ca = app.add_option("--ca", to.all.files.ca,
+                            "Certificate of the CA that issued the client's "
+                            "and the node's certificates");
   cert->needs(key)->needs(ca);
   key->needs(cert);
   ca->needs(cert);
@@ -80,17 +91,17 @@ void add_options(CLI::App& app, arguments& to) {
 std::string read(arguments& x) {
   auto at = parse_address(x.address);
   if (!at)
-    return "'" + x.address + "' is no address like 127.0.0.1:5301";
+    return "'" + x.address + "' is not a valid address such as 127.0.0.1:5301";
   x.all.at = *at;
   auto as = format_named(x.json ? "json" : x.format);
   if (!as)
-    return "-o takes table, json or csv";
+    return "-o must be table, json or csv";
   x.all.how.as = *as;
   if (x.watch.empty())
     return {};
   auto time = watch_time(x.watch);
   if (!time)
-    return "--watch takes a time such as 500ms or 2s, at least 100ms";
+    return "--watch must be a duration (such as 500ms or 2s) from 100ms to 1h";
   x.all.watch = *time;
   return {};
 }
@@ -98,7 +109,7 @@ std::string read(arguments& x) {
 /// Returns the value of an environment variable, or an empty string if it is
 /// not set.
 std::string variable(const char* name) {
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   auto* text = std::getenv(name);
   return text == nullptr ? "" : text;
 }
@@ -157,8 +168,8 @@ int run_terminal(conversation& node, const address& at) {
     return follows && i != usages.end() ? i->second : std::string{};
   };
   line_editor lines{"jindou> ", history_file(), f};
-  std::printf("%s at %s; `help` shows what can be asked\n",
-              node.greeting().c_str(), to_string(at).c_str());
+  std::printf("%s at %s. Type `help` to list the commands.\n",
+              node.node_summary().c_str(), to_string(at).c_str());
   while (auto line = lines.read()) {
     if (*line == "exit" || *line == "quit")
       return exit_code::ok;
@@ -184,13 +195,13 @@ int run(arguments& args) {
 
 int main(int argc, char** argv) {
   umask(077); // Only the owner may read the history file.
-  // NOLINTBEGIN(concurrency-mt-unsafe): before any other thread
+  // NOLINTBEGIN(concurrency-mt-unsafe): no other thread runs yet
   std::setlocale(LC_CTYPE, "");
   if (std::strcmp(nl_langinfo(CODESET), "UTF-8") != 0)
     std::setlocale(LC_CTYPE, "C.UTF-8");
   // NOLINTEND(concurrency-mt-unsafe)
   arguments args;
-  CLI::App app{"Looks inside a running jindou-node.", "jindou-shell"};
+  CLI::App app{"Inspects and controls a running jindou-node.", "jindou-shell"};
   app.footer(examples() + "\n" + footer);
   app.set_version_flag("--version",
                        "jindou-shell " + std::string{jindou::configs::version});
@@ -206,7 +217,7 @@ int main(int argc, char** argv) {
     return app.exit(e) == 0 ? exit_code::ok : exit_code::usage;
   }
   if (auto wrong = read(args); !wrong.empty()) {
-    std::cerr << "jindou-shell: " << wrong << "; see --help\n";
+    std::cerr << "jindou-shell: " << wrong << ". See --help.\n";
     return exit_code::usage;
   }
   auto code = run(args);

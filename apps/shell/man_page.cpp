@@ -34,9 +34,9 @@ std::string man_page(const CLI::App& app, std::string_view notes) {
   std::string res
     = R"(.TH JINDOU\-SHELL 1 "" "jindou )" + std::string{configs::version}
       + "\"\n.SH NAME\n"
-      + "jindou\\-shell \\- looks inside a running jindou\\-node\n"
+      + "jindou\\-shell \\- inspect and control a running jindou\\-node\n"
       + ".SH SYNOPSIS\n.B jindou\\-shell\n"
-      + "[host:port] [\\-e LINE]... [options]\n.SH OPTIONS\n";
+      + "[host:port] [\\-e COMMAND]... [options]\n.SH OPTIONS\n";
   for (auto* x : app.get_options())
     append_item(res, x->get_name(), x->get_description());
   res += ".SH COMMANDS\n";
@@ -49,9 +49,9 @@ std::string man_page(const CLI::App& app, std::string_view notes) {
   res += ".SH NOTES\n.nf\n" + plain(notes) + ".fi\n";
   res += ".SH FILES\n";
   append_item(res, "operate.secret, look.secret",
-              "In the data folder of the node; what the shell may do follows "
-              "from the one it finds");
-  append_item(res, "~/.jindou_shell", "Lines that were typed");
+              "The secrets in the node's data directory. operate.secret allows "
+              "all commands. look.secret allows only commands that read.");
+  append_item(res, "~/.jindou_shell", "The history of interactive sessions.");
   return res;
 }
 

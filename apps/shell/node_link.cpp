@@ -78,14 +78,13 @@ private:
 std::string cause_of(const caf::error& e, const caf::actor_system& system,
                      bool tls) {
   if (tls)
-    return "no TLS connection (" + system.render(e)
-           + "): the node may speak none there, or the certificates do not "
-             "come "
-             "from one CA, or one is over";
+    return "the TLS connection failed (" + system.render(e)
+           + "). The node may not use TLS on this port, the certificates may "
+             "come from different CAs, or one of them may have expired.";
   if (e == caf::sec::incompatible_application_ids)
-    return "another program that uses CAF listens there";
-  return "the node does not let this shell in (" + system.render(e)
-         + "); it may be of another version";
+    return "this port belongs to another program that uses CAF";
+  return "the node rejected the connection (" + system.render(e)
+         + "). The node and the shell may have different versions.";
 }
 
 } // namespace
@@ -108,7 +107,7 @@ std::string node_link::inner::connect(const address& at, bool tls) {
   caf::scoped_actor self{system};
   auto by = tls ? system.openssl_manager().actor_handle()
                 : system.middleman().actor_handle();
-  std::string why = "the node gave no way in";
+  std::string why = "the node offers no shell service on this port";
   self->request(by, 2s, caf::connect_atom::value, at.host, at.port)
     .receive(
       [&](const caf::node_id&, const caf::strong_actor_ptr& x,
@@ -116,8 +115,8 @@ std::string node_link::inner::connect(const address& at, bool tls) {
         if (x && system.assignable<inspector_actor>(interface))
           inspector = caf::actor_cast<inspector_actor>(x);
         else if (x)
-          why = "the node speaks another language to shells: it is of another "
-                "version";
+          why = "the node uses an incompatible shell protocol, because it has "
+                "another version";
       },
       [&](const caf::error& e) { why = cause_of(e, system, tls); });
   return inspector ? std::string{} : why;
@@ -128,10 +127,10 @@ node_link::open(const address& at, const tls_files& files) {
   auto tls = !files.cert.empty();
   auto where = to_string(at);
   watchdog limit{where
-                 + " cannot be reached: no answer within 3 s, perhaps "
-                   "from the name server"};
-  if (auto stranger = first_look(at, tls); !stranger.empty())
-    return stranger;
+                 + " cannot be reached: timeout after 3 s. The DNS server may "
+                   "not be responding."};
+  if (auto problem = first_look(at, tls); !problem.empty())
+    return problem;
   std::string why;
   // Try twice, for two reasons. CAF drops a connection if a heartbeat is due
   // before its first byte arrives. Also, processes in two containers that share
@@ -180,7 +179,7 @@ node_link::answer node_link::ask(const actors::inspection::question& x,
       caf::after(100ms) >>
         [&] {
           if (given_up())
-            res = answer{"given up"};
+            res = answer{"the request was cancelled"};
           else if (std::chrono::steady_clock::now() > end)
             res = answer{"the node does not answer"};
         });

@@ -153,7 +153,7 @@ std::size_t width_of(const std::string& text) {
   std::mbstate_t state{};
   for (std::size_t i = 0; i < text.size();) {
     wchar_t c = 0;
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): the state is its own
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): the call uses a local state
     auto n = std::mbrtowc(&c, text.data() + i, text.size() - i, &state);
     // Count an invalid byte or a NUL as one column.
     if (n == 0 || n > text.size()) {

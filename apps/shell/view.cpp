@@ -17,7 +17,7 @@ using actors::inspection::outcome;
 using actors::inspection::table;
 using json = nlohmann::ordered_json;
 
-// -- for people ---------------------------------------------------------------
+// -- table output -------------------------------------------------------------
 
 std::string upper(std::string text) {
   std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) {
@@ -100,7 +100,7 @@ std::string text_of(const table& x, const look& how) {
   return res;
 }
 
-// -- for programs -------------------------------------------------------------
+// -- JSON and CSV output ------------------------------------------------------
 
 json json_of(const std::string& text, kind is) {
   if (is == kind::text)
@@ -202,7 +202,7 @@ std::string complaint(const table& x) {
   std::string res;
   for (auto& note : x.notes)
     res += (res.empty() ? "" : "; ") + harmless(note);
-  return res.empty() ? "the node gives no reason" : res;
+  return res.empty() ? "the node returned an error without a message" : res;
 }
 
 } // namespace jindou::shell

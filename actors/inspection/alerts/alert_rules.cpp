@@ -12,16 +12,16 @@ namespace {
 /// Most rules must be violated for this long before their alert starts. The
 /// rules look at the last minute. Without this delay, a single slow event or
 /// error in a quiet minute would raise an alert.
-constexpr std::int64_t patience_ms = 60'000;
+constexpr std::int64_t alert_delay_ms = 60'000;
 
-std::int64_t patience_of(const alert& x) {
+std::int64_t delay_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouBackupMissing"
              || x.rule == "JindouReplicasDiffer"
              || x.rule.starts_with("JindouWebhook")
            ? 0
-           : patience_ms;
+           : alert_delay_ms;
 }
 
 std::string event_name(event_type x) {
@@ -33,17 +33,19 @@ void find_slow(std::vector<alert>& to, const tally& minute) {
     if (auto p99 = x.quantile(0.99); p99 > 0.1)
       to.push_back(
         {"JindouEventsSlow", event_name(x.event),
-         fmt::format("P99 is {:.0f} ms, more than 100 ms", p99 * 1e3)});
+         fmt::format("the P99 latency is {:.0f} ms (threshold: 100 ms)",
+                     p99 * 1e3)});
 }
 
 void find_faults(std::vector<alert>& to, const tally& minute) {
   for (auto& x : minute.handlers)
     if (x.errors * 100 > x.events)
-      to.push_back({"JindouHandlerErrors",
-                    event_name(x.event) + ' ' + x.handler,
-                    fmt::format("{:.1f} % of its events fail, more than 1 %",
-                                100.0 * static_cast<double>(x.errors)
-                                  / static_cast<double>(x.events))});
+      to.push_back(
+        {"JindouHandlerErrors", event_name(x.event) + ' ' + x.handler,
+         fmt::format(
+           "the handler fails on {:.1f} % of its events (threshold: 1 %)",
+           100.0 * static_cast<double>(x.errors)
+             / static_cast<double>(x.events))});
 }
 
 void find_queues(std::vector<alert>& to, const tally& minute,
@@ -54,13 +56,14 @@ void find_queues(std::vector<alert>& to, const tally& minute,
     if (auto n = minute.of(full_queue_of(every_pool[i])); n > 10)
       to.push_back(
         {"JindouQueueFull", what,
-         fmt::format("{} batches met a full queue in a minute, more than 10",
-                     n)});
+         fmt::format(
+           "{} batches found a full queue in the last minute (threshold: 10)",
+           n)});
     if (load.longest * 10 > load.limit * 8)
-      to.push_back({"JindouQueueFilling", what,
-                    fmt::format("a queue has {} of {} places taken, more than "
-                                "80 %",
-                                load.longest, load.limit)});
+      to.push_back(
+        {"JindouQueueFilling", what,
+         fmt::format("a queue holds {} of at most {} events (threshold: 80 %)",
+                     load.longest, load.limit)});
   }
 }
 
@@ -71,16 +74,17 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                                 const lost_messages& lost) {
   std::vector<alert> res;
   if (lost.count > 0)
-    res.push_back({"JindouMessagesDamaged", "store",
-                   fmt::format("damaged messages: {}, the first is {}",
-                               lost.count, lost.first)});
+    res.push_back(
+      {"JindouMessagesDamaged", "store",
+       fmt::format("corrupt messages in the store: {}, the first is {}",
+                   lost.count, lost.first)});
   if (!lost.backup_fault.empty())
     res.push_back({"JindouBackupMissing", "backup", lost.backup_fault});
   if (lost.held_groups > 0)
-    res.push_back(
-      {"JindouRetentionHeld", "store",
-       fmt::format("removal waits for a member or a webhook in {} groups",
-                   lost.held_groups)});
+    res.push_back({"JindouRetentionHeld", "store",
+                   fmt::format("the removal of old messages waits for a "
+                               "cluster member or a webhook in {} Raft groups",
+                               lost.held_groups)});
   find_slow(res, minute);
   find_queues(res, minute, loads);
   find_faults(res, minute);
@@ -89,7 +93,8 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
     if (usual_rates[i] > 10 && rate < usual_rates[i] / 2)
       res.push_back(
         {"JindouRateDropped", std::string{to_string(every_pool[i])},
-         fmt::format("{:.0f} events/s, less than half of the {:.0f} before",
+         fmt::format("the rate is {:.0f} events/s, less than half of the "
+                     "average of {:.0f} in the previous 10 minutes",
                      rate, usual_rates[i])});
   }
   return res;
@@ -100,18 +105,23 @@ std::vector<alert> broken_rules(const cluster_figures& x) {
   if (!x.missing.empty())
     res.push_back({"JindouMemberMissing", "cluster", x.missing});
   if (x.leaderless > 0)
-    res.push_back({"JindouGroupsLeaderless", "cluster",
-                   fmt::format("groups without a leader: {}", x.leaderless)});
+    res.push_back(
+      {"JindouGroupsLeaderless", "cluster",
+       fmt::format("Raft groups without a leader: {}", x.leaderless)});
   if (x.own.unapplied > 100'000)
-    res.push_back({"JindouNodeLagging", "cluster",
-                   fmt::format("{} entries are not applied, more than 100000",
-                               x.own.unapplied)});
+    res.push_back(
+      {"JindouNodeLagging", "cluster",
+       fmt::format(
+         "this node has not applied {} committed entries (threshold: 100000)",
+         x.own.unapplied)});
   if (x.total.digests_differing > 0)
     res.push_back({"JindouReplicasDiffer", "cluster",
-                   "replicas have come to other states; the log names them"});
+                   "the replicas of a Raft group have different states. Search "
+                   "the log for digest-differs"});
   if (x.clock_ahead)
     res.push_back({"JindouClockAhead", "cluster",
-                   "the clock is more than an hour ahead of the others"});
+                   "the clock of this node is more than an hour ahead of the "
+                   "other members"});
   return res;
 }
 
@@ -126,7 +136,7 @@ alert_book::changes alert_book::note(std::vector<alert> broken,
     auto known = std::find_if(all_.begin(), all_.end(), same);
     x.since_ms = known == all_.end() ? now_ms : known->what.since_ms;
     auto was = known != all_.end() && known->active;
-    auto is = was || now_ms - x.since_ms >= patience_of(x);
+    auto is = was || now_ms - x.since_ms >= delay_of(x);
     if (is && !was)
       res.begun.push_back(x);
     if (known != all_.end())

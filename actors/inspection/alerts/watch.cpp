@@ -32,10 +32,10 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
   if (cluster_)
     std::ranges::move(broken_rules(cluster_()), std::back_inserter(broken));
   find_webhook_faults(broken, now->minute, webhooks());
-  auto news = book_.note(std::move(broken), wall_ms);
-  for (auto& x : news.begun)
+  auto changes = book_.note(std::move(broken), wall_ms);
+  for (auto& x : changes.begun)
     log().warn("[alert-begins] {} {}: {}", x.rule, x.what, x.text);
-  for (auto& x : news.ended)
+  for (auto& x : changes.ended)
     log().info("[alert-ended] {} {}", x.rule, x.what);
   now->alerts = book_.active();
   last_ = std::move(now);

@@ -20,7 +20,9 @@ constexpr std::pair<const char*, counter> webhook_losses[]
 table webhook_table(const std::vector<webhook_state>& hooks,
                     const metrics& stats) {
   if (hooks.empty())
-    return ended(outcome::ok, "No webhook is on; see [webhook] in node.conf.");
+    return ended(
+      outcome::ok,
+      "No webhook is enabled. See the section [webhook] in node.conf.");
   table res;
   for (auto [name, which] : webhook_losses)
     res.facts.push_back(
@@ -48,18 +50,20 @@ void find_webhook_faults(std::vector<alert>& to, const tally& minute,
   for (auto& x : hooks)
     if (x.backlog.lag_ms > webhook_lag_ms_max)
       to.push_back({"JindouWebhookLagging", std::string{x.name},
-                    fmt::format("{} is {} s behind, more than 60 s", x.origin,
-                                x.backlog.lag_ms / 1'000)});
+                    fmt::format("delivery to {} lags by {} s (threshold: 60 s)",
+                                x.origin, x.backlog.lag_ms / 1'000)});
   for (auto [name, which] : webhook_losses)
     if (auto n = minute.of(which); n > 0)
-      to.push_back({"JindouWebhookLosing", name,
-                    fmt::format("the back end missed {} in a minute", n)});
+      to.push_back(
+        {"JindouWebhookLosing", name,
+         fmt::format("events that the back end missed in the last minute: {}",
+                     n)});
 }
 
 void add_webhooks_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "webhooks";
-  x.sentence = "How far the back end is behind, and why";
+  x.sentence = "Show the backlog and failures of each webhook";
   x.example = "webhooks";
   x.run = [of](const request&, const reply_ptr<table>& answer) {
     answer->answer(webhook_table(of.watching->webhooks(), *of.stats));

@@ -40,7 +40,8 @@ const raft_snapshot::group* group_named(const raft_snapshot& in,
 }
 
 table no_such_group() {
-  return ended(outcome::usage, "there is no such group; `raft` lists them");
+  return ended(outcome::usage,
+               "there is no such group. Run `raft` to list the Raft groups.");
 }
 
 table nodes_table(const node_parts& of, const request&) {
@@ -84,9 +85,10 @@ table links_table(const node_parts& of, const request&) {
     res.rows.back().push_back(x.up ? state : "down: " + x.why);
   }
   res.notes = {res.rows.empty()
-                 ? "this node is alone"
-                 : "Append, request and bulk are credit; queued waits for it; "
-                   "held has come and is not worked off."};
+                 ? "This is a single node, so it has no links."
+                 : "APPEND, REQUEST and BULK are the remaining flow-control "
+                   "credit of each lane. QUEUED bytes wait for credit. HELD "
+                   "bytes were received but are not processed yet."};
   return res;
 }
 
@@ -145,8 +147,9 @@ table lag_table(const node_parts& of, const request&) {
     row.push_back(x.worst == 0 ? "" : std::to_string(x.worst_group));
     row.push_back(age_cell(x.age_ms));
   }
-  res.notes = {"Committed entries of all groups, as this node has last heard; "
-               "worst are those of one group."};
+  res.notes = {"The numbers count committed entries of all Raft groups, as "
+               "last reported to this node. WORST is the number of unapplied "
+               "entries in GROUP, which lags most."};
   return res;
 }
 
@@ -160,20 +163,22 @@ void transfer_lead(const node_parts& of, const request& asked,
                               [](auto& x) { return std::to_string(x.node); });
   if (to == group->members.end())
     return answer->answer(
-      ended(outcome::usage, "that node is no voter of this group"));
+      ended(outcome::usage, "that node is not a voter of this Raft group"));
   auto name = "node " + asked.arguments[1];
-  auto lead = " the lead of group " + asked.arguments[0];
+  auto lead = " the leader of group " + asked.arguments[0];
   auto done = [=](const result<void>& x) {
-    answer->answer(x ? ended(outcome::ok, name + " has" + lead)
-                     : ended(outcome::failed,
-                             name + " has not taken" + lead + "; see `lag`"));
+    answer->answer(
+      x ? ended(outcome::ok, name + " is now" + lead)
+        : ended(outcome::failed, name + " did not become" + lead
+                                   + ". Run `lag` to see whether it lags."));
   };
   if (group->members.size() == 1)
     return done({});
   auto links = of.links().links;
   if (std::ranges::any_of(links,
                           [&](auto& x) { return x.node == to->node && !x.up; }))
-    return answer->answer(ended(outcome::failed, name + " is not linked"));
+    return answer->answer(
+      ended(outcome::failed, name + " is not connected to this node"));
   of.transfer(group->id, to->node, make_reply<void>(done));
 }
 
@@ -191,18 +196,18 @@ void add_cluster_commands(registry& to, const node_parts& of) {
     };
     to.add(x);
   };
-  add("nodes", "The members of the cluster, and how each is", nodes_table);
-  add("links", "Traffic and credit between nodes, or why they have no link",
+  add("nodes", "List the cluster members and their state", nodes_table);
+  add("links",
+      "Show the links between nodes: traffic, flow-control credit and state",
       links_table);
-  add("lag", "How far each node is behind", lag_table);
+  add("lag", "Show the replication lag of each node", lag_table);
   x.usage = "[GROUP]";
   x.arguments_max = 1;
-  add("raft", "Leader, term and log of each group, or the replicas of one",
-      raft_table);
+  add("raft", "List the Raft groups, or the replicas of one group", raft_table);
   x.name = "transfer";
   x.needs = role::operate;
   x.usage = "GROUP NODE";
-  x.sentence = "Has another node lead a group";
+  x.sentence = "Make a node the leader of a Raft group";
   x.example = "transfer 7 1";
   x.arguments_min = x.arguments_max = 2;
   x.run = [of](const request& asked, const reply_ptr<table>& answer) {

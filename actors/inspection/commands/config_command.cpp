@@ -26,7 +26,7 @@ table options_that_begin(const node_parts& of, const std::string& begin) {
     return ended(outcome::failed, "no option begins with '" + begin + "'");
   res.notes.push_back(std::to_string(changed) + " of "
                       + std::to_string(res.rows.size())
-                      + " differ from the default");
+                      + " options differ from the default.");
   return res;
 }
 
@@ -36,7 +36,8 @@ void add_config_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "config";
   x.usage = "[SECTION|OPTION]";
-  x.sentence = "Options in force, those first that differ from the default";
+  x.sentence = "List the current options, starting with those that differ from "
+               "the default";
   x.example = "config gateway --limit 50";
   x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {

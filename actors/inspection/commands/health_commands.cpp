@@ -84,8 +84,9 @@ table facts_of(const node_parts& of) {
     res.facts.push_back(
       {"backup_age", digits(std::chrono::seconds{age}), kind::duration});
   add_traffic(res, of.watching->last()->moment);
-  res.notes.emplace_back("Messages and bytes in and out are those of one "
-                         "second; stored counts since the start.");
+  res.notes.emplace_back(
+    "messages_in, messages_out, received and sent are rates per second. stored "
+    "counts the messages since the node started.");
   return res;
 }
 
@@ -102,13 +103,13 @@ void add_simple(registry& to, const node_parts& of, shell_command x,
 void add_health_commands(registry& to, const node_parts& of) {
   shell_command x;
   x.name = x.example = "health";
-  x.sentence = "Whether the node takes traffic, and what is wrong";
+  x.sentence = "Show whether the node is ready, and its active alerts";
   add_simple(to, of, x, health_of);
   x.name = x.example = "alerts";
-  x.sentence = "What is wrong, and since when";
+  x.sentence = "List the active alerts and when each began";
   add_simple(to, of, x, alerts_of);
   x.name = x.example = "node";
-  x.sentence = "Version, uptime, memory, sessions and traffic";
+  x.sentence = "Show the node's version, uptime, memory, sessions and traffic";
   add_simple(to, of, std::move(x), facts_of);
 }
 

@@ -16,8 +16,8 @@ table about_all(const std::vector<shell_command>& all) {
   res.columns = {{"command"}, {"does"}, {"example"}};
   for (auto& x : all)
     res.rows.push_back(row_of(x));
-  res.notes.emplace_back("`help COMMAND` says more; --limit ROWS and --sort "
-                         "COLUMN go with every list");
+  res.notes.emplace_back("Run `help COMMAND` for details. Every list accepts "
+                         "--limit ROWS and --sort COLUMN.");
   return res;
 }
 
@@ -26,10 +26,10 @@ table about(const shell_command& x) {
   auto row = row_of(x);
   res.facts = {{"usage", row[0]}, {"does", row[1]}, {"example", row[2]}};
   if (x.needs == role::operate)
-    res.facts.push_back({"needs", "the secret to operate"});
-  else if (!x.order.empty())
+    res.facts.push_back({"needs", "operate.secret"});
+  else if (!x.admin_argument.empty())
     res.facts.push_back(
-      {"needs", "the secret to operate for `" + std::string{x.order} + "`"});
+      {"needs", "operate.secret for `" + std::string{x.admin_argument} + "`"});
   res.columns = {{"option"}, {"does"}};
   for (auto& o : x.options)
     res.rows.push_back({"--" + std::string{o.name}, std::string{o.sentence}});
@@ -42,7 +42,7 @@ void add_help_command(registry& to) {
   shell_command x;
   x.name = "help";
   x.usage = "[COMMAND]";
-  x.sentence = "What can be asked";
+  x.sentence = "List all commands, or explain one command";
   x.example = "help log";
   x.arguments_max = 1;
   x.limit = rows_max;
@@ -54,9 +54,9 @@ void add_help_command(registry& to) {
     for (auto& c : all)
       if (c.name == r.arguments[0])
         return answer->answer(about(c));
-    answer->answer(ended(outcome::usage, "there is no command '"
-                                           + r.arguments[0].substr(0, 40)
-                                           + "'; `help` names them all"));
+    answer->answer(ended(outcome::usage,
+                         "there is no command '" + r.arguments[0].substr(0, 40)
+                           + "'. Run `help` to list the commands."));
   };
   x.complete = [all](std::string_view begin, std::size_t) {
     std::vector<std::string> res;

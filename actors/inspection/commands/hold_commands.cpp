@@ -27,9 +27,9 @@ void on_actor(const node_parts& of, const request& x,
   auto act = [&](auto&& ref) {
     if (!ref.lease)
       return answer->answer(
-        ended(outcome::failed, spell(*name)
-                                 + " is not in memory: nobody "
-                                   "has sent it anything of late"));
+        ended(outcome::failed,
+              spell(*name)
+                + " is not in memory, because it has had no recent events"));
     auto res = change(*ref.lease);
     caf::anon_send(ref.handle, atom::tick::value);
     answer->answer(std::move(res));
@@ -53,10 +53,10 @@ void answer_hold(const node_parts& of, const request& x,
   auto time = x.time("for", 60s);
   on_actor(of, x, answer, [&](lease& lease) {
     hold(lease, time);
-    return queue_of(lease,
-                    fmt::format("held for {} s; what waits longer than {} s is "
-                                "answered",
-                                time / 1s, limits::request_deadline / 1s));
+    return queue_of(
+      lease, fmt::format("The actor is paused for {} s. A request that waits "
+                         "for more than {} s gets an error response.",
+                         time / 1s, limits::request_deadline / 1s));
   });
 }
 
@@ -64,9 +64,10 @@ void answer_step(const node_parts& of, const request& x,
                  const reply_ptr<table>& answer) {
   on_actor(of, x, answer, [&](lease& lease) {
     if (!is_held(lease))
-      return ended(outcome::failed, "it is not held");
+      return ended(outcome::failed,
+                   "the actor is not paused. Run `hold` first.");
     lease.steps += 1;
-    return queue_of(lease, "one event may pass");
+    return queue_of(lease, "The actor may handle one more event.");
   });
 }
 
@@ -75,15 +76,17 @@ void answer_release(const node_parts& of, const request& x,
   on_actor(of, x, answer, [](lease& lease) {
     auto held = is_held(lease);
     release(lease);
-    return queue_of(lease, held ? "goes on" : "was not held");
+    return queue_of(lease, held ? "The actor has resumed."
+                                : "The actor was not paused.");
   });
 }
 
 /// Builds an admin command whose only argument is an actor name. `hold`, `step`
 /// and `release` have this form.
 template <class F>
-shell_command order(const node_parts& of, std::string_view name,
-                    std::string_view sentence, std::string_view example, F f) {
+shell_command admin_command(const node_parts& of, std::string_view name,
+                            std::string_view sentence, std::string_view example,
+                            F f) {
   shell_command x;
   x.name = name;
   x.needs = role::operate;
@@ -100,17 +103,17 @@ shell_command order(const node_parts& of, std::string_view name,
 } // namespace
 
 void add_hold_commands(registry& to, const node_parts& of) {
-  auto hold = order(of, "hold", "Stops one actor in front of its next event",
-                    "hold channel:g1/2 --for 60s", answer_hold);
+  auto hold = admin_command(of, "hold", "Pause an actor before its next event",
+                            "hold channel:g1/2 --for 60s", answer_hold);
   hold.options
     = {{"for", option::type::time, std::chrono::nanoseconds{1s}.count(),
         std::chrono::nanoseconds{hold_time_max}.count(),
-        "Goes on by itself then"}};
+        "Resume the actor after this time (default: 60s)"}};
   to.add(std::move(hold));
-  to.add(order(of, "step", "Lets a held actor handle one event",
-               "step channel:g1/2", answer_step));
-  to.add(order(of, "release", "Lets a held actor go on", "release channel:g1/2",
-               answer_release));
+  to.add(admin_command(of, "step", "Let a paused actor handle one event",
+                       "step channel:g1/2", answer_step));
+  to.add(admin_command(of, "release", "Resume a paused actor",
+                       "release channel:g1/2", answer_release));
 }
 
 } // namespace jindou::actors::inspection

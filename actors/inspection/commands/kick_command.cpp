@@ -39,7 +39,7 @@ std::optional<std::vector<session_ptr>> sessions_of(const session_table& all,
 table kick(const session_table& all, const std::string& whom) {
   auto found = sessions_of(all, whom);
   if (!found)
-    return ended(outcome::usage, "write user:ID or session:NUMBER, not '"
+    return ended(outcome::usage, "expected user:ID or session:NUMBER, but got '"
                                    + whom.substr(0, 60) + "'");
   if (found->empty())
     return ended(outcome::failed, whom + " is not connected to this node");
@@ -52,7 +52,8 @@ table kick(const session_table& all, const std::string& whom) {
                         x->transport().remote_address});
     x->close(wire::reason::connect_kick, "", 2s);
   }
-  res.notes.emplace_back("told to leave; a client may log in again");
+  res.notes.emplace_back(
+    "These sessions are being closed. The clients can log in again.");
   return res;
 }
 
@@ -63,7 +64,7 @@ void add_kick_command(registry& to, const node_parts& of) {
   x.name = "kick";
   x.needs = role::operate;
   x.usage = "user:ID|session:NUMBER";
-  x.sentence = "Ends the sessions of a user, or one of them";
+  x.sentence = "Close all sessions of a user, or one session";
   x.example = "kick user:alice";
   x.arguments_min = 1;
   x.arguments_max = 1;

@@ -14,14 +14,14 @@ using namespace std::chrono_literals;
 
 /// The temporary log levels, by module name. Only the inspector's thread uses
 /// them.
-struct lent_levels {
-  struct lent {
+struct temporary_levels {
+  struct entry {
     spdlog::level::level_enum before = spdlog::level::info;
     spdlog::level::level_enum now = spdlog::level::info;
-    std::uint64_t turn = 0;
+    std::uint64_t change_no = 0;
   };
-  std::map<std::string, lent> rooms;
-  std::uint64_t turns = 0;
+  std::map<std::string, entry> modules;
+  std::uint64_t last_change_no = 0;
 };
 
 std::string text_of(spdlog::level::level_enum x) {
@@ -41,47 +41,51 @@ table levels() {
 
 /// Restores the log level of a module when its temporary level expires. It
 /// keeps the current level if that was changed again in the meantime.
-void give_back(lent_levels& all, const std::string& room, std::uint64_t turn) {
-  auto i = all.rooms.find(room);
-  if (i == all.rooms.end() || i->second.turn != turn)
+void restore_level(temporary_levels& all, const std::string& module_name,
+                   std::uint64_t change_no) {
+  auto i = all.modules.find(module_name);
+  if (i == all.modules.end() || i->second.change_no != change_no)
     return;
-  auto logger = spdlog::get(room);
+  auto logger = spdlog::get(module_name);
   if (logger && logger->level() == i->second.now) {
     logger->set_level(i->second.before);
-    log().info("[log-level-back] room {} logs at {} again", room,
-               text_of(i->second.before));
+    log().info("[log-level-back] the temporary log level of module {} has "
+               "expired, its level is {} again",
+               module_name, text_of(i->second.before));
   }
-  all.rooms.erase(i);
+  all.modules.erase(i);
 }
 
-table change(const std::shared_ptr<lent_levels>& all, const request& r) {
+table change(const std::shared_ptr<temporary_levels>& all, const request& r) {
   auto& word = r.arguments[1];
   auto equals = word.find('=');
-  auto room = word.substr(0, equals);
+  auto module_name = word.substr(0, equals);
   auto name = equals == word.npos ? "" : word.substr(equals + 1);
-  auto logger = spdlog::get(room);
-  if (!logger || room.empty())
-    return ended(outcome::usage,
-                 "there is no room '" + room + "'; `log level` names them all");
+  auto logger = spdlog::get(module_name);
+  if (!logger || module_name.empty())
+    return ended(outcome::usage, "there is no module '" + module_name
+                                   + "'. Run `log level` to list the modules.");
   auto level = spdlog::level::from_str(name);
   // spdlog also returns `off` for an unknown level name.
   if (level == spdlog::level::off && name != "off")
     return ended(outcome::usage,
-                 "a level is trace, debug, info, warn, error or off");
+                 "the level must be trace, debug, info, warn, error or off");
   auto pause = r.time("for", 5min);
-  auto turn = ++all->turns;
+  auto change_no = ++all->last_change_no;
   auto before = logger->level();
-  if (auto i = all->rooms.find(room); i != all->rooms.end())
+  if (auto i = all->modules.find(module_name); i != all->modules.end())
     before = i->second.before;
-  all->rooms[room] = {before, level, turn};
+  all->modules[module_name] = {before, level, change_no};
   logger->set_level(level);
-  r.later(pause, [all, room, turn] { give_back(*all, room, turn); });
+  r.later(pause, [all, module_name, change_no] {
+    restore_level(*all, module_name, change_no);
+  });
   auto res = levels();
   res.notes.push_back(
-    room + " logs at " + text_of(level) + " for "
+    module_name + " logs at level " + text_of(level) + " for "
     + std::to_string(
       std::chrono::duration_cast<std::chrono::seconds>(pause).count())
-    + " s, then at " + text_of(before) + " again");
+    + " s, then at level " + text_of(before) + " again");
   return res;
 }
 
@@ -91,17 +95,19 @@ void add_log_command(registry& to) {
   shell_command x;
   x.name = "log";
   x.needs = role::operate;
-  x.usage = "level [ROOM=LEVEL]";
-  x.sentence = "Levels of the log; one of them changed for a while";
+  x.usage = "level [MODULE=LEVEL]";
+  x.sentence = "List the log levels, or change the level of one module for a "
+               "limited time";
   x.example = "log level actors=debug --for 5m";
   x.arguments_min = 1;
   x.arguments_max = 2;
   x.options = {{"for", option::type::time, 1'000'000'000, 3'600'000'000'000,
-                "How long the level stays; 5m if not given"}};
-  x.run = [all = std::make_shared<lent_levels>()](
+                "Restore the previous level after this time (default: 5m)"}};
+  x.run = [all = std::make_shared<temporary_levels>()](
             const request& r, const reply_ptr<table>& answer) {
     if (r.arguments[0] != "level")
-      return answer->answer(ended(outcome::usage, "write `log level ...`"));
+      return answer->answer(
+        ended(outcome::usage, "usage: log level [MODULE=LEVEL]"));
     answer->answer(r.arguments.size() == 1 ? levels() : change(all, r));
   };
   x.complete = [](std::string_view begin, std::size_t) {

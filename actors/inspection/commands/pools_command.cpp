@@ -62,9 +62,9 @@ table all_pools(const node_parts& of) {
     res.rows.push_back(std::move(x));
   }
   res.notes
-    = {"Rates, times, errors and timeouts are those of the last minute; "
-       "full counts batches that met a full queue since the start.",
-       "`pools user` shows each event and handler."};
+    = {"Rates, latencies, errors and timeouts cover the last minute. FULL "
+       "counts the batches that found a full queue since the node started.",
+       "Run `pools user` to see each event type and handler of that pool."};
   return res;
 }
 
@@ -92,8 +92,9 @@ table one_pool(const node_parts& of, pool which) {
       if (handler.event == event.event)
         add(handler);
   }
-  res.notes = {"The last minute. An event lasts from its place in the queue to "
-               "its answer, a handler as long as it runs."};
+  res.notes = {
+    "The values cover the last minute. An event's latency is the time from "
+    "entering the queue to the response. A handler's latency is its run time."};
   return res;
 }
 
@@ -110,8 +111,8 @@ void add_pools_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "pools";
   x.usage = "[user|channel|pusher]";
-  x.sentence = "Queues, rates and times of the three pools, or of each event "
-               "and handler of one";
+  x.sentence = "Show queues, rates and latencies of all actor pools, or the "
+               "details of one pool";
   x.example = "pools channel --limit 50";
   x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {
@@ -119,10 +120,9 @@ void add_pools_command(registry& to, const node_parts& of) {
       return answer->answer(all_pools(of));
     auto which = pool_named(r.arguments[0]);
     if (!which)
-      return answer->answer(
-        ended(outcome::usage, "'" + r.arguments[0].substr(0, 40)
-                                + "' is no pool; write user, channel or "
-                                  "pusher"));
+      return answer->answer(ended(
+        outcome::usage, "'" + r.arguments[0].substr(0, 40)
+                          + "' is not a pool. Use user, channel or pusher."));
     answer->answer(one_pool(of, *which));
   };
   x.complete = [](std::string_view begin, std::size_t) {

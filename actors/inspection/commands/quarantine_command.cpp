@@ -34,17 +34,17 @@ table one_of(const quarantined_event& x) {
 
 /// Builds the response from the events that the store returned. `verb` is `ls`,
 /// `show` or `drop`. `which` is an event number, `all` or empty.
-table told(const std::string& verb, const std::string& which,
-           const std::vector<quarantined_event>& events) {
+table response_table(const std::string& verb, const std::string& which,
+                     const std::vector<quarantined_event>& events) {
   if (events.empty() && verb != "ls" && which != "all")
     return ended(outcome::failed, "there is no event " + which);
   if (verb == "show")
     return one_of(events.front());
   auto res = list_of(events);
   if (events.empty())
-    res.notes.emplace_back("nothing was set aside");
+    res.notes.emplace_back("There are no quarantined events.");
   else if (verb == "drop")
-    res.notes.emplace_back("dropped");
+    res.notes.emplace_back("These events were deleted.");
   return res;
 }
 
@@ -59,20 +59,20 @@ void run(const node_parts& of, const request& r,
               : verb == "show" ? number
                                : verb == "drop" && (number || which == "all");
   if (!good)
-    return answer->answer(ended(
-      outcome::usage, "write `quarantine ls`, `show NO`, `drop NO` or `drop "
-                      "all`; `ls` shows the numbers"));
-  quarantine_order order;
-  order.what = verb == "drop" ? act::drop : act::list;
-  order.no = no;
-  order.answer = make_reply<std::vector<quarantined_event>>(
+    return answer->answer(
+      ended(outcome::usage, "usage: quarantine ls|show NO|drop NO|drop all. "
+                            "Run `quarantine ls` to see the event numbers."));
+  quarantine_order query;
+  query.what = verb == "drop" ? act::drop : act::list;
+  query.no = no;
+  query.answer = make_reply<std::vector<quarantined_event>>(
     [=](const result<std::vector<quarantined_event>>& x) {
       answer->answer(
-        x ? told(verb, which, *x)
-          : ended(outcome::failed,
-                  "the store says: " + std::string{to_string(x.error())}));
+        x ? response_table(verb, which, *x)
+          : ended(outcome::failed, "the store returned an error: "
+                                     + std::string{to_string(x.error())}));
     });
-  of.quarantine(std::make_shared<const quarantine_order>(std::move(order)));
+  of.quarantine(std::make_shared<const quarantine_order>(std::move(query)));
 }
 
 } // namespace
@@ -80,9 +80,10 @@ void run(const node_parts& of, const request& r,
 void add_quarantine_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "quarantine";
-  x.order = "drop";
+  x.admin_argument = "drop";
   x.usage = "ls|show NO|drop NO|drop all";
-  x.sentence = "Events that failed twice and were set aside";
+  x.sentence = "List, show or delete the events that were quarantined after "
+               "two failures";
   x.example = "quarantine ls";
   x.arguments_min = 1;
   x.arguments_max = 2;

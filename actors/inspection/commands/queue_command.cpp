@@ -27,7 +27,7 @@ result<lease_ptr, std::string> lease_of(const node_parts& of,
     std::size_t number = 0;
     auto end = name.data() + name.size();
     if (name.empty() || std::from_chars(name.data(), end, number).ptr != end)
-      return std::string{"a pusher is written pusher:NUMBER"};
+      return std::string{"invalid pusher name. Use pusher:NUMBER."};
     return of.pushers->find(number).lease;
   }
   auto which = read_actor_name(name);
@@ -70,20 +70,20 @@ void add_queue_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "queue";
   x.usage = "user:ID|channel:ID/TYPE|pusher:NUMBER";
-  x.sentence = "Kinds and ages of the events without an answer, the oldest "
-               "first";
+  x.sentence = "List the unfinished events of an actor, oldest first";
   x.example = "queue channel:g1/2 --head 5";
   x.arguments_min = x.arguments_max = 1;
   x.limit = rows_max; // The option `--head` limits the rows instead.
-  x.options = {{"head", option::type::number, 1, rows_max, "Batches at most"}};
+  x.options = {{"head", option::type::number, 1, rows_max,
+                "Maximum number of batches to list (default: 20)"}};
   x.run = [of](const request& r, const reply_ptr<table>& answer) {
     auto lease = lease_of(of, r.arguments[0]);
     if (!lease)
       return answer->answer(ended(outcome::usage, lease.error()));
     if (!*lease)
-      return answer->answer(ended(outcome::ok, r.arguments[0]
-                                                 + " is not in memory: nothing "
-                                                   "waits for it"));
+      return answer->answer(
+        ended(outcome::ok,
+              r.arguments[0] + " is not in memory, so no events wait for it."));
     auto head = r.number("head", 20);
     answer->answer(queue_of(**lease, static_cast<std::size_t>(head)));
   };

@@ -22,8 +22,9 @@ constexpr std::string_view session_word = "session:";
 /// the form "name value".
 void add_status(table& to, const result<std::string>& status) {
   if (!status)
-    return to.notes.emplace_back("it does not answer now; what is shown does "
-                                 "not need it"),
+    return to.notes.emplace_back(
+             "The actor did not respond, so its internal status is missing. "
+             "The values above do not depend on its response."),
            void();
   std::string_view left = *status;
   while (!left.empty()) {
@@ -139,7 +140,7 @@ table show_session(const node_parts& of, std::string_view number) {
   connection_id id = 0;
   auto end = number.data() + number.size();
   if (number.empty() || std::from_chars(number.data(), end, id).ptr != end)
-    return ended(outcome::usage, "a session is written session:NUMBER");
+    return ended(outcome::usage, "invalid session name. Use session:NUMBER.");
   std::vector<session_ptr> found;
   of.sessions->for_each([&](const session_ptr& x) {
     if (x->id() == id)
@@ -193,8 +194,8 @@ void add_show_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "show";
   x.usage = "user:ID|channel:ID/TYPE|session:NUMBER|ACTOR";
-  x.sentence = "One user with its devices, one channel, one session; or "
-               "pusher:N, raft-host, log-writer, applier, reader:N";
+  x.sentence = "Show a user, channel, session or internal actor (pusher:N, "
+               "raft-host, log-writer, applier, reader:N)";
   x.example = "show channel:g1/2";
   x.arguments_min = x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {

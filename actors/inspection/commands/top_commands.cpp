@@ -103,9 +103,10 @@ table list_some(const node_parts& of, const request& x) {
   if (wanted.empty() || wanted == "pusher")
     which.push_back(population::pusher);
   if (which.empty())
-    return ended(outcome::usage, "'" + wanted.substr(0, 40)
-                                   + "' is no kind of actor; write user, "
-                                     "channel, session or pusher");
+    return ended(
+      outcome::usage,
+      "'" + wanted.substr(0, 40)
+        + "' cannot be listed. Use user, channel, session or pusher.");
   auto otherwise = x.command == "ps" ? ranking::name : ranking::queue;
   auto by = x.sort.empty() ? otherwise : ranking_of(x.sort).value_or(otherwise);
   return actors_of(take_census(of, which, by, x.limit));
@@ -128,12 +129,13 @@ void add_top_commands(registry& to, const node_parts& of) {
     return res;
   };
   x.name = "ps";
-  x.sentence = "Living actors by name: what waits for each, and what it does";
+  x.sentence
+    = "List the actors in memory with their queue and state, or the sessions";
   x.example = "ps channel --limit 50";
   to.add(x);
   x.name = "top";
-  x.sentence = "The same, those first that have the most to do; "
-               "--sort queue|age|rate|busy, sessions queue|unacked|unanswered";
+  x.sentence = "List the busiest actors (--sort queue|age|rate|busy) or "
+               "sessions (--sort queue|unacked|unanswered)";
   x.example = "top user --sort rate";
   to.add(std::move(x));
 }

@@ -30,7 +30,7 @@ constexpr std::int64_t settled_us = 50'000;
 std::string since_in_words(const trace_memory::view& x, const clock_pair& now,
                            std::int64_t wanted_us) {
   auto since = std::max(x.exact_since_us, wanted_us);
-  return fmt::format("exact for the last {} s",
+  return fmt::format("The list covers the messages of the last {} s.",
                      (now.steady_us - since) / 1'000'000);
 }
 
@@ -55,7 +55,7 @@ void answer_slow(const node_parts& of, const request& x,
   auto rows = rows_wanted(x);
   if (!rows)
     return answer->answer(
-      ended(outcome::usage, "slow takes a number of rows, up to 1000"));
+      ended(outcome::usage, "the number of rows must be from 1 to 1000"));
   auto now = clock_pair::read();
   auto seen = of.traces->look();
   auto since = std::max(seen.exact_since_us, now.steady_us - slow_us);
@@ -136,28 +136,33 @@ shell_command make(const node_parts& of, std::string_view name,
 } // namespace
 
 void add_trace_commands(registry& to, const node_parts& of) {
-  auto slow
-    = make(of, "slow", "The slowest messages of the last ten minutes, by stage",
-           "slow 20", answer_slow);
+  auto slow = make(of, "slow",
+                   "List the slowest messages of the last ten minutes, with "
+                   "the time of each stage",
+                   "slow 20", answer_slow);
   slow.usage = "[ROWS]";
   slow.arguments_max = 1;
   slow.limit = rows_max;
   to.add(std::move(slow));
-  auto why = make(of, "why", "Why a user has or has not got a message",
-                  "why g1/2 120 u9", answer_why);
+  auto why
+    = make(of, "why", "Explain why a user did or did not receive a message",
+           "why g1/2 120 u9", answer_why);
   why.usage = "CHANNEL SEQ|MESSAGE_ID|CLIENT_MSG_NO UID";
   why.arguments_min = why.arguments_max = 3;
   to.add(std::move(why));
-  auto tap = make(of, "tap", "What happens to one actor, live",
-                  "tap user:u1 --for 60s", answer_tap);
+  auto tap
+    = make(of, "tap", "Print the events of a user or channel as they happen",
+           "tap user:u1 --for 60s", answer_tap);
   tap.usage = any_actor;
   tap.arguments_min = tap.arguments_max = 1;
   tap.limit = rows_max;
   tap.options
     = {{"for", option::type::time, second_ns / 1'000, 600 * second_ns,
-        "Ends after"},
-       {"max", option::type::number, 1, 100'000, "Ends after so many events"},
-       {"after", option::type::number, 0, INT64_MAX, "Goes on from there"}};
+        "Stop after this time (default: 60s)"},
+       {"max", option::type::number, 1, 100'000,
+        "Stop after this many events (default: 500)"},
+       {"after", option::type::number, 0, INT64_MAX,
+        "Continue from this position. The shell sets it automatically"}};
   to.add(std::move(tap));
 }
 

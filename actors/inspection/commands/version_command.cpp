@@ -5,7 +5,7 @@ namespace jindou::actors::inspection {
 void add_version_command(registry& to, const node_parts& of) {
   shell_command version;
   version.name = "version";
-  version.sentence = "What runs here";
+  version.sentence = "Show the version and id of the node";
   version.example = "version";
   version.run = [of](const request&, const reply_ptr<table>& answer) {
     table res;

@@ -68,7 +68,8 @@ private:
   std::vector<std::pair<node_id, std::uint64_t>> open_;
 };
 
-reply_ptr<table> signed_by(node_id node, const reply_ptr<table>& answer) {
+reply_ptr<table> with_node_column(node_id node,
+                                  const reply_ptr<table>& answer) {
   return make_reply<table>([node, answer](result<table> x) {
     if (x && !x->facts.empty())
       x->facts.push_back({"node", std::to_string(node), kind::number});
@@ -82,14 +83,14 @@ reply_ptr<table> signed_by(node_id node, const reply_ptr<table>& answer) {
 }
 
 void spread(shell_command& x, const node_parts& of) {
-  x.options.push_back(
-    {"node", option::type::number, 1, 1'023, "Asks this member alone"});
+  x.options.push_back({"node", option::type::number, 1, 1'023,
+                       "Query only the cluster member with this id"});
   x.run = [here = std::move(x.run), self = of.node, relay = of.relay,
            members = peer::member_ids(of.config->cluster.members)](
             const request& asked, const reply_ptr<table>& answer) {
     auto one = static_cast<node_id>(asked.number("node", relay ? 0 : self));
     if (one == self)
-      return here(asked, relay ? signed_by(self, answer) : answer);
+      return here(asked, relay ? with_node_column(self, answer) : answer);
     if (one != 0 && std::ranges::count(members, one) == 0)
       return answer->answer(ended(outcome::usage, "there is no such node"));
     std::make_shared<survey>(relay, asked, answer)

@@ -21,14 +21,14 @@ bool same(const std::string& x, const std::string& y) {
 /// Returns the error message for an unknown command name.
 std::string unknown(const std::string& name) {
   return "there is no command '" + name.substr(0, 40)
-         + "'; `help` names them all";
+         + "'. Run `help` to list the commands.";
 }
 
 std::string usage_of(const shell_command& x) {
   std::string res = "usage: " + std::string{x.name};
   if (!x.usage.empty())
     res += " " + std::string{x.usage};
-  return res + "; for example: " + std::string{x.example};
+  return res + ". Example: " + std::string{x.example};
 }
 
 /// Returns a reply that sorts and limits the rows as the request specifies, and
@@ -79,7 +79,7 @@ double number_of(const std::string& text) {
 void audit(const request& x) {
   auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);
-  to->info("[shell-operates] {} gives the order: {}", x.who,
+  to->info("[shell-operates] admin command from {}: {}", x.who,
            x.line.substr(0, 500));
 }
 
@@ -98,7 +98,7 @@ std::optional<role> dispatcher::role_of(const std::string& secret) const {
   return std::nullopt;
 }
 
-void dispatcher::ask(std::string_view text, const turn& now,
+void dispatcher::ask(std::string_view text, const request_timing& now,
                      const reply_ptr<std::string>& answer) const {
   auto back = make_reply<table>([answer](result<table> x) {
     answer->answer(encode(
@@ -111,7 +111,7 @@ void dispatcher::ask(std::string_view text, const turn& now,
     return back->answer(ended(outcome::usage, x.error()));
   auto as = role_of(x->secret);
   if (!as) {
-    log().warn("[shell-refused] shell of {} brought a wrong secret",
+    log().warn("[shell-refused] rejected a shell request from {}: wrong secret",
                x->who.substr(0, 100));
     return back->answer(ended(outcome::refused, "the secret is wrong"));
   }
@@ -120,7 +120,7 @@ void dispatcher::ask(std::string_view text, const turn& now,
   run(*x, *as, now, back);
 }
 
-void dispatcher::run(const question& x, role as, const turn& now,
+void dispatcher::run(const question& x, role as, const request_timing& now,
                      const reply_ptr<table>& answer) const {
   auto refuse = [&](outcome how, std::string why) {
     answer->answer(ended(how, std::move(why)));
@@ -129,21 +129,23 @@ void dispatcher::run(const question& x, role as, const turn& now,
   if (!words)
     return refuse(outcome::usage, words.error());
   if (words->empty())
-    return refuse(outcome::usage, "no command; `help` names them all");
+    return refuse(outcome::usage,
+                  "no command was given. Run `help` to list the commands.");
   auto* found = commands_.find(words->front());
   if (found == nullptr)
     return refuse(outcome::usage, unknown(words->front()));
   auto asked = read_request(std::span{*words}.subspan(1), found->options);
   if (!asked)
-    return refuse(outcome::usage, asked.error() + "; " + usage_of(*found));
+    return refuse(outcome::usage, asked.error() + ". " + usage_of(*found));
   auto count = asked->arguments.size();
   if (count < found->arguments_min || count > found->arguments_max)
     return refuse(outcome::usage, usage_of(*found));
   auto operates = found->needs == role::operate
-                  || (!found->order.empty() && count > 0
-                      && asked->arguments.front() == found->order);
+                  || (!found->admin_argument.empty() && count > 0
+                      && asked->arguments.front() == found->admin_argument);
   if (operates && as != role::operate)
-    return refuse(outcome::refused, "this secret may look, not operate");
+    return refuse(outcome::refused, "this command needs operate.secret, but "
+                                    "the shell uses the read-only look.secret");
   asked->line = x.line;
   asked->command = found->name;
   if (!asked->options.contains("limit"))
@@ -188,7 +190,7 @@ result<void, std::string> arrange(table& x, const request& by) {
       std::string names;
       for (auto& c : x.columns)
         names += (names.empty() ? "" : ", ") + c.name;
-      return "there is no column '" + by.sort + "' but " + names;
+      return "there is no column '" + by.sort + "'. The columns are: " + names;
     }
     auto at = static_cast<std::size_t>(i - x.columns.begin());
     auto text = i->is == kind::text;

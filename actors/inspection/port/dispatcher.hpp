@@ -19,7 +19,7 @@ struct secrets {
 
 /// The deadline and the timer function for one request. The dispatcher copies
 /// both into the `request`.
-struct turn {
+struct request_timing {
   std::chrono::steady_clock::time_point deadline;
   later_fun later;
 };
@@ -33,13 +33,13 @@ public:
 
   /// Handles one encoded `question`. It replies exactly once with an encoded
   /// `table`, either immediately or later from any thread.
-  void ask(std::string_view question, const turn& now,
+  void ask(std::string_view question, const request_timing& now,
            const reply_ptr<std::string>& answer) const;
 
 private:
   std::optional<role> role_of(const std::string& secret) const;
   table complete(const question& x) const;
-  void run(const question& x, role as, const turn& now,
+  void run(const question& x, role as, const request_timing& now,
            const reply_ptr<table>& answer) const;
 
   registry commands_;

@@ -78,15 +78,15 @@ std::string encode(const question& x) {
 
 result<question, std::string> decode_question(std::string_view text) {
   if (text.size() > question_bytes_max)
-    return "a question has at most " + std::to_string(question_bytes_max)
-           + " bytes";
+    return "the request is larger than the limit of "
+           + std::to_string(question_bytes_max) + " bytes";
   auto x = parse(text);
   try {
     question res;
     x.at("version").get_to(res.version);
     if (res.version != envelope_version)
-      return "this node speaks version " + std::to_string(envelope_version)
-             + " of the shell's language, the shell version "
+      return "the node uses version " + std::to_string(envelope_version)
+             + " of the shell protocol, but the shell uses version "
              + std::to_string(res.version);
     x.at("secret").get_to(res.secret);
     x.at("who").get_to(res.who);
@@ -94,7 +94,7 @@ result<question, std::string> decode_question(std::string_view text) {
     res.complete = x.value("complete", false);
     return res;
   } catch (const json::exception&) {
-    return std::string{"this is no question of a jindou-shell"};
+    return std::string{"the request is not a valid jindou-shell request"};
   }
 }
 
@@ -123,7 +123,7 @@ result<table, std::string> decode_table(std::string_view text) {
   try {
     return read_table(parse(text));
   } catch (const json::exception&) {
-    return std::string{"the answer is none of a jindou-node"};
+    return std::string{"the response is not a valid jindou-node response"};
   }
 }
 

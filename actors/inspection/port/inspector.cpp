@@ -12,7 +12,7 @@ task_ptr task(std::function<void()> what) {
   return std::make_shared<const std::function<void()>>(std::move(what));
 }
 
-turn turn_of(const inner_inspector_actor& x) {
+request_timing timing_of(const inner_inspector_actor& x) {
   return {std::chrono::steady_clock::now() + inspector_state::answer_time,
           [x](std::chrono::nanoseconds pause, std::function<void()> what) {
             caf::delayed_anon_send(x, pause, task(std::move(what)));
@@ -25,17 +25,17 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
                                                       const std::string& text) {
   auto res = self_->make_response_promise<std::string>();
   if (open_.size() >= questions_max) {
-    res.deliver(encode_failure("the node answers "
+    res.deliver(encode_failure("the node is already handling "
                                + std::to_string(questions_max)
-                               + " questions already; ask again"));
+                               + " shell requests. Try again later."));
     return res;
   }
   auto number = ++last_;
   open_.emplace(number, res);
-  auto now = turn_of(inner_inspector_actor{self_});
+  auto now = timing_of(inner_inspector_actor{self_});
   now.later(answer_time, [this, number] {
     answer(number,
-           encode_failure("the node did not answer within "
+           encode_failure("the node did not respond within "
                           + std::to_string(answer_time.count()) + " s"));
   });
   // The reply can arrive on any thread, even after this actor has ended. So the
@@ -43,7 +43,8 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
   auto back = make_reply<std::string>(
     [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
       auto said
-        = x ? std::move(*x) : encode_failure("the node lost the question");
+        = x ? std::move(*x)
+            : encode_failure("the node dropped the request without a response");
       caf::anon_send(me, task([this, number, said = std::move(said)] {
                        answer(number, said);
                      }));
@@ -83,7 +84,7 @@ void ask(const inner_inspector_actor& x,
          reply_ptr<std::string> answer) {
   caf::anon_send(
     x, task([x, of, text = std::move(text), answer = std::move(answer)] {
-      of->ask(text, turn_of(x), answer);
+      of->ask(text, timing_of(x), answer);
     }));
 }
 

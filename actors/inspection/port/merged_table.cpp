@@ -16,22 +16,22 @@ namespace {
 /// The results of `why`, from most to least informative. The node to which the
 /// receiver was connected knows most. Next is the node on which the message was
 /// sent.
-constexpr std::array causes_by_knowledge{
+constexpr std::array causes_by_priority{
   cause::acknowledged,     cause::written,          cause::connection_lost,
   cause::tries_used_up,    cause::not_acknowledged, cause::slow_reader,
-  cause::set_aside,        cause::push_queue_full,  cause::in_push_queue,
+  cause::quarantined,      cause::push_queue_full,  cause::in_push_queue,
   cause::sent_by_itself,   cause::removed_since,    cause::not_a_member_then,
   cause::not_remembered,   cause::not_kept,         cause::command,
-  cause::off_line,         cause::refused,          cause::in_log,
+  cause::offline,          cause::refused,          cause::in_log,
   cause::in_channel_queue, cause::in_user_queue};
 
 /// Ranks the response of one node. The response with the lowest value supplies
 /// the facts and notes of the merged table.
-std::pair<bool, std::ptrdiff_t> ignorance_of(const node_answer& x) {
-  auto at = std::ranges::find_if(causes_by_knowledge, [&x](cause why) {
+std::pair<bool, std::ptrdiff_t> rank_of_response(const node_answer& x) {
+  auto at = std::ranges::find_if(causes_by_priority, [&x](cause why) {
     return !x.said.facts.empty() && x.said.facts[0].text == to_string(why);
   });
-  return {x.said.end != outcome::ok, at - causes_by_knowledge.begin()};
+  return {x.said.end != outcome::ok, at - causes_by_priority.begin()};
 }
 
 /// Fills in the default sort column and row limit of the command, so that the
@@ -56,7 +56,7 @@ std::string reason_in(const table& x) {
   return x.notes.empty() ? "no answer" : x.notes.front();
 }
 
-void name_silent(table& to, const node_answer& x) {
+void add_silent_row(table& to, const node_answer& x) {
   if (to.columns.size() < 2) {
     to.rows.clear();
     to.columns = {{"node", kind::number}, {"answer"}};
@@ -77,7 +77,7 @@ table merged(std::vector<node_answer> all, request asked) {
   for (auto& x : all)
     if (x.said.end == outcome::usage)
       return std::move(x.said);
-  auto& best = *std::ranges::min_element(all, {}, ignorance_of);
+  auto& best = *std::ranges::min_element(all, {}, rank_of_response);
   if (best.said.end != outcome::ok)
     return ended(outcome::failed, "node " + std::to_string(best.node) + ": "
                                     + reason_in(best.said));
@@ -96,7 +96,7 @@ table merged(std::vector<node_answer> all, request asked) {
     return ended(outcome::usage, good.error());
   for (auto& x : all)
     if (x.said.end != outcome::ok)
-      name_silent(res, x);
+      add_silent_row(res, x);
   res.arranged = true;
   return res;
 }

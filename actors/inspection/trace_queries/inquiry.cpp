@@ -42,16 +42,17 @@ double seconds(std::int64_t ns) {
 /// has other events in its queue.
 std::string condition_of(const std::string& name, const lease* x) {
   if (x == nullptr)
-    return name + " is not in memory";
+    return name + " is not in memory.";
   auto now = steady_ns();
   if (is_held(*x))
-    return fmt::format("{} is held by an operator for {:.0f} s more", name,
+    return fmt::format("{} is held by an operator for another {:.0f} s.", name,
                        seconds(x->held_until_ns - now));
   auto since = x->running_since_ns.load();
   if (since != 0 && now - since > 100'000'000)
-    return fmt::format("{} is stuck: its handler runs for {:.1f} s", name,
-                       seconds(now - since));
-  return fmt::format("{} has {} events in its queue", name, x->depth());
+    return fmt::format(
+      "{} is stuck: its handler has been running for {:.1f} s.", name,
+      seconds(now - since));
+  return fmt::format("{} has {} events in its queue.", name, x->depth());
 }
 
 } // namespace
@@ -72,7 +73,7 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
   facts_.retry_max = of_.config->message_retry.max_count;
 }
 
-// -- the way back from the store ----------------------------------------------
+// -- waiting for the store ----------------------------------------------------
 
 /// Passes the next step to the inspector's thread. Any thread may call this,
 /// once for each request to the store.
@@ -91,7 +92,7 @@ void inquiry::wait() {
            [self = shared_from_this()] { self->wait(); });
 }
 
-// -- the message --------------------------------------------------------------
+// -- finding the message ------------------------------------------------------
 
 void inquiry::begin() {
   if (number_ != 0)
@@ -192,7 +193,7 @@ bool inquiry::find_way() {
   return facts_.way.has_value();
 }
 
-// -- its receivers ------------------------------------------------------------
+// -- finding the receivers ----------------------------------------------------
 
 void inquiry::ask_who_receives() {
   auto& way = facts_.way;
@@ -249,11 +250,11 @@ std::optional<bool> inquiry::is_receiver(const channel_view& x) const {
       && (channel_.type == channel_type::person
           || channel_.type == channel_type::agent))
     return ends->first == uid_ || ends->second == uid_;
-  auto guest = channel_.type == channel_type::customer_service
-                 ? visitor_of(base)
-               : channel_.type == channel_type::visitors ? base
-                                                         : std::string_view{};
-  return uid_ == guest
+  auto visitor = channel_.type == channel_type::customer_service
+                   ? visitor_of(base)
+                 : channel_.type == channel_type::visitors ? base
+                                                           : std::string_view{};
+  return uid_ == visitor
          || std::binary_search(x.subscribers.begin(), x.subscribers.end(),
                                uid_);
 }
@@ -268,7 +269,7 @@ std::vector<connection_id> inquiry::open_connections() const {
   return res;
 }
 
-// -- the answer ---------------------------------------------------------------
+// -- building the response ----------------------------------------------------
 
 void inquiry::finish() {
   auto why = cause_of(facts_);
@@ -306,12 +307,13 @@ void inquiry::explain(table& to, cause why) const {
   if (why == cause::refused)
     to.notes.push_back(reason_of(*way, of_.store().full));
   if (why == cause::not_kept && of_.relay)
-    to.notes.emplace_back("that is of the node where it was sent; what is in "
-                          "no log is not followed to the others");
+    to.notes.emplace_back(
+      "This result covers only the node where the message was sent. A "
+      "noPersist message is not traced on the other nodes.");
   if (auto place = where_it_waits(why); !place.empty())
     to.notes.push_back(std::move(place));
   to.notes.push_back(
-    fmt::format("what became of messages is remembered for the last {:.0f} s",
+    fmt::format("Message traces are available for the last {:.0f} s.",
                 seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
 }
 
@@ -325,8 +327,8 @@ std::string inquiry::where_it_waits(cause why) const {
     return condition_of("channel:" + spell(channel_),
                         lease_of(of_.channels->find(directory_key(channel_))));
   if (why == cause::in_log)
-    return of_.store().full ? "the disk of the store is full"
-                            : "the log has not confirmed it yet";
+    return of_.store().full ? "The disk of the store is full."
+                            : "The Raft log has not confirmed the message yet.";
   return {};
 }
 

@@ -48,7 +48,7 @@ std::int64_t message_trace::total_us() const {
          - began_us;
 }
 
-// -- all of them --------------------------------------------------------------
+// -- joining the records ------------------------------------------------------
 
 message_traces::message_traces(const trace_memory::view& from,
                                std::int64_t since_us, const wanted& which) {

@@ -22,7 +22,7 @@ enum class stage : std::uint8_t {
   permission,    ///< The user actor checks bans, rate limits, keys and sizes.
   channel_queue, ///< Waits until the channel actor has checked and proposed it.
   log,           ///< Waits until its Raft entry is committed and durable.
-  apply,      ///< Gets its sequence number, and the sender gets the response.
+  apply,      ///< Waits for its sequence number and the response.
   push_queue, ///< Waits until the last pusher starts to push it.
   write,      ///< Waits until it is written to the last connection.
   count,      // The number of stages. Must be last.
@@ -43,10 +43,10 @@ struct message_trace {
   std::int64_t began_us = 0;
   std::array<std::int64_t, stages> ended_us{};
 
-  // -- the answer; `id` is 0 before it
+  // -- the response to the sender (`id` is 0 until it is sent)
   message_id id = 0;
-  // If the message was stored after its sender got an error, this is the
-  // message id in that error response. It differs from `id`.
+  /// If the message was stored after its sender got an error, this is the
+  /// message id in that error response. It differs from `id`.
   message_id told_id = 0;
   message_seq seq = 0;
   errc verdict = errc::none;

@@ -59,7 +59,7 @@ bool is_command(const why_facts& x) {
 
 /// Returns the cause if the message was not pushed to any connection of the
 /// user.
-cause cause_off_line(const why_facts& x) {
+cause cause_if_not_pushed(const why_facts& x) {
   using change = receipt::change;
   if (x.at->first_change == change::joined)
     return cause::not_a_member_then;
@@ -74,7 +74,7 @@ cause cause_off_line(const why_facts& x) {
     return cause::in_push_queue;
   if (x.way && x.way->no_persist)
     return cause::not_kept;
-  return is_command(x) ? cause::command : cause::off_line;
+  return is_command(x) ? cause::command : cause::offline;
 }
 
 } // namespace
@@ -85,7 +85,7 @@ std::optional<cause> cause_at(const handover& x, const why_facts& of) {
   if (x.acked_us != 0)
     return cause::acknowledged;
   if (x.how == traces::push::set_aside)
-    return cause::set_aside;
+    return cause::quarantined;
   if (x.how == traces::push::too_slow || x.too_slow)
     return cause::slow_reader;
   if (x.how == traces::push::gone || x.closed_us != 0)
@@ -103,37 +103,38 @@ std::optional<cause> cause_at(const handover& x, const why_facts& of) {
 std::string reason_of(const message_trace& x, bool store_full) {
   auto in_log = x.end_of(stage::channel_queue) != 0;
   auto in_channel = x.end_of(stage::permission) != 0;
-  std::string where = in_log       ? "the log"
-                      : in_channel ? "its channel"
-                                   : "its user";
+  std::string where = in_log       ? "the Raft log"
+                      : in_channel ? "the channel actor"
+                                   : "the sender's user actor";
   switch (x.verdict) {
   case errc::denied:
-    return "the sender stands on the deny list";
+    return "The sender is on the deny list.";
   case errc::not_allowed:
-    return "the sender is not on the allow list";
+    return "The sender is not on the allow list.";
   case errc::not_subscribed:
-    return "the sender is no subscriber of the channel";
+    return "The sender is not a subscriber of the channel.";
   case errc::send_banned:
-    return "the sender may not send anywhere";
+    return "The sender is banned from sending to any channel.";
   case errc::vetoed:
-    return "the back end has refused it";
+    return "The back end rejected the message.";
   case errc::banned:
-    return "the channel is banned";
+    return "The channel is banned.";
   case errc::disbanded:
-    return "the channel is disbanded";
+    return "The channel is disbanded.";
   case errc::rate_limited:
-    return "the sender passed a rate limit";
+    return "The sender exceeded a rate limit.";
   case errc::busy:
-    return "the queue of " + where + " was full";
+    return "The queue of " + where + " was full.";
   case errc::unavailable:
     // A full disk causes this error even before the message reaches the log.
     if (store_full)
-      return "the disk of the store is full";
+      return "The disk of the store is full.";
     if (in_log)
-      return "the log took nothing";
-    return where + " did not turn to it in time";
+      return "The Raft log did not accept the message.";
+    return "The message was not processed in time by " + where + ".";
   default:
-    return where + " answered: " + std::string{to_string(x.verdict)};
+    return "The message was rejected by " + where + ": "
+           + std::string{to_string(x.verdict)};
   }
 }
 
@@ -144,7 +145,7 @@ cause cause_of(const why_facts& x) {
   if (x.way && !x.way->is_answered() && !x.kept)
     return queue_of(*x.way);
   if (x.way && x.way->verdict == errc::quarantined)
-    return cause::set_aside;
+    return cause::quarantined;
   if (x.way && x.way->verdict != errc::none && !x.kept)
     return cause::refused;
   if (!x.way && !x.kept)
@@ -154,7 +155,7 @@ cause cause_of(const why_facts& x) {
   std::optional<cause> best;
   for (auto& link : x.at->links)
     best = std::max(best, cause_at(link, x));
-  return best ? *best : cause_off_line(x);
+  return best ? *best : cause_if_not_pushed(x);
 }
 
 } // namespace jindou::actors::inspection

@@ -16,13 +16,13 @@ namespace jindou::actors::inspection {
 enum class cause : std::uint8_t {
   no_such_message,
   refused,
-  set_aside,
+  quarantined,
   not_kept, ///< The user was offline, and the message has the flag noPersist.
   command,  ///< A command message is stored until the client requests it.
   not_a_member_then,
   removed_since,
   sent_by_itself, ///< This connection is the one that sent the message.
-  off_line,
+  offline,
   in_user_queue,
   in_channel_queue,
   in_log,

@@ -36,7 +36,7 @@ TEST(shell_view_test, writes_values_as_people_read_them) {
   EXPECT_EQ(for_people("many", kind::number), "many");
 }
 
-TEST(shell_view_test, lets_no_text_of_a_user_steer_the_terminal) {
+TEST(shell_view_test, escapes_control_characters) {
   EXPECT_EQ(for_people("a\x1b[2Jb\n", kind::text), "a\\x1b[2Jb\\x0a");
   EXPECT_EQ(harmless("\xc2\x9b"), "\\x9b");
   EXPECT_EQ(harmless("用户 é"), "用户 é");
@@ -72,7 +72,7 @@ TEST(shell_view_test, writes_rows_or_else_facts_as_csv) {
             "name,value\nversion,0.1.0\nup_ms,90000\n");
 }
 
-TEST(shell_view_test, goes_on_with_a_table_without_its_head) {
+TEST(shell_view_test, continues_a_table_without_its_header) {
   auto x = sample();
   x.facts.clear();
   x.notes.clear();
@@ -89,7 +89,7 @@ TEST(shell_view_test, says_that_a_list_is_empty) {
   EXPECT_EQ(written(x, {}), "none\n");
 }
 
-TEST(shell_view_test, complains_of_refusals_but_not_of_a_sick_node) {
+TEST(shell_view_test, treats_rejection_but_not_unhealthy_as_error) {
   auto x = actors::inspection::ended(outcome::refused, "no\x1b");
   EXPECT_EQ(complaint(x), "no\\x1b");
   x.end = outcome::unhealthy;

@@ -48,7 +48,7 @@ TEST(shell_words_test, names_what_is_wrong_with_its_own_options) {
     EXPECT_FALSE(read_line(line)) << line;
 }
 
-TEST(shell_words_test, finds_the_secret_first_that_allows_most) {
+TEST(shell_words_test, finds_the_admin_secret_first) {
   test::temp_folder folder;
   std::filesystem::create_directory(folder / "data");
   std::ofstream{folder / "look.secret"} << "1\n";

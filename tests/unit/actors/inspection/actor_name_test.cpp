@@ -17,7 +17,7 @@ TEST(actor_name_test, reads_users_and_channels) {
   EXPECT_EQ(spell(*user), "user:u:1/2");
 }
 
-TEST(actor_name_test, takes_the_ends_of_a_person_channel_in_any_order) {
+TEST(actor_name_test, accepts_the_uids_of_a_chat_in_either_order) {
   auto id = person_channel_id("anna", "bob");
   for (auto text : {"anna@bob/1", "channel:bob@anna/1"}) {
     auto key = read_channel_name(text);
@@ -29,7 +29,7 @@ TEST(actor_name_test, takes_the_ends_of_a_person_channel_in_any_order) {
   EXPECT_EQ(command->id, command_channel_id(id));
 }
 
-TEST(actor_name_test, names_what_is_wrong) {
+TEST(actor_name_test, explains_an_invalid_name) {
   for (auto text :
        {"", "u1", "user:", "channel:g1", "channel:g1/", "channel:/2",
         "channel:g1/0", "channel:g1/256", "channel:g1/2x"}) {

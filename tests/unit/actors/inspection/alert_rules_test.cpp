@@ -55,12 +55,13 @@ TEST(alert_rules_test, finds_events_that_take_too_long) {
   EXPECT_EQ(x.only(), "JindouEventsSlow: user OnSend");
 }
 
-TEST(alert_rules_test, names_damaged_messages_at_once) {
+TEST(alert_rules_test, reports_corrupt_messages_without_delay) {
   quiet_minute x;
   x.lost = {2, "message 5 of channel 2/g"};
   ASSERT_EQ(x.only(), "JindouMessagesDamaged: store");
-  EXPECT_EQ(x.broken()[0].text,
-            "damaged messages: 2, the first is message 5 of channel 2/g");
+  EXPECT_EQ(
+    x.broken()[0].text,
+    "corrupt messages in the store: 2, the first is message 5 of channel 2/g");
   alert_book aut;
   EXPECT_EQ(aut.note(x.broken(), 0).begun.size(), 1u);
 }
@@ -87,7 +88,8 @@ TEST(alert_rules_test, finds_a_rate_that_dropped_where_there_was_one) {
   quiet_minute x;
   x.stats.event(event_type::on_send).add(1, 360, 0); // 6 events per second
   x.usual = {10, 0, 0};
-  EXPECT_TRUE(x.broken().empty()) << "10/s may come and go";
+  EXPECT_TRUE(x.broken().empty())
+    << "a usual rate of 10/s is too low for this rule";
   x.usual = {12, 0, 0};
   EXPECT_TRUE(x.broken().empty());
   x.usual = {12.1, 0, 0};
@@ -102,7 +104,7 @@ TEST(alert_rules_test, finds_a_queue_that_fills) {
   EXPECT_EQ(x.only(), "JindouQueueFilling: pusher");
 }
 
-TEST(alert_rules_test, tells_each_alert_once_when_it_begins_and_ends) {
+TEST(alert_rules_test, reports_the_start_and_end_of_an_alert_once) {
   alert_book aut;
   auto full = made_up("JindouQueueFull");
   EXPECT_EQ(aut.note({full}, 1'000).begun.size(), 1u);
@@ -114,7 +116,7 @@ TEST(alert_rules_test, tells_each_alert_once_when_it_begins_and_ends) {
   EXPECT_TRUE(aut.active().empty());
 }
 
-TEST(alert_rules_test, overlooks_slow_events_that_are_over_in_a_minute) {
+TEST(alert_rules_test, ignores_slow_events_that_end_within_a_minute) {
   alert_book aut;
   auto slow = made_up("JindouEventsSlow");
   EXPECT_TRUE(aut.note({slow}, 0).begun.empty());

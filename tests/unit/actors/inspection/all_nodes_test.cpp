@@ -19,7 +19,7 @@ node_answer queues_at(node_id node, const std::vector<std::string>& queues) {
   return {node, x};
 }
 
-TEST(merged_table_test, ranks_the_rows_of_all_and_never_cuts_the_silent) {
+TEST(merged_table_test, sorts_all_rows_and_always_lists_silent_nodes) {
   request top;
   top.command = "top";
   top.limit = 2;
@@ -101,7 +101,7 @@ protected:
   std::vector<reply_ptr<std::string>> held;
 };
 
-TEST_F(shell_relay_test, takes_an_answer_only_from_who_was_asked) {
+TEST_F(shell_relay_test, accepts_a_response_only_from_the_queried_node) {
   auto number = asking->ask(2, "ps");
   carry(1, *asked);
   held.at(0)->answer(std::string{"rows"});
@@ -114,7 +114,7 @@ TEST_F(shell_relay_test, takes_an_answer_only_from_who_was_asked) {
   EXPECT_EQ(asking->take(asking->ask(3, "ps")), encode_failure("not linked"));
 }
 
-TEST_F(shell_relay_test, bounds_questions_and_what_waits_for_credit) {
+TEST_F(shell_relay_test, limits_requests_and_queued_responses) {
   std::uint64_t last = 0;
   for (std::size_t i = 0; i <= shell_relay::answering_max; ++i)
     last = asking->ask(2, "ps");

@@ -75,7 +75,7 @@ TEST_F(dispatcher_test, answers_a_command_in_facts) {
   EXPECT_EQ(got.facts[1].is, kind::number);
 }
 
-TEST_F(dispatcher_test, refuses_a_wrong_secret) {
+TEST_F(dispatcher_test, rejects_a_wrong_secret) {
   for (auto* secret : {"", "look-secreT", "look-secret "}) {
     auto got = ask("version", secret);
     EXPECT_EQ(got.end, outcome::refused);
@@ -83,7 +83,7 @@ TEST_F(dispatcher_test, refuses_a_wrong_secret) {
   }
 }
 
-TEST_F(dispatcher_test, refuses_everybody_while_it_has_no_secrets) {
+TEST_F(dispatcher_test, rejects_all_requests_if_it_has_no_secrets) {
   dispatcher aut{commands, {}};
   question x;
   x.line = "version";
@@ -92,36 +92,36 @@ TEST_F(dispatcher_test, refuses_everybody_while_it_has_no_secrets) {
           }));
 }
 
-TEST_F(dispatcher_test, lets_only_the_role_operate_give_orders) {
-  int orders = 0;
+TEST_F(dispatcher_test, requires_the_operate_role_for_admin_commands) {
+  int calls = 0;
   add("order", role::operate, [&](auto& x, auto& answer) {
     EXPECT_EQ(x.who, "somebody");
-    ++orders;
+    ++calls;
     answer->answer(table{});
   });
   EXPECT_EQ(ask("order").end, outcome::refused);
-  EXPECT_EQ(orders, 0);
+  EXPECT_EQ(calls, 0);
   EXPECT_EQ(ask("order", "operate-secret").end, outcome::ok);
   EXPECT_EQ(ask("version", "operate-secret").end, outcome::ok);
-  EXPECT_EQ(orders, 1);
+  EXPECT_EQ(calls, 1);
 }
 
 TEST_F(dispatcher_test, names_the_cause_of_a_line_it_cannot_read) {
   EXPECT_EQ(ask("").end, outcome::usage);
   EXPECT_EQ(ask("versoin").notes.at(0),
-            "there is no command 'versoin'; `help` names them all");
+            "there is no command 'versoin'. Run `help` to list the commands.");
   EXPECT_EQ(ask("version \"x").notes.at(0), "a quote is not closed");
-  EXPECT_EQ(ask("version now").notes.at(0),
-            "usage: version; for example: version");
+  EXPECT_EQ(ask("version now").notes.at(0), "usage: version. Example: version");
   EXPECT_EQ(ask("version --limit 0").end, outcome::usage);
 }
 
-TEST_F(dispatcher_test, answers_what_is_no_question) {
+TEST_F(dispatcher_test, rejects_malformed_requests) {
   for (std::string text : {"", "{", "[]", "7", "{\"version\":1}", "\xff\xfe",
                            R"({"version":1,"secret":7,"who":"","line":""})"}) {
     auto got = answer_to(text);
     EXPECT_EQ(got.end, outcome::usage) << text;
-    EXPECT_EQ(got.notes.at(0), "this is no question of a jindou-shell");
+    EXPECT_EQ(got.notes.at(0),
+              "the request is not a valid jindou-shell request");
   }
   EXPECT_EQ(answer_to(std::string(question_bytes_max + 1, ' ')).end,
             outcome::usage);
@@ -131,11 +131,11 @@ TEST_F(dispatcher_test, names_both_versions_to_a_shell_of_another_one) {
   question x;
   x.version = 2;
   EXPECT_EQ(answer_to(encode(x)).notes.at(0),
-            "this node speaks version 1 of the shell's language, the shell "
+            "the node uses version 1 of the shell protocol, but the shell uses "
             "version 2");
 }
 
-TEST_F(dispatcher_test, cuts_a_list_and_says_how_long_it_was) {
+TEST_F(dispatcher_test, truncates_a_list_and_reports_its_total) {
   add_list();
   auto got = ask("list --limit 2");
   EXPECT_EQ(got.rows, (std::vector<row>{{"b", "9"}, {"a", "100"}}));
@@ -149,7 +149,7 @@ TEST_F(dispatcher_test, sorts_numbers_from_the_largest_and_texts_from_a) {
             (std::vector<row>{{"a", "100"}, {"b", "9"}, {"c", ""}}));
   EXPECT_EQ(ask("list --sort key").rows.at(0), (row{"a", "100"}));
   EXPECT_EQ(ask("list --sort size").notes.at(0),
-            "there is no column 'size' but key, queue");
+            "there is no column 'size'. The columns are: key, queue");
 }
 
 TEST_F(dispatcher_test, answers_for_a_command_that_throws_or_drops_its_reply) {
@@ -161,7 +161,7 @@ TEST_F(dispatcher_test, answers_for_a_command_that_throws_or_drops_its_reply) {
   EXPECT_EQ(ask("drops").end, outcome::failed);
 }
 
-TEST_F(dispatcher_test, shows_texts_of_users_that_are_no_text) {
+TEST_F(dispatcher_test, replaces_invalid_utf8) {
   add("bytes", role::look, [](auto&, auto& answer) {
     table res;
     res.columns = {{"key"}};
@@ -171,7 +171,7 @@ TEST_F(dispatcher_test, shows_texts_of_users_that_are_no_text) {
   EXPECT_EQ(ask("bytes").rows.at(0), row{"\xef\xbf\xbd"});
 }
 
-TEST_F(dispatcher_test, cuts_none_of_the_batches_that_were_asked_for) {
+TEST_F(dispatcher_test, does_not_truncate_the_batches_of_queue_head) {
   auto all = known_commands();
   auto* queue = all.find("queue");
   ASSERT_EQ(queue->options.at(0).name, "head");

@@ -23,7 +23,7 @@ TEST(first_few_test, keeps_the_first_in_order_whatever_order_they_come_in) {
   EXPECT_EQ(aut.take(), (std::vector<std::string>{"0", "1", "2", "3", "4"}));
 }
 
-TEST(first_few_test, wants_nobody_if_it_keeps_none) {
+TEST(first_few_test, wants_no_item_if_its_limit_is_zero) {
   first_few<int, int> aut{0};
   EXPECT_FALSE(aut.wants(1));
   EXPECT_TRUE(aut.take().empty());

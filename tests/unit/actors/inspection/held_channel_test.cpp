@@ -31,7 +31,7 @@ TEST_F(held_channel_test, handles_one_batch_for_each_step) {
   EXPECT_EQ(two->answers, 1);
 }
 
-TEST_F(held_channel_test, answers_what_has_waited_too_long) {
+TEST_F(held_channel_test, rejects_a_send_that_has_waited_too_long) {
   auto one = settled(send("a", g, {message("one")}));
   pass(10);
   pass(6'000);

@@ -44,7 +44,7 @@ TEST_F(held_user_test, handles_one_event_for_each_step) {
   EXPECT_EQ(submitted_to.size(), 2u);
 }
 
-TEST_F(held_user_test, answers_what_has_waited_too_long) {
+TEST_F(held_user_test, rejects_a_send_that_has_waited_too_long) {
   send(1);
   remind();
   now += 4'000;

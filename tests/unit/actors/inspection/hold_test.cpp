@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST(hold_test, lets_everything_pass_that_nobody_holds) {
+TEST(hold_test, lets_all_events_pass_without_a_hold) {
   lease x;
   EXPECT_FALSE(is_held(x));
   EXPECT_EQ(pace_of(x), pace::free);

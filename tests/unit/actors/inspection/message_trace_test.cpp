@@ -35,7 +35,7 @@ TEST_F(message_trace_test, names_the_stage_in_which_a_message_waits) {
   EXPECT_EQ(only().reached(), stage::count);
 }
 
-TEST_F(message_trace_test, knows_who_sent_what_where) {
+TEST_F(message_trace_test, records_sender_channel_and_ids) {
   read(7, "n7");
   answer(7, 2'001);
   auto x = only();
@@ -65,7 +65,7 @@ TEST_F(message_trace_test, gives_each_stage_its_time) {
   EXPECT_EQ(x.total_us(), 150);
 }
 
-TEST_F(message_trace_test, ends_with_a_refusal) {
+TEST_F(message_trace_test, ends_with_a_rejection) {
   read(7, "n7");
   to.submitted(batch(7), actors::steady_us());
   answer(7, 2'001, errc::denied);
@@ -85,8 +85,7 @@ TEST_F(message_trace_test, waits_for_the_slowest_connection) {
   EXPECT_GT(only().took_us(stage::write), 0);
 }
 
-TEST_F(message_trace_test,
-       tells_messages_apart_whose_client_repeats_its_numbers) {
+TEST_F(message_trace_test, separates_messages_with_the_same_client_seq) {
   accept(7, "first", 2'001);
   while (actors::steady_us() <= all().front().end_of(stage::apply))
     continue;
@@ -131,7 +130,7 @@ TEST_F(message_trace_test, never_remembers_a_payload) {
   EXPECT_EQ(memory.find("secret"), std::string::npos);
 }
 
-TEST_F(message_trace_test, cuts_names_that_are_too_long) {
+TEST_F(message_trace_test, truncates_long_names) {
   std::string name(1'000, 'x');
   read(1, name, name);
   EXPECT_EQ(only().client_msg_no.size(), traced_name_bytes);

@@ -65,7 +65,7 @@ protected:
   int asked = 0;
 };
 
-TEST_F(pool_commands_test, lists_those_first_that_have_the_most_to_do) {
+TEST_F(pool_commands_test, lists_the_busiest_actors_first) {
   for (auto* uid : {"a", "c", "e"}) {
     know(uid, "t");
     auto link = log_in(uid, "t");
@@ -80,7 +80,7 @@ TEST_F(pool_commands_test, lists_those_first_that_have_the_most_to_do) {
   EXPECT_EQ(cell(top, 1, "actor"), "user:c");
   auto ps = run("ps", {"user"});
   EXPECT_EQ(cell(ps, 0, "actor"), "user:a");
-  EXPECT_EQ(asked, 0) << "lists need no answer of the actors";
+  EXPECT_EQ(asked, 0) << "a list must not query the actors";
 }
 
 TEST_F(pool_commands_test, shows_what_waits_for_a_user_oldest_first) {

@@ -18,7 +18,7 @@ std::string fault_of(const words& x) {
   return got ? std::string{} : got.error();
 }
 
-TEST(request_test, cuts_a_line_into_words) {
+TEST(request_test, splits_a_line_into_words) {
   EXPECT_EQ(*words_of("  top\tuser  --limit 5\r\n"),
             (words{"top", "user", "--limit", "5"}));
   EXPECT_EQ(*words_of(""), words{});
@@ -30,11 +30,11 @@ TEST(request_test, keeps_blanks_of_a_quoted_word) {
   EXPECT_EQ(words_of("show \"user:a").error(), "a quote is not closed");
 }
 
-TEST(request_test, refuses_a_line_of_too_many_words) {
+TEST(request_test, rejects_a_line_with_too_many_words) {
   std::string line;
   for (int i = 0; i < 65; ++i)
     line += "x ";
-  EXPECT_EQ(words_of(line).error(), "more than 64 words");
+  EXPECT_EQ(words_of(line).error(), "the command has more than 64 words");
 }
 
 TEST(request_test, reads_options_with_blank_or_equals_sign) {
@@ -48,22 +48,23 @@ TEST(request_test, reads_options_with_blank_or_equals_sign) {
   EXPECT_EQ(x.time("for", 1s), 5min);
 }
 
-TEST(request_test, takes_what_the_command_says_for_options_not_given) {
+TEST(request_test, uses_the_defaults_for_missing_options) {
   auto x = *read_request(words{}, known);
   EXPECT_EQ(x.limit, 20U);
   EXPECT_EQ(x.number("max", 9), 9);
   EXPECT_EQ(x.time("for", 60s), 60s);
 }
 
-TEST(request_test, names_the_bounds_of_an_option) {
+TEST(request_test, reports_the_limits_of_an_option) {
   EXPECT_EQ(fault_of({"--for", "11m"}),
-            "--for takes a time such as 60s or 5m, 1s to 600s");
+            "--for must be a duration (such as 60s or 5m) from 1s to 600s");
   EXPECT_EQ(fault_of({"--for", "60"}), fault_of({"--for", "0s"}));
-  EXPECT_EQ(fault_of({"--max", "-1"}), "--max takes a whole number, 1 to 500");
+  EXPECT_EQ(fault_of({"--max", "-1"}),
+            "--max must be a whole number from 1 to 500");
   EXPECT_EQ(fault_of({"--max", "99999999999999999999"}),
             fault_of({"--max", "7x"}));
   EXPECT_EQ(fault_of({"--limit", "1001"}),
-            "--limit takes a whole number, 1 to 1000");
+            "--limit must be a whole number from 1 to 1000");
 }
 
 TEST(request_test, names_an_option_that_is_unknown_doubled_or_without_value) {

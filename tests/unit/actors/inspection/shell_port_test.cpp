@@ -117,7 +117,7 @@ TEST_F(shell_port_test, answers_others_while_a_command_takes_its_time) {
   EXPECT_EQ(second.ask("version").end, outcome::ok);
   auto got = late.get(); // The inspector responds with a timeout error.
   EXPECT_EQ(got.end, outcome::failed);
-  EXPECT_EQ(got.notes.at(0), "the node did not answer within 5 s");
+  EXPECT_EQ(got.notes.at(0), "the node did not respond within 5 s");
 }
 
 TEST_F(shell_port_test, ends_before_a_command_has_answered) {
@@ -139,7 +139,7 @@ TEST_F(shell_port_test, cannot_be_ended_by_a_shell) {
   EXPECT_EQ(shell.ask("version").end, outcome::ok);
 }
 
-TEST_F(shell_port_test, crashed_on_a_handshake_without_payload) {
+TEST_F(shell_port_test, survives_a_handshake_without_payload) {
   EXPECT_TRUE(is_closed_after('\1' + std::string(31, '\0')));
   small_shell shell{aut->port()};
   EXPECT_EQ(shell.ask("version").end, outcome::ok);

@@ -46,7 +46,7 @@ TEST(slow_test, counts_what_still_waits_up_to_now) {
   EXPECT_EQ(cell(res, 0, "message_id"), "");
 }
 
-TEST(slow_test, says_why_a_message_was_refused) {
+TEST(slow_test, shows_why_a_message_was_rejected) {
   auto x = message(1, 7);
   x.verdict = errc::denied;
   EXPECT_EQ(cell(slowest({x}, 1, now), 0, "state"), "denied");

@@ -41,7 +41,7 @@ TEST(trace_memory_test, gives_back_what_was_written) {
   EXPECT_EQ(sizes, (std::vector<std::size_t>{3, 0, trace_memory::words_max}));
 }
 
-TEST(trace_memory_test, takes_nothing_before_somebody_writes) {
+TEST(trace_memory_test, allocates_nothing_before_the_first_record) {
   trace_memory x{8 * chunk_bytes};
   EXPECT_TRUE(x.look().chunks.empty());
   EXPECT_FALSE(trace_memory{0}.is_on());
@@ -64,7 +64,7 @@ TEST(trace_memory_test, forgets_the_oldest_and_says_since_when_it_is_exact) {
             static_cast<std::int64_t>(values.front()) - 1);
 }
 
-TEST(trace_memory_test, keeps_what_somebody_looks_at) {
+TEST(trace_memory_test, keeps_the_chunks_of_a_view_alive) {
   trace_memory x{2 * chunk_bytes};
   put(x, 1, 42);
   auto seen = x.look();
@@ -101,7 +101,7 @@ TEST(trace_memory_test, lets_threads_write_while_another_reads) {
   EXPECT_TRUE(in_order());
 }
 
-TEST(trace_memory_test, tells_two_memories_of_one_thread_apart) {
+TEST(trace_memory_test, separates_two_memories_in_one_thread) {
   trace_memory a{4 * chunk_bytes};
   trace_memory b{4 * chunk_bytes};
   put(a, 1, 1);

@@ -17,7 +17,8 @@ TEST(webhook_view_test, alerts_of_a_receiver_that_lags_and_of_what_it_misses) {
   x.look(1 + trend::interval_ns, 1, {});
   auto alerts = x.last()->alerts;
   ASSERT_EQ(alerts.size(), 2U);
-  EXPECT_EQ(alerts[0].text, "http://h:80 is 61 s behind, more than 60 s");
+  EXPECT_EQ(alerts[0].text,
+            "delivery to http://h:80 lags by 61 s (threshold: 60 s)");
   EXPECT_EQ(alerts[1].what, "offline_dropped");
 }
 

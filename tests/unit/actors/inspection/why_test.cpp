@@ -65,7 +65,7 @@ TEST_F(why_test, names_the_queue_in_which_it_waits) {
   EXPECT_EQ(why(), "waits in the push queue");
 }
 
-TEST_F(why_test, tells_a_refusal_from_what_was_set_aside) {
+TEST_F(why_test, distinguishes_rejected_from_quarantined) {
   read(1, "n");
   answer(1, id, errc::denied);
   EXPECT_EQ(why(), "refused");
@@ -79,7 +79,7 @@ TEST_F(why_test, tells_a_refusal_from_what_was_set_aside) {
   EXPECT_EQ(to_string(cause_of(x)), "set aside");
 }
 
-TEST_F(why_test, knows_who_was_off_line) {
+TEST_F(why_test, detects_an_offline_user) {
   open.clear();
   to.note(trace_event::closed, 5, "u2");
   accept(1, "n", id);
@@ -87,7 +87,7 @@ TEST_F(why_test, knows_who_was_off_line) {
   EXPECT_EQ(why(), "off line");
 }
 
-TEST_F(why_test, knows_what_is_not_kept_for_who_is_off_line) {
+TEST_F(why_test, detects_no_persist_for_an_offline_user) {
   open.clear();
   flags.no_persist = true;
   accept(1, "n", id);
@@ -103,14 +103,14 @@ TEST_F(why_test, knows_that_commands_wait_until_they_are_asked_for) {
   EXPECT_EQ(why(), "a command");
 }
 
-TEST_F(why_test, knows_who_was_no_member) {
+TEST_F(why_test, detects_a_user_who_was_not_a_member) {
   member = false;
   accept(1, "n", id);
   push(id, {});
   EXPECT_EQ(why(), "not a member then");
 }
 
-TEST_F(why_test, knows_who_came_later) {
+TEST_F(why_test, detects_a_user_who_joined_later) {
   accept(1, "n", id);
   push(id, {});
   change_list(
@@ -118,7 +118,7 @@ TEST_F(why_test, knows_who_came_later) {
   EXPECT_EQ(why(), "not a member then");
 }
 
-TEST_F(why_test, knows_who_was_removed_since) {
+TEST_F(why_test, detects_a_user_who_was_removed_later) {
   open.clear();
   member = false;
   accept(1, "n", id);
@@ -128,7 +128,7 @@ TEST_F(why_test, knows_who_was_removed_since) {
   EXPECT_EQ(why(), "removed since");
 }
 
-TEST_F(why_test, takes_no_change_of_another_list_for_one_of_members) {
+TEST_F(why_test, ignores_changes_to_the_deny_list) {
   open.clear();
   accept(1, "n", id);
   push(id, {});
@@ -170,12 +170,13 @@ TEST_F(why_test, counts_the_tries) {
     EXPECT_EQ(why(), "written and not acknowledged");
     to.resent(5, id, i);
   }
-  EXPECT_EQ(why(), "written and not acknowledged") << "the last one is young";
+  EXPECT_EQ(why(), "written and not acknowledged")
+    << "the last retry was recent";
   later_us = 61'000'000;
   EXPECT_EQ(why(), "tries used up");
 }
 
-TEST_F(why_test, tells_a_lost_connection_from_a_slow_reader) {
+TEST_F(why_test, distinguishes_a_lost_connection_from_a_slow_reader) {
   accept(1, "n", id);
   push(id, {{5}});
   to.note(trace_event::written, 5);
@@ -200,7 +201,7 @@ TEST_F(why_test, follows_connections_whose_ids_need_all_bits) {
   EXPECT_EQ(cause_at(x.at->links[1], x), cause::slow_reader);
 }
 
-TEST_F(why_test, waits_for_no_recvack_of_what_is_not_kept) {
+TEST_F(why_test, expects_no_recvack_for_no_persist) {
   flags.no_persist = true;
   accept(1, "n", id);
   push(id, {{5}});
@@ -219,7 +220,7 @@ TEST_F(why_test, counts_the_connection_that_got_farthest) {
   EXPECT_EQ(why(), "acknowledged");
 }
 
-TEST_F(why_test, says_what_it_does_not_remember) {
+TEST_F(why_test, reports_a_message_older_than_the_traces) {
   auto x = facts();
   x.kept = kept_message{id, 1, "u1", "n", 0, false};
   x.remembered = false;
