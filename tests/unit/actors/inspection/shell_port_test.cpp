@@ -139,7 +139,7 @@ TEST_F(shell_port_test, cannot_be_ended_by_a_shell) {
   EXPECT_EQ(shell.ask("version").end, outcome::ok);
 }
 
-TEST_F(shell_port_test, survives_a_handshake_without_payload) {
+TEST_F(shell_port_test, crashed_on_a_handshake_without_payload) {
   EXPECT_TRUE(is_closed_after('\1' + std::string(31, '\0')));
   small_shell shell{aut->port()};
   EXPECT_EQ(shell.ask("version").end, outcome::ok);
