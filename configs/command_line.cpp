@@ -80,13 +80,15 @@ public:
       return needs_value(pending_);
     if (!asked.wk_yaml.empty()
         && (asked.file || !verbs_of(asked.maintenance).empty()))
-      return wrong_usage("--from-wk-yaml goes only with --SECTION.KEY=VALUE");
+      return wrong_usage(
+        "--from-wk-yaml can be combined only with --SECTION.KEY=VALUE");
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
-      return wrong_usage("--alone goes with --restore-from");
+      return wrong_usage("--alone requires --restore-from");
     if (seen_.contains("channel") && asked.maintenance.export_from.empty())
-      return wrong_usage("--channel goes with --export");
+      return wrong_usage("--channel requires --export");
     if (auto all = verbs_of(asked.maintenance); all.size() > 1)
-      return wrong_usage(all[0] + " and " + all[1] + " exclude each other");
+      return wrong_usage(all[0] + " and " + all[1]
+                         + " cannot be used together");
     return std::nullopt;
   }
 
@@ -113,7 +115,7 @@ private:
     auto end = text.data() + text.size();
     auto [slash, code] = std::from_chars(text.data(), end, to.type);
     if (code != std::errc{} || end - slash < 2 || *slash != '/')
-      return wrong_usage("--channel wants TYPE/ID, such as 2/g1 or 1/ann@ben");
+      return wrong_usage("--channel needs TYPE/ID, such as 2/g1 or 1/ann@ben");
     to.id.assign(slash + 1, end);
     return std::nullopt;
   }

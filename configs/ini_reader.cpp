@@ -77,9 +77,9 @@ std::string fault_of(std::string_view line) {
            + " bytes";
   for (auto c : line) {
     if (c == '\0')
-      return "the line holds zero bytes; save the file as UTF-8";
+      return "the line contains zero bytes. Save the file as UTF-8";
     if ((static_cast<unsigned char>(c) < 0x20 && c != '\t') || c == 0x7f)
-      return "the line holds a control character";
+      return "the line contains a control character";
   }
   return {};
 }
@@ -152,7 +152,7 @@ private:
   verdict read_section() {
     auto end = left_.find_first_of("]\n");
     if (end == left_.npos || left_[end] == '\n')
-      return stopped("a ']' is missing behind the name of the section");
+      return stopped("a ']' is missing after the section name");
     skip_blanks();
     auto name = trimmed(left_.substr(0, left_.find(']')));
     std::string key{name == "global" ? std::string_view{} : name};
@@ -173,7 +173,7 @@ private:
     if (size > 0 && take("{"))
       return open(std::move(key));
     if (size == 0 || !parted)
-      return stopped("not readable: write key = value");
+      return stopped("syntax error: expected key = value");
     ini_entry x{std::move(key), line_, false, {}};
     auto good = read_value(x.value);
     entries.push_back(std::move(x));
@@ -182,7 +182,7 @@ private:
 
   verdict open(std::string key) {
     if (prefixes_.size() > ini_depth_max)
-      return stopped("too many brackets");
+      return stopped("the braces are nested too deeply");
     entries.push_back({key, line_, true, {}});
     prefixes_.push_back(std::move(key));
     return {};
@@ -207,8 +207,7 @@ private:
     to.quoted = true;
     while (!take(marks.close)) {
       if (left_.empty() || left_.front() == '\n')
-        return stopped("the line ends in the middle of a text: the closing "
-                       "quote is missing");
+        return stopped("the closing quote of a string is missing");
       if (marks.open == "\"" && take("\\")) {
         if (auto good = read_escape(to.text); !good)
           return good;
@@ -225,7 +224,7 @@ private:
     constexpr std::string_view meant = "\n\r\t\"\\";
     auto i = left_.empty() ? letters.npos : letters.find(left_.front());
     if (i == letters.npos)
-      return stopped("a single \\ in a text: write \\\\");
+      return stopped("a backslash in a string must be written as \\\\");
     to += meant[i];
     left_.remove_prefix(1);
     return {};
@@ -238,8 +237,8 @@ private:
     if (left_.empty() || left_.front() == '\n' || at_comment()
         || (nested && (left_.front() == ',' || left_.front() == '}')))
       return {};
-    return stopped("not readable: something follows on the line; write key = "
-                   "value, and \\\" for a quote inside of a text");
+    return stopped("syntax error: unexpected text at the end of the line. "
+                   "Write key = value. Inside a string, write a quote as \\\"");
   }
 
   /// Returns whether there is one.

@@ -6,42 +6,61 @@
 
 #include <caf/config.hpp>
 
+#include <algorithm>
+
 namespace jindou::configs {
 
 namespace {
 
 constexpr const char* manual_head
-  = R"(; Every option of a jindou node, each set to its default.
-; Copy what you change into a file of your own and start the node with
+  = R"(; This file lists every option of a jindou node with its default value.
+; Copy the options that you want to change, with their section names, into a
+; file of your own. Then start the node with that file:
 ;   jindou-node --config-file=your.conf
-; or give a single value on the command line, where texts need no quotes:
+; You can also set an option on the command line, where strings need no quotes:
 ;   jindou-node --gateway.tcp-addr=0.0.0.0:5100
-; Comments begin with ';' or '#'. Times carry a unit: d, h, min (or m), s, ms,
-; us or ns. Bytes may: 2G is 2147483648.
-; This file is printed by `jindou-node --manual`; a test compares the two.
+;
+; A comment starts with ';' or '#'.
+; A duration needs a unit: d, h, min (or m), s, ms, us or ns.
+; A size in bytes may have a unit: K, M, G or T. 2G means 2147483648 bytes.
+; A changed option takes effect at the next start, unless its description says
+; that a reload (SIGHUP) applies it.
+;
+; `jindou-node --manual` prints this file.
 )";
 
 constexpr const char* help_head = R"(usage: jindou-node [argument]...
 
-A node of the instant-messaging server jindou.
+Runs a node of the instant-messaging server jindou.
 
-  --config-file=FILE   read options from FILE (jindou reads no other file)
-  --SECTION.KEY=VALUE  set one option; wins over the file
-  --check-config       say whether file and arguments are good, and exit
-  --dump-config        print the options in force as a file, and exit
-  --manual             print configs/node.conf, and exit
-  --from-wk-yaml FILE  print what a wk.yaml of WuKongIM v2 means here, and exit
-  --help               print this text, and exit
-  --version            print the version, and exit
-  --backup-to DIR      have the running node copy its store into DIR, which
-                       must be empty or not there, and exit
-  --restore-from DIR   make node.data-dir from such a copy, and exit
-  --alone              with it: the copy of a member becomes a node alone
-  --check-store DIR    list the damage of a data directory or backup, and exit
-  --export DIR         print its messages as JSON lines, and exit
-  --channel TYPE/ID    with it: those of one channel, such as 2/g1 or 1/ann@ben
-  --shrink             give the free pages of a stopped node's store back to
-                       the file system, and exit
+configuration:
+  --config-file=FILE   Read options from FILE. Without this argument, the node
+                       reads no configuration file.
+  --SECTION.KEY=VALUE  Set one option. This overrides the file.
+
+commands (each one exits instead of running a node):
+  --check-config       Check the configuration file and the arguments.
+  --dump-config        Print the resulting value of every option, in the format
+                       of a configuration file.
+  --manual             Print a configuration file with the description and the
+                       default of every option.
+  --from-wk-yaml FILE  Convert a wk.yaml of WuKongIM v2 into a configuration
+                       file for jindou, and print it.
+  --backup-to DIR      Ask the running node to back up its store into DIR.
+                       DIR must be empty or must not exist.
+  --restore-from DIR   Restore the backup in DIR into node.data-dir.
+  --alone              With --restore-from: restore the backup of a cluster
+                       member as a single node.
+  --check-store DIR    Check a data directory or a backup for corruption, and
+                       list what is corrupt.
+  --export DIR         Print the messages of a data directory or a backup, one
+                       JSON object per line.
+  --channel TYPE/ID    With --export: print only the messages of one channel,
+                       such as 2/g1 (a group) or 1/ann@ben (a one-to-one chat).
+  --shrink             Return the unused space in the store to the file system.
+                       Stop the node first.
+  --help               Print this text.
+  --version            Print the version.
 
 examples:
   jindou-node --config-file=configs/single.conf
@@ -51,31 +70,78 @@ examples:
   jindou-node --config-file=/etc/jindou/node.conf --backup-to=/srv/monday
   jindou-node --node.data-dir=/srv/jindou-new --restore-from=/srv/monday
 
-exit codes: 0 stopped as asked, 1 could not start, copy data or stop in time,
-  2 wrong arguments, 65 made a backup of a store with known damage,
-  74 the disk or a backup is bad, 78 wrong configuration,
-  128 + n signal n during a start, or as the second one
+exit codes:
+  0      The node stopped on request, or the command succeeded.
+  1      The start or the command failed, the node had an internal error, or
+         the shutdown took longer than node.shutdown-time.
+  2      The arguments are wrong.
+  65     --backup-to made a backup that may be corrupt or incomplete, or
+         --check-store or --export found corruption.
+  74     The disk failed, or the store or a backup is corrupt.
+  78     The configuration is wrong, or the bootstrap node of a cluster has
+         lost its data.
+  128+n  Signal n arrived during the start, or a second signal interrupted the
+         shutdown.
 
-options (default in brackets):
+options (the default is in brackets):
 )";
+
+constexpr std::size_t line_columns_max = 80;
 
 std::string line_of(const option& x, const options& values) {
   return std::string{x.name} + " = " + render(x, values) + "\n";
 }
 
+/// Returns a description as wrapped lines, with its final full stop.
+std::string paragraph(std::string_view prefix, std::string_view description) {
+  return wrapped(prefix, std::string{description} + ".");
+}
+
+/// Returns the start of a section in the manual. Only the first sentence of the
+/// description stands above the name, because cmake/install.cmake turns exactly
+/// those two lines into a heading of the man page.
+std::string heading_of(const section& x) {
+  auto end = x.sentence.find(". ");
+  auto out = paragraph("; ", x.sentence.substr(0, end)) + "["
+             + std::string{x.name} + "]\n";
+  if (end != x.sentence.npos)
+    out += paragraph("; ", x.sentence.substr(end + 2));
+  return out;
+}
+
+/// Returns the description of an option and the values that it accepts.
+std::string description_of(const option& x, std::string_view prefix,
+                           const std::string& after_values) {
+  auto out = paragraph(prefix, x.sentence)
+             + wrapped(prefix, "Value: " + render_bounds(x) + after_values);
+  if (x.live)
+    out += wrapped(prefix, "A reload (SIGHUP) applies a change.");
+  return out;
+}
+
 } // namespace
+
+std::string wrapped(std::string_view prefix, std::string_view text) {
+  auto width = line_columns_max - prefix.size();
+  std::string out;
+  while (!text.empty()) {
+    auto end = text.size() <= width ? text.size() : text.rfind(' ', width);
+    if (end == text.npos)
+      end = std::min(text.find(' '), text.size());
+    out.append(prefix).append(text.substr(0, end)).append("\n");
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return out;
+}
 
 std::string manual() {
   options defaults;
   std::string out = manual_head;
   for (auto& part : section_table()) {
-    out += "\n; " + std::string{part.sentence} + ".\n[" + std::string{part.name}
-           + "]\n";
+    out += "\n" + heading_of(part);
     for (auto& x : option_table())
       if (x.section == part.name)
-        out += "\n; " + std::string{x.sentence} + ".\n; " + render_bounds(x)
-               + (x.live ? "\n; SIGHUP takes a change over" : "") + "\n"
-               + line_of(x, defaults);
+        out += "\n" + description_of(x, "; ", "") + line_of(x, defaults);
   }
   return out;
 }
@@ -94,9 +160,13 @@ std::string dump(const options& values) {
 std::string help() {
   options defaults;
   std::string out = help_head;
-  for (auto& x : option_table())
-    out += "  --" + full_name(x) + "\n      " + std::string{x.sentence} + "\n"
-           + "      " + render_bounds(x) + " [" + render(x, defaults) + "]\n";
+  for (auto& part : section_table()) {
+    out += "\n" + paragraph("", part.sentence);
+    for (auto& x : option_table())
+      if (x.section == part.name)
+        out += "  --" + full_name(x) + "\n"
+               + description_of(x, "      ", " [" + render(x, defaults) + "]");
+  }
   return out;
 }
 

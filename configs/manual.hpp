@@ -3,8 +3,14 @@
 #include "configs/options.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace jindou::configs {
+
+/// Breaks `text` at spaces into lines of at most 80 columns, each of which
+/// starts with `prefix`. A word that is too long gets a line of its own.
+/// Shape: `text` is ASCII, and `prefix` is shorter than a line.
+std::string wrapped(std::string_view prefix, std::string_view text);
 
 /// Renders `configs/node.conf`: every option with meaning, unit, bounds and
 /// default.

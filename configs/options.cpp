@@ -85,8 +85,10 @@ verdict has_all(const mutual_tls& files, bool local, const std::string& user) {
     return {};
   for (auto& file : files)
     if (!given(file))
-      return about(file.first, "must be given for TLS, which " + user
-                                 + " needs beyond this machine");
+      return about(file.first,
+                   "must be given: TLS needs a certificate, a key and a CA. "
+                   "TLS is optional only if "
+                     + user + " uses only loopback addresses");
   return {};
 }
 
@@ -113,8 +115,9 @@ verdict check_section(const option_sections::cluster& x, node_id self) {
     return good;
   if (x.id.empty())
     return about("cluster.id",
-                 "must be given with cluster.members: any name, the same on "
-                 "all nodes; a store that has another one will say which");
+                 "must be given together with cluster.members. Choose any "
+                 "name and use it on all nodes. If the store already has a "
+                 "different name, the node prints that name when it starts");
   auto listener = parse_address(x.listen_addr);
   return has_all({{{"cluster.tls-cert-file", x.tls_cert_file},
                    {"cluster.tls-key-file", x.tls_key_file},

@@ -53,7 +53,7 @@ constexpr std::array<unit, 14> byte_names{{
   {"tib", std::int64_t{1} << 40},
 }};
 
-/// Reads the digits in front and takes them off.
+/// Parses the number at the start of `text` and removes it from `text`.
 std::optional<std::int64_t> take_digits(std::string_view& text, int base) {
   std::int64_t n = 0;
   auto end = text.data() + text.size();
@@ -64,7 +64,8 @@ std::optional<std::int64_t> take_digits(std::string_view& text, int base) {
   return n;
 }
 
-/// Reads a number and one of the units, with or without a blank between them.
+/// Parses a number followed by one of `units`, with an optional space between
+/// them. Returns the number multiplied by the unit's factor.
 std::optional<std::int64_t> with_unit(std::string_view text,
                                       std::span<const unit> units) {
   auto n = take_digits(text, 10);
@@ -81,7 +82,8 @@ std::optional<std::int64_t> with_unit(std::string_view text,
   return std::nullopt;
 }
 
-/// Takes off what names a base.
+/// Removes a prefix such as `0x` from `text` and returns the base that it
+/// indicates. Returns 10 if there is no prefix.
 int take_base(std::string_view& text) {
   constexpr std::array<std::pair<std::string_view, int>, 5> bases{
     {{"0x", 16}, {"0X", 16}, {"0b", 2}, {"0B", 2}, {"0", 8}}};
@@ -103,7 +105,7 @@ std::string lower_case(std::string_view text) {
   return out;
 }
 
-std::optional<bool> parse_truth(std::string_view text) {
+std::optional<bool> parse_bool(std::string_view text) {
   auto word = lower_case(text);
   if (word == "true" || word == "yes" || word == "on" || word == "1")
     return true;

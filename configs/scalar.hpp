@@ -5,20 +5,24 @@
 #include <string>
 #include <string_view>
 
-/// Single values as people write them; nothing for a text that is none. Pure.
+/// Parsers for single configuration values. Each parser returns `std::nullopt`
+/// for invalid text. Pure.
 namespace jindou::configs {
 
-/// The same with small letters; those beyond ASCII stay.
+/// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
 std::string lower_case(std::string_view text);
 
-/// `true`, `Yes`, `ON`, `1` and their opposites.
-std::optional<bool> parse_truth(std::string_view text);
+/// Parses `true`, `yes`, `on` or `1` as true, and `false`, `no`, `off` or `0`
+/// as false. The case of letters does not matter.
+std::optional<bool> parse_bool(std::string_view text);
 
-/// `7`, `-7`, `0x10`, `0b11`; a leading 0 means base 8. With `bytes` also
-/// `2G`, `2 GiB` and `512k`, in powers of 1024.
+/// Parses an integer such as `7`, `-7`, `0x10` or `0b11`. A leading 0 means
+/// base 8. If `bytes` is true, it also accepts sizes such as `2G`, `2 GiB` and
+/// `512k`, whose units are powers of 1024.
 std::optional<std::int64_t> parse_integer(std::string_view text, bool bytes);
 
-/// `90s`, `3m`, `1 hour`: a whole number and its unit.
+/// Parses a duration, which is a whole number with a unit, such as `90s`, `3m`
+/// or `1 hour`. Only `0` needs no unit.
 /// Units: nanoseconds.
 std::optional<std::int64_t> parse_time(std::string_view text);
 

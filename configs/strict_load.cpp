@@ -38,7 +38,7 @@ config_error unknown_key(const std::string& key) {
 }
 
 config_error unknown_section(const std::string& name) {
-  auto text = "unknown section " + shown(name) + "; known are:";
+  auto text = "unknown section " + shown(name) + ". The sections are:";
   for (auto& x : section_table())
     text += " " + std::string{x.name};
   return {.key = name, .text = std::move(text)};

@@ -23,7 +23,8 @@ std::int64_t time_of_day::last_before(std::int64_t now) const {
     parts.tm_hour = hour;
     parts.tm_min = minute;
     parts.tm_sec = 0;
-    parts.tm_isdst = -1; // that day's
+    // Let mktime decide whether daylight saving time applies on that day.
+    parts.tm_isdst = -1;
     if (auto res = std::mktime(&parts); res <= now)
       return res;
   }

@@ -6,15 +6,17 @@
 
 namespace jindou::configs {
 
-/// A time on the local clock.
+/// A time of day in the local time zone.
 struct time_of_day {
   int hour = 0;
   int minute = 0;
 
-  /// Reads "03:00" or "3:00".
+  /// Parses a time such as "03:00" or "3:00".
   static std::optional<time_of_day> parse(std::string_view text);
 
-  /// Returns when it came last, at or before `now`. Units: s since 1970.
+  /// Returns the most recent moment, at or before `now`, at which the local
+  /// clock showed this time of day.
+  /// Units: seconds since 1970.
   std::int64_t last_before(std::int64_t now) const;
 };
 

@@ -84,9 +84,9 @@ config_error refuse(const option& x, const ini_value& value) {
   auto text = key + " must be " + render_bounds(x) + ", not "
               + quote(value.text.substr(0, repeated_bytes_max));
   if (holds<std::string>(x) && !is_whole(value))
-    text = key + " must be in quotes: its text holds a quote, a ; or a #";
+    text = key + " must be in quotes because it contains a quote, ; or #";
   if (holds<duration>(x) && may_mean_months(x, value))
-    text += ": write min for minutes, and months as days, such as 180d";
+    text += ". Write min for minutes. Write months as days, such as 180d";
   return {.key = std::move(key), .text = std::move(text)};
 }
 
@@ -109,7 +109,7 @@ public:
   }
 
   bool operator()(bool* member) const {
-    return take(member, parse_truth(value_.text));
+    return take(member, parse_bool(value_.text));
   }
 
   bool operator()(std::string* member) const {
@@ -166,7 +166,7 @@ std::string render_choices(const option& x) {
 
 std::string with_unit(const option& x, std::string text) {
   if (!x.unit.empty() && x.unit != "time")
-    text += ", " + std::string{x.unit};
+    text += " (" + std::string{x.unit} + ")";
   return text;
 }
 
@@ -216,10 +216,10 @@ std::string render_bounds(const option& x) {
   if (is_choice(x))
     return render_choices(x);
   if (holds<std::string>(x))
-    return with_unit(x, "a \"text\" of " + std::to_string(x.min) + " to "
+    return with_unit(x, "a string of " + std::to_string(x.min) + " to "
                           + std::to_string(x.max) + " bytes");
   if (holds<duration>(x))
-    return "a time with unit from " + render_time(x.min) + " to "
+    return "a duration with a unit, from " + render_time(x.min) + " to "
            + render_time(x.max);
   return with_unit(x, "an integer from " + std::to_string(x.min) + " to "
                         + std::to_string(x.max));

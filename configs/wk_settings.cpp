@@ -9,21 +9,24 @@ namespace jindou::configs {
 
 namespace {
 
-/// Aliases let a short file name more values than there is memory.
+/// The maximum total size of the settings in one file. The limit is needed
+/// because YAML aliases let a short file expand to more values than fit in
+/// memory.
 constexpr std::size_t wk_bytes_max = 4 << 20;
 
-/// Walks a document; says what is wrong as the library does.
+/// Collects the settings of a YAML document. It reports errors by throwing
+/// `YAML::Exception`, as yaml-cpp itself does.
 class wk_walker {
 public:
   void take_map(const YAML::Node& map, const std::string& prefix,
                 std::size_t depth, bool merged) {
     if (!map.IsMap() || depth > ini_depth_max)
-      throw YAML::Exception{map.Mark(),
-                            "expected `key: value`, at most 8 deep"};
-    spend(map, 0);
+      throw YAML::Exception{
+        map.Mark(), "expected `key: value`, nested at most 8 levels deep"};
+    count_bytes(map, 0);
     for (const auto& x : map) {
       auto key = prefix + x.first.Scalar();
-      spend(x.first, key.size());
+      count_bytes(x.first, key.size());
       if (x.first.Scalar() == "<<")
         continue;
       if (x.second.IsMap())
@@ -48,32 +51,34 @@ private:
 
   std::string text_of(const YAML::Node& value) {
     auto res = value.Scalar();
-    spend(value, res.size());
+    count_bytes(value, res.size());
     for (const auto& item : value) {
-      spend(value, item.Scalar().size());
+      count_bytes(value, item.Scalar().size());
       res += (res.empty() ? "" : ",") + item.Scalar();
     }
     return res;
   }
 
-  void spend(const YAML::Node& at, std::size_t bytes) {
+  void count_bytes(const YAML::Node& at, std::size_t bytes) {
     bytes_ += bytes + sizeof(wk_setting);
     if (bytes_ > wk_bytes_max)
-      throw YAML::Exception{at.Mark(), "the file names too many values"};
+      throw YAML::Exception{at.Mark(), "the file has too many values"};
   }
 
   std::size_t bytes_ = 0;
 };
 
-/// Names what pasted text often brings, if the line of a fault has it.
+/// Returns a hint if the line with a syntax error contains a typical leftover
+/// of copy and paste: a Markdown fence, a tab or a no-break space. Otherwise
+/// returns an empty string.
 std::string likely_cause(std::string_view text, int lines_before) {
   for (; lines_before > 0; --lines_before)
     text.remove_prefix(text.find('\n') + 1);
   auto line = text.substr(0, text.find('\n'));
   if (line.starts_with("```"))
-    return "; remove the lines with ```";
+    return ". Remove the lines that start with ```";
   if (line.find('\t') != line.npos || line.find("\u00a0") != line.npos)
-    return "; write plain blanks in place of tabs and no-break spaces";
+    return ". Replace tabs and no-break spaces with normal spaces";
   return {};
 }
 

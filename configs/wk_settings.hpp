@@ -8,19 +8,23 @@
 
 namespace jindou::configs {
 
-/// One value of a wk.yaml; the items of a list are joined by commas.
+/// One setting of a wk.yaml file. If its value is a list, `text` holds the
+/// items joined by commas.
 struct wk_setting {
-  /// As it is written, with dots: `webhook.httpAddr`.
+  /// The key as spelled in the file, with dots between the levels, such as
+  /// `webhook.httpAddr`.
   std::string key;
   std::string text;
   int line = 0;
 };
 
-/// By their keys in small letters: v2 takes any.
+/// Settings indexed by their keys in lower case, because WuKongIM v2 ignores
+/// the case of keys.
 using wk_settings = std::map<std::string, wk_setting>;
 
-/// Reads the configuration of WuKongIM v2, in the encodings of `plain_lines`.
-/// Empty values are left out: they mean the default there.
+/// Parses a configuration file of WuKongIM v2, in any encoding that
+/// `plain_lines` accepts. Settings with empty values are left out, because v2
+/// uses the default for them.
 result<wk_settings, config_error> read_wk_settings(std::string_view text);
 
 } // namespace jindou::configs

@@ -18,7 +18,8 @@ namespace {
 
 // -- values -------------------------------------------------------------------
 
-/// `tcp://:5100` is `0.0.0.0:5100`.
+/// Converts a listen address of v2 to `ip:port`. For example, `tcp://:5100`
+/// becomes `0.0.0.0:5100`.
 std::string wk_address(std::string x) {
   if (auto scheme = x.find("://"); scheme != std::string::npos)
     x.erase(0, scheme + 3);
@@ -27,7 +28,9 @@ std::string wk_address(std::string x) {
   return x.starts_with(':') ? "0.0.0.0" + x : x;
 }
 
-/// Go writes `1m30s` and `1.5h`. Any other text is left to the option.
+/// Converts a Go duration, such as `1m30s` or `1.5h`, to milliseconds with a
+/// unit. Returns any other text unchanged, so that the option's own parser
+/// accepts or rejects it.
 std::string wk_time(std::string x) {
   double ns = 0;
   for (std::string_view left{x}; !left.empty();) {
@@ -36,7 +39,8 @@ std::string wk_time(std::string x) {
     left.remove_prefix(static_cast<std::size_t>(read.ptr - left.data()));
     auto name = left.substr(0, left.find_first_of("0123456789."));
     auto unit = parse_time("1" + std::string{name});
-    auto sane = count >= 0 && count < 1e9; // and a number at all
+    // This comparison is also false for NaN.
+    auto sane = count >= 0 && count < 1e9;
     if (read.ec != std::errc{} || !unit || !sane)
       return x;
     ns += count * static_cast<double>(*unit);
@@ -63,7 +67,7 @@ struct wk_counterpart {
   std::string_view key;
   std::string_view option;
   std::string (*convert)(std::string) = nullptr;
-  /// The default of v2, where it is not ours.
+  /// The default value in v2, if it differs from jindou's default.
   std::string_view otherwise = {};
 };
 
@@ -106,30 +110,35 @@ constexpr wk_counterpart wk_counterparts[]{
   {"demo.on", "demo.on"},
 };
 
-/// What is said of keys that begin with one of some words. The first row
-/// counts.
+/// Remarks on settings of v2 that have no matching option. Each row holds key
+/// prefixes, separated by spaces, and the remark for those keys. The first
+/// matching row is used.
 constexpr std::pair<std::string_view, std::string_view> wk_remarks[]{
-  {"managertoken",
-   "TO DO: put it into manager.token in node.data-dir, mode 600"},
-  {"rootdir datadir", "node.data-dir is a new folder, which jindou-move fills"},
-  {"webhook.grpcaddr", "TO DO: there is no gRPC; set webhook.http-addr"},
-  {"external.autoget", "nobody is asked; set gateway.external-ip"},
+  {"managertoken", "TO DO: write the token to the file manager.token in "
+                   "node.data-dir, with mode 600"},
+  {"rootdir datadir", "set node.data-dir to a new directory, and import the "
+                      "data with jindou-move"},
+  {"webhook.grpcaddr",
+   "TO DO: jindou has no gRPC webhooks. Set webhook.http-addr"},
+  {"external.autoget",
+   "jindou does not look up its public address. Set gateway.external-ip"},
   {"cluster.initnodes cluster.seed",
-   "TO DO: this is one node; for more, set cluster.members"},
-  {"cluster.", "a cluster needs only cluster.id, members and certificates"},
-  {"plugin.", "there are no plugins"},
-  {"channel.onlinecmd", "it is always systemcmdonline"},
-  {"webhook.msgnotifyeventretry",
-   "msg.notify is tried until it is taken; see webhook.refusals-max"},
+   "TO DO: this file runs a single node. For a cluster, set cluster.members"},
+  {"cluster.",
+   "a cluster needs only cluster.id, cluster.members and certificates"},
+  {"plugin.", "jindou has no plugins"},
+  {"channel.onlinecmd", "this channel id is always systemcmdonline"},
+  {"webhook.msgnotifyeventretry", "msg.notify is retried until the back end "
+                                  "accepts it. See webhook.refusals-max"},
   {"auth. jwt. manager.on external.manageraddr external.apiurl",
-   "there is no web console; see jindou-shell"},
-  {"demo.addr", "the page is at /demo of http.addr"},
-  {"conversation.", "conversations are written with their messages"},
-  {"disablecmdmessagesync", "commands can always be fetched"},
+   "there is no web console. Use jindou-shell"},
+  {"demo.addr", "the demo page is at /demo on http.addr"},
+  {"conversation.", "jindou stores conversations together with their messages"},
+  {"disablecmdmessagesync", "command messages can always be fetched"},
   {"customerservice.visitorson",
-   "v2 lets visitors in whatever it says; see auth.visitors-on"},
+   "v2 accepts visitors regardless of this setting. See auth.visitors-on"},
   {"logger. trace.", "see log.format and /metrics"},
-  {"oldv1api migrate", "data of v1 must go to v2 first"},
+  {"oldv1api migrate", "migrate the data of v1 to v2 first"},
   {"mode ginmode stress pprofon deadlockcheck violent tag. db. eventpoolsize "
    "timingwheel handlepoolsize deliver gopool. reactor. corereactor. "
    "streamcache. tmpchannel. channel.c usermsgqueue messageretry.worker "
@@ -145,12 +154,14 @@ std::string_view wk_remark_on(std::string_view key) {
         return remark;
       words.remove_prefix(std::min(word.size() + 1, words.size()));
     }
-  return "TO DO: not known as a setting of v2.2.5; look at spelling and indent";
+  return "TO DO: not known as a setting of v2.2.5. Check its spelling and "
+         "indentation";
 }
 
 // -- the file -----------------------------------------------------------------
 
-/// Takes settings over into options; those that are left have no counterpart.
+/// Converts the settings of v2 to options. The settings that remain in `left_`
+/// at the end have no matching option.
 class wk_translation {
 public:
   explicit wk_translation(wk_settings given) : left_(std::move(given)) {
@@ -160,9 +171,9 @@ public:
       left_.erase("manager.addr");
     values_.http.manager_token_on = left_.contains("managertoken");
     sources_["http.manager-token-on"]
-      = values_.http.manager_token_on
-          ? "managerToken"
-          : "no managerToken: whoever reaches http.addr may do anything";
+      = values_.http.manager_token_on ? "managerToken"
+                                      : "no managerToken, so anyone who can "
+                                        "reach http.addr has full access";
   }
 
   result<void, config_error> take(const wk_counterpart& x) {
@@ -171,7 +182,7 @@ public:
                     std::string{x.otherwise}};
     auto given = left_.extract(lower_case(x.key));
     auto is_switch = std::holds_alternative<bool*>(to.place(values_));
-    // For v2 a number or time of zero means the default.
+    // In v2, a number or duration of zero selects the default.
     if (given && (is_switch || parse_time(given.mapped().text) != 0))
       from = given.mapped();
     if (from.text.empty())
@@ -192,7 +203,8 @@ public:
 
   std::string text() const {
     std::string out
-      = "; Made from a wk.yaml. Add what v2 got from WK_ variables.\n";
+      = "; Converted from a wk.yaml. If you gave v2 settings through WK_ "
+        "environment\n; variables, add them by hand.\n";
     if (auto fits = validate(values_); !fits)
       out += "; TO DO: " + visible(fits.error().text) + "\n";
     std::string_view open;
@@ -206,7 +218,7 @@ public:
              + render(x, values_) + "\n";
     }
     if (!left_.empty())
-      out += "\n; Without a counterpart:\n";
+      out += "\n; These settings of v2 have no matching option in jindou:\n";
     for (auto& [key, x] : left_)
       out += "; " + visible(x.key.substr(0, 200)) + ": "
              + std::string{wk_remark_on(key)} + "\n";
@@ -215,12 +227,13 @@ public:
 
 private:
   bool says(const std::string& key, bool value) const {
-    return left_.contains(key) && parse_truth(left_.at(key).text) == value;
+    return left_.contains(key) && parse_bool(left_.at(key).text) == value;
   }
 
   wk_settings left_;
   options values_;
-  /// Where each value comes from, by the full name of the option.
+  /// Maps the full name of each option to the origin of its value, which is
+  /// printed as a comment above the option.
   std::map<std::string, std::string> sources_;
 };
 

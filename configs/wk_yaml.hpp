@@ -10,10 +10,12 @@
 
 namespace jindou::configs {
 
-/// Returns the node.conf that does what WuKongIM v2 does with this wk.yaml, its
-/// defaults included. A setting without a counterpart becomes a comment, but
-/// never with its value: it may be a secret. `more` wins over the file.
-/// Errors: no YAML, or a value that its option does not take; with the line.
+/// Converts a wk.yaml of WuKongIM v2 to a configuration file that makes jindou
+/// behave as v2 does, including v2's defaults. A setting with no matching
+/// option becomes a comment without its value, because the value may be a
+/// secret. The options in `more` override the file.
+/// Errors: the text is not valid YAML, or an option rejects its value. The
+/// error includes the line number.
 result<std::string, config_error>
 conf_of_wk_yaml(std::string_view text,
                 const std::vector<std::pair<const option*, std::string>>& more

@@ -6,9 +6,9 @@
 namespace jindou::configs {
 namespace {
 
-std::string said_of_members(const std::string& members,
-                            std::vector<std::string> more
-                            = {"--cluster.id=east"}) {
+std::string error_for_members(const std::string& members,
+                              std::vector<std::string> more
+                              = {"--cluster.id=east"}) {
   more.push_back("--cluster.members=" + members);
   auto got = parse(more);
   return std::holds_alternative<ending>(got) ? std::get<ending>(got).text : "";
@@ -26,12 +26,12 @@ TEST(cluster_options_test, reads_names_and_addresses_in_their_order) {
   EXPECT_EQ(to_string((*all)[1]), "[fd00::2]:1");
 }
 
-TEST(cluster_options_test, takes_a_list_of_one_for_a_node_alone) {
-  EXPECT_EQ(said_of_members("1@im1:5400", {}), "");
+TEST(cluster_options_test, treats_a_list_of_one_as_a_single_node) {
+  EXPECT_EQ(error_for_members("1@im1:5400", {}), "");
   EXPECT_TRUE(peer::member_ids("1@im1:5400").empty());
 }
 
-TEST(cluster_options_test, refuses_an_entry_that_is_none) {
+TEST(cluster_options_test, rejects_malformed_entries) {
   for (auto* x :
        {"a:1", "0@a:1", "1024@a:1", "1@a", "1@:1", "1@a:0", "1@a:65536",
         "1@::1:1", "1@[a]:1", "1@10.0.0.256:1", "1:1@a", "1@a b:1", ","})
@@ -44,25 +44,25 @@ TEST(cluster_options_test, says_what_is_wrong_with_a_list) {
                              {"1@a:1,2@b:1,3@b:1", "b:1 twice"},
                              {"1@0.0.0.0:1", "cluster.listen-addr"},
                              {"4@a:1,2@b:1,3@c:1", "node.id is 1"}})
-    EXPECT_NE(said_of_members(list).find(words), std::string::npos) << list;
-  EXPECT_NE(said_of_members(members_here, {}).find("cluster.id"),
+    EXPECT_NE(error_for_members(list).find(words), std::string::npos) << list;
+  EXPECT_NE(error_for_members(members_here, {}).find("cluster.id"),
             std::string::npos);
 }
 
-TEST(cluster_options_test, wants_tls_as_soon_as_anything_leaves_loopback) {
-  EXPECT_EQ(said_of_members(members_here), "");
+TEST(cluster_options_test, requires_tls_unless_all_addresses_are_loopback) {
+  EXPECT_EQ(error_for_members(members_here), "");
   for (auto& said :
-       {said_of_members("1@127.0.0.1:1,2@[::1]:2,3@127.example:3"),
-        said_of_members(members_here,
-                        {"--cluster.id=east", "--cluster.listen-addr=[::]:1"}),
-        said_of_members(members_here,
-                        {"--cluster.id=east", "--cluster.tls-ca-file=ca"})})
+       {error_for_members("1@127.0.0.1:1,2@[::1]:2,3@127.example:3"),
+        error_for_members(
+          members_here, {"--cluster.id=east", "--cluster.listen-addr=[::]:1"}),
+        error_for_members(members_here,
+                          {"--cluster.id=east", "--cluster.tls-ca-file=ca"})})
     EXPECT_NE(said.find("cluster.tls-cert-file must be given"), said.npos);
 }
 
-TEST(cluster_options_test, takes_alone_only_with_a_restore) {
-  EXPECT_NE(said_of_members("", {"--alone"}), "");
-  EXPECT_EQ(said_of_members("", {"--alone", "--restore-from=x"}), "");
+TEST(cluster_options_test, accepts_alone_only_with_a_restore) {
+  EXPECT_NE(error_for_members("", {"--alone"}), "");
+  EXPECT_EQ(error_for_members("", {"--alone", "--restore-from=x"}), "");
 }
 
 } // namespace

@@ -61,6 +61,41 @@ TEST(manual_test, stays_within_eighty_columns) {
     EXPECT_LE(line.size(), 80u) << line;
 }
 
+TEST(manual_test, wraps_text_at_the_last_space_that_fits) {
+  std::string word(76, 'x');
+  EXPECT_EQ(wrapped("; ", ""), "");
+  EXPECT_EQ(wrapped("; ", word + " a"), "; " + word + " a\n");
+  EXPECT_EQ(wrapped("; ", word + " a b"), "; " + word + " a\n; b\n");
+  EXPECT_EQ(wrapped("; ", word + " ab c"), "; " + word + "\n; ab c\n");
+}
+
+TEST(manual_test, puts_a_word_that_is_too_long_on_a_line_of_its_own) {
+  std::string word(100, 'x');
+  EXPECT_EQ(wrapped("", word), word + "\n");
+  EXPECT_EQ(wrapped("", "a " + word + " b"), "a\n" + word + "\nb\n");
+}
+
+TEST(manual_test, prints_the_whole_description_of_every_option) {
+  auto file = manual();
+  auto usage = help();
+  for (auto& x : option_table()) {
+    auto text = std::string{x.sentence} + ".";
+    EXPECT_NE(file.find(wrapped("; ", text)), file.npos) << full_name(x);
+    EXPECT_NE(usage.find(wrapped("      ", text)), usage.npos) << full_name(x);
+  }
+}
+
+// cmake/install.cmake makes the headings of the man page from these two lines.
+TEST(manual_test, has_one_comment_line_above_each_section_name) {
+  auto file = manual();
+  for (auto& x : section_table()) {
+    auto name = file.find("\n[" + std::string{x.name} + "]\n");
+    ASSERT_NE(name, file.npos) << x.name;
+    EXPECT_EQ(file.substr(file.rfind('\n', name - 1) - 1, 4), "\n\n; ")
+      << x.name;
+  }
+}
+
 TEST(manual_test, has_the_version_of_the_build_file) {
   EXPECT_NE(content("CMakeLists.txt")
               .find("project(jindou VERSION " + std::string{version} + " "),

@@ -1,5 +1,5 @@
-// Files as people type them and as their editors save them: each says the same
-// as the clean one.
+// Tests configuration files in the forms in which people type them and editors
+// save them. Each variant must give the same options as the clean file.
 
 #include "configs/manual.hpp"
 #include "configs/strict_load.hpp"
@@ -26,7 +26,7 @@ const std::string clean = "; 配置 of a node\n"
                           "[demo]\n"
                           "on = true\n";
 
-/// What --dump-config prints, or the first error.
+/// Loads `text` and returns what --dump-config would print, or the first error.
 std::string dumped(const std::string& text) {
   options x;
   auto report = strict_load(text, "x.conf", x);
@@ -41,7 +41,8 @@ std::string replaced(std::string text, std::string_view from,
   return text;
 }
 
-/// The text in UTF-16 with its mark; letters of the clean file need no pairs.
+/// Returns `text` in UTF-16 with a byte order mark. It handles only characters
+/// of 1 or 3 bytes in UTF-8, which is enough for the clean file.
 std::string utf16(const std::string& text, bool high_first) {
   std::u16string wide{u'\ufeff'};
   for (std::size_t i = 0; i < text.size();) {

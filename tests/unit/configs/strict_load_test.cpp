@@ -101,13 +101,13 @@ TEST(strict_load_test, refuses_a_key_that_is_set_twice) {
 }
 
 TEST(strict_load_test, names_the_line_of_a_syntax_error) {
-  expect_fault("[node]\nid 7\n", "x.conf:2: not readable");
+  expect_fault("[node]\nid 7\n", "x.conf:2: syntax error");
   expect_fault("[node]\nid =\n", "x.conf:2: ");
   expect_fault("[node\nid = 1\n", "x.conf:1: ");
   expect_fault("[node]\ndata-dir = \"open\nid = 1\n",
-               "x.conf:2: the line ends");
-  expect_fault("[node]\ndata-dir = \"a\" \"b\"\n", "x.conf:2: not readable");
-  expect_fault("[node]\ndata-dir = \"C:\\data\"\n", "x.conf:2: a single \\");
+               "x.conf:2: the closing quote of a string is missing");
+  expect_fault("[node]\ndata-dir = \"a\" \"b\"\n", "x.conf:2: syntax error");
+  expect_fault("[node]\ndata-dir = \"C:\\data\"\n", "x.conf:2: a backslash");
   expect_fault("[user]\nidle-time = 1.5s\n", "x.conf:2: user.idle-time must");
   expect_fault("node { id = 1\n", "x.conf:2: the file ends before a '}'");
   expect_fault("[node]\nid = [1, 2\n", "x.conf:");
@@ -115,12 +115,13 @@ TEST(strict_load_test, names_the_line_of_a_syntax_error) {
 
 TEST(strict_load_test, names_the_cure_where_two_things_may_be_meant) {
   EXPECT_EQ(first_fault("[gateway]\ntrusted-proxies = 10.0.0.1;10.0.0.2"),
-            "x.conf:2: gateway.trusted-proxies must be in quotes: its text "
-            "holds a quote, a ; or a #");
+            "x.conf:2: gateway.trusted-proxies must be in quotes because it "
+            "contains a quote, ; or #");
   expect_fault("[user]\nidle-time = 90",
-               "x.conf:2: user.idle-time must be a time with unit from");
-  expect_fault(std::string("[\0n\0", 4),
-               "x.conf:1: the line holds zero bytes; save the file as UTF-8");
+               "x.conf:2: user.idle-time must be a duration with a unit, from");
+  expect_fault(
+    std::string("[\0n\0", 4),
+    "x.conf:1: the line contains zero bytes. Save the file as UTF-8");
 }
 
 TEST(strict_load_test, allows_a_hash_inside_texts_and_comments) {
@@ -129,12 +130,12 @@ TEST(strict_load_test, allows_a_hash_inside_texts_and_comments) {
 
 TEST(strict_load_test, refuses_times_that_would_overflow) {
   expect_fault("[user]\nidle-time = 2562048h\n",
-               "x.conf:2: user.idle-time must be a time");
+               "x.conf:2: user.idle-time must be a duration");
   expect_fault("[user]\nidle-time = 99999999999999999999ns\n", "x.conf:2: ");
   EXPECT_EQ(first_fault("[user]\nidle-time = 3600000000000ns\n"), "");
   for (auto x : {"0xDDDDDDDDDDDDD1Dmin", "[1, 0XFFFFFFFFFFFFFFFh]", "0b11s"})
     expect_fault("[gateway]\nconn-idle-time = " + std::string{x},
-                 "x.conf:2: gateway.conn-idle-time must be a time");
+                 "x.conf:2: gateway.conn-idle-time must be a duration");
   EXPECT_EQ(first_fault("[node]\nid = 0x10"), "");
 }
 

@@ -8,7 +8,8 @@
 namespace jindou::configs {
 namespace {
 
-/// The file that is made, or why none is.
+/// Returns the converted configuration file, or the line number and text of the
+/// error.
 std::string made_of_yaml(std::string_view yaml) {
   auto res = conf_of_wk_yaml(yaml);
   return res ? *res : std::to_string(res.error().line) + " " + res.error().text;
