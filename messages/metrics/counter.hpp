@@ -6,21 +6,21 @@
 
 namespace jindou {
 
-/// Every plain counter of `counters.def`. It is kept out of `metrics.hpp`, so
-/// that a new counter recompiles only the files that count.
+/// Identifies each counter of `counters.def`. The enum is not in `metrics.hpp`,
+/// so that adding a counter recompiles only the files that use counters.
 enum class counter : std::uint8_t {
 #define JINDOU_COUNTER(id, name, help) id,
 #include "messages/metrics/counters.def"
 #undef JINDOU_COUNTER
-  count, // last: how many there are
+  count, // The number of counters. It must stay last.
 };
 
 struct counter_info {
-  std::string_view name; // Prometheus name, "jindou_..._total"
+  std::string_view name; // The Prometheus name, "jindou_..._total".
   std::string_view help;
 };
 
-/// Names and meaning of all counters, in the order of the enum.
+/// Returns the name and help text of every counter, in the order of the enum.
 std::span<const counter_info> counter_infos();
 
 } // namespace jindou

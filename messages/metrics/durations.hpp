@@ -6,13 +6,14 @@
 #include <cstddef>
 #include <cstdint>
 
-/// Counts by duration: four buckets for each doubling, so that a quantile is
-/// wrong by an eighth at most.
+/// A histogram of durations. It has four buckets for each doubling of the
+/// duration, so a quantile has an error of at most one eighth.
 namespace jindou::durations {
 
 using counts = std::array<std::uint64_t, 100>;
 
-/// Bucket of a duration in whole units; the last one takes all that is longer.
+/// Returns the bucket for a duration in whole units. The last bucket also holds
+/// all longer durations.
 constexpr std::size_t bucket_of(std::uint64_t units) {
   if (units < 4)
     return units;
@@ -20,14 +21,16 @@ constexpr std::size_t bucket_of(std::uint64_t units) {
   return std::min(4 * shift + (units >> shift), counts{}.size() - 1);
 }
 
-/// The first duration that is too long for `bucket`.
+/// Returns the exclusive upper limit of `bucket`: the shortest duration that is
+/// too long for it.
 constexpr std::uint64_t end_of(std::size_t bucket) {
   if (bucket < 4)
     return bucket + 1;
   return (bucket % 4 + 5) << (bucket / 4 - 1);
 }
 
-/// How many are shorter than `units`, which must be the end of a bucket.
+/// Returns the number of durations that are shorter than `units`. `units` must
+/// be the upper limit of a bucket (see `end_of`).
 inline std::uint64_t below(const counts& x, std::uint64_t units) {
   std::uint64_t sum = 0;
   for (std::size_t i = 0; i + 1 < x.size() && end_of(i) <= units; ++i)
@@ -35,8 +38,8 @@ inline std::uint64_t below(const counts& x, std::uint64_t units) {
   return sum;
 }
 
-/// The duration that a share `q` of all does not pass, in units; 0: there are
-/// none.
+/// Returns the `q` quantile in units: the duration that the fraction `q` of all
+/// durations does not exceed. Returns 0 if the histogram is empty.
 inline double quantile(const counts& x, double q) {
   double all = 0;
   for (auto n : x)
