@@ -12,7 +12,8 @@ shared_options::shared_options(const option_values& first)
 }
 
 void shared_options::replace(const option_values& fresh) {
-  // Most SIGHUPs come from the rotation of logs and change nothing.
+  // Most reloads come from log rotation and change nothing. Reuse an equal
+  // snapshot, so that they do not use more memory.
   for (auto& known : snapshots_->all)
     if (known == fresh)
       return snapshots_->current.store(&known);

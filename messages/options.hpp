@@ -10,8 +10,8 @@
 #include <memory>
 #include <string>
 
-/// A plain struct for each section of `messages/options.def`, and the words in
-/// which that file gives defaults.
+/// Defines one plain struct for each section of `messages/options.def`, and the
+/// units that this file uses in default values.
 namespace jindou::option_sections {
 
 using namespace std::chrono_literals;
@@ -34,8 +34,8 @@ constexpr std::int64_t gib = 1'024 * mib;
 
 namespace jindou {
 
-/// A value for every option, such as `x.gateway.tcp_addr`; at first its
-/// default.
+/// Holds a value for every option, such as `x.gateway.tcp_addr`. Each value
+/// starts as the option's default.
 struct option_values {
 #define JINDOU_SECTION(member, ...) option_sections::member member;
 #include "messages/options.def"
@@ -44,14 +44,15 @@ struct option_values {
   bool operator==(const option_values&) const = default;
 };
 
-/// The options in force, shared by all copies of this handle. A reader on any
-/// thread pays one atomic load: `config->rates.user_burst`. That is safe
-/// without a lock or a count since no snapshot changes, or goes before the last
-/// handle: each configuration that an operator has ever loaded keeps its 1.5
-/// KiB.
+/// A handle to the current options. All copies of the handle see the same
+/// values. A read such as `config->rates.user_burst` costs one atomic load and
+/// is safe on any thread. It needs no lock or reference count, because
+/// snapshots are immutable and are freed only with the last handle. As a
+/// result, each distinct configuration that was ever loaded keeps 1.5 KiB of
+/// memory.
 class shared_options {
 public:
-  /// The defaults.
+  /// Creates a handle with the default value of every option.
   shared_options();
   explicit shared_options(const option_values& first);
 
@@ -59,12 +60,14 @@ public:
     return snapshots_->current.load(std::memory_order_acquire);
   }
 
-  /// One snapshot, for values that must fit each other.
+  /// Returns the current snapshot. Use it to read several values that must be
+  /// consistent with each other.
   const option_values& operator*() const {
     return *operator->();
   }
 
-  /// Puts other values in force. One thread at a time.
+  /// Makes `fresh` the current options. Only one thread may call this at a
+  /// time.
   void replace(const option_values& fresh);
 
 private:
@@ -76,7 +79,7 @@ private:
   std::shared_ptr<snapshots> snapshots_;
 };
 
-/// A time of the options in whole milliseconds.
+/// Converts a duration to whole milliseconds and drops the remainder.
 constexpr std::int64_t whole_ms(std::chrono::nanoseconds x) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(x).count();
 }

@@ -14,13 +14,15 @@ struct range {
   unsigned last;
 };
 
-/// What terminals obey, what ends a line, and what turns the order of letters.
-constexpr range unseen[]{
+/// Code points that must be escaped: terminal control characters, line breaks,
+/// and marks that change the direction of text.
+constexpr range escaped_ranges[]{
   {0x00, 0x1f},     {0x7f, 0x9f},     {0x061c, 0x061c},
   {0x200e, 0x200f}, {0x2028, 0x202e}, {0x2066, 0x2069},
 };
 
-/// Decodes a good character of at most three bytes; longer ones are all seen.
+/// Returns the code point of one valid UTF-8 character of at most three bytes.
+/// Longer characters never need escaping, so they are not decoded.
 unsigned code_of(std::string_view letter) {
   auto bits = [&](std::size_t i, unsigned mask) {
     return static_cast<unsigned char>(letter[i]) & mask;
@@ -32,11 +34,11 @@ unsigned code_of(std::string_view letter) {
   return bits(0, 0x0f) << 12 | bits(1, 0x3f) << 6 | bits(2, 0x3f);
 }
 
-bool is_unseen(std::string_view letter) {
+bool needs_escape(std::string_view letter) {
   if (letter.size() > 3)
     return false;
   auto code = code_of(letter);
-  for (auto& x : unseen)
+  for (auto& x : escaped_ranges)
     if (code >= x.first && code <= x.last)
       return true;
   return false;
@@ -61,8 +63,8 @@ void append_visible(std::string& out, std::string_view text, line_kind where) {
     auto size = wire::utf8_size(text);
     auto letter = text.substr(0, size);
     if (size == 0)
-      out += "\xef\xbf\xbd"; // U+FFFD
-    else if (is_unseen(letter))
+      out += "\xef\xbf\xbd"; // U+FFFD, the replacement character
+    else if (needs_escape(letter))
       out += escape_of(letter);
     else if (where == line_kind::json && (letter == "\"" || letter == "\\"))
       out.append("\\").append(letter);

@@ -5,22 +5,23 @@
 
 namespace jindou {
 
-/// What a text from anywhere is put into.
+/// The kind of output into which untrusted text is inserted.
 enum class line_kind : unsigned char {
   plain,
-  /// Between the quotes of a JSON text.
+  /// The inside of a JSON string. Quotes and backslashes are escaped too.
   json,
 };
 
-/// Appends `text` so that it stays on its line and shows as what it is: control
-/// characters, ends of lines and marks of direction become escapes, what is no
-/// UTF-8 becomes U+FFFD. Everything that strangers can put into a line of a log
-/// or a terminal passes here.
-/// Shape: JSON stays the same JSON.
+/// Appends `text` to `out` in a form that is safe to display on one line.
+/// Control characters, line breaks and text direction marks become escape
+/// sequences. Invalid UTF-8 becomes U+FFFD. All untrusted text must pass
+/// through this function before it reaches a log or a terminal.
+/// Shape: if `text` is compact JSON, the result is JSON with the same meaning.
 void append_visible(std::string& out, std::string_view text,
                     line_kind where = line_kind::plain);
 
-/// The same as a text of its own.
+/// Returns `text` in a form that is safe to display on one line. See
+/// `append_visible`.
 std::string visible(std::string_view text);
 
 } // namespace jindou

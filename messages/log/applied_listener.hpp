@@ -8,23 +8,26 @@
 
 namespace jindou {
 
-/// Hears what the applier carries out, whoever has proposed it: in the order of
-/// each log, and before it counts as applied at this node. Called in the thread
-/// of the applier; must not block.
+/// Receives notifications about the log entries that the applier applies,
+/// regardless of which node proposed them. The calls follow the order of each
+/// group's log, and come before the entry counts as applied on this node. They
+/// run on the applier's thread and must not block.
 class applied_listener {
 public:
-  /// Reads record and lists of a channel; null: they cannot be read.
+  /// A function that reads a channel's record and member lists. It returns null
+  /// if they cannot be read.
   using read_fun
     = std::function<std::shared_ptr<const channel_view>(const channel_key&)>;
 
   virtual ~applied_listener() = default;
 
-  /// `read` may be called until this returns.
+  /// Reports newly applied changes of one channel. `read` may be called only
+  /// until this function returns.
   virtual void on_news(channel_news x, const read_fun& read) = 0;
 
-  /// A command that apply did not refuse and that is about a user, a device, or
-  /// the record or lists of a channel, or a value of the control group.
-  /// `replayed`: it stood in the log when this process started.
+  /// Reports a successfully applied command that concerns a user, a device, a
+  /// channel's record or lists, or a value of the control group. `replayed` is
+  /// true if the command was already in the log when this process started.
   virtual void on_command(const command::any& x, bool replayed) = 0;
 };
 

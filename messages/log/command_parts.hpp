@@ -9,13 +9,15 @@
 #include <string_view>
 #include <vector>
 
-/// What those need of commands who only pass them on. Headers include this one,
-/// so that a change in `command.hpp` rebuilds only who makes or applies them.
+/// The declarations needed by code that only passes commands on. Headers
+/// include this file instead of `command.hpp`, so that a change there
+/// recompiles only the code that creates or applies commands.
 namespace jindou::command {
 
 struct any;
 
-/// A vector of commands that can be a member where `any` is incomplete.
+/// A vector of commands that can be a data member even where `any` is an
+/// incomplete type.
 struct sequence : std::vector<any> {
   using vector::vector;
   sequence();
@@ -27,31 +29,43 @@ struct sequence : std::vector<any> {
   ~sequence();
 };
 
-/// Flag bits of `append_message`: 0 to 3 as in the header of SEND.
+/// The flag bits of `append_message`. Bits 0 to 3 are the same as in the header
+/// of a SEND frame.
 namespace append_flags {
 constexpr std::uint16_t no_persist = 1;
 constexpr std::uint16_t red_dot = 2;
 constexpr std::uint16_t sync_once = 4;
 constexpr std::uint16_t dup = 8;
-/// No duplicate check: the message came over HTTP or from the system.
+/// The message is not checked for duplicates, because it came through the HTTP
+/// API or from the system.
 constexpr std::uint16_t no_duplicate_check = 16;
-/// Brought over from another server: pushed to nobody.
+/// The message was imported from another server. It is not pushed to any
+/// client.
 constexpr std::uint16_t moved = 32;
-/// Not for the subscribers: it has receivers of its own, or none.
+/// The message is not pushed to the channel's subscribers. It has its own list
+/// of receivers, or no receivers.
 constexpr std::uint16_t no_fan_out = 64;
-/// A tombstone of store format 5: only id and channel are left.
+/// The record is a tombstone that store format 5 wrote for an expired message.
+/// It keeps only the message id and the channel.
 constexpr std::uint16_t expired = 128;
 } // namespace append_flags
 
-/// Gives a message its place in a channel. Texts and payload are views into
-/// the record (or into what the encoder is given).
-/// Body: 0 message_id u64, 8 chan_no u32 (0: the id text follows), 12 expire
-/// u32, 16 from_len, 18 number_len, 20 id_len, 22 topic_len (u16), 24
-/// payload_len u32, 28 channel type u8, 29 setting u8, 30 flags u16, 32
-/// stream_len, 34 sent_id_len (u16), 36 from_uid, client_msg_no, channel id,
-/// topic, stream number, id as it was sent, payload. A former record lacks the
-/// two last lengths and their texts. With a `chan_no` the encoder leaves
-/// `channel_id` out.
+/// The command that stores a message in a channel and gives it a sequence
+/// number. The strings and the payload are views into the decoded record, or
+/// into the caller's data when encoding.
+///
+/// The encoded body has this layout, with offsets in bytes:
+///
+///      0 message_id u64      18 number_len u16      29 setting u8
+///      8 chan_no u32         20 id_len u16          30 flags u16
+///     12 expire u32          22 topic_len u16       32 stream_len u16
+///     16 from_len u16        24 payload_len u32     34 sent_id_len u16
+///                            28 channel_type u8
+///     36 from_uid, client_msg_no, channel_id, topic, stream_no, sent_id,
+///        payload
+///
+/// The encoder writes `channel_id` only if `chan_no` is 0. A record in
+/// `record::former_format` lacks `stream_len`, `sent_id_len` and their strings.
 struct append_message {
   jindou::message_id message_id = 0;
   std::uint32_t chan_no = 0;
@@ -59,16 +73,18 @@ struct append_message {
   std::uint8_t channel_type = 0;
   std::uint8_t setting = 0;
   std::uint16_t flags = 0;
-  /// With `append_flags::moved` its place, a u32 behind the payload.
+  /// The sequence number of an imported message. It is encoded only if
+  /// `append_flags::moved` is set, as a u32 after the payload.
   std::uint32_t moved_seq = 0;
   std::string_view from_uid;
   std::string_view client_msg_no;
   std::string_view channel_id;
   std::string_view topic;
-  /// Passed on to receivers by the nodes that apply the message.
+  /// The stream number of the SEND. The nodes that apply the message pass it on
+  /// to the receivers.
   std::string_view stream_no;
-  /// The channel id as its sender wrote it, where receivers are shown another
-  /// one than the stored id says.
+  /// The channel id as the sender wrote it. It is set only if the id that
+  /// receivers see cannot be derived from the stored channel id.
   std::string_view sent_id;
   std::string_view payload;
 
@@ -76,46 +92,57 @@ struct append_message {
     = default;
 };
 
-/// Reads only an `append_message`, without a variant: the hot path.
-/// Errors: `errc::corrupt`, also for another op.
+/// Decodes a record that must hold an `append_message`. This is the hot path,
+/// so it avoids the variant of all commands.
+/// Errors: `errc::corrupt` if the record is malformed or holds another command.
 result<append_message> decode_append(byte_span rec);
 
-/// Bits of a channel record. Written to disk, never renumber.
+/// The flag bits of a channel record. They are written to disk, so never
+/// renumber them.
 namespace channel_flags {
 constexpr std::uint32_t large = 1;
 constexpr std::uint32_t ban = 2;
 constexpr std::uint32_t disband = 4;
 constexpr std::uint32_t send_ban = 8;
 constexpr std::uint32_t allow_stranger = 16;
-/// A record exists, as opposed to a channel that only has messages or lists.
+/// The channel has a record. A channel that has only messages or member lists
+/// does not have this flag.
 constexpr std::uint32_t exists = 32;
 } // namespace channel_flags
 
-/// The lists of a channel. Written to disk, never renumber.
+/// The member lists of a channel. The values are written to disk, so never
+/// renumber them.
 enum class list : std::uint8_t { subscriber = 0, deny = 1, allow = 2 };
 
-/// What a conversation record is about. Written to disk, never renumber.
+/// The kinds of conversation record. The values are written to disk, so never
+/// renumber them.
 namespace conversation_kind {
 constexpr std::uint8_t chat = 0;
-/// What a command channel has for the user; see `command_channel_id`.
+/// The record tracks the user's command messages in a command channel. See
+/// `command_channel_id`.
 constexpr std::uint8_t command = 1;
 } // namespace conversation_kind
 
-/// What apply says of one command.
+/// The result of applying one command.
 struct applied {
-  /// `none`, or the reason why the command changed nothing.
+  /// `errc::none` on success. Otherwise the reason why the command changed
+  /// nothing.
   errc error = errc::none;
-  /// The message stood there already: `message_id` and `seq` are the first's.
+  /// True if the message was already stored. `message_id` and `seq` are then
+  /// those of the original message.
   bool duplicate = false;
-  /// The duplicate has another payload (for a metric).
+  /// True if the duplicate's payload differs from the original's. It is used
+  /// only for a metric.
   bool payload_differs = false;
-  /// Number of the channel in its group: written instead of the id from now on.
+  /// The channel's number within its Raft group. Later records contain this
+  /// number instead of the channel id.
   std::uint32_t chan_no = 0;
   jindou::message_id message_id = 0;
   message_seq seq = 0;
-  /// Milliseconds, the entry's own.
+  /// The timestamp of the log entry, in milliseconds.
   std::uint64_t time = 0;
-  /// Rows that a list command changed; of an event the seq of its stream.
+  /// The number of rows that a list command changed. For a stream event, it is
+  /// the sequence number within the stream.
   std::uint32_t changed = 0;
   stream_status stream = stream_status::none;
 

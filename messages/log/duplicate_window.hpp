@@ -10,18 +10,21 @@ namespace jindou {
 
 struct option_values;
 
-/// How much a group remembers to find a message that is sent again. It decides
-/// which seqs messages get, so it is replicated state: options reach it only
-/// through an entry of the log. The defaults are those of a new log, for ever.
+/// Limits how many messages a Raft group remembers, and for how long, in order
+/// to detect retries. The limits affect which sequence numbers messages get, so
+/// they are replicated state. The options can change them only through a log
+/// entry. Every new log starts with the defaults below, so these must never
+/// change.
 struct duplicate_window {
-  /// Of the `control_put` that changes it.
+  /// The name in the `control_put` command that changes the window.
   static constexpr std::string_view name = "duplicate-window";
   static constexpr std::uint64_t records_end = 1U << 24;
 
   std::uint64_t records_max = 1U << 18;
   std::uint32_t age_s_max = 3 * 24 * 3600;
 
-  /// Of a log that began before it could say it.
+  /// Returns the value for "unknown". It describes a log that was started
+  /// before logs recorded their window.
   static constexpr duplicate_window none() {
     return {0, 0};
   }
@@ -33,18 +36,23 @@ struct duplicate_window {
   bool operator==(const duplicate_window&) const = default;
 };
 
-/// Returns the window that the options ask for.
+/// Returns the window that `storage.dedupe-records` and `storage.dedupe-age`
+/// specify.
 duplicate_window window_of(const option_values& x);
 
-/// Returns the record that sets a window; a raft host stamps it.
-/// Shape: the value is records u64, seconds u32.
+/// Returns the log record that sets the window to `x`. The raft host fills in
+/// the record's head.
+/// Shape: the value is the number of records (u64), then the age in seconds
+/// (u32).
 byte_vector record_of(const duplicate_window& x);
 
-/// Returns the window that a record sets, if it sets one.
-/// Shape: `record::has_head(rec)`.
+/// Returns the window that the log record `rec` sets, or `std::nullopt` if it
+/// sets none.
+/// Shape: `record::has_head(rec)` must be true.
 std::optional<duplicate_window> window_in(byte_span rec);
 
-/// Reads the value of that `control_put`; nothing if it is out of range.
+/// Decodes the value of the `control_put` command that sets a window. Returns
+/// `std::nullopt` if the value is malformed or out of range.
 std::optional<duplicate_window> decode_window(std::string_view value);
 
 } // namespace jindou

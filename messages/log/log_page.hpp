@@ -10,25 +10,33 @@
 #include <string>
 #include <vector>
 
-/// Stored messages in the order of the log, for who reports them.
+/// Types for reading stored messages in log order, one page at a time. The
+/// webhooks use them to report messages.
 namespace jindou {
 
-/// A place in the log of one group, as it is asked for and as it is answered.
+/// A position in the log of one Raft group. Both the request and the response
+/// contain it.
 struct log_cursor {
   group_id group = 0;
-  /// Entries up to here are passed; in an answer, those of its page, too.
+  /// The index of the last entry that has been processed. In a response, this
+  /// includes the entries of the returned page.
   record::log_index passed = 0;
-  /// False asks for `applied` alone.
+  /// If false, the request asks only for `applied`, and for no messages of this
+  /// group.
   bool wanted = true;
-  /// The last entry that is applied; 0: this node cannot read the group.
+  /// The index of the last applied entry. 0 means that this node cannot read
+  /// the group.
   record::log_index applied = 0;
-  /// The group's value of `log_page_request::value_name`, or empty.
+  /// The value that the group stores under `log_page_request::value_name`, or
+  /// an empty string.
   std::string value = {};
-  /// The page has passed a stored message, be it one that is left out.
+  /// True if the page covered at least one stored message of this group, even
+  /// if that message was left out of the page.
   bool had_messages = false;
 };
 
-/// A message that got its seq by entry `index`: no repeat, no refused one.
+/// A message that got its sequence number from the log entry `index`. It is
+/// never a duplicate or a rejected message.
 struct logged_message {
   group_id group = 0;
   record::log_index index = 0;
@@ -38,26 +46,31 @@ struct logged_message {
 
 struct log_page {
   std::vector<log_cursor> cursors;
-  /// Group by group. History that was moved in is left out.
+  /// The messages, ordered by group and then by log index. Imported messages
+  /// are left out.
   std::vector<logged_message> messages = {};
-  /// Rows that were passed because they cannot be read.
+  /// The number of rows that were skipped because they are corrupt.
   std::size_t damaged = 0;
-  /// It ends at a bound, not with the logs.
+  /// True if the page ended at a size limit, so that more messages may follow.
   bool more = false;
 };
 
-/// Asks the APPLIER for what follows the cursors, first cursor first. A READER
-/// fetches the rows: nothing that is to be applied waits for an old one.
+/// Asks the applier for the messages after each cursor, starting with the first
+/// cursor. A reader fetches the rows, so that reading old rows does not delay
+/// new entries.
 struct log_page_request {
   log_page page;
-  /// While there are fewer than `messages_min`, the page has none.
+  /// If fewer than `messages_min` messages are available, the page contains no
+  /// messages.
   std::size_t messages_min = 1;
   std::size_t messages_max = 0;
-  /// What `command::control_put` has named; empty asks for none.
+  /// The name of a value that `command::control_put` has stored. Each cursor of
+  /// the response carries its group's value. Empty requests no value.
   std::string value_name = {};
   reply_ptr<log_page> answer = {};
 
-  /// The store's own, between APPLIER and READER.
+  /// A log row to fetch. It is internal to the store: the applier and a reader
+  /// pass it to each other.
   struct row {
     group_id group = 0;
     record::log_index index = 0;
@@ -67,7 +80,8 @@ struct log_page_request {
   };
   std::vector<row> rows = {};
 
-  /// Leaves all but the first `n` rows to the next page.
+  /// Keeps only the first `n` rows. It moves the cursors back, so that the next
+  /// page contains the other rows.
   void keep_rows(std::size_t n) {
     for (; rows.size() > n; rows.pop_back())
       for (auto& at : page.cursors)

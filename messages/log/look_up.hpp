@@ -10,20 +10,23 @@
 #include <variant>
 #include <vector>
 
-/// What only back ends ask of the APPLIER. Each answer is a short step, since
-/// all that is to be applied waits for it.
+/// Queries to the applier that serve the HTTP API. Each query does only a
+/// small amount of work, because the applier applies no entries in the
+/// meantime.
 namespace jindou {
 
-/// Asks for the streams of messages, each sorted by key.
-/// Shape: answers for the first of `client_msg_nos` and as many more as are
-///        read quickly, in their order.
+/// Asks for the streams of some messages. The streams of each message are
+/// sorted by key.
+/// Shape: the response follows the order of `client_msg_nos`. It covers the
+/// first message, and as many further ones as can be read quickly.
 struct fetch_streams {
   channel_key channel;
   std::vector<std::string> client_msg_nos;
   reply_ptr<std::vector<std::vector<stream_state>>> answer;
 };
 
-/// Seqs `first`...`last`, among which ids rise.
+/// A range of sequence numbers from `first` to `last`, inclusive. Message ids
+/// increase within the range.
 struct seq_span {
   message_seq first = 1;
   message_seq last = 0;
@@ -31,22 +34,26 @@ struct seq_span {
   bool operator==(const seq_span&) const = default;
 };
 
-/// Asks where in a channel each of these ids can be.
+/// Asks, for each message id, for the range of the channel's sequence numbers
+/// that can contain that message.
 struct fetch_id_spans {
   channel_key channel;
   std::vector<message_id> ids;
   reply_ptr<std::vector<seq_span>> answer;
 };
 
-/// Messages whose client message number may be one of those asked for.
+/// The messages of a channel whose `client_msg_no` may be one of the requested
+/// ones. The caller must read each message to be sure.
 struct number_candidates {
-  /// The newest first.
+  /// The sequence numbers of the candidates, newest first.
   std::vector<message_seq> seqs;
-  /// Nobody has looked at the messages up to here yet.
+  /// The messages up to this sequence number have not been searched yet. 0
+  /// means that the search is complete.
   message_seq rest = 0;
 };
 
-/// Asks for candidates from `up_to` downwards.
+/// Searches a channel for messages that may have one of `client_msg_nos`, from
+/// the sequence number `up_to` downwards.
 struct fetch_candidates {
   channel_key channel;
   std::vector<std::string> client_msg_nos;
@@ -54,8 +61,9 @@ struct fetch_candidates {
   reply_ptr<number_candidates> answer;
 };
 
-/// Asks how far somebody has read who has `unread` messages left up to seq
-/// `last`. Expired ones do not count.
+/// Asks for the read position (a sequence number) that leaves exactly `unread`
+/// unread messages up to the sequence number `last`. Expired messages do not
+/// count as unread.
 struct fetch_read_to {
   channel_key channel;
   message_seq last = 0;
@@ -63,14 +71,16 @@ struct fetch_read_to {
   reply_ptr<message_seq> answer;
 };
 
-/// Asks for what a `control_put` has left in the group that would keep a user
-/// of that name; empty: nothing.
+/// Asks for the value that a `control_put` command has stored under `name`. The
+/// value is in the Raft group that would hold a user with that name. An empty
+/// response means that there is no value.
 struct fetch_note {
   std::string name;
   reply_ptr<std::string> answer;
 };
 
-/// Asks for the retention of a channel; without an id, of its type.
+/// Asks for the retention policies and progress of a channel. If the channel id
+/// is empty, it asks for the policy of the channel type.
 struct fetch_retention {
   channel_key channel;
   reply_ptr<retention_view> answer;
@@ -78,12 +88,13 @@ struct fetch_retention {
 
 using control_values = std::map<std::string, std::string>;
 
-/// Asks for all values of the control group, which are few.
+/// Asks for all values of the control group. There are only a few of them.
 struct fetch_control {
   reply_ptr<control_values> answer;
 };
 
-/// One of them. A struct can be declared ahead.
+/// Holds any one of the queries in this file. It is a struct and not an alias,
+/// so that other headers can forward-declare it.
 struct look_up {
   std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_read_to,
                fetch_note, fetch_retention, fetch_control>

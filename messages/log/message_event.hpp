@@ -8,11 +8,13 @@
 #include <string>
 #include <string_view>
 
-/// Events of a message: how an answer grows behind the message that announced
-/// it. A message has any number of streams, each named by a key.
+/// Types for streamed messages. After a message is stored, events can add
+/// content to it step by step, such as the answer of a language model. A
+/// message can have several streams, each identified by a key.
 namespace jindou {
 
-/// Written to disk, never renumber.
+/// The status of one stream. The values are written to disk, so never renumber
+/// them.
 enum class stream_status : std::uint8_t {
   none,
   open,
@@ -21,7 +23,8 @@ enum class stream_status : std::uint8_t {
   cancelled
 };
 
-/// As back ends and clients read them, in the order of `stream_status`.
+/// The status names that back ends and clients see, in the order of
+/// `stream_status`.
 constexpr std::array<std::string_view, 5> stream_status_names{
   "", "open", "closed", "error", "cancelled"};
 
@@ -33,27 +36,33 @@ constexpr bool has_ended(stream_status x) {
   return x > stream_status::open;
 }
 
-/// What an event does to its stream. Written to disk, never renumber.
+/// The effect of an event on its stream. The values are written to disk, so
+/// never renumber them.
 enum class event_effect : std::uint8_t {
-  append,  ///< a delta whose text is added
-  replace, ///< a delta that is the whole content
-  record,  ///< gets the next seq; sets status and content, if it has them
-  restore, ///< the whole state, of another server; nobody is told
+  append,  ///< A delta whose text is appended to the content.
+  replace, ///< A delta that replaces the whole content.
+  /// An event that gets the stream's next sequence number. It sets the status
+  /// and the content, if it has them.
+  record,
+  /// Imports the whole state of a stream from another server. Clients are not
+  /// notified.
+  restore,
 };
 
-/// What the events of one key have left.
+/// The state of one stream after all of its events so far.
 struct stream_state {
   std::string key;
   stream_status status = stream_status::none;
   std::uint8_t end_reason = 0;
-  /// This and the next four: of the last event that was no delta.
+  /// `seq`, `event_id`, `event_type`, `visibility` and `occurred_at` describe
+  /// the last event that was not a delta.
   std::uint32_t seq = 0;
   std::string event_id;
   std::string event_type;
   std::string visibility;
   std::uint64_t occurred_at = 0; // milliseconds since 1970
   std::string error;
-  /// JSON; empty where the content is `text` and no more.
+  /// The content as JSON. It is empty if `text` is the whole content.
   std::string snapshot;
   byte_vector text;
 
@@ -64,12 +73,14 @@ struct stream_state {
   bool operator==(const stream_state&) const = default;
 };
 
-/// The stream of an event that names none, and the one that ends a message.
+/// `main_stream` is the key for events that name no stream. `finish_stream` is
+/// the key of the event that ends the whole message.
 constexpr std::string_view main_stream = "main";
 constexpr std::string_view finish_stream = "__finish__";
 
-/// Bounds of one message. Every replica decides by them, so they are a format.
-/// The longest answers of language models have some 500 kB.
+/// The limits on the streams of one message. Every replica uses them to accept
+/// or reject events, so they are part of the log format and must not change.
+/// For comparison, the longest answers of language models have about 500 kB.
 constexpr std::size_t streams_per_message_max = 256;
 constexpr std::size_t stream_bytes_per_message_max = 2 << 20;
 

@@ -9,8 +9,9 @@
 
 namespace jindou {
 
-/// The parts of `record::head::proposal`. A node counts 1, 2, 3, ... in each
-/// group and boot.
+/// The unpacked form of `record::head::proposal`. A node numbers its proposals
+/// 1, 2, 3 and so on, separately for each Raft group and each start of the
+/// process (`boot`).
 struct proposal_number {
   node_id node = 0;
   std::uint64_t boot = 0;
@@ -26,14 +27,16 @@ struct proposal_number {
   }
 };
 
-/// The last proposal of each node that a group has carried out. Whoever walks
-/// the same log with it, host or applier, takes the same entries: each number
-/// once, and in order.
+/// Records the last proposal of each node that a Raft group has applied. The
+/// raft host and the applier both pass the log through this filter, so they
+/// accept the same entries: each proposal number once, and in order.
 struct proposal_marks {
-  /// Shape: packed, sorted, one for each node that has proposed.
+  /// The last accepted proposal number of each node that has proposed anything.
+  /// Shape: the numbers are packed and sorted.
   std::vector<std::uint64_t> last;
 
-  /// Returns boot and count 0 for a node that has none.
+  /// Returns the last accepted proposal number of `node`. If the node has none,
+  /// `boot` and `count` are 0.
   proposal_number of(node_id node) const {
     for (auto x : last)
       if (proposal_number::of(x).node == node)
@@ -41,8 +44,9 @@ struct proposal_marks {
     return {node, 0, 0};
   }
 
-  /// Says whether an entry is to be carried out, and counts it then. One
-  /// without a number always is.
+  /// Returns true if the entry with this proposal number must be applied, and
+  /// records the number in that case. An entry without a number (0) is always
+  /// applied.
   bool take(std::uint64_t packed) {
     if (packed == 0)
       return true;

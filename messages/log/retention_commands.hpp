@@ -8,13 +8,15 @@
 
 namespace jindou::command {
 
-/// Hides the messages of a channel up to seq `to` from all reads; 0: all that
-/// it has, whatever its policy, and their streams go at once. Errors:
-/// `not_allowed` if the policy has changed meanwhile.
+/// Hides a channel's messages up to the sequence number `to` from all reads. If
+/// `to` is 0, the command purges the channel: it hides all messages regardless
+/// of the policy, and deletes their streams immediately.
+/// Errors: `not_allowed` if the channel's policy has changed since the command
+/// was created.
 struct messages_hide {
   channel_key channel;
   std::uint32_t to = 0;
-  /// The `policy_value` that says so.
+  /// The policy that required the hiding, as `policy_value` encodes it.
   std::string policy;
 
   static void fields(auto& x, auto& f) {
@@ -24,13 +26,14 @@ struct messages_hide {
   bool operator==(const messages_hide&) const = default;
 };
 
-/// Gives up the rows of hidden messages up to seq `to`.
-/// Shape: at most `removed_rows_max`, all in the part of the log that is
-/// trimmed.
+/// Removes a channel's hidden messages up to the sequence number `to`, so that
+/// their rows can be erased.
+/// Shape: the command covers at most `removed_rows_max` messages, all in the
+/// trimmed part of the log.
 struct messages_remove {
   std::uint32_t chan_no = 0;
   std::uint32_t to = 0;
-  /// Client message numbers of those that have streams.
+  /// The `client_msg_no` of each removed message that has streams.
   std::vector<std::string> streamed;
 
   static void fields(auto& x, auto& f) {
@@ -40,13 +43,13 @@ struct messages_remove {
   bool operator==(const messages_remove&) const = default;
 };
 
-/// Removes one message, which is entry `index`.
+/// Removes one expired message, which is stored in the log entry `index`.
 struct message_expire {
   std::uint32_t chan_no = 0;
   message_seq seq = 0;
   std::uint64_t index = 0;
   jindou::message_id message_id = 0;
-  /// Only if it has streams.
+  /// The message's `client_msg_no`. It is set only if the message has streams.
   std::string client_msg_no;
 
   static void fields(auto& x, auto& f) {
@@ -57,9 +60,10 @@ struct message_expire {
   bool operator==(const message_expire&) const = default;
 };
 
-/// Says that every member has the log beyond index `to`. Nobody can fetch what
-/// stands up to there any more, and what of it stored no message is deleted.
-/// Shape: at most `trimmed_entries_max` beyond the last one.
+/// Records that every member has the log beyond the index `to`. After that, no
+/// node can fetch the entries up to `to` for replication. The entries in that
+/// range that stored no message are deleted.
+/// Shape: `to` is at most `trimmed_entries_max` beyond the previous trim.
 struct log_trim {
   std::uint64_t to = 0;
 

@@ -7,8 +7,9 @@
 
 namespace jindou {
 
-/// Returns the channel id as the sender of a message wrote it, which receivers
-/// are shown. The record has it only where the stored id does not tell it.
+/// Returns the channel id as the sender of a message wrote it. Receivers see
+/// this id. The record contains it only if it cannot be derived from the stored
+/// channel id.
 inline std::string_view sent_id_of(const channel_key& stored,
                                    const command::append_message& x) {
   if (!x.sent_id.empty())

@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::int64_t second = 1'000'000'000;
 
-/// One turn of `busy_ns` that begins at `now_ns` and handles `n` events.
+/// Simulates one scheduler run that starts at `now_ns`, takes `busy_ns` and
+/// handles `n` events.
 void turn(activity& x, std::int64_t now_ns, std::uint64_t n,
           std::uint64_t busy_ns) {
   x.begin_turn(now_ns);
@@ -19,9 +20,10 @@ void turn(activity& x, std::int64_t now_ns, std::uint64_t n,
 
 } // namespace
 
-TEST(activity_test, tells_the_rate_of_the_last_second) {
+TEST(activity_test, reports_the_rate_of_the_last_second) {
   activity x;
-  for (auto i = 0; i < 30; ++i) // ten turns a second, 20 events and 25 ms each
+  // Simulate ten runs per second, each with 20 events in 25 ms.
+  for (auto i = 0; i < 30; ++i)
     turn(x, 100 * second + i * second / 10, 20, 25'000'000);
   auto got = x.recent(103 * second);
   EXPECT_NEAR(got.events, 200, 25);

@@ -13,7 +13,8 @@ TEST(visible_text_test, escapes_what_terminals_obey) {
   EXPECT_EQ(visible("\x1b[2J\x7f\x08"), "\\u001b[2J\\u007f\\u0008");
   EXPECT_EQ(visible("\xc2\x9b"
                     "31m"),
-            "\\u009b31m"); // CSI in one letter
+            // U+009B starts a terminal escape sequence by itself.
+            "\\u009b31m");
 }
 
 TEST(visible_text_test, keeps_a_text_on_one_line) {

@@ -10,7 +10,7 @@ namespace {
 
 using verdict = json_extent::verdict;
 
-/// Writes down what it hears.
+/// A listener that records every parser callback as text.
 class writer final : public json_listener {
 public:
   bool null() override {
