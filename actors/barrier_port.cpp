@@ -15,8 +15,9 @@ namespace jindou::actors {
 
 namespace {
 
-std::vector<group_id> untrusted_of(const slot_map& slots,
-                                   std::initializer_list<std::uint64_t> keys) {
+std::vector<group_id>
+groups_without_lease(const slot_map& slots,
+                     std::initializer_list<std::uint64_t> keys) {
   std::vector<group_id> res;
   for (auto hash : keys) {
     auto group = slots.group_of_hash(hash);
@@ -31,10 +32,10 @@ std::vector<group_id> untrusted_of(const slot_map& slots,
 /// for a Raft group that `x` reads, the request first waits for a read barrier.
 /// Shape: `keys` are the hashes of the one or two keys that `x` reads.
 template <class Question>
-void ask_behind_barrier(const slot_map& slots, const Question& x,
-                        std::initializer_list<std::uint64_t> keys) {
+void ask_after_barrier(const slot_map& slots, const Question& x,
+                       std::initializer_list<std::uint64_t> keys) {
   auto& applier = slots.groups.front().applier;
-  auto groups = untrusted_of(slots, keys);
+  auto groups = groups_without_lease(slots, keys);
   if (groups.empty())
     return caf::anon_send(applier, x);
   auto passed = make_reply<void>([applier, x](const result<void>& outcome) {
@@ -60,17 +61,17 @@ caf::behavior barrier_port(caf::event_based_actor* self,
     });
   return {
     [direct](const fetch_user_ptr& x) {
-      ask_behind_barrier(
+      ask_after_barrier(
         *direct, x,
         {hash_of_user(x->uid), hash_of_channel(channel_type::person, x->uid)});
     },
     [direct](const fetch_channel_ptr& x) {
-      ask_behind_barrier(*direct, x,
-                         {hash_of_channel(x->channel.type, x->channel.id)});
+      ask_after_barrier(*direct, x,
+                        {hash_of_channel(x->channel.type, x->channel.id)});
     },
     [direct](const fetch_person_ptr& x) {
-      ask_behind_barrier(*direct, x,
-                         {hash_of_channel(channel_type::person, x->owner)});
+      ask_after_barrier(*direct, x,
+                        {hash_of_channel(channel_type::person, x->owner)});
     },
   };
 }

@@ -44,29 +44,29 @@ void change_router::on_news(channel_news x, const read_fun& read) {
   // The node where a message was sent always pushes it, because the push also
   // counts the receivers that are offline.
   auto sent_here = x.request != 0 || !to->slots->barrier;
-  x.pushed = x.pushed && (sent_here || to->may_hear(x.channel));
+  x.pushed = x.pushed && (sent_here || to->may_have_receiver(x.channel));
   auto key = directory_key(x.channel);
   if (!x.pushed && !to->channels->find(key).lease)
     return;
   // The notification takes no place in the queue, so a full queue cannot reject
   // it.
-  auto news = std::make_shared<channel_delivery>(channel_batch{std::move(x)}, 0,
-                                                 nullptr);
-  to->channels->deliver(key, news, [&](lease& where) {
-    to->add_lists(std::get<channel_news>(news->content), where, read);
+  auto notification = std::make_shared<channel_delivery>(
+    channel_batch{std::move(x)}, 0, nullptr);
+  to->channels->deliver(key, notification, [&](lease& where) {
+    to->add_lists(std::get<channel_news>(notification->content), where, read);
   });
 }
 
 void change_router::on_push(const channel_delivery_ptr& x) {
   auto to = opened();
   auto& what = std::get<remote_push>(x->content);
-  if (to && (what.receivers || to->may_hear(what.channel)))
+  if (to && (what.receivers || to->may_have_receiver(what.channel)))
     to->channels->deliver(directory_key(what.channel), x);
   else
     x->answer(errc::none);
 }
 
-bool change_router::pools::may_hear(const channel_key& x) const {
+bool change_router::pools::may_have_receiver(const channel_key& x) const {
   if (!has_two_ends(x))
     return sessions->session_count() > 0;
   auto ends = split_channel_id(without_command_suffix(x.id));

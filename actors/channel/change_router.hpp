@@ -46,7 +46,7 @@ private:
     std::shared_ptr<const session_table> sessions;
     slot_map_ptr slots;
 
-    bool may_hear(const channel_key& x) const;
+    bool may_have_receiver(const channel_key& x) const;
     void add_lists(channel_news& x, lease& to, const read_fun& read) const;
   };
 

@@ -235,7 +235,9 @@ void channel_state::resume() {
 }
 
 void channel_state::on_fault(std::string_view why) {
-  log().error("[event-failed] channel failed on an event: {}", why);
+  log().error("[event-failed] a channel actor failed to handle an event and "
+              "continues with the next one: {}",
+              why);
   send_proposal(); // what stood before the event that failed
   follower_.pushes.flush(follower_.lists);
   if (order_ && !order_->part_in_flight())
@@ -315,7 +317,7 @@ void channel_state::begin_order(channel_delivery_ptr x) {
 /// of all that is stored from then on.
 void channel_state::advance_order() {
   auto group = services_->slots->group_of_hash(follower_.hash());
-  auto known = has_new_members(follower_.key(), order_->order().commands)
+  auto known = has_new_members(follower_.key(), order_->change().commands)
                  ? follower_.need_last_seq(order_->from().arrived_ns())
                  : step::next();
   auto e = known.what == step::kind::next
@@ -339,7 +341,7 @@ void channel_state::settle_order(const applied_batch& x) {
 
 void channel_state::finish_order(errc outcome) {
   auto done = std::move(order_);
-  services_->orders.at(done->order().event)
+  services_->orders.at(done->change().event)
     .ended(done->from().arrived_ns(), order_began_ns_, 1,
            is_fault(outcome) ? 1 : 0);
   if (outcome != errc::none)

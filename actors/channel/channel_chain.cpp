@@ -246,7 +246,10 @@ void channel_state::try_again_or_set_aside(std::unique_ptr<distribution> x,
   }
   if (x->size > 1 && x->request == 0 && !x->from->answered())
     return try_one_by_one(*x);
-  log().error("[event-quarantined] channel failed twice on a SEND: {}", why);
+  log().error(
+    "[event-quarantined] a channel actor failed twice on a SEND and "
+    "quarantined it: {}. Use `quarantine ls` in jindou-shell to inspect it.",
+    why);
   services_->stats->add(counter::events_quarantined, x->size);
   auto bytes = x->from->answered() ? byte_vector{} : x->frames_of_items();
   services_->quarantine(

@@ -25,7 +25,7 @@ void channel_follower::start(channel_actor::pointer self,
   pushes.start(services, hash_);
 }
 
-// -- what is applied ----------------------------------------------------------
+// -- applied state ------------------------------------------------------------
 
 void channel_follower::take(const channel_fetched& x) {
   reader.settle(x);

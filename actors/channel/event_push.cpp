@@ -13,20 +13,20 @@ std::shared_ptr<push_content> event_push(byte_span record,
       || x->effect == event_effect::restore)
     return nullptr;
   byte_vector json;
-  wire::json_writer told{json};
-  told.text("client_msg_no", x->client_msg_no);
-  told.text("channel_id", x->sent_id);
-  told.number("channel_type", x->channel.type);
-  told.text("from_uid", x->from_uid);
-  told.number("message_id", x->message_id);
-  told.text("event_key", x->event.key);
-  told.number("msg_event_seq", done.changed);
-  told.text("stream_status", name_of(done.stream));
+  wire::json_writer writer{json};
+  writer.text("client_msg_no", x->client_msg_no);
+  writer.text("channel_id", x->sent_id);
+  writer.number("channel_type", x->channel.type);
+  writer.text("from_uid", x->from_uid);
+  writer.number("message_id", x->message_id);
+  writer.text("event_key", x->event.key);
+  writer.number("msg_event_seq", done.changed);
+  writer.text("stream_status", name_of(done.stream));
   if (!x->event.visibility.empty())
-    told.text("visibility", x->event.visibility);
+    writer.text("visibility", x->event.visibility);
   if (!x->payload.empty())
-    told.json("payload", x->payload);
-  told.close();
+    writer.json("payload", x->payload);
+  writer.close();
   auto res = std::make_shared<push_content>();
   res->channel = x->channel;
   res->event = std::make_shared<const pushed_event>(

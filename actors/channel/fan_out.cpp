@@ -119,12 +119,12 @@ void fan_out::push_in_pieces(push_batch all) {
   for (std::size_t i = 0; i < uids.size(); i += piece) {
     auto first = uids.begin() + static_cast<std::ptrdiff_t>(i);
     auto n = static_cast<std::ptrdiff_t>(std::min(piece, uids.size() - i));
+    // Only the first piece takes a place in the queue. So a queue that accepts
+    // the first piece accepts all.
     push_part(
       {all.content,
        std::make_shared<const std::vector<std::string>>(first, first + n),
        all.only, all.lane},
-      // Only the first piece takes a place in the queue. So a queue that
-      // accepts the first piece accepts all.
       i == 0 ? 1 : 0);
   }
 }

@@ -11,8 +11,9 @@ namespace jindou::actors {
 errc list_change::propose_part(group_id group, const propose_fun& send) {
   if (late_)
     return errc::unknown;
-  auto part = proposal_of(group, std::span{order().commands}.subspan(proposed_),
-                          limits::flush_bytes_max - limits::command_bytes_max);
+  auto part
+    = proposal_of(group, std::span{change().commands}.subspan(proposed_),
+                  limits::flush_bytes_max - limits::command_bytes_max);
   if (!part)
     return part.error();
   proposed_ += (*part)->ends.size();
@@ -21,11 +22,11 @@ errc list_change::propose_part(group_id group, const propose_fun& send) {
 }
 
 bool list_change::has_more_parts() const {
-  return proposed_ < order().commands.size();
+  return proposed_ < change().commands.size();
 }
 
 std::span<const command::any> list_change::last_applied(std::size_t n) const {
-  return std::span{order().commands}.subspan(results_.size() - n, n);
+  return std::span{change().commands}.subspan(results_.size() - n, n);
 }
 
 void list_change::name_resets(const std::function<std::uint64_t()>& next_id) {
@@ -47,7 +48,7 @@ void list_change::plan_effects(message_seq last_seq,
   auto failed = [](auto& x) { return x.error != errc::none; };
   if (std::ranges::none_of(results_, failed))
     for (auto& x :
-         effects_of(order().channel, order().commands, last_seq, group_of))
+         effects_of(change().channel, change().commands, last_seq, group_of))
       effects_.add(std::move(x));
 }
 
@@ -82,14 +83,14 @@ void list_change::answer_if_late(std::int64_t limit_ms) {
   if (since_ms_ + commands * ms_per_command >= limit_ms)
     return;
   late_ = true;
-  order().answer->answer(errc::unknown);
+  change().answer->answer(errc::unknown);
 }
 
 void list_change::answer(errc failure) {
   if (auto e = failure == errc::none ? outcome_ : failure; e != errc::none)
-    order().answer->answer(e);
+    change().answer->answer(e);
   else
-    order().answer->answer(std::move(results_));
+    change().answer->answer(std::move(results_));
   from_->answer(errc::none);
 }
 

@@ -26,7 +26,7 @@ public:
     return *from_;
   }
 
-  const channel_order& order() const {
+  const channel_order& change() const {
     return std::get<channel_order>(from_->content);
   }
 

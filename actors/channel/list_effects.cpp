@@ -38,10 +38,10 @@ void note_removed(const command::members_remove& x, bool person, people& to) {
 /// temporary channel. A request for real subscribers starts with the channel
 /// record instead.
 bool names_receivers(const channel_key& channel,
-                     std::span<const command::any> order) {
-  if (channel.type != channel_type::temp || order.empty())
+                     std::span<const command::any> commands) {
+  if (channel.type != channel_type::temp || commands.empty())
     return false;
-  auto* add = std::get_if<command::members_add>(&order.front());
+  auto* add = std::get_if<command::members_add>(&commands.front());
   return add && add->reset && add->list == command::list::subscriber;
 }
 
@@ -49,13 +49,13 @@ bool names_receivers(const channel_key& channel,
 /// have no conversations. The deny list of a person changes none, because its
 /// channel is not the channel of the one-to-one chat.
 people people_of(const channel_key& channel,
-                 std::span<const command::any> order) {
+                 std::span<const command::any> commands) {
   people res;
   auto person = channel.type == channel_type::person;
-  if (channel.type == channel_type::live || names_receivers(channel, order))
+  if (channel.type == channel_type::live || names_receivers(channel, commands))
     return res;
   auto set = false; // Replacing a whole allow list creates no conversations.
-  for (const auto& x : order) {
+  for (const auto& x : commands) {
     if (auto* add = std::get_if<command::members_add>(&x)) {
       set = set || add->reset;
       if (add->list == command::list::subscriber)
@@ -109,20 +109,20 @@ void befriend(std::vector<group_commands>& to, const std::string& owner,
 } // namespace
 
 bool has_new_members(const channel_key& channel,
-                     std::span<const command::any> order) {
+                     std::span<const command::any> commands) {
   return channel.type != channel_type::live
-         && std::ranges::any_of(order, [](const command::any& x) {
+         && std::ranges::any_of(commands, [](const command::any& x) {
               auto* add = std::get_if<command::members_add>(&x);
               return add && add->list == command::list::subscriber;
             });
 }
 
 std::vector<group_commands> effects_of(const channel_key& channel,
-                                       std::span<const command::any> order,
+                                       std::span<const command::any> commands,
                                        message_seq last_seq,
                                        const group_of_user& group_of) {
   std::vector<group_commands> res;
-  auto who = people_of(channel, order);
+  auto who = people_of(channel, commands);
   command::conversations_open open;
   open.channel = channel;
   add_for(res, open, who.forgiven, group_of);

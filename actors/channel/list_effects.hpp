@@ -17,13 +17,13 @@ namespace jindou::actors {
 /// needs the last sequence number, because earlier messages count as read for
 /// them.
 bool has_new_members(const channel_key& channel,
-                     std::span<const command::any> order);
+                     std::span<const command::any> commands);
 
 /// Returns the conversation changes that follow from the applied commands.
 /// `last_seq` is the last sequence number of the channel when they were
 /// applied.
 std::vector<group_commands> effects_of(const channel_key& channel,
-                                       std::span<const command::any> order,
+                                       std::span<const command::any> commands,
                                        message_seq last_seq,
                                        const group_of_user& group_of);
 

@@ -12,7 +12,7 @@ namespace {
 
 void append_sized(byte_vector& out, std::string_view text) {
   append_le(out, static_cast<std::uint32_t>(text.size()));
-  append_text(out, text);
+  jindou::append_text(out, text);
 }
 
 std::string_view read_push_name(le_reader& in) {

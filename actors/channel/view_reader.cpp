@@ -23,12 +23,12 @@ bool view_reader::holds(std::uint64_t hash, asked as_of,
 /// event arrived while this node lagged. In that case a small read is enough,
 /// because its response arrives after the notification.
 step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
-  auto told = loaded_ && own_;
-  if (told && !slots_->barrier)
+  auto gets_notifications = loaded_ && own_;
+  if (gets_notifications && !slots_->barrier)
     return step::next();
   if (loaded_ && holds(hash_of_channel(key.type, key.id), lists_, arrived_ns))
     return step::next();
-  return ask_channel(key, told, arrived_ns);
+  return ask_channel(key, gets_notifications, arrived_ns);
 }
 
 const person_view* view_reader::person(std::string_view owner,

@@ -54,9 +54,9 @@ client_handshake::step client_handshake::on_proxy_header() {
   if (x.what == header::more)
     return {};
   if (x.what == header::broken)
-    return break_off("a broken PROXY header");
+    return break_off("invalid PROXY header");
   if (x.what == header::none && state.header_required.contains(address_))
-    return break_off("no PROXY header");
+    return break_off("the required PROXY header is missing");
   boost::system::error_code ec;
   if (auto who = asio::ip::make_address(x.address, ec); !ec)
     come_from(who, x.port);
@@ -93,7 +93,7 @@ client_handshake::step client_handshake::shake_hands() {
     return {step::action::write};
   default:
     if (tls.violated())
-      loop_.complain(link_.transport.remote_address, "no TLS handshake");
+      loop_.complain(link_.transport.remote_address, "invalid TLS handshake");
     return {step::action::close};
   }
 }
@@ -116,7 +116,7 @@ client_handshake::step client_handshake::on_upgrade() {
   if (x.what == websocket::handshake::verdict::refused) {
     res.reaction.closes = true;
     res.reaction.violation
-      = violation_at_start(request, "no WebSocket request");
+      = violation_at_start(request, "invalid WebSocket upgrade request");
   } else {
     // The timeout for the CONNECT starts now, because the upgrade can take long
     // on a slow network. The upgrade and the CONNECT together must not exceed
@@ -143,12 +143,12 @@ client_handshake::on_connect(std::span<std::byte> bytes) {
   auto& options = loop_.options();
   step res;
   res.reaction = link_.input.add(bytes, steady_ms());
-  res.greeting
-    = link_.input.cut_connect(!options.config->gateway.disable_json_rpc
-                              || (options.config->demo.on && is_demo_));
-  if (!res.greeting.violation.empty())
-    return break_off(res.greeting.violation);
-  if (res.greeting.connect)
+  res.login
+    = link_.input.parse_connect(!options.config->gateway.disable_json_rpc
+                                || (options.config->demo.on && is_demo_));
+  if (!res.login.violation.empty())
+    return break_off(res.login.violation);
+  if (res.login.connect)
     res.next = step::action::log_in;
   return res;
 }
@@ -158,22 +158,22 @@ client_handshake::step client_handshake::break_off(std::string_view violation) {
   return {step::action::close};
 }
 
-// -- who it is ----------------------------------------------------------------
+// -- client address -----------------------------------------------------------
 
 /// Takes the client address from the `X-Forwarded-For` header of the upgrade
 /// request and counts the connection for it. Returns false if that address has
 /// too many connections.
 bool client_handshake::count_forwarded(std::string_view forwarded,
                                        std::uint16_t port) {
-  using heard = forwarded_client::verdict;
+  using verdict = forwarded_client::verdict;
   auto x = read_forwarded(forwarded, loop_.state().proxies);
-  if (x.what == heard::unreadable) {
+  if (x.what == verdict::unreadable) {
     loop_.note_unreadable(link_.transport.remote_address, x.element);
     // Count the connection for no address. Otherwise all clients of this proxy
     // would share one limit.
     return true;
   }
-  if (x.what == heard::found)
+  if (x.what == verdict::found)
     come_from(x.address, x.port != 0 ? x.port : port);
   return count();
 }

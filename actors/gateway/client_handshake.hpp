@@ -38,7 +38,7 @@ public:
     action next = action::read;
     client_input::reaction reaction = {};
     // The parsed CONNECT. It is set if `next` is `log_in`.
-    client_input::greeting greeting = {};
+    client_input::parsed_connect login = {};
   };
 
   client_handshake(io_loop& loop, client_link& link,

@@ -11,7 +11,7 @@ namespace jindou::actors {
 namespace {
 
 /// The maximum number of bytes that are buffered for an incomplete CONNECT.
-constexpr std::size_t greeting_bytes_max = 64 << 10;
+constexpr std::size_t connect_bytes_max = 64 << 10;
 
 /// The maximum amount of white space before the CONNECT. The limit is small
 /// because every read scans all of it again.
@@ -25,14 +25,15 @@ constexpr std::size_t bulk_bytes = 8 << 10;
 /// never sends more, and each one costs the server more work than the sender.
 constexpr std::size_t refused_in_a_row_max = 100;
 
-constexpr std::string_view idle_flood = "PINGs without end";
+constexpr std::string_view idle_flood = "too many PINGs";
 
 } // namespace
 
 std::string_view violation_at_start(byte_span bytes, std::string_view usual) {
   auto x = read_proxy_header(bytes).what;
   return x == proxy_header::verdict::found || x == proxy_header::verdict::broken
-           ? "a PROXY header of no trusted proxy"
+           ? "PROXY header from an address that is not in "
+             "gateway.trusted-proxies"
            : usual;
 }
 
@@ -72,41 +73,44 @@ client_input::reaction client_input::unwrap(std::span<std::byte>& bytes,
     websocket::append_control(opcode::close, websocket_->control(), res.reply);
   } else if (last == event::broken || is_idle_flood(pings, now_ms)) {
     websocket::append_close(websocket::close_protocol_error, res.reply);
-    res.violation = last == event::broken ? "no WebSocket frame" : idle_flood;
+    res.violation
+      = last == event::broken ? "invalid WebSocket frame" : idle_flood;
     res.closes = true;
   }
   bytes = bytes.first(written);
   return res;
 }
 
-client_input::greeting client_input::cut_connect(bool may_be_json) {
-  greeting res;
+client_input::parsed_connect client_input::parse_connect(bool may_be_json) {
+  parsed_connect res;
   auto json = may_be_json ? wire::jsonrpc::speaks_json(inbox_.waiting())
                           : std::optional{false};
   if (!json) {
-    res.violation = size() > blanks_max ? "no CONNECT" : "";
+    res.violation
+      = size() > blanks_max ? "the first frame is not a valid CONNECT" : "";
   } else if (*json) {
     if (!json_)
       json_ = std::make_unique<json_inbox>();
     res = {json_->cut_connect(inbox_.waiting()), true, {}};
     inbox_.drop(res.taken);
     if (res.verdict != errc::none)
-      res.violation = "no connect request";
+      res.violation = "the first JSON-RPC text is not a valid connect request";
   } else if (auto x = inbox_.cut_connect(); x.verdict == errc::none) {
     res.connect = x.connect;
     res.bytes = std::move(x.bytes);
   } else {
-    res.violation = violation_at_start(inbox_.waiting(), "no CONNECT");
+    res.violation = violation_at_start(
+      inbox_.waiting(), "the first frame is not a valid CONNECT");
   }
-  if (!res.connect && res.violation.empty() && size() > greeting_bytes_max)
+  if (!res.connect && res.violation.empty() && size() > connect_bytes_max)
     res.violation = "CONNECT too large";
   return res;
 }
 
-client_input::batch client_input::cut(std::uint8_t version,
-                                      std::size_t sends_max,
-                                      std::size_t others_max,
-                                      std::int64_t now_ms) {
+client_input::batch client_input::parse(std::uint8_t version,
+                                        std::size_t sends_max,
+                                        std::size_t others_max,
+                                        std::int64_t now_ms) {
   batch res;
   if (json_) {
     res = {json_->cut(inbox_.waiting(), sends_max, others_max), {}};
@@ -123,7 +127,7 @@ client_input::batch client_input::cut(std::uint8_t version,
     verdict = errc::malformed;
     res.violation = idle_flood;
   } else if (verdict != errc::none && verdict != errc::stopping) {
-    res.violation = "no frame";
+    res.violation = "invalid frame";
   }
   return res;
 }

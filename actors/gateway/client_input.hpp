@@ -28,7 +28,7 @@ public:
 
   /// The result of parsing the CONNECT. If it has neither a CONNECT nor a
   /// violation, more bytes are needed.
-  struct greeting : json_inbox::first_request {
+  struct parsed_connect : json_inbox::first_request {
     bool json_rpc = false;
     std::string_view violation;
   };
@@ -52,12 +52,12 @@ public:
 
   /// Parses the CONNECT. Its first byte decides whether the client uses binary
   /// frames or JSON-RPC.
-  greeting cut_connect(bool may_be_json);
+  parsed_connect parse_connect(bool may_be_json);
 
   /// Parses the next batch of requests. `inbox::cut` and `json_inbox::cut`
   /// describe the limits.
-  batch cut(std::uint8_t version, std::size_t sends_max, std::size_t others_max,
-            std::int64_t now_ms);
+  batch parse(std::uint8_t version, std::size_t sends_max,
+              std::size_t others_max, std::int64_t now_ms);
 
   /// True if the last read was so large that the client evidently sends faster
   /// than it is served.

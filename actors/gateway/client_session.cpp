@@ -86,8 +86,8 @@ void client_session::on_no_bytes(byte_stream::verdict why) {
   if (heard_end_ && (phase_ == phase::open || phase_ == phase::closing))
     return wind_up(); // it may still listen
   if (auto* tls = link_.stream.tls(); tls != nullptr && tls->violated())
-    note_violation(tls->asked_again() ? "a second TLS handshake"
-                                      : "no TLS record");
+    note_violation(tls->asked_again() ? "TLS renegotiation is not allowed"
+                                      : "invalid TLS record");
   shut();
 }
 
@@ -105,8 +105,8 @@ void client_session::follow(client_handshake::step x) {
     phase_ = phase::connecting;
     deadline_ms_ = steady_ms() + whole_ms(loop_->config().connect_timeout);
     loop_->stats().add(counter::frames_in);
-    if (!ask_login(std::move(x.greeting))) {
-      note_violation("no uid");
+    if (!ask_login(std::move(x.login))) {
+      note_violation("missing or invalid uid");
       return shut();
     }
   }
@@ -133,7 +133,7 @@ void client_session::pump(bool my_turn) {
     auto own = window - std::min(window, window_.size());
     auto n = bulk_ ? loop_->bulk().admits(own, my_turn) : own;
     my_turn = false;
-    auto x = link_.input.cut(version_, n, requests_left(), last_input_ms_);
+    auto x = link_.input.parse(version_, n, requests_left(), last_input_ms_);
     auto more = x.cut.more;
     auto stuck = more && x.cut.events.empty() && x.cut.acks.empty();
     if (!pass_on(std::move(x)))
@@ -156,7 +156,7 @@ bool client_session::pass_on(client_input::batch x) {
     for (auto& why : x.refused)
       append_refusal(why, link_.transport.websocket, out);
     loop_->stats().add(counter::json_texts_refused, x.refused.size());
-    loop_->complain(link_.transport.remote_address, "no JSON-RPC request");
+    loop_->complain(link_.transport.remote_address, "invalid JSON-RPC request");
     say(std::move(out));
     if (phase_ == phase::closed)
       return false;
@@ -288,7 +288,7 @@ void client_session::end_now() {
 void client_session::drop_backlog() {
   loop_->options().traces->note(trace_event::too_slow, id());
   loop_->complain(counter::slow_readers_closed, link_.transport,
-                  "it reads too slowly");
+                  "the client reads too slowly");
   auto dropped = link_.stream.drop_unwritten();
   written(dropped.bytes, dropped.blocks);
   begin_close();
@@ -359,13 +359,13 @@ void client_session::sweep_handshake(std::int64_t now_ms) {
   auto before = handshake_->reached();
   on_readable();
   if (handshake_ && handshake_->reached() == before)
-    time_out("it did not log in in time");
+    time_out("login timeout");
 }
 
 void client_session::sweep_open(std::int64_t now_ms) {
   if (!window_.is_waiting() && !in_line_
       && now_ms - last_input_ms_ > whole_ms(loop_->config().conn_idle_time))
-    return time_out("it fell silent");
+    return time_out("idle timeout");
   auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
   if (link_.transport.websocket && quiet_ms > 0
       && now_ms - last_output_ms_ >= quiet_ms

@@ -88,10 +88,11 @@ std::string gateway::reload_certificates() {
     return fresh.error();
   auto validity = validity_of(**fresh);
   if (validity.over)
-    log().warn("[gateway-certificate-over] certificate '{}' ended on {}",
+    log().warn("[gateway-certificate-over] certificate '{}' expired on {}. "
+               "Clients will reject it. Renew it and send SIGHUP to the node.",
                chosen.tls_cert_file, validity.until);
   else
-    log().info("[gateway-certificate] certificate '{}' is good until {}",
+    log().info("[gateway-certificate] certificate '{}' is valid until {}",
                chosen.tls_cert_file, validity.until);
   state_->use(*std::move(fresh));
   return {};

@@ -154,18 +154,18 @@ void io_loop::complain(const std::string& remote_address, std::string_view what,
     reason.append(", ").append(to_string(why));
   if (!uid.empty())
     reason.append(", user ").append(uid.substr(0, named_bytes));
-  log().info("[client-refused] {} is refused: {}{} ({} others since the last "
-             "line)",
-             remote_address, what, reason, *others);
+  log().info(
+    "[client-refused] {} was rejected: {}{} ({} similar lines suppressed)",
+    remote_address, what, reason, *others);
 }
 
 void io_loop::note_unreadable(const std::string& proxy,
                               std::string_view forwarded) {
   if (auto others = complaints_.admit({"forwarded", errc::none}, steady_ms()))
-    log().info(
-      "[forwarded-unreadable] {} names its client by '{}', which is no "
-      "address ({} others since the last line)",
-      proxy, forwarded.substr(0, named_bytes), *others);
+    log().info("[forwarded-unreadable] {} sent '{}' in X-Forwarded-For, which "
+               "is not an IP address. Check the configuration of this proxy "
+               "({} similar lines suppressed)",
+               proxy, forwarded.substr(0, named_bytes), *others);
 }
 
 void io_loop::watch(client_session_ptr x) {

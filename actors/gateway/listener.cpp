@@ -119,7 +119,8 @@ void listener::on_accepted(const boost::system::error_code& ec,
   if (ec && ec != asio::error::connection_aborted)
     return pause(ec);
   if (std::exchange(paused_, false))
-    log().info("[gateway-accepts] gateway accepts connections again");
+    log().info(
+      "[gateway-accepts] the gateway accepts client connections again");
   boost::system::error_code gone;
   auto peer = socket.remote_endpoint(gone);
   if (ec || gone) {
@@ -139,7 +140,10 @@ void listener::on_accepted(const boost::system::error_code& ec,
 /// The process has no descriptor or memory left: waits for some to be freed.
 void listener::pause(const boost::system::error_code& ec) {
   if (!std::exchange(paused_, true))
-    log().warn("[gateway-no-accept] gateway cannot accept: {}", ec.message());
+    log().warn(
+      "[gateway-no-accept] cannot accept client connections: {}. The node "
+      "keeps retrying. Check the open file limit and the free memory.",
+      ec.message());
   timer_.expires_after(accept_pause);
   timer_.async_wait(
     [x = shared_from_this()](boost::system::error_code stopped) {

@@ -12,12 +12,10 @@ namespace jindou::actors {
 
 namespace {
 
-/// The maximum number of bytes that can be queued for a client that has not
-/// logged in.
-constexpr std::size_t stranger_bytes_max = 16 << 10;
+/// The maximum number of queued bytes for a client that has not logged in.
+constexpr std::size_t before_login_bytes_max = 16 << 10;
 
-/// Returns the SENDACK for a SEND that could not be delivered to the user
-/// actor.
+/// Returns the SENDACK for a SEND that did not reach the user actor.
 wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
                                wire::reason why) {
   wire::sendack_frame ack;
@@ -61,21 +59,22 @@ void session_port::welcome(shared_bytes connack) {
   if (ending_)
     return;
   outbox_.open(std::move(connack));
-  wishes_.established = true;
-  tell(std::move(guard));
+  actions_.established = true;
+  wake_io_thread(std::move(guard));
 }
 
 void session_port::refuse(errc why, shared_bytes connack) {
   std::unique_lock guard{mx_};
   if (has_identity_)
     return; // The login was already accepted, and that decision is final.
-  wishes_.refused = why;
-  say_last(std::move(guard), std::move(connack), std::chrono::milliseconds{0});
+  actions_.refused = why;
+  queue_last_frames(std::move(guard), std::move(connack),
+                    std::chrono::milliseconds{0});
 }
 
 void session_port::complain(errc why) {
   std::lock_guard guard{mx_};
-  wishes_.complaint = why;
+  actions_.complaint = why;
 }
 
 session::pushed session_port::append(shared_bytes frames) {
@@ -98,9 +97,8 @@ session::pushed session_port::append(shared_bytes frames) {
   case outbox::verdict::full:
     break;
   }
-  // If a DISCONNECT is queued, keep the outbox, so that the client still
-  // receives it.
-  if (!said_last_)
+  // An overflow drops the outbox. Avoid that if a DISCONNECT is queued in it.
+  if (!queued_last_)
     overflow(std::move(guard));
   return pushed::full;
 }
@@ -108,7 +106,7 @@ session::pushed session_port::append(shared_bytes frames) {
 void session_port::answered(std::size_t n) {
   loop_->answered_in_bulk(window_.answer(n));
   if (window_.has_waited_enough())
-    tell(std::unique_lock{mx_});
+    wake_io_thread(std::unique_lock{mx_});
 }
 
 std::string session_port::take_request(std::uint32_t number) {
@@ -125,7 +123,7 @@ void session_port::close(wire::reason why, std::string_view text,
     f.reason_text = text;
     frame = encoded_frame(*who, transport().websocket, f);
   }
-  say_last(std::unique_lock{mx_}, std::move(frame), linger);
+  queue_last_frames(std::unique_lock{mx_}, std::move(frame), linger);
 }
 
 void session_port::remember(unacked_recv x) {
@@ -160,8 +158,7 @@ std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
   if (loop_->state().crowded())
     loop_->stats().add(counter::recvs_forgotten,
                        unacked_.forget_beyond(limits::crowded_outbox_bytes));
-  // A due RECV may still be in the outbox. Sending it again would deliver it
-  // twice.
+  // A due RECV may still be in the outbox. A resend would deliver it twice.
   if (outbox_.weight() > 0)
     return {};
   return unacked_.take_due(before_ms, now_ms, attempts_max);
@@ -172,12 +169,11 @@ session_load session_port::load() const {
   return {outbox_.weight(), unacked_.size(), window_.size()};
 }
 
-/// Releases the lock and wakes the I/O thread, unless a wake-up is already
-/// pending.
-void session_port::tell(guard_type guard) {
-  auto news = outbox_.mark();
+/// Releases the lock and wakes the I/O thread, unless a wake-up is pending.
+void session_port::wake_io_thread(guard_type guard) {
+  auto must_wake = outbox_.mark();
   guard.unlock();
-  if (news)
+  if (must_wake)
     loop_->wake({shared_from_this()});
 }
 
@@ -185,15 +181,15 @@ void session_port::tell(guard_type guard) {
 /// client reads too slowly or not at all.
 void session_port::overflow(guard_type guard) {
   ending_ = true;
-  wishes_.overflow = true;
-  tell(std::move(guard));
+  actions_.overflow = true;
+  wake_io_thread(std::move(guard));
 }
 
 /// Queues the final frames, ignoring the outbox limit, and requests the close.
 /// A logged-in client is served until `linger` expires. A second call can only
 /// shorten that time.
-void session_port::say_last(guard_type guard, shared_bytes frames,
-                            std::chrono::milliseconds linger) {
+void session_port::queue_last_frames(guard_type guard, shared_bytes frames,
+                                     std::chrono::milliseconds linger) {
   if (ending_)
     return;
   ending_ = !has_identity_ || linger.count() == 0;
@@ -203,31 +199,34 @@ void session_port::say_last(guard_type guard, shared_bytes frames,
     outbox_.drop_waiting();
     outbox_.open({});
   }
-  if (!std::exchange(said_last_, true))
+  if (!std::exchange(queued_last_, true))
     outbox_.push_last(std::move(frames));
-  wishes_.close_after = std::min(wishes_.close_after.value_or(linger), linger);
-  tell(std::move(guard));
+  actions_.close_after
+    = std::min(actions_.close_after.value_or(linger), linger);
+  wake_io_thread(std::move(guard));
 }
 
 // -- to the client ------------------------------------------------------------
 
-session_port::wishes session_port::take(std::vector<shared_bytes>& to) {
+session_port::requested_actions
+session_port::take(std::vector<shared_bytes>& to) {
   std::unique_lock guard{mx_};
   outbox_.take(to);
-  auto res = std::exchange(wishes_, {});
+  auto res = std::exchange(actions_, {});
   // If a session is kicked while its CONNACK waits for other nodes, postpone
-  // the close. The client then gets the CONNACK first and the DISCONNECT
-  // second.
+  // the close. The client then gets the CONNACK before the DISCONNECT.
   if (!outbox_.is_open() && !ending_)
-    wishes_.close_after = std::exchange(res.close_after, std::nullopt);
+    actions_.close_after = std::exchange(res.close_after, std::nullopt);
+  // After an overflow, also drop the frames that wait for the CONNACK.
   if (res.overflow)
-    // Drop the frames that were waiting for the CONNACK.
     outbox_.drop_waiting();
   guard.unlock();
   if (res.refused != errc::none)
-    loop_->complain(transport().remote_address, "its login", res.refused, uid_);
+    loop_->complain(transport().remote_address, "login failed", res.refused,
+                    uid_);
   if (res.complaint != errc::none)
-    loop_->complain(transport().remote_address, "a SEND", res.complaint, uid_);
+    loop_->complain(transport().remote_address, "invalid SEND", res.complaint,
+                    uid_);
   return res;
 }
 
@@ -241,14 +240,14 @@ bool session_port::bypass(const shared_bytes& block) {
   std::unique_lock guard{mx_};
   auto most = loop_->config().outbox_bytes_max;
   if (!has_identity_)
-    most = std::min(most, stranger_bytes_max);
+    most = std::min(most, before_login_bytes_max);
   auto too_much = outbox_.weight() + block.size() > most;
-  if (too_much && said_last_)
-    // A DISCONNECT is queued. Drop this block instead of the outbox, so that
-    // the client still receives the DISCONNECT.
+  // If a DISCONNECT is queued, drop this block instead of the outbox, so that
+  // the client still receives the DISCONNECT.
+  if (too_much && queued_last_)
     return false;
   outbox_.bypass(block);
-  // For example, the client sends pings but never reads the pongs.
+  // The outbox overflows here if a client sends pings but never reads pongs.
   if (too_much && !ending_)
     overflow(std::move(guard));
   return true;
@@ -261,7 +260,7 @@ void session_port::written(std::size_t bytes, std::size_t blocks) {
 
 void session_port::begin_end(bool serve_on, bool drop_waiting) {
   std::lock_guard guard{mx_};
-  ending_ = !serve_on || wishes_.overflow;
+  ending_ = !serve_on || actions_.overflow;
   if (drop_waiting)
     outbox_.drop_waiting();
 }
@@ -278,9 +277,9 @@ void session_port::on_closed() {
     report_closed();
 }
 
-// -- to the user --------------------------------------------------------------
+// -- to the user actor --------------------------------------------------------
 
-bool session_port::ask_login(client_input::greeting x) {
+bool session_port::ask_login(client_input::parsed_connect x) {
   client_version_ = x.connect->version;
   uid_ = x.connect->uid;
   if (x.json_rpc) {
@@ -336,8 +335,7 @@ void session_port::report_closed() {
 }
 
 /// Handles a batch that the user actor did not process. Requests get an error
-/// response, and a close notification is retried later. It can run on any
-/// thread.
+/// response, and a close notification is retried later. Thread-safe.
 void session_port::on_failure(const user_batch& x, errc outcome) {
   auto& first = x.events.front();
   if (std::holds_alternative<session_closed>(first))

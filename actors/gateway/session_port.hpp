@@ -62,7 +62,7 @@ public:
 protected:
   /// The actions that other threads have requested since the I/O thread last
   /// called `take`.
-  struct wishes {
+  struct requested_actions {
     bool established = false;
     bool overflow = false;
     errc refused = errc::none; // The reason why the login was rejected.
@@ -77,7 +77,7 @@ protected:
 
   /// Checks the CONNECT and passes it to the user actor, or rejects it. Returns
   /// false if the connection must be closed without a response.
-  bool ask_login(client_input::greeting x);
+  bool ask_login(client_input::parsed_connect x);
 
   /// Rejects the CONNECT when no response comes from the user actor.
   void refuse_login(errc why);
@@ -94,7 +94,7 @@ protected:
 
   /// Appends the queued frames to `to` and returns the requested actions. It
   /// also logs rejected logins and SENDs.
-  wishes take(std::vector<shared_bytes>& to);
+  requested_actions take(std::vector<shared_bytes>& to);
 
   /// Appends the queued frames to `to` and accepts no further frames. The
   /// requested actions stay pending.
@@ -121,10 +121,10 @@ protected:
 
 private:
   using guard_type = std::unique_lock<std::mutex>;
-  void tell(guard_type guard);
+  void wake_io_thread(guard_type guard);
   void overflow(guard_type guard);
-  void say_last(guard_type guard, shared_bytes frames,
-                std::chrono::milliseconds linger);
+  void queue_last_frames(guard_type guard, shared_bytes frames,
+                         std::chrono::milliseconds linger);
   void acknowledge_all(const std::vector<message_id>& ids);
   void deliver(user_batch x, std::int64_t read_us = 0);
   void on_failure(const user_batch& x, errc outcome);
@@ -146,11 +146,11 @@ private:
   std::unique_ptr<open_requests> requests_;
   outbox outbox_;
   unacked unacked_;
-  wishes wishes_;
+  requested_actions actions_;
   bool ending_ = false; // True if no further frames are accepted.
   // True if the final frames are queued. The client can still be served until
   // its linger time ends.
-  bool said_last_ = false;
+  bool queued_last_ = false;
 };
 
 } // namespace jindou::actors

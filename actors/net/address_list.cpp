@@ -67,7 +67,7 @@ result<address_list, std::string> address_list::parse(std::string_view text) {
                     ? most
                     : prefix_of(entry.substr(slash + 1), most);
     if (ec || !prefix)
-      return "'" + std::string{entry} + "' is no address and no network";
+      return "'" + std::string{entry} + "' is not an IP address or a network";
     res.networks_.push_back(
       {bytes_of(address), *prefix + (address.is_v4() ? v4_bits : 0)});
     if (comma == std::string_view::npos)

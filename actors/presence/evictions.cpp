@@ -44,9 +44,9 @@ evictions::evictions(std::shared_ptr<const session_table> sessions,
 }
 
 void evictions::on_applied(const command::any& x) {
-  if (auto order = kick_for_command(x)) {
-    ++counts_[hash_of_user(order->uid) % counts_.size()];
-    online_users{sessions_}.kick_here(*order);
+  if (auto kick = kick_for_command(x)) {
+    ++counts_[hash_of_user(kick->uid) % counts_.size()];
+    online_users{sessions_}.kick_here(*kick);
   }
 }
 
@@ -68,9 +68,10 @@ void evictions::on_tick(std::int64_t steady_ms) {
     return;
   next_walk_ms_ = steady_ms + eviction_interval_ms;
   stats_->add(counter::sessions_sent_away, closed);
-  log().warn("[sessions-sent-away] node is cut off or behind and closes {} "
-             "sessions, so that they find another",
-             closed);
+  log().warn(
+    "[sessions-sent-away] closed {} sessions because this node is disconnected "
+    "from the cluster or lags. The clients can reconnect to another node.",
+    closed);
 }
 
 } // namespace jindou::actors

@@ -22,14 +22,14 @@ presence_feed::take(const by_session<presence_row>& own) {
   presence_update res;
   res.begins_list = std::exchange(begins_, false);
   std::size_t bytes = 0;
-  auto has_room = [&] { return bytes < presence_update::full_bytes; };
-  for (; !waiting_.empty() && has_room(); waiting_.pop_front(), ++taken_)
+  auto has_space = [&] { return bytes < presence_update::full_bytes; };
+  for (; !waiting_.empty() && has_space(); waiting_.pop_front(), ++taken_)
     bytes
       += encoded_size_of(res.changes.emplace_back(std::move(waiting_.front())));
   if (!listed_to_ || !waiting_.empty())
     return res;
   auto i = own.lower_bound(*listed_to_);
-  for (; i != own.end() && has_room(); ++i)
+  for (; i != own.end() && has_space(); ++i)
     bytes += encoded_size_of(res.changes.emplace_back(i->second));
   res.ends_list = i == own.end();
   listed_to_ = res.ends_list ? std::nullopt : std::optional{i->first};

@@ -93,8 +93,8 @@ void presence_service::on_tick() {
   guard_type guard{mx_};
   state_.sweep(options_.steady_ms(), rows_swept_per_tick);
   auto sent_ms = options_.senders->here_ms.load();
-  if (sent_ms - sender_told_ms_ >= light_sender_interval_ms) {
-    sender_told_ms_ = sent_ms;
+  if (sent_ms - sender_reported_ms_ >= light_sender_interval_ms) {
+    sender_reported_ms_ = sent_ms;
     for (auto& [node, epoch] : epochs_)
       send(node, presence_kind::light_sender);
   }
@@ -114,13 +114,13 @@ void presence_service::stop() {
 void presence_service::on_update(node_id from, byte_span body,
                                  guard_type& guard) {
   auto update = decode_presence(body);
-  auto heard
+  auto applied
     = update ? state_.hear(from, *update) : presence_state::outcome{{}, 1};
   // Do not hold this lock while closing sessions, which take their own locks.
   guard.unlock();
-  options_.stats->add(counter::presence_dropped, heard.dropped);
+  options_.stats->add(counter::presence_dropped, applied.dropped);
   online_users here{options_.sessions};
-  for (auto& x : heard.kicks)
+  for (auto& x : applied.kicks)
     here.kick_here(x);
   guard.lock();
   send(from, presence_kind::confirmed);

@@ -87,7 +87,7 @@ private:
   /// The epoch of each link that is up, by node.
   std::map<node_id, std::uint64_t> epochs_;
   std::deque<waiter> waiters_;
-  std::int64_t sender_told_ms_ = light_senders::never;
+  std::int64_t sender_reported_ms_ = light_senders::never;
 };
 
 } // namespace jindou::actors

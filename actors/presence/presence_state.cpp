@@ -18,7 +18,7 @@ constexpr std::uint64_t stamps_per_ms = 1'000;
 
 /// The highest stamp that is accepted from the clock or from a peer. The limit
 /// keeps a wrong value from making later stamps overflow.
-constexpr std::uint64_t stamp_heard_max = UINT64_MAX / 2;
+constexpr std::uint64_t stamp_max = UINT64_MAX / 2;
 
 std::vector<const presence_row*>
 rows_of_user(const by_session<presence_row>& all, std::string_view uid) {
@@ -34,16 +34,16 @@ rows_of_user(const by_session<presence_row>& all, std::string_view uid) {
 std::uint64_t presence_state::log_in(presence_row x, std::int64_t wall_ms) {
   x.stamp = next_stamp(wall_ms);
   own_[{x.uid, x.device.connection}] = x;
-  return tell(std::move(x));
+  return queue_for_peers(std::move(x));
 }
 
 void presence_state::log_out(const presence_gone& x) {
   if (own_.erase({x.uid, x.connection}) > 0)
-    tell(x);
+    queue_for_peers(x);
 }
 
 std::uint64_t presence_state::kick(kick_request x, std::int64_t wall_ms) {
-  return tell(presence_kick{std::move(x), next_stamp(wall_ms)});
+  return queue_for_peers(presence_kick{std::move(x), next_stamp(wall_ms)});
 }
 
 void presence_state::link_up(node_id node, std::uint64_t boot) {
@@ -67,7 +67,7 @@ std::optional<presence_update> presence_state::take(node_id to) {
 presence_state::outcome presence_state::hear(node_id from,
                                              const presence_update& x) {
   outcome res;
-  stamp_ = std::max(stamp_, std::min(x.stamp, stamp_heard_max));
+  stamp_ = std::max(stamp_, std::min(x.stamp, stamp_max));
   if (x.begins_list)
     others_.begin_list(from);
   for (auto& change : x.changes)
@@ -91,12 +91,12 @@ std::uint64_t presence_state::confirmed() const {
 
 std::uint64_t presence_state::next_stamp(std::int64_t wall_ms) {
   auto ms = static_cast<std::uint64_t>(std::max<std::int64_t>(wall_ms, 0));
-  auto by_clock = std::min(ms, stamp_heard_max / stamps_per_ms) * stamps_per_ms;
+  auto by_clock = std::min(ms, stamp_max / stamps_per_ms) * stamps_per_ms;
   JINDOU_MUTANT_POINT("stamp-by-clock", return by_clock);
   return stamp_ = std::max(stamp_ + 1, by_clock);
 }
 
-std::uint64_t presence_state::tell(const presence_change& x) {
+std::uint64_t presence_state::queue_for_peers(const presence_change& x) {
   for (auto& [node, feed] : feeds_)
     feed.push(x);
   return ++changes_;
@@ -129,10 +129,10 @@ void presence_state::carry_out(node_id from, const presence_gone& x,
 
 void presence_state::carry_out(node_id, const presence_kick& x,
                                outcome& out) const {
-  for (auto* row : rows_of_user(own_, x.order.uid))
-    if (x.order.names(row->device)
-        && (x.order.connection != 0 || row->stamp <= x.stamp))
-      out.kicks.emplace_back(x.order).connection = row->device.connection;
+  for (auto* row : rows_of_user(own_, x.request.uid))
+    if (x.request.names(row->device)
+        && (x.request.connection != 0 || row->stamp <= x.stamp))
+      out.kicks.emplace_back(x.request).connection = row->device.connection;
 }
 
 } // namespace jindou::actors

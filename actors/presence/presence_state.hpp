@@ -79,7 +79,7 @@ public:
 
 private:
   std::uint64_t next_stamp(std::int64_t wall_ms);
-  std::uint64_t tell(const presence_change& x);
+  std::uint64_t queue_for_peers(const presence_change& x);
   void carry_out(node_id from, const presence_row& x, outcome& out);
   void carry_out(node_id from, const presence_gone& x, outcome& out);
   void carry_out(node_id from, const presence_kick& x, outcome& out) const;

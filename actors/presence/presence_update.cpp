@@ -18,7 +18,7 @@ struct change_writer {
   void name(std::string_view x) const {
     x = x.substr(0, limits::name_bytes_max);
     append_le(out, static_cast<std::uint16_t>(x.size()));
-    append_text(out, x);
+    jindou::append_text(out, x);
   }
 
   void operator()(const presence_row& x) const {
@@ -36,13 +36,15 @@ struct change_writer {
   }
 
   void operator()(const presence_kick& x) const {
-    auto& order = x.order;
-    auto linger = std::clamp<std::int64_t>(order.linger.count(), 0, UINT16_MAX);
-    name(order.uid);
-    append_le(out, order.connection);
-    append_le(out, order.flag ? std::uint16_t{*order.flag} : any_device_flag);
-    append_le(out, static_cast<std::uint8_t>(order.why));
-    name(order.text);
+    auto& request = x.request;
+    auto linger
+      = std::clamp<std::int64_t>(request.linger.count(), 0, UINT16_MAX);
+    name(request.uid);
+    append_le(out, request.connection);
+    append_le(out,
+              request.flag ? std::uint16_t{*request.flag} : any_device_flag);
+    append_le(out, static_cast<std::uint8_t>(request.why));
+    name(request.text);
     append_le(out, static_cast<std::uint16_t>(linger));
     append_le(out, x.stamp);
   }
@@ -76,13 +78,13 @@ struct change_reader {
 
   presence_kick kick() {
     presence_kick x;
-    x.order.uid = name();
-    x.order.connection = in.number<connection_id>();
+    x.request.uid = name();
+    x.request.connection = in.number<connection_id>();
     if (auto flag = up_to(any_device_flag); flag != any_device_flag)
-      x.order.flag = static_cast<std::uint8_t>(flag);
-    x.order.why = static_cast<wire::reason>(in.number<std::uint8_t>());
-    x.order.text = name();
-    x.order.linger = std::chrono::milliseconds{in.number<std::uint16_t>()};
+      x.request.flag = static_cast<std::uint8_t>(flag);
+    x.request.why = static_cast<wire::reason>(in.number<std::uint8_t>());
+    x.request.text = name();
+    x.request.linger = std::chrono::milliseconds{in.number<std::uint16_t>()};
     x.stamp = in.number<std::uint64_t>();
     return x;
   }
@@ -108,7 +110,7 @@ std::size_t encoded_size_of(const presence_change& x) {
   if (auto* row = std::get_if<presence_row>(&x))
     return numbers + row->uid.size();
   if (auto* kick = std::get_if<presence_kick>(&x))
-    return numbers + kick->order.uid.size() + kick->order.text.size();
+    return numbers + kick->request.uid.size() + kick->request.text.size();
   return numbers + std::get<presence_gone>(x).uid.size();
 }
 

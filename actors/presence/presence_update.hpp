@@ -60,11 +60,11 @@ struct presence_gone {
 /// A kick for the sessions on other nodes. It does not affect sessions that
 /// logged in after `stamp`, unless it names their connection.
 struct presence_kick {
-  kick_request order;
+  kick_request request;
   std::uint64_t stamp = 0;
 
   auto state() const {
-    return std::tie(order.uid, order.connection, order.flag, stamp);
+    return std::tie(request.uid, request.connection, request.flag, stamp);
   }
 
   bool operator==(const presence_kick&) const = default;

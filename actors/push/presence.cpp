@@ -24,8 +24,8 @@ std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
 } // namespace
 
 void presence::look(const session_table& logins, const push_batch& x) {
-  on_line.clear();
-  off_line = 0;
+  online.clear();
+  offline = 0;
   for (auto& uid : *x.receivers) {
     if (uid == well_known::system_uid)
       continue;
@@ -38,12 +38,12 @@ void presence::look(const session_table& logins, const push_batch& x) {
       if (!who || (x.only && !std::ranges::binary_search(*x.only, to->id())))
         continue;
       master = master || who->level == device_level::master;
-      on_line.push_back({std::move(to), std::move(who)});
+      online.push_back({std::move(to), std::move(who)});
     }
     // As in v2, a user without a master device online also counts as offline.
     // So the back end can still send a notification to the user's phone.
     if (!master)
-      off_line += missed_by(uid, x);
+      offline += missed_by(uid, x);
   }
 }
 

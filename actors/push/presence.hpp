@@ -24,10 +24,10 @@ struct presence {
   void look(const session_table& logins, const push_batch& x);
 
   /// The sessions to push to, in the order of the receivers.
-  std::vector<device> on_line;
+  std::vector<device> online;
   /// The number of messages for offline receivers, counted once per receiver.
   /// These users must be notified in another way.
-  std::uint64_t off_line = 0;
+  std::uint64_t offline = 0;
 
 private:
   // A scratch buffer. It is a member so that its memory is reused.

@@ -14,7 +14,9 @@ pusher_actor::behavior_type pusher(pusher_pointer self,
   self->state.start(self, std::move(options));
   self->set_turn(limits::pusher_turn);
   self->set_quarantine([](std::string_view why) {
-    log().error("[push-failed] pusher dropped a batch: {}", why);
+    log().error(
+      "[push-failed] a pusher dropped a batch of messages after an error: {}",
+      why);
   });
   return {
     [self](const push_delivery_ptr& x) {
@@ -43,22 +45,22 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   writer_.begin(batch.content);
   pushed_to_.clear();
   presence_.look(*options_.sessions, batch);
-  for (auto& one : presence_.on_line)
+  for (auto& one : presence_.online)
     try_push(batch, one.to, *one.who, sum);
-  presence_.on_line.clear(); // keeps no session alive
+  presence_.online.clear(); // keeps no session alive
   options_.traces->pushed(*batch.content, pushed_to_, began / 1'000);
   wake_dirty();
   auto events = batch.receivers->size() * batch.content->items.size();
   auto& kind = event_of(batch) == event_type::push_batch ? batch_ : online_;
   kind.ended(x->arrived_ns(), began, events, sum.failed);
-  if (presence_.off_line > 0)
-    offline_.ended(x->arrived_ns(), began, presence_.off_line);
+  if (presence_.offline > 0)
+    offline_.ended(x->arrived_ns(), began, presence_.offline);
   auto counted = steady_ns();
   auto& stats = *options_.stats;
   stats.add(counter::recvs, sum.delivered);
   stats.add(counter::frames_out, sum.delivered);
   stats.add(counter::pushes_delivered, sum.delivered);
-  stats.add(counter::pushes_parked, presence_.off_line);
+  stats.add(counter::pushes_parked, presence_.offline);
   stats.add(counter::pushes_dropped, sum.dropped);
   x->answer(errc::none);
   ack_.ended(0, counted);
@@ -89,7 +91,10 @@ void pusher_state::try_push(const push_batch& x, const session_ptr& to,
 
 void pusher_state::set_aside(const push_batch& x, const session_identity& who,
                              std::string_view why, totals& sum) {
-  log().error("[event-quarantined] pusher failed twice on a session: {}", why);
+  log().error(
+    "[event-quarantined] a pusher failed twice on a push to a session and "
+    "quarantined it: {}. Use `quarantine ls` in jindou-shell to inspect it.",
+    why);
   auto& items = x.content->items;
   sum.dropped += items.size();
   sum.failed += items.size();

@@ -20,7 +20,9 @@ void user_state::on_failure(std::string_view why) {
     else if (!failed->alone)
       try_one_by_one(*failed);
   } else {
-    log().error("[event-failed] user failed on an event: {}", why);
+    log().error("[event-failed] a user actor failed to handle an event and "
+                "continues with the next one: {}",
+                why);
   }
   if (auto failed = std::exchange(login_, nullptr))
     refuse_login(*services_, *failed, errc::quarantined);
@@ -48,7 +50,10 @@ void user_state::try_one_by_one(const sending& failed) {
 }
 
 void user_state::set_aside(const sending& failed, std::string_view why) {
-  log().error("[event-quarantined] user failed twice on a SEND: {}", why);
+  log().error(
+    "[event-quarantined] a user actor failed twice on a SEND and quarantined "
+    "it: {}. Use `quarantine ls` in jindou-shell to inspect it.",
+    why);
   services_->stats->add(counter::events_quarantined);
   auto& frame = *failed.frames.front();
   quarantine_row row{"user " + uid_, event_type::on_send, std::string{why}, {}};

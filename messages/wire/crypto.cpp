@@ -27,7 +27,7 @@ using raw_key = std::array<std::byte, x25519_bytes>;
 /// Without these algorithms no client can be served: ends the process.
 void require(bool holds, const char* what) {
   if (!holds) {
-    std::fprintf(stderr, "OpenSSL offers no %s\n", what);
+    std::fprintf(stderr, "OpenSSL does not provide %s\n", what);
     std::abort();
   }
 }

@@ -103,7 +103,7 @@ private:
     return false;
   }
 
-  bool heard(bool more) {
+  bool continue_if(bool more) {
     return more || fail(verdict::stopped);
   }
 
@@ -115,7 +115,7 @@ private:
     if (take(object ? '}' : ']')) {
       --depth_;
       fresh_ = false;
-      return heard(to_.end());
+      return continue_if(to_.end());
     }
     if (!fresh_ && !take(','))
       return false;
@@ -128,7 +128,7 @@ private:
     if (!take('"'))
       return false;
     auto found = rest_of_text();
-    if (!found || !heard(to_.name(*found)))
+    if (!found || !continue_if(to_.name(*found)))
       return false;
     blanks();
     if (!take(':'))
@@ -142,18 +142,18 @@ private:
     case '"': {
       ++at_;
       auto found = rest_of_text();
-      return found && heard(to_.text(*found));
+      return found && continue_if(to_.text(*found));
     }
     case '{':
-      return open(true) && heard(to_.begin_object());
+      return open(true) && continue_if(to_.begin_object());
     case '[':
-      return open(false) && heard(to_.begin_array());
+      return open(false) && continue_if(to_.begin_array());
     case 't':
-      return word("true") && heard(to_.truth(true));
+      return word("true") && continue_if(to_.truth(true));
     case 'f':
-      return word("false") && heard(to_.truth(false));
+      return word("false") && continue_if(to_.truth(false));
     case 'n':
-      return word("null") && heard(to_.null());
+      return word("null") && continue_if(to_.null());
     default:
       return number();
     }
@@ -197,7 +197,7 @@ private:
       if (!digits())
         return false;
     }
-    return heard(to_.number(text_.substr(begin, at_ - begin)));
+    return continue_if(to_.number(text_.substr(begin, at_ - begin)));
   }
 
   /// Parses a string whose opening quote has been consumed. A string of plain

@@ -27,7 +27,7 @@ protected:
 
   /// Sets whether mal is on the allow list and deny list of ben, and
   /// invalidates cached views.
-  void say_of_mal(const person_view& x) {
+  void set_view_of_mal(const person_view& x) {
     script->persons[{"ben", "mal"}] = x;
     slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
   }
@@ -43,58 +43,58 @@ protected:
   };
 };
 
-TEST_F(channel_access_test, led_past_a_deny_list_by_another_type) {
+TEST_F(channel_access_test, rejects_a_denied_sender_in_every_channel_type) {
   script->channels[{channel_type::visitors, "ben"}].subscribers = {"mal"};
   for (const auto& way : ways_to_ben)
     for (auto& key : {way, channel_key{way.type, command_channel_id(way.id)}}) {
       SCOPED_TRACE(std::to_string(key.type) + " " + key.id);
-      say_of_mal({});
+      set_view_of_mal({});
       EXPECT_EQ(verdict("mal", key), errc::none);
-      say_of_mal({.denied = true});
+      set_view_of_mal({.denied = true});
       EXPECT_EQ(verdict("mal", key), errc::denied);
       EXPECT_TRUE(pushes.empty());
       EXPECT_EQ(verdict("mal", key, true), errc::none) << "over HTTP";
       EXPECT_EQ(verdict("____system", key), errc::none);
-      EXPECT_EQ(verdict("ben", key), errc::none) << "it is no wall";
+      EXPECT_EQ(verdict("ben", key), errc::none) << "ben can still send";
     }
 }
 
-TEST_F(channel_access_test, asks_an_allow_list_that_has_somebody_on_it) {
+TEST_F(channel_access_test, checks_an_allow_list_that_is_not_empty) {
   test::edit(shared->config)->auth.whitelist_off_of_person = false;
   auto others = std::vector(ways_to_ben.begin() + 1, ways_to_ben.end() - 1);
   for (auto& key : others) {
     SCOPED_TRACE(std::to_string(key.type) + " " + key.id);
-    say_of_mal({});
+    set_view_of_mal({});
     EXPECT_EQ(verdict("mal", key), errc::none) << "staff and agents";
-    say_of_mal({.allows_some = true});
+    set_view_of_mal({.allows_some = true});
     EXPECT_EQ(verdict("mal", key), errc::not_allowed);
-    say_of_mal({.allowed = true, .allows_some = true});
+    set_view_of_mal({.allowed = true, .allows_some = true});
     EXPECT_EQ(verdict("mal", key), errc::none);
   }
 }
 
-TEST_F(channel_access_test, lets_staff_of_a_channel_past_the_allow_list) {
+TEST_F(channel_access_test, exempts_subscribed_staff_from_the_allow_list) {
   test::edit(shared->config)->auth.whitelist_off_of_person = false;
-  say_of_mal({.allows_some = true});
+  set_view_of_mal({.allows_some = true});
   channel_key key{channel_type::customer_service, "ben|shop"};
   group(key, {"mal"});
   EXPECT_EQ(verdict("mal", key), errc::none);
 }
 
-TEST_F(channel_access_test, remembers_a_bounded_number_of_senders) {
+TEST_F(channel_access_test, limits_the_number_of_cached_senders) {
   channel_key key{channel_type::customer_service, "ben|shop"};
   for (int i = 0; i < 1'100; ++i)
     EXPECT_EQ(verdict("u" + std::to_string(i), key), errc::none);
   auto reads = script->reads;
   EXPECT_EQ(verdict("u1099", key), errc::none);
-  EXPECT_EQ(script->reads, reads) << "of the last ones";
+  EXPECT_EQ(script->reads, reads) << "recent senders are cached";
   EXPECT_EQ(verdict("u0", key), errc::none);
   EXPECT_EQ(script->reads, reads + 1) << "the first are forgotten";
 }
 
 // -- command channels ---------------------------------------------------------
 
-TEST_F(channel_access_test, went_on_for_clients_under_the_name_of_commands) {
+TEST_F(channel_access_test, applies_bans_to_clients_in_command_channels) {
   channel_key commands{channel_type::group, command_channel_id(g.id)};
   group(g, {"m"});
   EXPECT_EQ(verdict("m", commands), errc::none);
@@ -110,7 +110,7 @@ TEST_F(channel_access_test, went_on_for_clients_under_the_name_of_commands) {
 
 // -- data channels ------------------------------------------------------------
 
-TEST_F(channel_access_test, told_strangers_what_a_closed_data_channel_says) {
+TEST_F(channel_access_test, rejects_listeners_not_on_the_allow_list) {
   auto& x = script->channels[feed];
   x.subscribers = {"ann"};
   x.allowed = {"ann", "bob"};
@@ -124,7 +124,7 @@ TEST_F(channel_access_test, told_strangers_what_a_closed_data_channel_says) {
   EXPECT_EQ(pushed_uids(), (uids{"ann", "bob"}));
 }
 
-TEST_F(channel_access_test, closes_a_data_channel_on_those_who_listen) {
+TEST_F(channel_access_test, removes_listeners_that_are_no_longer_allowed) {
   script->channels[feed].subscribers = {"ann"};
   subscribe("mal", 7, feed);
   subscribe("bob", 8, feed);
@@ -142,7 +142,7 @@ TEST_F(channel_access_test, closes_a_data_channel_on_those_who_listen) {
   EXPECT_EQ(pushed_uids(), (uids{"ann", "bob"})) << "open to all again";
 }
 
-TEST_F(channel_access_test, asks_the_lists_behind_a_data_channel_of_commands) {
+TEST_F(channel_access_test, command_channel_uses_lists_of_data_channel) {
   channel_key commands{feed.type, command_channel_id(feed.id)};
   subscribe("mal", 7, commands);
   settle();

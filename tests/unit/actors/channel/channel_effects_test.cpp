@@ -41,7 +41,7 @@ protected:
 
 } // namespace
 
-TEST_F(channel_effects_test, answered_before_members_had_their_chats) {
+TEST_F(channel_effects_test, responds_after_conversations_are_created) {
   script->channels[g].last_seq = 41;
   script->hold = true;
   auto join = settled(order(g, joining({"a", "b"})));
@@ -56,7 +56,7 @@ TEST_F(channel_effects_test, answered_before_members_had_their_chats) {
   EXPECT_EQ(join->error, errc::none);
 }
 
-TEST_F(channel_effects_test, messages_do_not_wait_for_the_chats_of_a_join) {
+TEST_F(channel_effects_test, messages_do_not_wait_for_new_conversations) {
   group(g, {"x"});
   settled(send("x", g, {message("1")}));
   script->hold = true;
@@ -75,7 +75,7 @@ TEST_F(channel_effects_test, messages_do_not_wait_for_the_chats_of_a_join) {
   EXPECT_EQ(join->answers, 1);
 }
 
-TEST_F(channel_effects_test, says_so_when_somebody_gets_no_chat) {
+TEST_F(channel_effects_test, reports_a_failed_conversation_change) {
   script->hold = true;
   auto join = settled(order(g, joining({"a"})));
   release(*script);
@@ -87,14 +87,14 @@ TEST_F(channel_effects_test, says_so_when_somebody_gets_no_chat) {
   EXPECT_EQ(join->error, errc::corrupt);
 }
 
-TEST_F(channel_effects_test, a_refused_change_has_no_effects) {
+TEST_F(channel_effects_test, a_rejected_change_has_no_effects) {
   script->refuse = errc::unavailable;
   auto join = settled(order(g, joining({"a"})));
   EXPECT_EQ(join->error, errc::unavailable);
   EXPECT_TRUE(opened().empty());
 }
 
-TEST_F(channel_effects_test, waits_as_long_as_a_long_change_goes_on) {
+TEST_F(channel_effects_test, has_no_timeout_while_a_change_makes_progress) {
   std::vector<std::string> many;
   for (int i = 0; i < 20'000; ++i)
     many.push_back("u" + std::to_string(i));
@@ -117,7 +117,7 @@ TEST_F(channel_effects_test, waits_as_long_as_a_long_change_goes_on) {
   EXPECT_EQ(opened().size(), many.size());
 }
 
-TEST_F(channel_effects_test, was_given_up_while_a_slow_disk_took_a_long_part) {
+TEST_F(channel_effects_test, extends_the_timeout_for_a_long_part) {
   script->hold = true;
   auto join = settled(order(g, std::vector<command::any>(80, joining({"a"}))));
   pass(12'000);
@@ -127,7 +127,7 @@ TEST_F(channel_effects_test, was_given_up_while_a_slow_disk_took_a_long_part) {
   EXPECT_EQ(join->error, errc::unknown);
 }
 
-TEST_F(channel_effects_test, answers_in_time_when_nothing_goes_on) {
+TEST_F(channel_effects_test, times_out_without_progress) {
   script->hold = true;
   auto join = settled(order(g, joining({"a"})));
   release(*script);
@@ -140,7 +140,7 @@ TEST_F(channel_effects_test, answers_in_time_when_nothing_goes_on) {
   EXPECT_EQ(join->answers, 1);
 }
 
-TEST_F(channel_effects_test, changes_follow_each_other) {
+TEST_F(channel_effects_test, applies_changes_in_order) {
   script->hold = true;
   auto join = order(g, joining({"a"}));
   auto leave
@@ -152,7 +152,7 @@ TEST_F(channel_effects_test, changes_follow_each_other) {
     script->held.pop_back();
     settle();
   }
-  EXPECT_EQ(leave->answers, 0) << "it waits for what follows from the first";
+  EXPECT_EQ(leave->answers, 0) << "the first change is not complete";
   release(*script);
   settle();
   EXPECT_EQ(join->answers, 1);

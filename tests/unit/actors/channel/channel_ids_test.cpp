@@ -17,17 +17,17 @@ protected:
   }
 };
 
-TEST_F(channel_ids_test, answers_and_pushes_the_id_that_the_log_has_given) {
+TEST_F(channel_ids_test, returns_and_pushes_the_id_from_the_log) {
   auto res = settled(send("a", g, {message("1", true), message("2")}));
   EXPECT_EQ(command::decode_append(*script->proposals.at(0)->block)->message_id,
             0u);
   EXPECT_EQ(res->items[1].message_id, script->last_id);
   EXPECT_EQ(pushed_id(1), script->last_id);
-  EXPECT_NE(pushed_id(0), 0u) << "not stored: one of the node";
+  EXPECT_NE(pushed_id(0), 0u) << "noPersist gets a local id";
   EXPECT_EQ(res->items[0].message_id, pushed_id(0));
 }
 
-TEST_F(channel_ids_test, gives_an_id_of_the_node_to_what_the_log_refuses) {
+TEST_F(channel_ids_test, gives_a_local_id_to_a_rejected_message) {
   script->refuse = errc::busy;
   auto res = settled(send("a", g, {message("1")}));
   EXPECT_EQ(res->items[0].verdict, errc::busy);

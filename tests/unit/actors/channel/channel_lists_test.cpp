@@ -25,14 +25,14 @@ protected:
   channel_lists aut;
 };
 
-TEST_F(channel_lists_test, follows_only_the_commands_that_were_carried_out) {
+TEST_F(channel_lists_test, applies_only_successful_commands) {
   put_on(command::list::subscriber, {"ann"});
   put_on(command::list::subscriber, {"bob"}, errc::too_large);
   EXPECT_EQ(aut.ask_as_sender("ann"), errc::none);
   EXPECT_NE(aut.ask_as_sender("bob"), errc::none);
 }
 
-TEST_F(channel_lists_test, drops_a_listener_who_is_denied) {
+TEST_F(channel_lists_test, removes_a_denied_listener) {
   subscription x{aut.key, "ann", 7};
   ASSERT_EQ(aut.subscribe(x), errc::none);
   EXPECT_TRUE(aut.has_listeners());
@@ -40,7 +40,7 @@ TEST_F(channel_lists_test, drops_a_listener_who_is_denied) {
   EXPECT_FALSE(aut.has_listeners());
 }
 
-TEST_F(channel_lists_test, keeps_its_lanes_while_a_push_is_under_way) {
+TEST_F(channel_lists_test, keeps_lanes_while_a_push_is_in_flight) {
   channel_view view;
   for (std::size_t i = 0; i < 3 * limits::receivers_per_push_max; ++i)
     view.subscribers.push_back(std::to_string(i));

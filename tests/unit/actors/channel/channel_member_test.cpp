@@ -35,8 +35,9 @@ protected:
     return res;
   }
 
-  static channel_news news_of(const channel_key& to, const command::any& x,
-                              message_seq seq = 0) {
+  static channel_news notification_of(const channel_key& to,
+                                      const command::any& x,
+                                      message_seq seq = 0) {
     byte_vector bytes;
     EXPECT_EQ(command::encode(x, bytes), errc::none);
     channel_news res;
@@ -55,7 +56,7 @@ protected:
     return res;
   }
 
-  void tell(channel_news x) {
+  void notify(channel_news x) {
     if (x.changes)
       raise(x.channel);
     router.on_news(std::move(x), [this](const channel_key& key) {
@@ -68,7 +69,7 @@ protected:
     slots->cache_validity->raise(slot_of(hash_of_channel(x.type, x.id)));
   }
 
-  void distrust(const channel_key& x) {
+  void end_read_lease(const channel_key& x) {
     slots->cache_validity->publish(
       slots->group_of_hash(hash_of_channel(x.type, x.id)), 0, false);
   }
@@ -81,7 +82,7 @@ protected:
 
   /// Delivers a noPersist message from another node that was sent after message
   /// `after`.
-  std::shared_ptr<errc> push_behind(message_seq after, std::string_view text) {
+  std::shared_ptr<errc> push_after(message_seq after, std::string_view text) {
     auto content = std::make_shared<push_content>();
     content->items.push_back({{{}, from_a(text)}});
     auto res = std::make_shared<errc>(errc::unknown);
@@ -108,23 +109,23 @@ protected:
   channel_key commands{2, "g____cmd"};
 };
 
-// -- who applies, pushes ------------------------------------------------------
+// -- each node pushes the messages that it applies ----------------------------
 
-TEST_F(channel_member_test, is_not_woken_for_what_nobody_here_can_get) {
-  tell(news_of(g, from_a("1"), 1));
+TEST_F(channel_member_test, starts_no_actor_without_local_receivers) {
+  notify(notification_of(g, from_a("1"), 1));
   log_in("c");
-  tell(news_of(ab, from_a("1"), 1));
-  tell(news_of(g, command::members_clear{g}));
+  notify(notification_of(ab, from_a("1"), 1));
+  notify(notification_of(g, command::members_clear{g}));
   EXPECT_EQ(channels->size(), 0u);
 }
 
 TEST_F(channel_member_test, pushes_to_the_members_at_that_point_of_the_log) {
   log_in("b");
-  distrust(g);
-  tell(news_of(g, from_a("1"), 1));
+  end_read_lease(g);
+  notify(notification_of(g, from_a("1"), 1));
   group(g, {"a"});
-  tell(news_of(g, command::members_remove{g, members, {"b"}}));
-  tell(news_of(g, from_a("2"), 2));
+  notify(notification_of(g, command::members_remove{g, members, {"b"}}));
+  notify(notification_of(g, from_a("2"), 2));
   settle();
   ASSERT_EQ(pushed_texts(), (texts{"1", "2"}));
   EXPECT_EQ(*pushes.at(0).receivers, (texts{"a", "b"}));
@@ -134,99 +135,99 @@ TEST_F(channel_member_test, pushes_to_the_members_at_that_point_of_the_log) {
   EXPECT_EQ(script->reads + barriers.size(), 0u);
 }
 
-TEST_F(channel_member_test, gets_the_lists_of_its_base_when_they_have_changed) {
+TEST_F(channel_member_test, reloads_changed_lists_of_the_base_channel) {
   log_in("b");
-  tell(news_of(commands, from_a("1"), 1));
-  tell(news_of(commands, from_a("2"), 2));
+  notify(notification_of(commands, from_a("1"), 1));
+  notify(notification_of(commands, from_a("2"), 2));
   group(g, {"c"});
   raise(g);
-  tell(news_of(commands, from_a("3"), 3));
+  notify(notification_of(commands, from_a("3"), 3));
   settle();
   EXPECT_EQ(*pushes.at(1).receivers, texts{"c"});
   EXPECT_EQ(pushes[1].content->channel_id, "g");
   EXPECT_EQ(lists_read, 2);
 }
 
-TEST_F(channel_member_test, walks_few_sessions_in_place_of_many_members) {
+TEST_F(channel_member_test, scans_few_sessions_instead_of_many_members) {
   for (int i = 0; i < 1'000; ++i)
     script->channels[g].subscribers.push_back(std::to_string(i));
   log_in("b");
   log_in("stranger", 2);
-  tell(news_of(g, from_a("1"), 1));
+  notify(notification_of(g, from_a("1"), 1));
   settle();
   ASSERT_EQ(pushed_uids(), texts{"b"});
   settled(send("a", g, {message("2")}));
-  EXPECT_EQ(pushed_uids().size(), 1'003u) << "where it is sent, all count";
+  EXPECT_EQ(pushed_uids().size(), 1'003u) << "the sending node pushes to all";
   for (auto& x : pushes)
     EXPECT_EQ(x.lane == pushes[0].lane,
               std::ranges::count(*x.receivers, "b") == 1);
 }
 
-TEST_F(channel_member_test, shows_stream_and_id_as_the_sender_wrote_them) {
+TEST_F(channel_member_test, keeps_stream_number_and_channel_id_as_sent) {
   log_in("b");
   auto one = message("1");
   one.stream_no = "s";
   script->opened = {"a", "b"};
   settled(send("a", commands, {one}));
-  tell(news_of(commands, proposed(0), 2));
-  tell(news_of(ab, from_a("2"), 1));
+  notify(notification_of(commands, proposed(0), 2));
+  notify(notification_of(ab, from_a("2"), 1));
   settle();
   EXPECT_EQ(pushes.at(1).content->channel_id, "g____cmd");
   EXPECT_EQ(pushes.at(1).content->items[0].stream_no, "s");
   EXPECT_EQ(pushes.at(2).content->channel_id, "b");
 }
 
-TEST_F(channel_member_test, pushes_a_parted_proposal_once_and_in_log_order) {
+TEST_F(channel_member_test, pushes_a_split_proposal_once_and_in_log_order) {
   script->hold = true;
   auto by = event_type::distribute;
   send("a", g, {message("1")}, false, by, log_in("a", 7));
   auto last = settled(send("b", g, {message("3")}, false, by, log_in("b", 8)));
-  auto tell_own = [&](std::size_t place, message_seq seq) {
-    auto x = news_of(g, proposed(0, place), seq);
+  auto notify_own = [&](std::size_t place, message_seq seq) {
+    auto x = notification_of(g, proposed(0, place), seq);
     x.request = script->proposals[0]->request;
     x.first = place;
-    tell(x);
+    notify(x);
   };
-  tell_own(0, 1);
-  tell(news_of(g, from_a("2"), 2));
-  tell_own(1, 3);
+  notify_own(0, 1);
+  notify(notification_of(g, from_a("2"), 2));
+  notify_own(1, 3);
   test::release(*script);
   settle();
   EXPECT_EQ(last->answers, 1);
   ASSERT_EQ(pushed_texts(), (texts{"1", "2", "3"}));
   EXPECT_EQ(pushes.front().content->items[0].origin, 7u);
   EXPECT_EQ(pushes.back().content->items[0].origin, 8u);
-  EXPECT_EQ(lists_read, 0) << "it had them";
+  EXPECT_EQ(lists_read, 0) << "the lists were cached";
 }
 
-TEST_F(channel_member_test, does_not_repeat_a_parted_order_over_a_later_one) {
+TEST_F(channel_member_test, does_not_reapply_its_change_after_a_later_one) {
   settled(send("a", g, {message("1")}));
   script->hold = true;
   settled(order(g, command::members_add{g, members, false, {"c"}}));
-  auto own = news_of(g, proposed(1));
+  auto own = notification_of(g, proposed(1));
   own.request = script->proposals[1]->request;
-  tell(own);
-  tell(news_of(g, command::members_remove{g, members, {"c"}}));
+  notify(own);
+  notify(notification_of(g, command::members_remove{g, members, {"c"}}));
   script->hold = false;
   test::release(*script);
   EXPECT_EQ(settled(send("c", g, {message("2")}))->items.at(0).verdict,
             errc::not_subscribed);
 }
 
-TEST_F(channel_member_test, counts_messages_that_nobody_here_gets) {
+TEST_F(channel_member_test, counts_messages_without_local_receivers) {
   settled(send("a", g, {message("1")}));
-  tell(news_of(g, from_a("2"), 2));
+  notify(notification_of(g, from_a("2"), 2));
   settled(order(g, command::members_add{g, members, false, {"c"}}));
   EXPECT_EQ(std::get<command::conversations_open>(proposed(2)).read_to, 2u);
   EXPECT_EQ(pushed_texts(), texts{"1"});
 }
 
-// -- trust --------------------------------------------------------------------
+// -- read lease ---------------------------------------------------------------
 
-TEST_F(channel_member_test, waits_for_one_barrier_while_it_has_no_trust) {
+TEST_F(channel_member_test, waits_for_a_barrier_without_a_read_lease) {
   settled(send("a", g, {message("1")}));
   EXPECT_TRUE(barriers.empty());
-  distrust(g);
+  end_read_lease(g);
   // Empty the stored list. If the channel read its lists again, b would be
   // rejected.
   group(g, {});
@@ -234,27 +235,27 @@ TEST_F(channel_member_test, waits_for_one_barrier_while_it_has_no_trust) {
   auto other = settled(send("b", g, {message("3")}));
   auto later = settled(send("b", g, {message("4")}));
   EXPECT_EQ(removed->answers, 0);
-  tell(news_of(g, command::members_remove{g, members, {"a"}}));
+  notify(notification_of(g, command::members_remove{g, members, {"a"}}));
   end_barriers();
   EXPECT_EQ(removed->items.at(0).verdict, errc::not_subscribed);
   EXPECT_EQ(other->items.at(0).verdict, errc::none);
-  EXPECT_EQ(later->answers, 0) << "it came behind the question";
+  EXPECT_EQ(later->answers, 0) << "it arrived after the read began";
   end_barriers();
   EXPECT_EQ(later->answers, 1);
 }
 
-TEST_F(channel_member_test, asks_when_a_change_is_applied_and_not_yet_heard) {
+TEST_F(channel_member_test, waits_for_a_pending_change_notification) {
   settled(send("a", g, {message("1")}));
   raise(g);
   auto res = send("a", g, {message("2")});
   sched.try_run_once();
-  tell(news_of(g, command::members_remove{g, members, {"a"}}));
+  notify(notification_of(g, command::members_remove{g, members, {"a"}}));
   EXPECT_EQ(settled(res)->items.at(0).verdict, errc::not_subscribed);
 }
 
-TEST_F(channel_member_test, refuses_all_that_wait_when_the_barrier_fails) {
+TEST_F(channel_member_test, rejects_waiting_sends_if_the_barrier_fails) {
   settled(send("a", ab, {message("1")}));
-  distrust({1, "b"});
+  end_read_lease({1, "b"});
   auto first = settled(send("a", ab, {message("2")}));
   auto second = settled(send("a", ab, {message("3")}));
   end_barriers(errc::unavailable);
@@ -262,10 +263,10 @@ TEST_F(channel_member_test, refuses_all_that_wait_when_the_barrier_fails) {
   EXPECT_EQ(second->items.at(0).verdict, errc::unavailable);
 }
 
-TEST_F(channel_member_test, waits_for_system_accounts_only_where_they_decide) {
+TEST_F(channel_member_test, waits_for_system_accounts_only_if_needed) {
   std::set<std::string, std::less<>> accounts{"old"};
   shared->is_system = [&](auto uid) { return accounts.contains(uid); };
-  distrust({1, "____system"});
+  end_read_lease({1, "____system"});
   EXPECT_EQ(settled(send("a", g, {message("1")}))->answers, 1);
   auto former = settled(send("old", g, {message("2")}));
   accounts.clear();
@@ -277,8 +278,8 @@ TEST_F(channel_member_test, waits_for_system_accounts_only_where_they_decide) {
   EXPECT_EQ(fresh->items.at(0).verdict, errc::none);
 }
 
-TEST_F(channel_member_test, a_user_waits_for_the_group_of_its_record_too) {
-  distrust({1, "a"});
+TEST_F(channel_member_test, user_read_needs_the_lease_for_its_record_too) {
+  end_read_lease({1, "a"});
   auto answers = 0;
   caf::anon_send(
     shared->slots->groups[1].applier,
@@ -292,7 +293,7 @@ TEST_F(channel_member_test, a_user_waits_for_the_group_of_its_record_too) {
 
 // -- proposals ----------------------------------------------------------------
 
-TEST_F(channel_member_test, opens_no_conversation_that_another_node_has) {
+TEST_F(channel_member_test, does_not_create_an_existing_conversation) {
   script->opened = {"a"};
   EXPECT_EQ(settled(send("a", commands, {message("1")}))->answers, 1);
   ASSERT_EQ(script->proposals.size(), 2u);
@@ -300,7 +301,7 @@ TEST_F(channel_member_test, opens_no_conversation_that_another_node_has) {
             texts{"b"});
 }
 
-TEST_F(channel_member_test, names_the_reset_in_each_of_its_commands) {
+TEST_F(channel_member_test, gives_all_commands_of_a_reset_the_same_id) {
   using command::members_add;
   settled(order(g, {members_add{g, members, true, {"c"}},
                     members_add{g, members, false, {"d"}}}));
@@ -309,7 +310,7 @@ TEST_F(channel_member_test, names_the_reset_in_each_of_its_commands) {
   EXPECT_EQ(std::get<members_add>(proposed(0, 1)).reset_id, id);
 }
 
-TEST_F(channel_member_test, lets_the_host_give_up_first) {
+TEST_F(channel_member_test, times_out_later_than_the_raft_host) {
   script->hold = true;
   auto res = settled(send("a", g, {message("1")}));
   pass(5'500);
@@ -318,9 +319,9 @@ TEST_F(channel_member_test, lets_the_host_give_up_first) {
   EXPECT_EQ(res->items.at(0).verdict, errc::unknown);
 }
 
-// -- what is in no log --------------------------------------------------------
+// -- pushes that are not in the log -------------------------------------------
 
-TEST_F(channel_member_test, relays_and_reports_only_what_is_not_stored) {
+TEST_F(channel_member_test, relays_and_reports_only_unstored_messages) {
   texts reported;
   shared->report_unlogged
     = [&](const auto&, const auto& parts) { reported = *parts.at(0); };
@@ -334,22 +335,22 @@ TEST_F(channel_member_test, relays_and_reports_only_what_is_not_stored) {
   EXPECT_EQ(reported, (texts{"a", "b"}));
 }
 
-TEST_F(channel_member_test, a_remote_push_waits_for_the_message_in_front) {
+TEST_F(channel_member_test, remote_push_waits_for_the_previous_message) {
   log_in("b");
-  auto res = push_behind(1, "live");
-  tell(news_of(g, from_a("1"), 1));
-  tell(news_of(g, from_a("2"), 2));
+  auto res = push_after(1, "live");
+  notify(notification_of(g, from_a("1"), 1));
+  notify(notification_of(g, from_a("2"), 2));
   settle();
   EXPECT_EQ(pushed_texts(), (texts{"1", "live", "2"}));
   EXPECT_EQ(*res, errc::none);
 }
 
-TEST_F(channel_member_test, gives_up_a_remote_push_whose_turn_does_not_come) {
+TEST_F(channel_member_test, drops_a_remote_push_after_a_timeout) {
   log_in("b");
-  auto res = push_behind(9, "never");
+  auto res = push_after(9, "never");
   pass(6'000);
   EXPECT_EQ(*res, errc::unavailable);
-  push_behind(0, "next");
+  push_after(0, "next");
   EXPECT_EQ(pushed_texts(), texts{"next"});
 }
 

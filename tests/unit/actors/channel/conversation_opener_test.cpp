@@ -18,7 +18,7 @@ protected:
   conversation_opener aut{{2, "g____cmd"}, test::group_by_letter, sent.send};
 };
 
-TEST_F(conversation_opener_test, opens_the_conversation_of_a_receiver_once) {
+TEST_F(conversation_opener_test, creates_each_conversation_once) {
   ASSERT_TRUE(open_for({"ann"}, 3));
   EXPECT_TRUE(aut.busy());
   EXPECT_TRUE(aut.settle(sent.answer(1)));
@@ -30,12 +30,12 @@ TEST_F(conversation_opener_test, opens_the_conversation_of_a_receiver_once) {
   EXPECT_EQ(sent.opening(2).kind, command::conversation_kind::command);
 }
 
-TEST_F(conversation_opener_test, opens_none_for_the_system) {
+TEST_F(conversation_opener_test, skips_the_system_uid) {
   EXPECT_FALSE(open_for({std::string{well_known::system_uid}}, 0));
   EXPECT_TRUE(sent.all.empty());
 }
 
-TEST_F(conversation_opener_test, who_was_refused_misses_no_command_since) {
+TEST_F(conversation_opener_test, retry_keeps_the_first_read_position) {
   open_for({"ann", "bob"}, 3);
   aut.settle(sent.answer(1, errc::busy));
   aut.settle(sent.answer(2));
@@ -47,7 +47,7 @@ TEST_F(conversation_opener_test, who_was_refused_misses_no_command_since) {
   EXPECT_FALSE(aut.refused());
 }
 
-TEST_F(conversation_opener_test, has_few_proposals_in_flight_at_once) {
+TEST_F(conversation_opener_test, limits_the_proposals_in_flight) {
   open_for({"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"}, 0);
   EXPECT_EQ(sent.all.size(), proposal_window::in_flight_max);
   for (std::uint64_t request = 1; request <= 10; ++request) {

@@ -30,7 +30,7 @@ protected:
   std::vector<errc> answers;
 };
 
-TEST_F(list_change_test, proposes_a_long_order_in_parts_that_a_flush_holds) {
+TEST_F(list_change_test, splits_a_long_request_into_parts_that_fit_a_flush) {
   auto n = limits::flush_bytes_max / 100'000 + 1;
   auto aut = adding(std::vector(100, std::string(1'000, 'u')), n);
   EXPECT_LE(sent.all[0]->block->size(), limits::flush_bytes_max);
@@ -43,7 +43,7 @@ TEST_F(list_change_test, proposes_a_long_order_in_parts_that_a_flush_holds) {
   EXPECT_EQ(aut.results().size(), n);
 }
 
-TEST_F(list_change_test, says_that_a_group_refused_when_all_have_answered) {
+TEST_F(list_change_test, reports_a_rejection_after_all_groups_respond) {
   auto aut = adding({"ann", "bob"});
   aut.settle(sent.answer(1), 0);
   aut.plan_effects(7, test::group_by_letter);
@@ -57,7 +57,7 @@ TEST_F(list_change_test, says_that_a_group_refused_when_all_have_answered) {
   EXPECT_EQ(answers, std::vector{errc::busy});
 }
 
-TEST_F(list_change_test, opens_no_conversations_behind_a_command_that_failed) {
+TEST_F(list_change_test, creates_no_conversations_after_a_failed_command) {
   auto aut = adding({"ann"});
   auto failed = sent.answer(1);
   failed.results[0].error = errc::too_large;
@@ -66,7 +66,7 @@ TEST_F(list_change_test, opens_no_conversations_behind_a_command_that_failed) {
   EXPECT_FALSE(aut.propose_effects(sent.send));
 }
 
-TEST_F(list_change_test, gives_each_command_time_and_answers_once_when_late) {
+TEST_F(list_change_test, times_out_by_command_count_and_responds_once) {
   auto aut = adding({"ann"}, 3);
   aut.answer_if_late(300);
   EXPECT_TRUE(answers.empty());
@@ -76,7 +76,7 @@ TEST_F(list_change_test, gives_each_command_time_and_answers_once_when_late) {
   EXPECT_EQ(answers, std::vector{errc::unknown});
 }
 
-TEST_F(list_change_test, proposes_no_further_part_once_it_has_said_unknown) {
+TEST_F(list_change_test, proposes_no_further_part_after_a_timeout) {
   auto aut = adding(std::vector(100, std::string(1'000, 'u')), 40);
   aut.answer_if_late(60'000);
   aut.settle(sent.answer(1), 60'000);

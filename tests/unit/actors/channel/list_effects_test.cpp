@@ -23,9 +23,9 @@ group_id group_of(std::string_view uid) {
 
 /// Returns the conversation changes that the commands cause, as text.
 std::vector<std::string> effects(const channel_key& channel,
-                                 std::vector<command::any> order) {
+                                 std::vector<command::any> commands) {
   std::vector<std::string> out;
-  for (auto& x : effects_of(channel, order, 7, group_of))
+  for (auto& x : effects_of(channel, commands, 7, group_of))
     for (auto& one : x.commands) {
       std::string text = std::to_string(x.group);
       auto name = [&text](const uids& all) {
@@ -53,7 +53,7 @@ using texts = std::vector<std::string>;
 
 } // namespace
 
-TEST(list_effects_test, opens_a_chat_for_members_and_takes_it_away_again) {
+TEST(list_effects_test, creates_and_drops_conversations_of_subscribers) {
   EXPECT_EQ(
     effects(g, {command::channel_put{g, 0, true},
                 command::members_add{g, list::subscriber, true, {"a", "bb"}},
@@ -65,7 +65,7 @@ TEST(list_effects_test, opens_a_chat_for_members_and_takes_it_away_again) {
   EXPECT_EQ(effects(g, {command::members_clear{g, list::subscriber}}), texts{});
 }
 
-TEST(list_effects_test, takes_the_chat_from_the_denied_and_gives_it_back) {
+TEST(list_effects_test, deny_list_drops_and_restores_conversations) {
   EXPECT_EQ(effects(g, {command::members_add{g, list::deny, true, {"a"}}}),
             texts{"2 drop a"});
   EXPECT_EQ(effects(g, {command::members_remove{g, list::deny, {"a"}}}),
@@ -74,7 +74,7 @@ TEST(list_effects_test, takes_the_chat_from_the_denied_and_gives_it_back) {
             texts{});
 }
 
-TEST(list_effects_test, opens_the_chat_of_a_person_and_whom_it_allows) {
+TEST(list_effects_test, allow_list_of_a_person_creates_conversations) {
   channel_key owner{channel_type::person, "u"};
   auto allow = [&](bool reset, uids who) {
     return command::members_add{owner, list::allow, reset, std::move(who)};
@@ -89,7 +89,7 @@ TEST(list_effects_test, opens_the_chat_of_a_person_and_whom_it_allows) {
     texts{});
 }
 
-TEST(list_effects_test, knows_no_chats_of_live_channels) {
+TEST(list_effects_test, live_channels_have_no_conversations) {
   channel_key live{channel_type::live, "l"};
   std::vector<command::any> join{
     command::members_add{live, list::subscriber, false, {"a"}}};
@@ -99,7 +99,7 @@ TEST(list_effects_test, knows_no_chats_of_live_channels) {
   EXPECT_FALSE(has_new_members(g, {}));
 }
 
-TEST(list_effects_test, splits_what_is_for_many) {
+TEST(list_effects_test, splits_changes_for_many_users) {
   uids many;
   for (int i = 0; i < 1'000; ++i)
     many.push_back("u" + std::to_string(1'000 + i));

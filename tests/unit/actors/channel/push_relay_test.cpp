@@ -64,7 +64,7 @@ protected:
      [this](const auto& x) { delivered.push_back(x); }, stats, 1 << 20}};
 };
 
-TEST_F(push_relay_test, takes_a_message_of_a_group_whole_to_all_nodes) {
+TEST_F(push_relay_test, sends_a_group_message_unchanged_to_all_nodes) {
   EXPECT_EQ(send({2, "g"}), (nodes{2, 3}));
   EXPECT_EQ(sent.at(0).epoch, 5u);
   EXPECT_EQ(got(0).channel, (channel_key{2, "g"}));
@@ -76,12 +76,12 @@ TEST_F(push_relay_test, takes_a_message_of_a_group_whole_to_all_nodes) {
   EXPECT_EQ(item.mark->seq, 3u);
 }
 
-TEST_F(push_relay_test, takes_a_chat_only_to_where_one_of_the_two_is) {
+TEST_F(push_relay_test, sends_a_chat_only_to_the_nodes_of_its_two_users) {
   EXPECT_EQ(send({1, "1a@1b"}), nodes{});
   EXPECT_EQ(send({1, "3a@3b____cmd"}), nodes{3});
 }
 
-TEST_F(push_relay_test, names_to_each_node_its_own_receivers_once) {
+TEST_F(push_relay_test, sends_each_node_its_receivers_without_duplicates) {
   EXPECT_EQ(send({8, "t"}, {"3a", "1b", "2c", "3d", "3a"}), (nodes{2, 3}));
   EXPECT_EQ(*got(0).receivers, names{"2c"});
   EXPECT_EQ(*got(1).receivers, (names{"3a", "3d"}));
@@ -102,7 +102,7 @@ TEST_F(push_relay_test, sends_nothing_without_a_link_or_credit) {
   EXPECT_EQ(dropped(), 1u);
 }
 
-TEST_F(push_relay_test, drops_what_comes_while_too_much_waits) {
+TEST_F(push_relay_test, drops_received_pushes_above_the_size_limit) {
   std::string large(600'000, 'x');
   send({2, "g"}, {}, large);
   ASSERT_EQ(delivered.size(), 1u);
@@ -112,7 +112,7 @@ TEST_F(push_relay_test, drops_what_comes_while_too_much_waits) {
   EXPECT_EQ(delivered.size(), 2u);
 }
 
-TEST_F(push_relay_test, drops_a_push_that_is_cut_short_anywhere) {
+TEST_F(push_relay_test, drops_a_push_that_is_truncated_at_any_byte) {
   send({8, "t"}, {"2a"});
   auto whole = sent.at(0).records.at(0).body;
   for (std::size_t n = 0; n < whole.size(); ++n) {

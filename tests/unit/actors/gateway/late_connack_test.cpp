@@ -8,7 +8,7 @@ namespace jindou::test {
 
 using late_connack_test = gateway_fixture;
 
-TEST_F(late_connack_test, comes_in_front_of_a_kick_that_has_overtaken_it) {
+TEST_F(late_connack_test, is_sent_before_an_earlier_kick) {
   start();
   on_batch = [this](const user_delivery_ptr& x) {
     if (x->content.uid != "late")

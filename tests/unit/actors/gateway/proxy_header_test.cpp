@@ -272,10 +272,12 @@ TEST_F(proxied_login_test, counted_a_storm_of_clients_for_their_proxy) {
 TEST_F(proxied_login_test, says_which_entry_of_the_list_is_wrong) {
   test::edit(options.config)->gateway.trusted_proxies
     = "10.0.0.0/8, lb.example.org";
-  EXPECT_EQ(actors::gateway{options}.start(),
-            "trusted-proxies: 'lb.example.org' is no address and no network");
+  EXPECT_EQ(
+    actors::gateway{options}.start(),
+    "trusted-proxies: 'lb.example.org' is not an IP address or a network");
   test::edit(options.config)->gateway.trusted_proxies = "";
   test::edit(options.config)->gateway.proxy_header_required = "10.0.0.300";
-  EXPECT_EQ(actors::gateway{options}.start(),
-            "proxy-header-required: '10.0.0.300' is no address and no network");
+  EXPECT_EQ(
+    actors::gateway{options}.start(),
+    "proxy-header-required: '10.0.0.300' is not an IP address or a network");
 }

@@ -51,7 +51,7 @@ protected:
     ASSERT_TRUE(done);
   }
 
-  std::string heard_by_client() {
+  std::string read_by_client() {
     std::array<char, 100> text{};
     auto n = SSL_read(client.get(), text.data(), text.size());
     return {text.data(), n > 0 ? static_cast<std::size_t>(n) : 0};
@@ -62,24 +62,24 @@ protected:
   std::optional<tls_stream> server;
   std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> rules{nullptr, SSL_CTX_free};
   std::unique_ptr<SSL, void (*)(SSL*)> client{nullptr, SSL_free};
-  std::array<std::byte, tls_stream::record_bytes_max> room{};
+  std::array<std::byte, tls_stream::record_bytes_max> buffer{};
 };
 
 } // namespace
 
-TEST_P(tls_stream_test, took_an_end_without_close_notify_for_a_fault) {
+TEST_P(tls_stream_test, accepts_an_end_without_close_notify) {
   connect(GetParam());
   ASSERT_EQ(SSL_write(client.get(), "last", 4), 4);
   ::shutdown(ends[1], SHUT_WR);
-  auto last = server->read(room);
+  auto last = server->read(buffer);
   EXPECT_EQ(last.what, verdict::done);
   EXPECT_EQ(last.bytes, 4U);
-  EXPECT_EQ(server->read(room).what, verdict::closed);
+  EXPECT_EQ(server->read(buffer).what, verdict::closed);
   EXPECT_FALSE(server->violated());
   EXPECT_EQ(server->write(as_bytes("answer")), verdict::done);
   server->say_end();
-  EXPECT_EQ(heard_by_client(), "answer");
-  EXPECT_EQ(heard_by_client(), "");
+  EXPECT_EQ(read_by_client(), "answer");
+  EXPECT_EQ(read_by_client(), "");
   EXPECT_NE(SSL_get_shutdown(client.get()) & SSL_RECEIVED_SHUTDOWN, 0);
 }
 

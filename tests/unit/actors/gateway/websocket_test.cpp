@@ -138,8 +138,9 @@ TEST_F(websocket_test, names_a_refused_client_and_not_its_proxy) {
                                  + (more.empty() ? "2" : "1") + "\r\n")));
     client.read_all();
   }
-  EXPECT_NE(lines.wait_for("no WebSocket request").find(" 2001:db8::2:0 "),
-            std::string::npos);
+  EXPECT_NE(
+    lines.wait_for("invalid WebSocket upgrade request").find(" 2001:db8::2:0 "),
+    std::string::npos);
   EXPECT_NE(lines.wait_for("too many connections").find(" 2001:db8::1:0 "),
             std::string::npos);
   server.reset(); // says no more
@@ -157,7 +158,7 @@ TEST_F(websocket_test, says_what_a_proxy_forwards_that_is_no_address) {
     clients.back()->login("wukong");
   }
   EXPECT_NE(lines.wait_for("[forwarded-unreadable] 127.0.0.1:")
-              .find(" names its client by 'unknown', "),
+              .find(" sent 'unknown' in X-Forwarded-For, "),
             std::string::npos);
   server.reset(); // says no more
 }

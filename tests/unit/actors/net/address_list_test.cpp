@@ -43,5 +43,5 @@ TEST(address_list_test, names_the_entry_that_is_none) {
     EXPECT_FALSE(address_list::parse(list)) << list;
   auto x = address_list::parse("10.0.0.1, local");
   ASSERT_FALSE(x);
-  EXPECT_EQ(x.error(), "'local' is no address and no network");
+  EXPECT_EQ(x.error(), "'local' is not an IP address or a network");
 }

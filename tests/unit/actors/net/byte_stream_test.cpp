@@ -30,7 +30,7 @@ struct byte_stream_test : testing::Test {
     return same;
   }
 
-  std::string write_and_hear_all() {
+  std::string write_and_read_all() {
     std::string res;
     for (;;) {
       blocks += ours.write().blocks;
@@ -48,26 +48,26 @@ struct byte_stream_test : testing::Test {
   std::size_t blocks = 0;
 };
 
-TEST_F(byte_stream_test, goes_on_where_a_full_socket_has_stopped_it) {
+TEST_F(byte_stream_test, resumes_writing_after_a_full_socket) {
   std::string all;
   for (std::size_t i = 1; i <= 500; ++i)
     all += queue(i * 17, static_cast<char>('a' + i % 26));
-  EXPECT_TRUE(write_and_hear_all() == all);
+  EXPECT_TRUE(write_and_read_all() == all);
   EXPECT_EQ(blocks, 500U);
   EXPECT_TRUE(ours.queue().empty());
 }
 
-TEST_F(byte_stream_test, drops_no_block_that_is_half_on_the_wire) {
+TEST_F(byte_stream_test, keeps_a_partly_written_block) {
   auto first = queue(8 << 20, 'a');
   queue(3, 'b');
   ASSERT_EQ(ours.write().what, verdict::again_write);
   auto dropped = ours.drop_unwritten();
   EXPECT_EQ(dropped.bytes, 3U);
   EXPECT_EQ(dropped.blocks, 1U);
-  EXPECT_TRUE(write_and_hear_all() == first);
+  EXPECT_TRUE(write_and_read_all() == first);
 }
 
-TEST_F(byte_stream_test, tells_silence_from_the_end) {
+TEST_F(byte_stream_test, distinguishes_no_data_from_end_of_stream) {
   EXPECT_EQ(peer.read(buffer).what, verdict::again);
   ours.end();
   EXPECT_EQ(peer.read(buffer).what, verdict::closed);

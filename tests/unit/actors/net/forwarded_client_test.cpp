@@ -21,7 +21,7 @@ std::string client_in(std::string_view list) {
 
 } // namespace
 
-TEST(forwarded_client_test, reads_each_way_to_write_an_address) {
+TEST(forwarded_client_test, parses_all_address_formats) {
   EXPECT_EQ(client_in("203.0.113.1"), "203.0.113.1 0");
   EXPECT_EQ(client_in(" 203.0.113.1:4711\t"), "203.0.113.1 4711");
   EXPECT_EQ(client_in("2001:db8::1"), "2001:db8::1 0");
@@ -30,7 +30,7 @@ TEST(forwarded_client_test, reads_each_way_to_write_an_address) {
   EXPECT_EQ(client_in("::ffff:203.0.113.1"), "203.0.113.1 0");
 }
 
-TEST(forwarded_client_test, takes_the_last_one_that_is_no_trusted_proxy) {
+TEST(forwarded_client_test, returns_the_rightmost_untrusted_address) {
   EXPECT_EQ(client_in("6.6.6.6, 203.0.113.1"), "203.0.113.1 0");
   EXPECT_EQ(
     client_in("6.6.6.6,203.0.113.1, 198.51.100.9,10.0.0.1:80, [fd00::1]"),
@@ -39,7 +39,7 @@ TEST(forwarded_client_test, takes_the_last_one_that_is_no_trusted_proxy) {
     << "a client in the network of the proxies";
 }
 
-TEST(forwarded_client_test, looks_at_nothing_before_what_it_cannot_read) {
+TEST(forwarded_client_test, stops_at_an_invalid_element) {
   for (std::string x :
        {"unknown", "<script>", "1.2.3", "1.2.3.4:", "1.2.3.4:x",
         "1.2.3.4:65536", "[::1", "[::1]4", "[::1]:", "host:80", "1.2.3.4 5"})
@@ -47,7 +47,7 @@ TEST(forwarded_client_test, looks_at_nothing_before_what_it_cannot_read) {
   EXPECT_EQ(client_in("6.6.6.6,"), "unreadable ");
 }
 
-TEST(forwarded_client_test, knows_nobody_where_nothing_is_said) {
+TEST(forwarded_client_test, returns_none_for_an_empty_list) {
   EXPECT_EQ(client_in(""), "none");
   EXPECT_EQ(client_in("  "), "none");
 }

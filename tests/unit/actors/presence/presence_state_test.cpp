@@ -25,7 +25,7 @@ protected:
     two.link_up(1, boot);
   }
 
-  void cut() {
+  void disconnect() {
     one.link_down(2, 0);
     two.link_down(1, 0);
   }
@@ -52,7 +52,7 @@ protected:
   std::vector<kick_request> kicks;
 };
 
-TEST_F(presence_state_test, has_one_update_under_way_and_gathers_the_rest) {
+TEST_F(presence_state_test, batches_changes_while_an_update_is_in_flight) {
   link();
   ASSERT_TRUE(one.take(2));
   one.log_in(phone_at(1, 1), 0);
@@ -64,7 +64,7 @@ TEST_F(presence_state_test, has_one_update_under_way_and_gathers_the_rest) {
   EXPECT_EQ(one.confirmed(), last);
 }
 
-TEST_F(presence_state_test, lists_in_parts_while_sessions_come_and_go) {
+TEST_F(presence_state_test, sends_the_list_in_parts_while_sessions_change) {
   std::string longest(limits::name_bytes_max, 'x');
   for (std::uint64_t i = 1; i <= 100; ++i)
     one.log_in(phone_at(1, i, longest), 0);
@@ -79,7 +79,7 @@ TEST_F(presence_state_test, lists_in_parts_while_sessions_come_and_go) {
   EXPECT_EQ(known(), 99U);
 }
 
-TEST_F(presence_state_test, begins_a_new_list_for_a_node_that_is_far_behind) {
+TEST_F(presence_state_test, sends_a_new_list_to_a_lagging_node) {
   link();
   one.log_in(phone_at(1, 1), 0);
   pass();
@@ -95,26 +95,26 @@ TEST_F(presence_state_test, begins_a_new_list_for_a_node_that_is_far_behind) {
   EXPECT_EQ(two.others().page({}, 1)[0].uid, "v");
 }
 
-TEST_F(presence_state_test, lets_rows_that_were_away_stand_in_for_the_list) {
+TEST_F(presence_state_test, uses_old_rows_until_the_new_list_arrives) {
   link();
   one.log_in(phone_at(1, 1), 0);
   pass();
-  cut();
+  disconnect();
   EXPECT_EQ(known(), 0U);
   two.sweep(remote_rows::away_ms_max - 1, 10);
   link();
   EXPECT_EQ(known(), 1U);
-  cut();
+  disconnect();
   link(2);
   EXPECT_EQ(known(), 0U) << "another process";
 }
 
-TEST_F(presence_state_test, frees_little_by_little_what_was_away_for_too_long) {
+TEST_F(presence_state_test, frees_expired_rows_gradually) {
   link();
   for (std::uint64_t i = 1; i <= 3; ++i)
     one.log_in(phone_at(1, i), 0);
   pass();
-  cut();
+  disconnect();
   two.sweep(remote_rows::away_ms_max, 2);
   link();
   EXPECT_EQ(known(), 0U);
@@ -123,7 +123,7 @@ TEST_F(presence_state_test, frees_little_by_little_what_was_away_for_too_long) {
   EXPECT_EQ(two.others().size(), 0U);
 }
 
-TEST_F(presence_state_test, ends_older_sessions_by_the_rules_of_one_node) {
+TEST_F(presence_state_test, kicks_older_sessions_as_a_single_node_does) {
   auto desktop = phone_at(2, 3);
   desktop.device.flag = 2;
   for (auto& x : {phone_at(2, 1), phone_at(2, 2), desktop, phone_at(2, 4, "v")})
@@ -138,7 +138,7 @@ TEST_F(presence_state_test, ends_older_sessions_by_the_rules_of_one_node) {
   EXPECT_EQ(kicks[1].connection, connection_id_of(2, 1, 2));
 }
 
-TEST_F(presence_state_test, spares_from_a_late_kick_who_has_logged_in_since) {
+TEST_F(presence_state_test, late_kick_does_not_affect_newer_logins) {
   link();
   two.log_in(phone_at(2, 1), 1);
   one.kick({.uid = "u", .flag = 0, .text = "go"}, 2);
@@ -151,21 +151,21 @@ TEST_F(presence_state_test, spares_from_a_late_kick_who_has_logged_in_since) {
   EXPECT_EQ(kicks.size(), 2U) << "unless it is named";
 }
 
-TEST_F(presence_state_test, believes_a_node_only_about_its_own_sessions) {
+TEST_F(presence_state_test, ignores_changes_for_sessions_of_other_nodes) {
   link();
   presence_gone gone{"u", connection_id_of(3, 1, 1)};
   EXPECT_EQ(two.hear(1, {.changes = {phone_at(3, 1), gone}}).dropped, 2U);
   EXPECT_EQ(two.others().size(), 0U);
 }
 
-TEST(remote_rows_test, takes_no_new_row_beyond_its_bound) {
+TEST(remote_rows_test, rejects_new_rows_above_the_limit) {
   remote_rows aut{1};
   EXPECT_TRUE(aut.add("u", phone_at(1, 1).device));
   EXPECT_FALSE(aut.add("u", phone_at(1, 2).device));
   EXPECT_TRUE(aut.add("u", phone_at(1, 1).device));
 }
 
-TEST(presence_update_test, keeps_its_bytes_and_refuses_a_part_of_a_change) {
+TEST(presence_update_test, has_a_stable_encoding_and_rejects_truncation) {
   using namespace std::string_view_literals;
   auto bytes = encode_presence(
     {true, false, 7, {presence_row{"u", {3, 2, device_level::master}, 4, 5}}});

@@ -36,28 +36,28 @@ protected:
   presence aut;
 };
 
-TEST_F(presence_test, who_has_no_master_device_on_line_is_off_line) {
+TEST_F(presence_test, user_without_a_master_device_is_offline) {
   aut.look(logins, push);
-  EXPECT_EQ(aut.on_line.size(), 2u);
-  EXPECT_EQ(aut.off_line, 2u);
+  EXPECT_EQ(aut.online.size(), 2u);
+  EXPECT_EQ(aut.offline, 2u);
   log_in(3, "bob", device_level::master);
   aut.look(logins, push);
-  EXPECT_EQ(aut.on_line.size(), 3u);
-  EXPECT_EQ(aut.off_line, 1u);
+  EXPECT_EQ(aut.online.size(), 3u);
+  EXPECT_EQ(aut.offline, 1u);
 }
 
-TEST_F(presence_test, nobody_misses_a_message_of_his_own) {
+TEST_F(presence_test, own_messages_do_not_count_as_missed) {
   content->items[0].stored.body.from_uid = "cat";
   aut.look(logins, push);
-  EXPECT_EQ(aut.off_line, 1u);
+  EXPECT_EQ(aut.offline, 1u);
 }
 
-TEST_F(presence_test, finds_the_sessions_that_listen_and_waits_for_none) {
+TEST_F(presence_test, finds_listeners_and_counts_none_as_offline) {
   push.only = std::make_shared<std::vector<connection_id>>(1, 2);
   aut.look(logins, push);
-  ASSERT_EQ(aut.on_line.size(), 1u);
-  EXPECT_EQ(aut.on_line[0].who->uid, "bob");
-  EXPECT_EQ(aut.off_line, 0u);
+  ASSERT_EQ(aut.online.size(), 1u);
+  EXPECT_EQ(aut.online[0].who->uid, "bob");
+  EXPECT_EQ(aut.offline, 0u);
 }
 
 } // namespace

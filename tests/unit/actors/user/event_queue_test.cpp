@@ -17,7 +17,7 @@ protected:
   event_queue aut;
 };
 
-TEST_F(event_queue_test, answers_a_batch_behind_its_last_event) {
+TEST_F(event_queue_test, completes_a_batch_after_its_last_event) {
   push({wire::ping_frame{}});
   push({});
   ASSERT_NE(aut.peek(), nullptr);
@@ -40,7 +40,7 @@ TEST_F(event_queue_test, lets_no_send_overtake_another_event) {
   EXPECT_FALSE(aut.turn_to_more_sends());
 }
 
-TEST_F(event_queue_test, bounds_the_logins_that_wait_and_nothing_else) {
+TEST_F(event_queue_test, limits_only_the_waiting_logins) {
   for (std::size_t i = 0; i < limits::logins_waiting_max; ++i)
     ASSERT_TRUE(push({connect_request{}}));
   EXPECT_FALSE(push({connect_request{}}));
@@ -50,7 +50,7 @@ TEST_F(event_queue_test, bounds_the_logins_that_wait_and_nothing_else) {
   EXPECT_TRUE(push({connect_request{}}));
 }
 
-TEST_F(event_queue_test, knows_of_each_batch_when_it_was_first_seen_held) {
+TEST_F(event_queue_test, records_when_each_batch_was_first_held) {
   for (auto now : {10, 20}) {
     push({wire::ping_frame{}});
     aut.note_held(now);

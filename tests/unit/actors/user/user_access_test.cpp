@@ -14,12 +14,12 @@ protected:
   int end(const std::string& uid, std::optional<std::uint8_t> flag,
           wire::reason why = wire::reason::connect_kick) {
     auto answers = 0;
-    end_sessions order;
-    order.device_flag = flag;
-    order.why = why;
-    order.answer
+    end_sessions request;
+    request.device_flag = flag;
+    request.why = why;
+    request.answer
       = make_reply<void>([&](const result<void>& x) { answers += x ? 1 : 0; });
-    deliver(uid, nullptr, {order});
+    deliver(uid, nullptr, {request});
     settle();
     return answers;
   }
@@ -29,12 +29,12 @@ protected:
 
 // -- visitors -----------------------------------------------------------------
 
-TEST_F(user_access_test, lets_a_visitor_in_without_a_token) {
+TEST_F(user_access_test, accepts_a_visitor_without_a_token) {
   EXPECT_EQ(reason(*log_in(visitor, "")), 1);
   EXPECT_EQ(reason(*log_in(visitor, "any")), 1);
 }
 
-TEST_F(user_access_test, let_strangers_in_as_a_visitor_with_a_token) {
+TEST_F(user_access_test, checks_the_token_of_a_visitor_that_has_one) {
   script->users[visitor].tokens = {"t1", "t2"};
   for (auto* wrong : {"", "t", "t3"})
     EXPECT_EQ(reason(*log_in(visitor, wrong)), 2) << wrong;
@@ -42,16 +42,16 @@ TEST_F(user_access_test, let_strangers_in_as_a_visitor_with_a_token) {
     EXPECT_EQ(reason(*log_in(visitor, right)), 1) << "whatever his flag";
 }
 
-TEST_F(user_access_test, asks_visitors_like_others_if_there_are_to_be_none) {
+TEST_F(user_access_test, requires_a_token_if_visitors_are_disabled) {
   test::edit(services->config)->auth.visitors_on = false;
   EXPECT_EQ(reason(*log_in(visitor, "")), 2);
   know(visitor, "t");
   EXPECT_EQ(reason(*log_in(visitor, "t")), 1);
 }
 
-// -- ends ---------------------------------------------------------------------
+// -- closing sessions ---------------------------------------------------------
 
-TEST_F(user_access_test, ends_the_sessions_of_one_flag_or_all) {
+TEST_F(user_access_test, closes_the_sessions_of_one_flag_or_all) {
   know("u", "t");
   auto s = log_in("u", "t"); // The session has device flag 0.
   EXPECT_EQ(end("u", 1), 1);
@@ -65,13 +65,13 @@ TEST_F(user_access_test, ends_the_sessions_of_one_flag_or_all) {
   EXPECT_EQ(end("nobody", std::nullopt), 1);
 }
 
-TEST_F(user_access_test, ends_a_visitor_whatever_flag_he_has_named) {
+TEST_F(user_access_test, closes_a_visitor_with_any_device_flag) {
   auto s = log_in(visitor, "");
   EXPECT_EQ(end(visitor, 2), 1);
   EXPECT_EQ(s->closes.size(), 1U);
 }
 
-TEST_F(user_access_test, took_messages_of_the_banned_until_their_next_login) {
+TEST_F(user_access_test, rejects_sends_as_soon_as_the_user_is_banned) {
   test::edit(services->config)->auth.disable_encryption = true;
   know("u", "t");
   auto s = log_in("u", "t");

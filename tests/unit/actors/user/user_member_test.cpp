@@ -38,26 +38,26 @@ protected:
 
   void link() {
     parts.presence->on_link({2, 1, true, 1});
-    hear(presence_kind::confirmed);
+    receive(presence_kind::confirmed);
     sent.clear();
   }
 
-  void hear(presence_kind kind, byte_vector body = {},
-            std::uint64_t epoch = 1) const {
+  void receive(presence_kind kind, byte_vector body = {},
+               std::uint64_t epoch = 1) const {
     peer::record x{
       static_cast<std::uint8_t>(kind), {}, shared_bytes{std::move(body)}};
     parts.presence->on_batch({2, epoch, peer::service::presence, {x}});
   }
 
-  void hear_login(std::uint8_t flag, std::uint64_t epoch = 1) const {
+  void receive_login(std::uint8_t flag, std::uint64_t epoch = 1) const {
     presence_row row{"u",
                      {connection_id_of(2, 1, flag), flag, device_level::master},
                      0,
                      1ULL << 60};
-    hear(presence_kind::update, encode_presence({.changes = {row}}), epoch);
+    receive(presence_kind::update, encode_presence({.changes = {row}}), epoch);
   }
 
-  presence_change last_told() const {
+  presence_change last_sent() const {
     return decode_presence(sent.at(sent.size() - 1).body.span())
       .value_or(presence_update{})
       .changes.at(0);
@@ -75,7 +75,7 @@ protected:
     settle();
   }
 
-  void lose_trust() {
+  void end_read_lease() {
     auto group = services->slots->group_of_hash(hash_of_channel(1, "u"));
     services->slots->cache_validity->publish(group, 0, false);
   }
@@ -87,19 +87,19 @@ protected:
   std::vector<reply_ptr<void>> barriers;
 };
 
-TEST_F(user_member_test, writes_the_connack_when_linked_nodes_have_the_row) {
+TEST_F(user_member_test, sends_the_connack_after_linked_nodes_confirm) {
   link();
   auto s = log_in("u", "t");
-  EXPECT_EQ(std::get<presence_row>(last_told()).device.connection, s->id());
+  EXPECT_EQ(std::get<presence_row>(last_sent()).device.connection, s->id());
   EXPECT_EQ(reason(*s), -1);
-  hear(presence_kind::confirmed);
+  receive(presence_kind::confirmed);
   EXPECT_EQ(reason(*s), 1);
   deliver("u", s, {session_closed{}});
   settle();
-  EXPECT_EQ(std::get<presence_gone>(last_told()).connection, s->id());
+  EXPECT_EQ(std::get<presence_gone>(last_sent()).connection, s->id());
 }
 
-TEST_F(user_member_test, waits_briefly_for_a_silent_node_and_not_for_a_lost) {
+TEST_F(user_member_test, waits_briefly_for_a_slow_node_not_for_a_lost_one) {
   link();
   auto s = log_in("u", "t");
   now += 399;
@@ -115,12 +115,12 @@ TEST_F(user_member_test, waits_briefly_for_a_silent_node_and_not_for_a_lost) {
   EXPECT_EQ(stats->value(counter::presence_unconfirmed), 1U);
 }
 
-TEST_F(user_member_test, gives_way_to_a_later_login_at_another_node) {
+TEST_F(user_member_test, is_kicked_by_a_later_login_on_another_node) {
   auto s = log_in("u", "t");
   link();
-  hear_login(0, 7);
-  EXPECT_TRUE(s->closes.empty()) << "of another link";
-  hear_login(0);
+  receive_login(0, 7);
+  EXPECT_TRUE(s->closes.empty()) << "the update has another link epoch";
+  receive_login(0);
   EXPECT_EQ(s->closes, (closes{{12, "login in other device"}}));
 }
 
@@ -131,8 +131,8 @@ TEST_F(user_member_test, counts_the_devices_of_all_nodes) {
   };
   link();
   EXPECT_FALSE(services->online.has_master("u"));
-  hear_login(1);
-  hear_login(2);
+  receive_login(1);
+  receive_login(2);
   deliver("u", log_in("u", "t"), {session_closed{}});
   deliver("u", log_in("u", "wrong"), {session_closed{}});
   settle();
@@ -141,28 +141,28 @@ TEST_F(user_member_test, counts_the_devices_of_all_nodes) {
   EXPECT_EQ(services->online.other_nodes("u"), std::vector<node_id>{2});
 }
 
-TEST_F(user_member_test, confirms_and_counts_an_update_without_sense) {
+TEST_F(user_member_test, confirms_and_counts_a_malformed_update) {
   link();
-  hear(presence_kind::update, byte_vector(3));
+  receive(presence_kind::update, byte_vector(3));
   EXPECT_EQ(stats->value(counter::presence_dropped), 1U);
   EXPECT_EQ(sent.size(), 1U);
 }
 
-TEST_F(user_member_test, answers_the_end_of_sessions_when_all_nodes_know) {
+TEST_F(user_member_test, completes_a_kick_after_all_nodes_confirm) {
   link();
   auto done = std::make_shared<bool>(false);
-  end_sessions order;
-  order.device_flag = 2;
-  order.answer = make_reply<void>([done](result<void> x) { *done = !!x; });
-  deliver("u", nullptr, {std::move(order)});
+  end_sessions request;
+  request.device_flag = 2;
+  request.answer = make_reply<void>([done](result<void> x) { *done = !!x; });
+  deliver("u", nullptr, {std::move(request)});
   settle();
-  EXPECT_EQ(std::get<presence_kick>(last_told()).order.flag, 2);
+  EXPECT_EQ(std::get<presence_kick>(last_sent()).request.flag, 2);
   EXPECT_FALSE(*done);
-  hear(presence_kind::confirmed);
+  receive(presence_kind::confirmed);
   EXPECT_TRUE(*done);
 }
 
-TEST_F(user_member_test, shares_the_next_barrier_among_all_who_wait) {
+TEST_F(user_member_test, waiting_logins_share_the_next_barrier) {
   hold_barriers = true;
   auto first = log_in("u", "t");
   auto second = log_in("v", "t");
@@ -170,13 +170,13 @@ TEST_F(user_member_test, shares_the_next_barrier_among_all_who_wait) {
   EXPECT_EQ(script->reads, 0U);
   answer_barrier(0, {});
   EXPECT_EQ(reason(*first), 1);
-  EXPECT_EQ(script->reads, 1U) << "the others came behind the question";
+  EXPECT_EQ(script->reads, 1U) << "the others wait for the next barrier";
   answer_barrier(1, errc::unavailable);
   EXPECT_TRUE(second->refused && third->refused && third->written.empty());
   EXPECT_EQ(barriers.size(), 2U);
 }
 
-TEST_F(user_member_test, sends_clients_away_without_a_word_while_cut_off) {
+TEST_F(user_member_test, closes_without_a_frame_while_not_serving) {
   auto s = log_in("u", "t");
   parts.evicted->on_tick(now);
   hold_barriers = true;
@@ -193,7 +193,7 @@ TEST_F(user_member_test, sends_clients_away_without_a_word_while_cut_off) {
   EXPECT_TRUE(under_way->written.empty());
 }
 
-TEST_F(user_member_test, ends_sessions_by_what_other_nodes_have_written) {
+TEST_F(user_member_test, closes_sessions_when_commands_are_applied) {
   auto s = log_in("u", "t");
   auto& aut = *parts.evicted;
   aut.on_applied(command::device_put{"u", 1, device_level::master, "new"});
@@ -208,7 +208,7 @@ TEST_F(user_member_test, ends_sessions_by_what_other_nodes_have_written) {
             (closes{{12, "账号在其他设备上登录"}, {12, ""}, {19, ""}}));
 }
 
-TEST_F(user_member_test, reads_again_when_a_new_token_overtakes_its_view) {
+TEST_F(user_member_test, reads_again_if_the_token_changes_during_login) {
   script->hold_reads = true;
   auto s = log_in("u", "t");
   parts.evicted->on_applied(
@@ -219,9 +219,9 @@ TEST_F(user_member_test, reads_again_when_a_new_token_overtakes_its_view) {
   EXPECT_EQ(reason(*s), 2);
 }
 
-TEST_F(user_member_test, asks_for_each_send_while_it_has_no_trust) {
+TEST_F(user_member_test, reads_for_each_send_without_a_read_lease) {
   auto s = log_in("u", "t");
-  lose_trust();
+  end_read_lease();
   script->hold_reads = true;
   deliver("u", s, {plain_send("a", "1", 1)});
   settle();
@@ -237,9 +237,9 @@ TEST_F(user_member_test, asks_for_each_send_while_it_has_no_trust) {
   EXPECT_EQ(acks[1].reason, 19);
 }
 
-TEST_F(user_member_test, tells_other_nodes_now_and_then_of_light_senders) {
+TEST_F(user_member_test, reports_low_rate_senders_at_intervals) {
   link();
-  hear(presence_kind::light_sender);
+  receive(presence_kind::light_sender);
   parts.presence->on_tick();
   EXPECT_EQ(senders->last_ms(), now);
   EXPECT_TRUE(sent.empty()) << "no echo";

@@ -36,14 +36,14 @@ protected:
   std::vector<reply_ptr<std::vector<errc>>> open;
 };
 
-TEST_F(user_veto_test, keeps_the_order_of_the_user_while_the_back_end_thinks) {
+TEST_F(user_veto_test, keeps_sends_in_order_while_the_back_end_decides) {
   deliver("u", line,
           {plain_send("a", "1", 1), plain_send(std::string(2'000, 'a'), "2", 2),
            plain_send("a", "3", 3)});
   settle();
   deliver("u", line, {plain_send("a", "4", 4)});
   settle();
-  EXPECT_EQ(asked, "13") << "nor is it asked about what is refused anyway";
+  EXPECT_EQ(asked, "13") << "a rejected SEND is not sent to the back end";
   EXPECT_TRUE(submitted_to.empty());
   judge(std::vector{errc::none, errc::vetoed});
   EXPECT_EQ(asked, "134");
@@ -53,7 +53,7 @@ TEST_F(user_veto_test, keeps_the_order_of_the_user_while_the_back_end_thinks) {
   EXPECT_EQ(submitted_to.size(), 1U);
 }
 
-TEST_F(user_veto_test, refuses_what_has_waited_too_long_behind_other_verdicts) {
+TEST_F(user_veto_test, rejects_a_send_that_has_waited_too_long) {
   auto late = std::make_shared<user_delivery>(
     user_batch{"u", line, {}, {plain_send("a", "1", 1)}}, 1,
     [](user_batch&, errc) {});
