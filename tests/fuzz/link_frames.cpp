@@ -15,7 +15,7 @@ namespace {
 
 using namespace cluster::link;
 
-handshake greeting_of(node_id node) {
+handshake handshake_of(node_id node) {
   handshake x;
   x.node = node;
   x.to = 3 - node;
@@ -43,7 +43,7 @@ void run(byte_span input) {
   x.self = 1;
   x.members = {1, 2, 3};
   x.bounds = {{200, 50, 50, 50}, 40, 100};
-  x.greeting = [](node_id) { return greeting_of(1); };
+  x.greeting = [](node_id) { return handshake_of(1); };
   x.write = [](connection, std::string bytes) {
     require(decode_frame(share(std::move(bytes))).has_value());
   };
@@ -57,7 +57,7 @@ void run(byte_span input) {
   it.accepted(1);
   it.accepted(2);
   it.received(
-    1, share(encode_frame(frame_kind::handshake, encode(greeting_of(2)))));
+    1, share(encode_frame(frame_kind::handshake, encode(handshake_of(2)))));
   auto bytes = share(encode_frame(static_cast<frame_kind>(which % 4), body));
   for (int i = 0; i < 2; ++i) {
     it.received(1 + which / 4, bytes);
@@ -69,8 +69,8 @@ void run(byte_span input) {
 }
 
 inputs seeds() {
-  inputs res{chosen(5, encode(greeting_of(2))),
-             chosen(5, encode(greeting_of(1))), chosen(2, as_bytes("why"))};
+  inputs res{chosen(5, encode(handshake_of(2))),
+             chosen(5, encode(handshake_of(1))), chosen(2, as_bytes("why"))};
   std::vector<piece> some{
     {peer::service::raft, {1, peer::lane::control, share("beat")}},
     {peer::service::push, {2, peer::lane::request, share("")}},

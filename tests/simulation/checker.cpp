@@ -34,9 +34,9 @@ void checker::check(std::span<const node* const> all, const node& who,
   if (did.after.role == raft::role::leader)
     check_leader(who, did);
   check_commit(all, who, did);
-  const auto& founder = all.front()->durable();
-  if (who.id() != 1 && who.written().founded_by(did.after.last))
-    require(founder.founded_by(founder.last()),
+  const auto& bootstrap_disk = all.front()->durable();
+  if (who.id() != 1 && who.written().bootstrapped_by(did.after.last))
+    require(bootstrap_disk.bootstrapped_by(bootstrap_disk.last()),
             "I9: the founder can act alone no more when others can act");
   if (auto index = who.core().read_index(); index && *index < committed())
     require(commits_[*index].in_term > did.after.term,
@@ -52,7 +52,7 @@ void checker::check_votes(const effects& did) {
 void checker::check_leader(const node& who, const effects& did) {
   auto term = did.after.term;
   if (did.before.role == raft::role::leader && did.before.term == term)
-    return require(did.cut == 0, "I2: a leader's log only grows");
+    return require(did.truncated == 0, "I2: a leader's log only grows");
   require(leaders_.emplace(term, who.id()).second, "I1: one leader per term");
   require(always(votes_, {who.id(), term}, who.id()), "I8: one vote per term");
   auto index = committed();
@@ -63,7 +63,7 @@ void checker::check_leader(const node& who, const effects& did) {
 }
 
 void checker::check_log(const node& who, const effects& did) {
-  require(did.cut == 0 || did.cut > did.before.commit,
+  require(did.truncated == 0 || did.truncated > did.before.commit,
           "I6: nothing committed is cut");
   const auto& log = who.written();
   for (auto i = did.appended; i != 0 && i <= log.last(); ++i)
@@ -81,7 +81,7 @@ void checker::check_commit(std::span<const node* const> all, const node& who,
   require(log.prefix(known) == commits_[known - 1].prefix,
           "I5: all commit the same entry at an index");
   for (auto i = known + 1; i <= index; ++i) {
-    auto voters = guests_ && !log.founded_by(i) ? all.first(1) : all;
+    auto voters = learners_ && !log.bootstrapped_by(i) ? all.first(1) : all;
     require(majority_has(voters, i, log.prefix(i)),
             "I7: what commits is on the disks of a quorum");
     commits_.push_back({log.prefix(i), did.after.term});

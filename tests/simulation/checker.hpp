@@ -17,7 +17,7 @@ namespace jindou::sim {
 /// as durable.
 class checker {
 public:
-  explicit checker(const setup& with) : guests_(with.guests) {
+  explicit checker(const setup& with) : learners_(with.learners) {
     // nop
   }
 
@@ -53,7 +53,7 @@ private:
 
   using number_pair = std::pair<std::uint64_t, std::uint64_t>;
 
-  bool guests_;
+  bool learners_;
   std::map<term_t, replica_id> leaders_;
   // The candidate that got the vote, by (voter, term).
   std::map<number_pair, replica_id> votes_;

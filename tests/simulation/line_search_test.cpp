@@ -210,7 +210,7 @@ private:
   std::uint16_t last_ = 0;
 };
 
-TEST(line_search_test, goes_on_over_elections_and_lost_links) {
+TEST(line_search_test, continues_after_elections_and_lost_links) {
   EXPECT_GT(explore(world{{offer, offer, elect, elect, relink}}), 1'000U);
 }
 

@@ -12,17 +12,17 @@ enum mark : std::size_t {
   candidate_hears_leader,
   append_of_old_term,
   stale_append,
-  guest_asked_to_vote,
+  learner_asked_to_vote,
   transfer_vote,
-  tail_cut,
-  cut_with_jobs_open,
+  tail_truncated,
+  truncated_with_jobs_open,
   commit_ahead_of_leaders_disk,
   leader_gives_up,
   fetch_from_store,
-  guest_leads,
+  learner_leads,
   crash_loses_vote,
-  crash_loses_founding,
-  crash_behind_founding,
+  crash_loses_bootstrap,
+  crash_after_bootstrap,
   mark_count,
 };
 
@@ -32,17 +32,17 @@ constexpr std::array<const char*, mark_count> mark_names{
   "candidate_hears_leader",
   "append_of_old_term",
   "stale_append",
-  "guest_asked_to_vote",
+  "learner_asked_to_vote",
   "transfer_vote",
-  "tail_cut",
-  "cut_with_jobs_open",
+  "tail_truncated",
+  "truncated_with_jobs_open",
   "commit_ahead_of_leaders_disk",
   "leader_gives_up",
   "fetch_from_store",
-  "guest_leads",
+  "learner_leads",
   "crash_loses_vote",
-  "crash_loses_founding",
-  "crash_behind_founding",
+  "crash_loses_bootstrap",
+  "crash_after_bootstrap",
 };
 
 } // namespace
@@ -62,7 +62,7 @@ void marks::arrives(const node& at, const packet& x) {
   } else if (m.kind == raft::message::what::vote) {
     note(rival_candidates, stands);
     note(transfer_vote, m.transfer);
-    note(guest_asked_to_vote, at.learner());
+    note(learner_asked_to_vote, at.learner());
   } else if (m.kind == raft::message::what::pre_vote) {
     note(longer_log_loses,
          m.index > log.last() && m.log_term < log.at(log.last()).term);
@@ -73,24 +73,25 @@ void marks::flushed(const node& who, const effects& did) {
   const auto& v = did.after;
   auto leads = v.role == raft::role::leader;
   auto led = did.before.role == raft::role::leader;
-  note(tail_cut, did.cut != 0);
-  note(cut_with_jobs_open,
-       did.cut != 0 && did.before.durable < did.before.last);
+  note(tail_truncated, did.truncated != 0);
+  note(truncated_with_jobs_open,
+       did.truncated != 0 && did.before.durable < did.before.last);
   note(commit_ahead_of_leaders_disk, leads && v.commit > v.durable);
   note(leader_gives_up, led && !leads && v.term == did.before.term);
   note(fetch_from_store, who.fetching());
-  note(guest_leads, leads && who.id() != 1 && who.written().founded_by(v.last)
-                      && !who.written().founded_by(v.commit));
+  note(learner_leads, leads && who.id() != 1
+                        && who.written().bootstrapped_by(v.last)
+                        && !who.written().bootstrapped_by(v.commit));
 }
 
 void marks::crashes(const node& who) {
   auto v = who.core().inspect();
   const auto& kept = who.durable();
   note(crash_loses_vote, v.vote != 0 && v.vote != kept.hard_state().vote);
-  if (who.id() == 1 && who.written().founded_by(v.last)) {
-    note(crash_loses_founding, !kept.founded_by(v.last));
-    note(crash_behind_founding,
-         kept.founded_by(v.last) && !kept.founded_by(v.commit));
+  if (who.id() == 1 && who.written().bootstrapped_by(v.last)) {
+    note(crash_loses_bootstrap, !kept.bootstrapped_by(v.last));
+    note(crash_after_bootstrap,
+         kept.bootstrapped_by(v.last) && !kept.bootstrapped_by(v.commit));
   }
 }
 

@@ -24,10 +24,10 @@ struct killer {
 };
 
 constexpr killer by_scenarios{"scenario_test.*", 0};
-constexpr killer by_raft_orders{"search_test.*", 1};
-constexpr killer by_presence_orders{"presence_search_test.*", 1};
-constexpr killer by_trust_orders{"trust_search_test.*", 1};
-constexpr killer by_line_orders{"line_search_test.*", 1};
+constexpr killer by_raft_search{"search_test.*", 1};
+constexpr killer by_presence_search{"presence_search_test.*", 1};
+constexpr killer by_read_lease_search{"trust_search_test.*", 1};
+constexpr killer by_line_search{"line_search_test.*", 1};
 constexpr killer by_cores{"world_test.agrees*", 2};
 constexpr killer by_tier_a{"tier_a_test.keeps*", 3};
 constexpr killer by_tier_b{"tier_b_test.keeps*", 4};
@@ -40,30 +40,30 @@ struct mutant {
 };
 
 constexpr mutant mutants[]{
-  {"vote-not-on-disk", {by_raft_orders, by_cores, by_scenarios}},
-  {"vote-cleared", {by_raft_orders, by_cores}},
-  {"old-term-counted", {by_cores, by_raft_orders}},
-  {"self-before-fsync", {by_cores, by_raft_orders, by_tier_a}},
-  {"ack-before-fsync", {by_cores, by_raft_orders, by_scenarios, by_tier_a}},
-  {"overlap-cuts", {by_cores, by_raft_orders, by_scenarios}},
-  {"commit-unverified", {by_cores, by_raft_orders, by_scenarios, by_tier_a}},
-  {"vote-by-index", {by_cores, by_raft_orders}},
-  {"match-kept", {by_cores, by_raft_orders, by_scenarios}},
-  {"old-append-taken", {by_raft_orders, by_cores}},
-  {"pre-vote-counts", {by_cores, by_raft_orders, by_scenarios}},
-  {"read-before-noop", {by_cores, by_raft_orders, by_tier_a}},
-  {"durable-by-index", {by_cores, by_raft_orders}},
-  {"jobs-out-of-order", {by_cores, by_raft_orders, by_scenarios}},
-  {"match-unverified", {by_cores, by_raft_orders, by_scenarios}},
-  {"restart-commits-all", {by_cores, by_raft_orders, by_scenarios, by_tier_a}},
+  {"vote-not-on-disk", {by_raft_search, by_cores, by_scenarios}},
+  {"vote-cleared", {by_raft_search, by_cores}},
+  {"old-term-counted", {by_cores, by_raft_search}},
+  {"self-before-fsync", {by_cores, by_raft_search, by_tier_a}},
+  {"ack-before-fsync", {by_cores, by_raft_search, by_scenarios, by_tier_a}},
+  {"overlap-cuts", {by_cores, by_raft_search, by_scenarios}},
+  {"commit-unverified", {by_cores, by_raft_search, by_scenarios, by_tier_a}},
+  {"vote-by-index", {by_cores, by_raft_search}},
+  {"match-kept", {by_cores, by_raft_search, by_scenarios}},
+  {"old-append-taken", {by_raft_search, by_cores}},
+  {"pre-vote-counts", {by_cores, by_raft_search, by_scenarios}},
+  {"read-before-noop", {by_cores, by_raft_search, by_tier_a}},
+  {"durable-by-index", {by_cores, by_raft_search}},
+  {"jobs-out-of-order", {by_cores, by_raft_search, by_scenarios}},
+  {"match-unverified", {by_cores, by_raft_search, by_scenarios}},
+  {"restart-commits-all", {by_cores, by_raft_search, by_scenarios, by_tier_a}},
   {"founding-leaves-early",
-   {by_cores, by_raft_orders, by_scenarios, by_tier_a}},
-  {"founded-on-append", {by_cores, by_raft_orders}},
-  {"members-not-from-tail", {by_cores, by_raft_orders, by_scenarios}},
+   {by_cores, by_raft_search, by_scenarios, by_tier_a}},
+  {"founded-on-append", {by_cores, by_raft_search}},
+  {"members-not-from-tail", {by_cores, by_raft_search, by_scenarios}},
   {"unknown-term-is-first", {by_scenarios, by_cores}},
   {"no-promise", {by_cores}},
-  {"request-before-fsync", {by_raft_orders}},
-  {"counted-before-founded", {by_cores, by_raft_orders, by_scenarios}},
+  {"request-before-fsync", {by_raft_search}},
+  {"counted-before-founded", {by_cores, by_raft_search, by_scenarios}},
   {"restart-unnoticed", {by_cores, by_scenarios}},
   {"match-before-term", {by_scenarios}},
   {"apply-before-term", {by_scenarios}},
@@ -75,22 +75,22 @@ constexpr mutant mutants[]{
   {"seq-at-propose", {by_tier_a}},
   {"impure-apply", {by_tier_a}},
   {"window-from-options", {by_tier_b}},
-  {"known-by-index", {by_tier_a, by_line_orders}},
+  {"known-by-index", {by_tier_a, by_line_search}},
   {"propose-before-ready", {by_tier_a}},
   {"refused-with-number", {by_tier_a}},
-  {"resend-first-only", {by_line_orders, by_tier_a}},
+  {"resend-first-only", {by_line_search, by_tier_a}},
   {"part-answers-all", {by_tier_a}},
   {"numbers-ignored", {by_tier_a}},
   {"any-higher-number", {by_tier_a}},
-  {"number-without-boot", {by_tier_a, by_line_orders}},
-  {"repeats-appended", {by_line_orders, by_tier_a}},
+  {"number-without-boot", {by_tier_a, by_line_search}},
+  {"repeats-appended", {by_line_search, by_tier_a}},
   {"trust-from-receipt", {by_tier_a}},
-  {"trust-of-old-term", {by_trust_orders}},
-  {"trust-unanswered", {by_trust_orders, by_tier_a}},
-  {"silent-wait-short", {by_trust_orders, by_tier_a}},
-  {"wait-not-from-votes", {by_trust_orders, by_tier_a}},
-  {"trust-before-applied", {by_trust_orders, by_tier_a}},
-  {"in-force-when-committed", {by_trust_orders, by_tier_a}},
+  {"trust-of-old-term", {by_read_lease_search}},
+  {"trust-unanswered", {by_read_lease_search, by_tier_a}},
+  {"silent-wait-short", {by_read_lease_search, by_tier_a}},
+  {"wait-not-from-votes", {by_read_lease_search, by_tier_a}},
+  {"trust-before-applied", {by_read_lease_search, by_tier_a}},
+  {"in-force-when-committed", {by_read_lease_search, by_tier_a}},
   {"no-effect-at-once", {by_tier_a}},
   {"proposals-reversed", {by_tier_a}},
   {"expired-is-busy", {by_tier_a}},
@@ -98,9 +98,9 @@ constexpr mutant mutants[]{
   {"duplicates-in-memory", {by_tier_b}},
   {"fsync-retried", {by_tier_b}},
   {"bad-crc-ends-log", {by_tier_b}},
-  {"rows-of-old-link-kept", {by_presence_orders}},
-  {"rows-of-old-boot-kept", {by_presence_orders}},
-  {"stamp-by-clock", {by_presence_orders}},
+  {"rows-of-old-link-kept", {by_presence_search}},
+  {"rows-of-old-boot-kept", {by_presence_search}},
+  {"stamp-by-clock", {by_presence_search}},
 };
 
 /// Runs the selected tests of this program in a child process, and returns
@@ -152,7 +152,7 @@ std::string cause_of_death(std::string_view name, const killer& by) {
 
 } // namespace
 
-TEST(mutants_test, kills_everything_that_breaks_a_rule) {
+TEST(mutants_test, detects_every_mutant_by_a_violated_rule) {
   for (const auto& x : mutants) {
     std::array<std::string, 5> row;
     for (const auto& by : x.killers)
@@ -167,7 +167,7 @@ TEST(mutants_test, kills_everything_that_breaks_a_rule) {
   }
 }
 
-TEST(mutants_test, spares_a_core_without_a_fault) {
+TEST(mutants_test, detects_nothing_without_a_mutant) {
   EXPECT_EQ(cause_of_death("none", by_scenarios), "");
 }
 

@@ -85,7 +85,7 @@ raft::core node::boot() const {
   from.last = durable_.last();
   from.applied = stored_applied_;
   from.first_members.all = everybody();
-  if (setup_.guests && !durable_.founded_by(from.applied))
+  if (setup_.learners && !durable_.bootstrapped_by(from.applied))
     from.first_members.all.resize(id() == 1 ? 1 : 0);
   std::vector<raft::entry> tail;
   for (log_index i = 1; i <= from.last; ++i) {
@@ -104,7 +104,7 @@ raft::core node::boot() const {
 
 void node::restart(log_index applied) {
   stored_applied_ = std::clamp(applied, stored_applied_, core_.applied_index());
-  ordered_ = stored_applied_;
+  apply_until_ = stored_applied_;
   written_ = durable_;
   jobs_.clear();
   fetches_.clear();
@@ -137,11 +137,11 @@ void node::persist() {
 }
 
 void node::apply() {
-  for (auto i = core_.applied_index() + 1; i <= ordered_; ++i)
+  for (auto i = core_.applied_index() + 1; i <= apply_until_; ++i)
     require(fingerprint::of(written_.prefix(i - 1), core_.entry_at(i))
               == durable_.prefix(i),
             "I5: what is applied is on the disk of who applies it");
-  core_.applied(ordered_);
+  core_.applied(apply_until_);
 }
 
 void node::fetch(bool readable) {
@@ -162,15 +162,16 @@ void node::take(effects& into) {
   auto out = core_.take();
   for (auto& job : out.persist) {
     if (job.cut_from)
-      lower_to(into.cut, *job.cut_from);
+      lower_to(into.truncated, *job.cut_from);
     if (!job.append.empty())
       lower_to(into.appended, job.append.front().index);
     written_.execute(job);
     jobs_.push_back(std::move(job));
   }
   if (out.apply.first != 0) {
-    require(out.apply.first == ordered_ + 1, "H: entries are applied in order");
-    ordered_ = out.apply.last;
+    require(out.apply.first == apply_until_ + 1,
+            "H: entries are applied in order");
+    apply_until_ = out.apply.last;
   }
   for (auto& x : out.send)
     into.send.push_back({std::move(x)});

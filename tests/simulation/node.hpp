@@ -18,7 +18,7 @@ using raft::term_t;
 struct setup {
   std::size_t nodes = 3;
   /// If true, node 1 starts as the only voter and the others start as learners.
-  bool guests = false;
+  bool learners = false;
   /// The number of term ranges (consecutive entries with the same term) that
   /// the store remembers for applied entries.
   std::size_t term_runs = 64;
@@ -49,7 +49,7 @@ public:
   }
 
   /// Returns true if the log has the bootstrap entry at or before `index`.
-  bool founded_by(log_index index) const {
+  bool bootstrapped_by(log_index index) const {
     return bootstrap_ != 0 && bootstrap_ <= index;
   }
 
@@ -82,7 +82,7 @@ struct effects {
   std::vector<raft::event> events;
   /// The lowest log index that was appended, and the lowest that was truncated.
   /// 0 means that no entry was appended or truncated.
-  log_index appended = 0, cut = 0;
+  log_index appended = 0, truncated = 0;
 };
 
 /// A copyable node that consists of a real Raft core and a simulated host. The
@@ -153,11 +153,12 @@ public:
   }
 
   bool learner() const {
-    return setup_.guests && id() != 1 && !durable_.founded_by(durable_.last());
+    return setup_.learners && id() != 1
+           && !durable_.bootstrapped_by(durable_.last());
   }
 
   bool applying() const {
-    return ordered_ > core_.applied_index();
+    return apply_until_ > core_.applied_index();
   }
 
   bool fetching() const {
@@ -178,7 +179,7 @@ private:
   setup setup_;
   disk durable_, written_;
   log_index stored_applied_ = 1;
-  log_index ordered_ = 1;
+  log_index apply_until_ = 1;
   std::vector<log_job> jobs_;
   std::vector<raft::fetch_need> fetches_;
   raft::core core_;

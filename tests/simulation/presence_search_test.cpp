@@ -268,7 +268,7 @@ std::string text_of(const step& x) {
          + std::to_string(x.other);
 }
 
-TEST(presence_search_test, forgets_who_left_while_the_link_was_down) {
+TEST(presence_search_test, forgets_sessions_closed_during_a_link_failure) {
   EXPECT_GT(explore(world{2,
                           {{log_in, 1, 0},
                            {log_in, 2, 1},

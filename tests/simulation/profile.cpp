@@ -25,7 +25,7 @@ constexpr std::array<profile, 10> profiles{{
 setup draw_group(dice& chance, bool hasty) {
   setup res;
   res.nodes = chance.one_of({1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5});
-  res.guests = res.nodes > 1 && chance.percent(30);
+  res.learners = res.nodes > 1 && chance.percent(30);
   res.term_runs = chance.one_of({1, 2, 64});
   res.core.seed = chance.between(0, 1U << 30);
   if (hasty)

@@ -14,7 +14,7 @@
 // by a model with weaker guarantees: any node can be elected at any time, and a
 // heartbeat never makes a leader step down.
 
-namespace jindou::sim::trusting {
+namespace jindou::sim::read_leases {
 
 namespace {
 
@@ -73,13 +73,13 @@ struct direction {
 };
 
 struct replica {
-  cluster::read_lease read_lease;
+  cluster::read_lease tracker;
   raft::term_t term = 1;
   raft::log_index applied = 0;
   bool leads = false;
 
   auto state() const {
-    return std::tie(read_lease, term, applied, leads);
+    return std::tie(tracker, term, applied, leads);
   }
 };
 
@@ -114,18 +114,18 @@ public:
     perform(x);
     for (member_place i = 0; i < 3; ++i) {
       auto& y = nodes_[i];
-      y.read_lease.applied(i, y.applied);
+      y.tracker.applied(i, y.applied);
       if (y.leads) {
-        y.read_lease.lead(y.term, clock(i));
-        y.read_lease.renew(y.applied, clock(i));
+        y.tracker.lead(y.term, clock(i));
+        y.tracker.renew(y.applied, clock(i));
       }
-      answered_ = std::max(answered_, y.read_lease.in_force());
+      answered_ = std::max(answered_, y.tracker.in_force());
     }
   }
 
   void check() const {
     for (member_place i = 0; i < 3; ++i)
-      require(clock(i) >= nodes_[i].read_lease.until()
+      require(clock(i) >= nodes_[i].tracker.until()
                 || nodes_[i].applied >= answered_,
               "V11: no trusted view is older than a change that was answered");
   }
@@ -188,7 +188,7 @@ private:
     const auto& back = links_[to][from];
     sent_heartbeat x{clock(from), back.last, self.term, self.applied};
     if (self.leads)
-      x.given = self.read_lease.give(to, self.applied, back.came, clock(from));
+      x.given = self.tracker.give(to, self.applied, back.came, clock(from));
     links_[from][to].under_way = x;
   }
 
@@ -196,11 +196,11 @@ private:
     auto x = *links_[from][to].under_way;
     links_[from][to] = {{}, x.sent, clock(to)};
     auto& self = nodes_[to];
-    self.read_lease.applied(from, x.applied);
+    self.tracker.applied(from, x.applied);
     if (self.leads && x.term == self.term)
-      self.read_lease.answered(from, x.echo);
+      self.tracker.answered(from, x.echo);
     if (x.given.term != 0)
-      self.read_lease.take(x.given, self.term, x.echo);
+      self.tracker.take(x.given, self.term, x.echo);
   }
 
   member_place fast_;
@@ -212,7 +212,7 @@ private:
   raft::log_index committed_ = 0, answered_ = 0;
 };
 
-TEST(trust_search_test, outwaits_a_follower_with_a_slow_clock) {
+TEST(trust_search_test, waits_for_the_lease_of_a_slow_follower) {
   EXPECT_GT(explore(world{0,
                           {{pass_time},
                            {pass_time},
@@ -225,7 +225,7 @@ TEST(trust_search_test, outwaits_a_follower_with_a_slow_clock) {
             1'000U);
 }
 
-TEST(trust_search_test, outwaits_what_earlier_leaders_have_and_lend) {
+TEST(trust_search_test, waits_for_the_leases_of_earlier_terms) {
   EXPECT_GT(explore(world{1,
                           {{pass_time},
                            {pass_time},
@@ -238,7 +238,7 @@ TEST(trust_search_test, outwaits_what_earlier_leaders_have_and_lend) {
             1'000U);
 }
 
-TEST(trust_search_test, holds_a_node_to_its_report_over_a_restart) {
+TEST(trust_search_test, honours_an_applied_index_after_a_restart) {
   EXPECT_GT(explore(world{1,
                           {{elect, 1, 2},
                            {change, 1, 2},
@@ -254,4 +254,4 @@ TEST(trust_search_test, holds_a_node_to_its_report_over_a_restart) {
 
 } // namespace
 
-} // namespace jindou::sim::trusting
+} // namespace jindou::sim::read_leases

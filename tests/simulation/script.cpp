@@ -26,7 +26,7 @@ void configure(setup& with, const command& x) {
   if (x.verb == "group")
     with = {.nodes = x.arg(0), .core = {.limits = {}, .ticks = untimed}};
   else if (x.verb == "guests")
-    with.guests = true;
+    with.learners = true;
   else if (x.verb == "timed")
     with.core.ticks = {};
   else if (x.verb == "runs")
@@ -54,7 +54,7 @@ const char* try_propose(node& who, std::uint64_t count) {
   return words.at(static_cast<std::size_t>(why));
 }
 
-const char* try_found(node& who, const command& x) {
+const char* try_bootstrap(node& who, const command& x) {
   constexpr std::array words{"", "not_founder", "wrong_list", "guest_behind"};
   std::vector<raft::member> list;
   for (std::size_t i = 1; i < x.numbers.size(); ++i)
@@ -69,7 +69,7 @@ const char* give_input(node& who, const command& x) {
   if (x.verb == "propose")
     return try_propose(who, x.arg(1, 1));
   if (x.verb == "found")
-    return try_found(who, x);
+    return try_bootstrap(who, x);
   if (x.verb == "transfer")
     return who.core().transfer(x.arg(1)) ? "" : "no_transfer";
   if (x.verb == "tick" || x.verb == "campaign")

@@ -57,7 +57,7 @@ TEST(scenario_test, elects_one_leader_per_term) {
   expect_as_written("election");
 }
 
-TEST(scenario_test, keeps_a_leader_that_is_heard) {
+TEST(scenario_test, keeps_a_leader_that_is_reachable) {
   expect_as_written("promise");
 }
 
@@ -65,15 +65,15 @@ TEST(scenario_test, makes_logs_equal) {
   expect_as_written("replication");
 }
 
-TEST(scenario_test, says_only_what_is_on_disk) {
+TEST(scenario_test, acknowledges_only_what_is_on_disk) {
   expect_as_written("disk");
 }
 
-TEST(scenario_test, makes_voters_of_guests) {
+TEST(scenario_test, promotes_learners_to_voters) {
   expect_as_written("founding");
 }
 
-TEST(scenario_test, hands_over_the_lead) {
+TEST(scenario_test, transfers_leadership) {
   expect_as_written("transfer");
 }
 

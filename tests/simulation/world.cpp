@@ -72,7 +72,7 @@ public:
       schedule(machines_.back(), what::tick, chance_.between(0, 50));
       schedule(machines_.back(), what::propose, 0);
     }
-    found_from_ = chance_.between(0, 15'000);
+    bootstrap_from_ = chance_.between(0, 15'000);
   }
 
   run_summary run() {
@@ -154,7 +154,7 @@ private:
     schedule(m, what::tick, m.tick);
     auto& core = m.host.core();
     core.tick();
-    if (now_ >= found_from_ && unfounded(m))
+    if (now_ >= bootstrap_from_ && awaits_bootstrap(m))
       core.found(m.host.everybody());
     flush(m);
     if (++m.ticks % 2 != 0 || now_ < m.down_until)
@@ -235,17 +235,18 @@ private:
   /// Returns true if the node has just taken a critical step, such as a vote or
   /// a log truncation. A failure at this moment is most likely to expose a bug.
   static bool delicate(const node& who, const effects& did) {
-    const auto& [before, after, send, events, appended, cut] = did;
+    const auto& [before, after, send, events, appended, truncated] = did;
     auto votes = std::any_of(send.begin(), send.end(), [](const packet& x) {
       return x.message.kind == raft::message::what::vote
              || (x.message.kind == raft::message::what::voted
                  && x.message.granted);
     });
     if (after.role != raft::role::leader)
-      return votes || cut != 0;
+      return votes || truncated != 0;
     const auto& log = who.written();
     return !events.empty() || (!after.ready && after.commit > before.commit)
-           || (log.founded_by(after.last) && !log.founded_by(before.last));
+           || (log.bootstrapped_by(after.last)
+               && !log.bootstrapped_by(before.last));
   }
 
   void strike(machine& m) {
@@ -323,7 +324,7 @@ private:
                 .hasty = profile_.hasty,
                 .proposal_gap = 500,
                 .group = profile_.group};
-    auto lasting = !unfounded(machines_[0]) && chance_.percent(50)
+    auto lasting = !awaits_bootstrap(machines_[0]) && chance_.percent(50)
                    && std::none_of(nodes_.begin(), nodes_.end(),
                                    [](auto x) { return x->learner(); });
     for (auto n = lasting ? (machines_.size() - 1) / 2 : 0; n > 0; --n)
@@ -404,7 +405,7 @@ private:
 
   bool caught_up() {
     auto leading = ready_leader();
-    return leading != nullptr && !unfounded(*leading)
+    return leading != nullptr && !awaits_bootstrap(*leading)
            && std::all_of(machines_.begin(), machines_.end(), [&](auto& m) {
                 return m.broken
                        || m.host.core().applied_index()
@@ -414,8 +415,9 @@ private:
 
   // -- helpers ----------------------------------------------------------------
 
-  bool unfounded(const machine& m) const {
-    return profile_.group.guests && !m.host.durable().founded_by(for_ever);
+  bool awaits_bootstrap(const machine& m) const {
+    return profile_.group.learners
+           && !m.host.durable().bootstrapped_by(for_ever);
   }
 
   machine* ready_leader() {
@@ -454,7 +456,7 @@ private:
   // The scheduled events by time. Events with equal times run in insertion
   // order.
   std::multimap<millis, occurrence> agenda_;
-  millis now_ = 0, found_from_ = 0, calm_from_ = 0;
+  millis now_ = 0, bootstrap_from_ = 0, calm_from_ = 0;
   // The number of messages between healthy nodes, not counting heartbeats.
   std::uint64_t messages_ = 0;
   run_summary summary_;

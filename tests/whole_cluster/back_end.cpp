@@ -28,7 +28,7 @@ reply_ptr<T> on_success(member& at, sequel next) {
   });
 }
 
-sequel once_in_force(member& at, const sequel& next) {
+sequel once_visible(member& at, const sequel& next) {
   return [&at, next] { at.barrier(true, on_success<void>(at, next)); };
 }
 
@@ -37,7 +37,7 @@ void put_token(member& at, const std::string& uid, unsigned token,
   set_token x;
   x.level = uid == "dan" ? device_level::slave : device_level::master;
   x.token = std::to_string(token);
-  x.answer = on_success<void>(at, once_in_force(at, next));
+  x.answer = on_success<void>(at, once_visible(at, next));
   at.deliver({uid, nullptr, {}, {std::move(x)}}, [](user_batch&, errc) {});
 }
 
@@ -49,7 +49,7 @@ void put_command(member& at, const Command& x, event_type event,
   order.event = event;
   order.commands.emplace_back(x);
   order.answer
-    = on_success<std::vector<command::applied>>(at, once_in_force(at, next));
+    = on_success<std::vector<command::applied>>(at, once_visible(at, next));
   at.deliver(std::move(order));
 }
 
@@ -126,7 +126,7 @@ bool back_end::set_up(member& at) {
   return time_.run_until([&] { return *open == 0; }, 10s);
 }
 
-void back_end::change(member& at, rule which, const sequel& in_force) {
+void back_end::change(member& at, rule which, const sequel& on_visible) {
   at.barrier(
     false, on_success<void>(at, [=, this, &at] {
       auto& all = book_.writes[which];
@@ -137,7 +137,7 @@ void back_end::change(member& at, rule which, const sequel& in_force) {
       put_rule(at, which, all.back().value, [=, this, &x = all.back()] {
         x.time.end = time_.now();
         time_.note(line + " is in force");
-        time_.after({}, in_force);
+        time_.after({}, on_visible);
       });
     }));
 }

@@ -16,10 +16,10 @@ public:
   /// Creates the users and groups of the run. Returns false if that fails.
   bool set_up(member& at);
 
-  /// Sets the rule `which` to its next value. Calls `in_force` when the change
-  /// is visible on all nodes, which is when the HTTP API would respond with
-  /// 200.
-  void change(member& at, rule which, const std::function<void()>& in_force);
+  /// Sets the rule `which` to its next value. Calls `on_visible` when the
+  /// change is visible on all nodes, which is when the HTTP API would respond
+  /// with 200.
+  void change(member& at, rule which, const std::function<void()>& on_visible);
 
   /// Reads the whole history of a chat from the node `at` and records it in the
   /// ledger. Records nothing if the request fails.

@@ -13,9 +13,9 @@ enum class defect : std::uint8_t {
   ignores_client_numbers,
   refuses_stored,
   drops_pushes,
-  hears_no_logins,
+  ignores_remote_logins,
   misses_lost_links,
-  trusts_for_ever,
+  never_ends_read_lease,
 };
 
 } // namespace jindou::whole

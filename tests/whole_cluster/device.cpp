@@ -43,7 +43,7 @@ void device::come_back() {
 void device::talk() {
   if (!socket_ || socket_->is_over() || !socket_->record.is_open())
     return;
-  auto numbers = take_repeats();
+  auto numbers = take_retries();
   std::uint64_t chats = uid == "bob" || uid == "dan" ? 3 : 2;
   for (auto n = time_.one_in(4) ? 4 : 1; n > 0; --n) {
     numbers.push_back(book_.messages.size());
@@ -54,13 +54,14 @@ void device::talk() {
   socket_->send_all(numbers);
 }
 
-std::vector<std::size_t> device::take_repeats() {
+std::vector<std::size_t> device::take_retries() {
   std::vector<std::size_t> res;
   std::erase_if(open_, [&](std::size_t number) {
     auto& last = book_.messages[number].attempts.back();
-    if (last.in_doubt() && (last.time.end != never || !last.over->is_open()))
+    if (last.outcome_unknown()
+        && (last.time.end != never || !last.over->is_open()))
       res.push_back(number);
-    return !last.in_doubt();
+    return !last.outcome_unknown();
   });
   return res;
 }

@@ -30,7 +30,7 @@ public:
   const std::string uid;
 
 private:
-  std::vector<std::size_t> take_repeats();
+  std::vector<std::size_t> take_retries();
 
   timeline& time_;
   ledger& book_;

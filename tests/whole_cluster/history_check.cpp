@@ -24,7 +24,7 @@ void check_replica(ledger& x, chat of, const std::vector<row>& rows) {
     x.require(seen.insert(one.message).second, "V4", "stored twice: message",
               one.message);
     auto& sent = x.messages.at(one.message);
-    auto may = [](auto& a) { return a.accepted() || a.in_doubt(); };
+    auto may = [](auto& a) { return a.accepted() || a.outcome_unknown(); };
     x.require(sent.to == of && !sent.no_persist
                 && std::ranges::any_of(sent.attempts, may),
               "V6", "refused, yet stored: message", one.message);
@@ -68,7 +68,7 @@ void check_order(ledger& x, chat of) {
 }
 
 void check_verdict(ledger& x, chat to, const attempt& a) {
-  if (a.in_doubt() || a.reason == reason::rate_limit)
+  if (a.outcome_unknown() || a.reason == reason::rate_limit)
     return;
   auto muted = a.reason == reason::send_ban;
   auto right = a.accepted();

@@ -77,7 +77,7 @@ struct attempt {
     return reason == wire::reason::success;
   }
 
-  bool in_doubt() const {
+  bool outcome_unknown() const {
     return reason == wire::reason::unknown
            || reason == wire::reason::system_error;
   }

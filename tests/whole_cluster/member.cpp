@@ -48,7 +48,7 @@ member::member(timeline& time, const scheduling& turns,
                const member_options& options)
     : id(options.config.node.id), life(time, turns) {
   life.run([&] { parts_ = std::make_unique<parts>(life, options); });
-  start_hub(time, options);
+  start_transport(time, options);
 }
 
 member::~member() = default;
@@ -67,14 +67,14 @@ void member::deliver(channel_batch x) {
   life.run([this, batch] { parts_->deliver(batch); });
 }
 
-void member::barrier(bool in_force, const reply_ptr<void>& passed) {
+void member::barrier(bool visible, const reply_ptr<void>& passed) {
   life.run([=, this] {
     auto& slots = *parts_->replicas_->slots();
-    app::barrier_on(slots, 1, slots.groups.size())(in_force, passed);
+    app::barrier_on(slots, 1, slots.groups.size())(visible, passed);
   });
 }
 
-void member::at_hub(const std::function<void(peer_transport&)>& input) {
+void member::at_transport(const std::function<void(peer_transport&)>& input) {
   life.run([this, input] {
     auto& links = *parts_->links;
     input(links);
@@ -117,11 +117,11 @@ bool member::is_whole() const {
          && replicas.host()->snapshot()->missing.empty();
 }
 
-void member::start_hub(timeline& time, const member_options& options) {
+void member::start_transport(timeline& time, const member_options& options) {
   auto host = parts_->replicas_->host();
   if (host->snapshot()->groups.empty())
-    return life.after(1ms,
-                      [this, &time, options] { start_hub(time, options); });
+    return life.after(
+      1ms, [this, &time, options] { start_transport(time, options); });
   auto self = parts_->replicas_->first_handshake();
   self.process = time.below(UINT64_MAX);
   cluster::link::transport_options x;
@@ -132,7 +132,7 @@ void member::start_hub(timeline& time, const member_options& options) {
   };
   x.wake = [this, &time] {
     time.after(time.between(1us, 200us),
-               [this] { at_hub([](peer_transport&) {}); });
+               [this] { at_transport([](peer_transport&) {}); });
   };
   x.receivers = parts_->peers_->open(x.wake);
   x.write = options.write;
@@ -146,19 +146,19 @@ void member::start_hub(timeline& time, const member_options& options) {
   };
   auto& raft = x.receivers[static_cast<std::size_t>(peer::service::raft)];
   raft.link = [&since = parts_->linked_since, &time,
-               tell = raft.link](const peer::link_state& state) {
+               notify = raft.link](const peer::link_state& state) {
     since[state.node] = state.up ? time.now() : never;
-    tell(state);
+    notify(state);
   };
   sabotage(options.broken, x);
   parts_->links = std::make_unique<peer_transport>(std::move(x));
-  tick_hub();
+  tick_transport();
 }
 
-void member::tick_hub() {
+void member::tick_transport() {
   life.after(cluster::link::tick_interval, [this] {
-    at_hub(&peer_transport::tick);
-    tick_hub();
+    at_transport(&peer_transport::tick);
+    tick_transport();
   });
 }
 

@@ -36,10 +36,11 @@ public:
 
   void deliver(user_batch x, user_delivery::answer_fun done);
   void deliver(channel_batch x);
-  void barrier(bool in_force, const reply_ptr<void>& passed);
+  void barrier(bool visible, const reply_ptr<void>& passed);
 
   /// Calls `input` on the peer transport, then sends the queued peer batches.
-  void at_hub(const std::function<void(cluster::link::peer_transport&)>& input);
+  void at_transport(
+    const std::function<void(cluster::link::peer_transport&)>& input);
 
   /// Asks this node to transfer the leadership of `group` to the node `to`.
   void transfer(group_id group, node_id to);
@@ -65,8 +66,8 @@ public:
 private:
   struct parts;
 
-  void start_hub(timeline& time, const member_options& options);
-  void tick_hub();
+  void start_transport(timeline& time, const member_options& options);
+  void tick_transport();
 
   std::unique_ptr<parts> parts_;
 };

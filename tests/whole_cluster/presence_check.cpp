@@ -8,8 +8,8 @@ namespace jindou::whole {
 
 namespace {
 
-void check_off_line_at(ledger& x, site& nodes, const member& at,
-                       std::string_view uid, nanos now) {
+void check_offline_at(ledger& x, site& nodes, const member& at,
+                      std::string_view uid, nanos now) {
   auto must = false, may = false;
   for (auto& v : x.visits) {
     auto own = v.node == at.id;
@@ -20,20 +20,19 @@ void check_off_line_at(ledger& x, site& nodes, const member& at,
     must = must || (heard && lives && v.is_open());
     may = may || !heard || (lives && v.forgotten > now - 200ms);
   }
-  auto on_line = at.online().has_master(uid);
-  x.require(on_line || !must, "V12", "who is on line is off line at node",
+  auto online = at.online().has_master(uid);
+  x.require(online || !must, "V12", "who is on line is off line at node",
             at.id);
-  x.require(!on_line || may, "V12", "who is off line is on line at node",
-            at.id);
+  x.require(!online || may, "V12", "who is off line is on line at node", at.id);
 }
 
 } // namespace
 
-void check_off_line(ledger& x, site& nodes, nanos now) {
+void check_offline(ledger& x, site& nodes, nanos now) {
   for (node_id id = 1; id <= node_count; ++id)
     if (!nodes.node(id).life.dead())
       for (auto* uid : {"ann", "bob", "cat", "dan"})
-        check_off_line_at(x, nodes, nodes.node(id), uid, now);
+        check_offline_at(x, nodes, nodes.node(id), uid, now);
 }
 
 void check_presence(ledger& x, const site& nodes) {

@@ -9,7 +9,7 @@ namespace jindou::whole {
 /// user offline exactly if the user has no master device on this node or a
 /// linked node. Both results are allowed while an update is in flight or a link
 /// is failing.
-void check_off_line(ledger& x, site& nodes, nanos now);
+void check_offline(ledger& x, site& nodes, nanos now);
 
 /// Checks guarantee V9 after an idle period. Every node must know exactly the
 /// open sessions, and no user may have two master devices.

@@ -36,7 +36,7 @@ void sabotage(defect x, actors::user_services& users, process& in) {
     if (auto rest = spoiled(x, batch))
       submit(rest);
   };
-  if (x == defect::trusts_for_ever)
+  if (x == defect::never_ends_read_lease)
     in.after_each = [slots = users.slots] {
       for (group_id g = 0; g < slots->groups.size(); ++g)
         slots->cache_validity->publish(g, cache_validity::for_ever, false);
@@ -51,16 +51,15 @@ void sabotage(defect x, actors::channel_services& channels) {
     };
 }
 
-void sabotage(defect x, cluster::link::transport_options& peer_transport) {
+void sabotage(defect x, cluster::link::transport_options& transport) {
   auto& presence
-    = peer_transport
-        .receivers[static_cast<std::size_t>(peer::service::presence)];
-  if (x == defect::hears_no_logins)
+    = transport.receivers[static_cast<std::size_t>(peer::service::presence)];
+  if (x == defect::ignores_remote_logins)
     presence.take = [](const peer::batch&) {};
   if (x == defect::misses_lost_links)
-    presence.link = [tell = presence.link](const peer::link_state& state) {
+    presence.link = [notify = presence.link](const peer::link_state& state) {
       if (state.up)
-        tell(state);
+        notify(state);
     };
 }
 

@@ -13,7 +13,7 @@ class process;
 
 void sabotage(defect x, actors::user_services& users, process& in);
 void sabotage(defect x, actors::channel_services& channels);
-void sabotage(defect x, cluster::link::transport_options& peer_transport);
+void sabotage(defect x, cluster::link::transport_options& transport);
 void sabotage(defect x, channel_batch& call);
 
 } // namespace jindou::whole

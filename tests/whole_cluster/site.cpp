@@ -135,7 +135,7 @@ void site::dial(node_id from, node_id to) {
   auto on = way.latest = streams_.size() + 1;
   streams_[on].ends = {&node(from), &node(to)};
   carry(on, from, [on](peer_transport& x) { x.accepted(on); });
-  node(from).at_hub([on, to](peer_transport& x) { x.dialled(on, to); });
+  node(from).at_transport([on, to](peer_transport& x) { x.dialled(on, to); });
 }
 
 void site::carry(connection on, node_id from,
@@ -149,7 +149,7 @@ void site::carry(connection on, node_id from,
                 now + time_.between(50us, drawn_.latency)});
   time_.after(x.busy_until[side] - now, [&x, to, input = std::move(input)] {
     if (!x.cut)
-      to->at_hub(input);
+      to->at_transport(input);
   });
 }
 
@@ -162,7 +162,7 @@ void site::cut(node_id a, node_id b, nanos time) {
   x.cut = true;
   for (auto* end : x.ends)
     if (time_.one_in(2))
-      end->at_hub(
+      end->at_transport(
         [on = way.latest](peer_transport& to) { to.closed(on, "reset"); });
 }
 

@@ -67,7 +67,7 @@ run_report run_seed(std::uint64_t seed, defect broken = defect::none) {
   return {status == 0, output.str()};
 }
 
-TEST(whole_cluster_test, keeps_its_promises_under_every_seed) {
+TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
   auto first = number_in("JINDOU_FIRST_SEED", 1);
   auto seeds = number_in("JINDOU_SEEDS", 25);
   std::map<std::string, std::uint64_t> totals;
@@ -99,7 +99,7 @@ TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {
   EXPECT_NE(first.tagged("[trace]"), run_seed(seed + 1).tagged("[trace]"));
 }
 
-TEST(whole_cluster_test, notices_each_broken_promise_of_a_broken_node) {
+TEST(whole_cluster_test, detects_each_deliberate_bug) {
   const std::pair<const char*, defect> cases[]{
     {"V1:", defect::acknowledges_unstored},
     {"V2:", defect::hides_a_message},
@@ -108,8 +108,8 @@ TEST(whole_cluster_test, notices_each_broken_promise_of_a_broken_node) {
     {"V5:", defect::acknowledges_unstored},
     {"V6:", defect::refuses_stored},
     {"V7:", defect::drops_pushes},
-    {"V9:", defect::hears_no_logins},
-    {"V11:", defect::trusts_for_ever},
+    {"V9:", defect::ignores_remote_logins},
+    {"V11:", defect::never_ends_read_lease},
     {"V12:", defect::misses_lost_links},
   };
   for (auto [label, broken] : cases) {

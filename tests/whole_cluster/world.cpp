@@ -76,7 +76,7 @@ private:
       auto of = all_chats[time_.below(all_chats.size())];
       back_end_.read(nodes_.any_node(), of);
     });
-    repeat(100ms, [this] { check_off_line(book_, nodes_, time_.now()); });
+    repeat(100ms, [this] { check_offline(book_, nodes_, time_.now()); });
     time_.run_for(15s);
     quiet_ = true;
     drawn_.turns.stalls = false;
@@ -101,7 +101,8 @@ private:
                     "L1", "no CONNACK for connection", v.connection);
     for (auto& x : book_.messages)
       for (auto& a : x.attempts) {
-        auto owed = a.time.begin > healed ? a.in_doubt() : a.time.end == never;
+        auto owed
+          = a.time.begin > healed ? a.outcome_unknown() : a.time.end == never;
         book_.require(!owed || !a.over->is_open(), "L2",
                       "no answer for message", a.as.message);
       }

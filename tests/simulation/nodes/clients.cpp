@@ -115,14 +115,14 @@ void clients::read(machine& at, group_id group) {
         });
 }
 
-void clients::await(machine& at, group_id group, bool in_force,
+void clients::await(machine& at, group_id group, bool visible,
                     std::function<void(storage::state&)> then) {
   auto request = ++requests_;
   // On a single node, a client can only know entries that this node has
   // applied. The barrier therefore does not have to cover all commits.
   auto commit = env_.time.plan.nodes > 1 ? env_.logs[group].committed() : 0;
   env_.time.note(at.id(), "group # gets call #: a barrier at #, in force #",
-                 {group, request, commit, in_force});
+                 {group, request, commit, visible});
   open_.emplace(request, call{&at, group, env_.time.now()});
   auto answer = make_reply<void>(
     [this, request, commit, next = std::move(then)](result<void> done) {
@@ -138,7 +138,7 @@ void clients::await(machine& at, group_id group, bool in_force,
               "I10: a barrier covers all that was committed before it");
       next(*state);
     });
-  barrier x{{group}, in_force, answer};
+  barrier x{{group}, visible, answer};
   if (env_.time.chance.percent(20))
     for (group_id g = 0; g < group; ++g)
       x.groups.push_back(g);
@@ -165,30 +165,30 @@ clients::call clients::finish(std::uint64_t request, errc error) {
   return std::move(x);
 }
 
-void clients::on_answer(const applied_batch& told) {
-  auto x = finish(told.request, told.error);
+void clients::on_answer(const applied_batch& response) {
+  auto x = finish(response.request, response.error);
   auto& book = env_.ledgers[x.group];
-  if (told.error != errc::none) {
+  if (response.error != errc::none) {
     for (auto attempt : x.attempts)
-      if (told.error != errc::unknown)
+      if (response.error != errc::unknown)
         book.refused(attempt);
     if (!x.messages.empty())
       again_.push_back(std::move(x));
     return;
   }
-  require(told.results.size() == x.attempts.size(),
+  require(response.results.size() == x.attempts.size(),
           "V1: an answer covers its whole proposal");
   for (std::size_t i = 0; i < x.attempts.size(); ++i)
-    book.acknowledged(x.attempts[i], told.results[i]);
+    book.acknowledged(x.attempts[i], response.results[i]);
   acknowledged += x.messages.size();
   if (x.messages.empty())
-    enforce(x, told.results.front());
+    enforce(x, response.results.front());
 }
 
 void clients::enforce(const call& x,
                       [[maybe_unused]] const command::applied& result) {
   auto answer = [this, group = x.group, attempt = x.attempts.front()] {
-    env_.ledgers[group].in_force(attempt);
+    env_.ledgers[group].visible(attempt);
     for (auto& m : machines_)
       use_view(m, group);
   };

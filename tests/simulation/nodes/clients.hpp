@@ -65,10 +65,10 @@ private:
   void act();
   void submit(machine& at, group_id group, std::vector<std::size_t> messages);
   void propose(call x, const propose_ptr& what);
-  void await(machine& at, group_id group, bool in_force,
+  void await(machine& at, group_id group, bool visible,
              std::function<void(storage::state&)> then);
   call finish(std::uint64_t request, errc error);
-  void on_answer(const applied_batch& told);
+  void on_answer(const applied_batch& response);
   void enforce(const call& x, const command::applied& result);
   void on_end(node_id node);
   void use_view(machine& at, group_id group);

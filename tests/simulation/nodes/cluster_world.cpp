@@ -151,7 +151,7 @@ private:
     await(
       plan_.outage + 10'000, "V10: every listed node becomes a voter", [this] {
         return plan_.nodes == 1 || everywhere([this](machine& x, group_id g) {
-                 return env_.logs[g].founded(x.id());
+                 return env_.logs[g].has_bootstrap_entry(x.id());
                });
       });
   }

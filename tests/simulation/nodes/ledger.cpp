@@ -61,10 +61,11 @@ std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
   return attempts_.size() - 1;
 }
 
-void ledger::acknowledged(std::size_t attempt, const command::applied& told) {
-  require(attempts_[attempt].result == told,
+void ledger::acknowledged(std::size_t attempt,
+                          const command::applied& response) {
+  require(attempts_[attempt].result == response,
           "V1: an answer says what became of that very record");
-  last_acknowledged_ = std::max(last_acknowledged_, told.seq);
+  last_acknowledged_ = std::max(last_acknowledged_, response.seq);
 }
 
 void ledger::refused(std::size_t attempt) {
@@ -72,7 +73,7 @@ void ledger::refused(std::size_t attempt) {
   attempts_[attempt].refused = true;
 }
 
-void ledger::in_force(std::size_t attempt) {
+void ledger::visible(std::size_t attempt) {
   view_required_ = std::max(view_required_, attempts_[attempt].view);
 }
 

@@ -36,12 +36,12 @@ public:
 
   // -- responses to clients ---------------------------------------------------
 
-  void acknowledged(std::size_t attempt, const command::applied& told);
+  void acknowledged(std::size_t attempt, const command::applied& response);
   void refused(std::size_t attempt);
 
   /// Records that the client got the response to a channel change. From now on,
   /// no node may use a view that is older than this change.
-  void in_force(std::size_t attempt);
+  void visible(std::size_t attempt);
 
   // -- checks of replicas -----------------------------------------------------
 

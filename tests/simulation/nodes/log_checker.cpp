@@ -17,7 +17,7 @@ std::uint32_t crc_of(const raft::entry& x) {
 
 // -- disks --------------------------------------------------------------------
 
-void log_checker::platter::execute(const log_job& job) {
+void log_checker::disk_image::execute(const log_job& job) {
   if (job.vote) {
     require(job.vote->term > vote.term || *job.vote == vote
               || (job.vote->term == vote.term && vote.vote == 0),
@@ -37,7 +37,8 @@ void log_checker::platter::execute(const log_job& job) {
   }
 }
 
-bool log_checker::platter::equals(const storage::replica_start& found) const {
+bool log_checker::disk_image::equals(
+  const storage::replica_start& found) const {
   return found.row.hard_state == vote && found.last() + 1 == log.size()
          && std::all_of(found.tail.begin(), found.tail.end(),
                         [this](const auto& x) {
@@ -61,20 +62,20 @@ void log_checker::written(node_id node, const log_job& job) {
     require(links_.try_emplace({x.index, x.term}, link).first->second == link,
             "I3: logs with one entry in common are equal up to it");
   }
-  require(!founded(node) || founded(1),
+  require(!has_bootstrap_entry(node) || has_bootstrap_entry(1),
           "I9: the founder can act alone no more when others can act");
 }
 
-void log_checker::in_doubt(node_id node, const log_job& job) {
-  replicas_[node].doubtful.push_back(job);
+void log_checker::write_failed(node_id node, const log_job& job) {
+  replicas_[node].maybe_written.push_back(job);
 }
 
 void log_checker::started(node_id node, const storage::replica_start& found) {
   auto& at = replicas_[node];
-  auto doubtful = std::exchange(at.doubtful, {});
+  auto maybe_written = std::exchange(at.maybe_written, {});
   if (!at.disk.equals(found)) {
     time_.mark("unanswered write survives");
-    for (const auto& job : doubtful)
+    for (const auto& job : maybe_written)
       written(node, job);
   }
   require(at.disk.equals(found), "I7: a start finds all that was durable");
@@ -83,7 +84,8 @@ void log_checker::started(node_id node, const storage::replica_start& found) {
   require(at.applied < digests_.size()
             && digests_[at.applied] == found.cut.digest,
           "V8: a cut has the digest of its index");
-  time_.mark("start in the middle of the founding", founded(node) && !founded_);
+  time_.mark("start in the middle of the founding",
+             has_bootstrap_entry(node) && !bootstrap_committed_);
 }
 
 // -- Raft cores ---------------------------------------------------------------
@@ -125,8 +127,9 @@ void log_checker::check_commit(const raft::entry& x, term_t term) {
   if (x.index <= committed())
     return require(commits_[x.index].crc == crc,
                    "I5: all commit the same entry at an index");
-  founded_ = founded_ || x.kind == raft::entry_kind::membership;
-  auto voters = founded_ ? time_.plan.nodes : 1;
+  bootstrap_committed_
+    = bootstrap_committed_ || x.kind == raft::entry_kind::membership;
+  auto voters = bootstrap_committed_ ? time_.plan.nodes : 1;
   std::uint32_t copies = 0;
   for (node_id id = 1; id <= voters; ++id)
     copies += replicas_[id].disk.has(x.index, crc) ? 1 : 0;

@@ -25,7 +25,7 @@ public:
 
   /// Records a failed write with an unknown outcome. The next start of the node
   /// may or may not find it on disk.
-  void in_doubt(node_id node, const log_job& job);
+  void write_failed(node_id node, const log_job& job);
 
   void started(node_id node, const storage::replica_start& found);
 
@@ -48,7 +48,7 @@ public:
   }
 
   /// Returns true if the bootstrap entry is on the disk of `node`.
-  bool founded(node_id node) const {
+  bool has_bootstrap_entry(node_id node) const {
     return replicas_[node].disk.bootstrap != 0;
   }
 
@@ -59,7 +59,7 @@ public:
 private:
   /// The expected contents of a replica's disk. An entry is represented by its
   /// CRC, which also covers its index and term.
-  struct platter {
+  struct disk_image {
     raft::hard_state vote{1, 0};
     // The CRC of each entry, by log index.
     std::vector<std::uint32_t> log{0, 0};
@@ -74,8 +74,8 @@ private:
   };
 
   struct replica {
-    platter disk;
-    std::vector<log_job> doubtful;
+    disk_image disk;
+    std::vector<log_job> maybe_written;
     raft::view view;
     log_index applied = 1;
     bool retired = false;
@@ -99,7 +99,8 @@ private:
   std::vector<commit> commits_{2}; // The committed entries, by log index.
   // The digest of the state after each entry, by log index.
   std::vector<std::uint64_t> digests_{0, 0};
-  bool founded_ = false; // True if the bootstrap entry has been committed.
+  bool bootstrap_committed_
+    = false; // True if the bootstrap entry has been committed.
 };
 
 } // namespace jindou::sim::nodes

@@ -31,8 +31,10 @@ machine::machine(environment& env, node_id id)
       })),
       tick_(env.time.add([this] { tick(); }, &frozen_until)),
       host_turn_(env.time.add([this] { host_turn(); }, &frozen_until)),
-      hub_tick_(env.time.add([this] { hub_tick(); }, &frozen_until)),
-      hub_turn_(env.time.add([this] { hub_turn(); }, &frozen_until)),
+      transport_tick_(
+        env.time.add([this] { transport_tick(); }, &frozen_until)),
+      transport_turn_(
+        env.time.add([this] { transport_turn(); }, &frozen_until)),
       threads_(env, id,
                {[this](host_input x) { post(std::move(x)); },
                 [this] { exit(100); }, &frozen_until}) {
@@ -62,7 +64,7 @@ void machine::start() {
     return;
   start_host(*report);
   if (env_.time.plan.nodes > 1)
-    start_hub(*report);
+    start_transport(*report);
   ticked_at_ = env_.time.now();
   tick();
 }
@@ -91,7 +93,7 @@ void machine::start_host(const storage::start_report& report) {
                             .cache_validity = validity_});
 }
 
-void machine::start_hub(const storage::start_report& report) {
+void machine::start_transport(const storage::start_report& report) {
   cluster::link::handshake own;
   own.node = id_;
   own.cluster_id = report.cluster_id;
@@ -115,16 +117,16 @@ void machine::start_hub(const storage::start_report& report) {
     env_.net.write(id_, on, std::move(frame));
   };
   x.close = [this](network::connection on) { env_.net.close(id_, on); };
-  x.wake = [&time = env_.time, turn = hub_turn_] {
+  x.wake = [&time = env_.time, turn = transport_turn_] {
     time.within(time.plan.lag, turn);
   };
-  x.note = [](const cluster::link::notice& told) {
-    require(told.what != cluster::link::notice::kind::rolled_back,
+  x.note = [](const cluster::link::notice& notice) {
+    require(notice.what != cluster::link::notice::kind::rolled_back,
             "I9: nobody is taken for a founder that was rolled back");
   };
   transport_.emplace(std::move(x));
-  env_.net.listen(id_, hub_turn_);
-  env_.time.within(0, hub_tick_);
+  env_.net.listen(id_, transport_turn_);
+  env_.time.within(0, transport_tick_);
 }
 
 void machine::stop(millis down_for) {
@@ -217,7 +219,7 @@ void machine::dispatch(cluster::host_output out) {
   for (auto& x : out.send)
     outbox_.push_back(std::move(x));
   if (!out.send.empty())
-    env_.time.within(env_.time.plan.lag, hub_turn_);
+    env_.time.within(env_.time.plan.lag, transport_turn_);
   for (const auto& x : out.answers)
     env_.answered(*x.what);
   for (const auto& x : out.outcomes)
@@ -237,16 +239,16 @@ void machine::dispatch(cluster::host_output out) {
 
 // -- the peer transport -------------------------------------------------------
 
-void machine::hub_tick() {
+void machine::transport_tick() {
   if (!transport_)
     return;
-  env_.time.at(env_.time.now() + 5 * tick_us_ / 1000, hub_tick_);
+  env_.time.at(env_.time.now() + 5 * tick_us_ / 1000, transport_tick_);
   transport_->tick();
   env_.net.dial(id_, *transport_);
-  hub_turn();
+  transport_turn();
 }
 
-void machine::hub_turn() {
+void machine::transport_turn() {
   if (!transport_)
     return;
   env_.net.deliver(id_, *transport_);

@@ -80,13 +80,13 @@ public:
 private:
   void start();
   void start_host(const storage::start_report& report);
-  void start_hub(const storage::start_report& report);
+  void start_transport(const storage::start_report& report);
   void exit(millis down_for);
   void tick();
   void host_turn();
   void dispatch(cluster::host_output out);
-  void hub_tick();
-  void hub_turn();
+  void transport_tick();
+  void transport_turn();
   void on_link(const peer::link_state& x);
   void on_batch(peer::batch x);
   std::int64_t steady() const;
@@ -100,7 +100,8 @@ private:
   // Set if the process is about to exit. The value is the time until its
   // restart.
   std::optional<millis> exit_for_;
-  timeline::timer start_, exit_, tick_, host_turn_, hub_tick_, hub_turn_;
+  timeline::timer start_, exit_, tick_, host_turn_, transport_tick_,
+    transport_turn_;
   store_threads threads_;
   /// The bytes that the Raft host has received but not yet processed, by peer
   /// and lane.

@@ -41,19 +41,20 @@ public:
   void close(bool) override {
     for (auto& x : replicas_) {
       auto applied = x.tables->mark().applied;
-      x.cut = time_.chance.percent(50) ? applied
-                                       : time_.chance.between(x.cut, applied);
+      x.checkpoint = time_.chance.percent(50)
+                       ? applied
+                       : time_.chance.between(x.checkpoint, applied);
     }
   }
 
   storage::result<flush_result> write(const log_batch& batch) override {
     // A full disk still accepts 10 % of the writes. A write that truncates the
     // log is the most dangerous one to reject, so it sometimes fails anyway.
-    auto cuts
+    auto truncates
       = std::any_of(batch.jobs.begin(), batch.jobs.end(),
                     [](const auto& x) { return x.cut_from.has_value(); });
     if ((time_.now() < full_until && time_.chance.percent(90))
-        || (cuts && time_.chance.percent(time_.plan.ambush)))
+        || (truncates && time_.chance.percent(time_.plan.ambush)))
       return storage::error{storage::fault::full, 0, 0, {}};
     flush_result res;
     if (!failing || time_.chance.percent(50))
@@ -77,7 +78,7 @@ public:
   storage::result<stored_entries>
   fetch(const cluster::group_fetch& x) override {
     const auto& log = replicas_[x.group].log;
-    auto [to, first, last, room] = x.need;
+    auto [to, first, last, bytes_max] = x.need;
     require(first >= 2
               && std::max(first, last) <= state_of(x.group).mark().applied,
             "H: only what is applied is fetched");
@@ -85,7 +86,7 @@ public:
     std::size_t bytes = 0;
     for (auto i = first; i <= last; ++i) {
       bytes += log[i - 2].entry.bytes.size();
-      if (i > first && bytes > room)
+      if (i > first && bytes > bytes_max)
         break;
       res.entries.push_back(log[i - 2].entry);
     }
@@ -97,16 +98,16 @@ private:
     // The replica as it was created, but with its current term and vote.
     storage::replica_start first;
     std::vector<storage::tail_entry> log; // The Raft log, starting at index 2.
-    log_index cut = 1;
+    log_index checkpoint = 1;
     std::unique_ptr<storage::memory_tables> tables;
   };
 
   storage::replica_start restore(replica& x) {
-    if (!x.tables || x.tables->mark().applied != x.cut)
+    if (!x.tables || x.tables->mark().applied != x.checkpoint)
       x.tables = std::make_unique<storage::memory_tables>(
         x.first.cut, window_at(node_, time_.plan));
     std::vector<slot_id> changed;
-    for (auto i = x.tables->mark().applied + 1; i <= x.cut; ++i) {
+    for (auto i = x.tables->mark().applied + 1; i <= x.checkpoint; ++i) {
       apply_item item{x.log[i - 2].entry.bytes, x.log[i - 2].pos};
       auto& to = state_for(x.first.row.group, item);
       static_cast<void>(
@@ -116,7 +117,8 @@ private:
     res.cut = x.tables->mark();
     while (res.cut.terms.size() > time_.plan.term_runs)
       res.cut.terms.erase(res.cut.terms.begin());
-    res.tail.assign(x.log.begin() + static_cast<std::ptrdiff_t>(x.cut - 1),
+    res.tail.assign(x.log.begin()
+                      + static_cast<std::ptrdiff_t>(x.checkpoint - 1),
                     x.log.end());
     return res;
   }

@@ -19,8 +19,7 @@ void network::leave(node_id node, bool power_lost) {
     cut_off(x.peer, node, power_lost ? never : 0);
 }
 
-void network::dial(node_id node,
-                   cluster::link::peer_transport& peer_transport) {
+void network::dial(node_id node, cluster::link::peer_transport& transport) {
   auto& self = nodes_[node];
   for (node_id id = 1; id < node; ++id) {
     auto& other = nodes_[id];
@@ -33,12 +32,11 @@ void network::dial(node_id node,
     self.sockets[on].peer = id;
     other.sockets[on].peer = node;
     post(id, on, {.kind = segment::what::open});
-    peer_transport.dialled(on, id);
+    transport.dialled(on, id);
   }
 }
 
-void network::deliver(node_id node,
-                      cluster::link::peer_transport& peer_transport) {
+void network::deliver(node_id node, cluster::link::peer_transport& transport) {
   auto& self = nodes_[node];
   for (auto i = self.sockets.begin(); i != self.sockets.end();) {
     auto on = i->first;
@@ -54,11 +52,11 @@ void network::deliver(node_id node,
     auto x = std::move(from.inbox.front());
     from.inbox.pop_front();
     if (x.kind == segment::what::open)
-      peer_transport.accepted(on);
+      transport.accepted(on);
     else if (x.kind == segment::what::frame)
-      peer_transport.received(on, x.frame);
+      transport.received(on, x.frame);
     else
-      peer_transport.closed(on, "reset");
+      transport.closed(on, "reset");
     // Search again, because the peer transport may have closed any socket.
     i = self.sockets.lower_bound(on);
   }

@@ -34,9 +34,9 @@ public:
 
   /// Connects `node` to each node with a lower id to which it has no
   /// connection.
-  void dial(node_id node, cluster::link::peer_transport& peer_transport);
+  void dial(node_id node, cluster::link::peer_transport& transport);
 
-  void deliver(node_id node, cluster::link::peer_transport& peer_transport);
+  void deliver(node_id node, cluster::link::peer_transport& transport);
   void write(node_id node, connection on, std::string frame);
   void close(node_id node, connection on);
 

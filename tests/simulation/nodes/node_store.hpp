@@ -37,7 +37,7 @@ public:
 
   /// Corrupts the last log record of a closed store. Returns false if it could
   /// not.
-  virtual bool rot() {
+  virtual bool corrupt_last_record() {
     return false;
   }
 

@@ -37,7 +37,7 @@ public:
   }
 
   storage::result<storage::start_report> open() override {
-    follow_orders();
+    inject_faults();
     storage::start_report res;
     auto log = storage::log_store::open(options_, res);
     if (!log)
@@ -72,7 +72,7 @@ public:
   }
 
   storage::result<flush_result> write(const log_batch& batch) override {
-    follow_orders();
+    inject_faults();
     if (auto done = log_->checkpoint_if_due();
         !done && done.error().what != storage::fault::full)
       return done.error();
@@ -111,7 +111,7 @@ public:
     return reader_->entries(*places, x.need.bytes, damage);
   }
 
-  bool rot() override {
+  bool corrupt_last_record() override {
     auto db = storage::connection::open(
       {.path = folder_ / "store.db", .vfs = options_.vfs});
     return db
@@ -137,7 +137,7 @@ private:
     return x->next_fold_step();
   }
 
-  void follow_orders() {
+  void inject_faults() {
     disk_.quota(time_.now() < full_until ? std::optional{disk_.used()}
                                          : std::nullopt);
     if (!failing)

@@ -29,9 +29,10 @@ void store_threads::format() {
 }
 
 void store_threads::ruin() {
-  rotten_ = env_.time.chance.percent(70) && store_->rot();
-  replaced_ = !rotten_;
-  env_.time.note(node_, rotten_ ? "has a damaged record" : "has lost its disk");
+  corrupted_ = env_.time.chance.percent(70) && store_->corrupt_last_record();
+  replaced_ = !corrupted_;
+  env_.time.note(node_,
+                 corrupted_ ? "has a damaged record" : "has lost its disk");
   env_.time.mark("disk lost", replaced_);
   if (replaced_)
     format();
@@ -45,7 +46,7 @@ store_threads::open(cache_validity& versions) {
     return {};
   }
   for (const auto& x : res->replicas) {
-    require(x.healthy() || rotten_, "I7: only damage sets a replica aside");
+    require(x.healthy() || corrupted_, "I7: only damage sets a replica aside");
     env_.time.mark("replica set aside", !x.healthy());
     if (x.healthy() && !replaced_)
       env_.logs[x.row.group].started(node_, x);
@@ -83,7 +84,8 @@ void store_threads::failed(const storage::error& why) {
 }
 
 storage::state* store_threads::state_of(group_id group) {
-  return versions_ == nullptr || rotten_ ? nullptr : &store_->state_of(group);
+  return versions_ == nullptr || corrupted_ ? nullptr
+                                            : &store_->state_of(group);
 }
 
 void store_threads::take(cluster::host_output& from) {
@@ -128,7 +130,7 @@ void store_threads::write() {
                              : storage::error{storage::fault::full, 0, 0, {}};
   if (!done && !passes(done.error().what)) {
     for (const auto& job : batch.jobs)
-      env_.logs[job.group].in_doubt(node_, job);
+      env_.logs[job.group].write_failed(node_, job);
     return failed(done.error());
   }
   for (const auto& job : batch.jobs) {
@@ -188,7 +190,7 @@ void store_threads::fetch() {
     auto asked = fetches_.front();
     env_.time.mark("catch-up from the store");
     auto found = store_->fetch(asked);
-    if (!found && !rotten_)
+    if (!found && !corrupted_)
       return failed(found.error());
     auto got
       = found ? result<stored_entries>{*std::move(found)} : errc::corrupt;

@@ -79,7 +79,7 @@ private:
   std::vector<std::uint64_t> jobs_;
   // The results of partly applied proposals, by group.
   std::vector<storage::proposal_parts> parts_;
-  bool rotten_ = false, replaced_ = false;
+  bool corrupted_ = false, replaced_ = false;
 };
 
 } // namespace jindou::sim::nodes
