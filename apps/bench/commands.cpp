@@ -26,31 +26,37 @@ namespace jindou::bench {
 namespace {
 
 void add_pairs_options(CLI::App& cmd, pairs_options& o) {
-  cmd.add_option("--pairs", o.pairs, "Senders, each with a receiver")
+  cmd
+    .add_option("--pairs", o.pairs,
+                "Number of senders. Each has its own receiver")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000));
-  cmd.add_option("--payload", o.payload_bytes, "Bytes of a message, 24 up")
+  cmd
+    .add_option("--payload", o.payload_bytes,
+                "Payload size in bytes, at least 24")
     ->capture_default_str()
     ->check(CLI::Range(24, 500'000));
   auto* window
-    = cmd.add_option("--window", o.window, "Unanswered messages of one sender");
+    = cmd.add_option("--window", o.window,
+                     "Maximum number of unacknowledged messages per sender");
   window->capture_default_str()->check(CLI::Range(1, 1'024));
-  auto* rate
-    = cmd.add_option("--rate", o.rate,
-                     "Messages per second of all senders, sent on time "
-                     "whatever the server does");
+  auto* rate = cmd.add_option("--rate", o.rate,
+                              "Total messages per second, sent on schedule "
+                              "even if the server is slow (open loop)");
   rate->excludes(window);
   cmd
     .add_flag("--half", o.half,
-              "Then the same again, on time at half of the rate reached")
+              "Afterwards, measure again at a fixed rate of half the measured "
+              "throughput")
     ->excludes(rate);
-  cmd.add_flag("--no-persist", o.no_persist, "Messages are not stored");
+  cmd.add_flag("--no-persist", o.no_persist,
+               "Send messages that the server does not store");
   cmd.add_flag("--no-encrypt", o.no_encrypt,
-               "Insist on a server with disable-encryption");
-  cmd.add_option("--prefix", o.uid_prefix, "Begins every uid")
+               "Fail unless the server runs with disable-encryption");
+  cmd.add_option("--prefix", o.uid_prefix, "Prefix of all uids")
     ->capture_default_str();
   cmd.add_flag("--overload", o.overload,
-               "What the server refuses is a figure and no fault");
+               "Report rejected messages as a result instead of an error");
   cmd
     .add_option("--verify-every", o.verify_every,
                 "Check msgKey and payload of every n-th message received")
@@ -61,8 +67,9 @@ void add_pairs_options(CLI::App& cmd, pairs_options& o) {
 void add_pairs(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<pairs_options>();
-  auto* cmd = app.add_subcommand(
-    "pairs", "1:1 messages: rate, time to SENDACK and to RECV");
+  auto* cmd
+    = app.add_subcommand("pairs", "Measure one-to-one messages: throughput, "
+                                  "and latency to SENDACK and to RECV");
   add_server_options(*cmd, *w);
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
@@ -73,9 +80,10 @@ void add_pairs(CLI::App& app, int& code) {
       if (o->receivers_server = client::parse_address(text);
           !o->receivers_server)
         throw CLI::ValidationError{
-          "--receivers-addr is no address like 127.0.0.1:5120: " + text};
+          "--receivers-addr must be an address such as 127.0.0.1:5120: "
+          + text};
     },
-    "Another node of a cluster, for the receivers");
+    "Address of another cluster node, to which the receivers connect");
   on_run(
     *cmd, w, code,
     [w, o] {
@@ -93,16 +101,18 @@ void add_echo(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<echo_options>();
   auto* cmd = app.add_subcommand(
-    "echo", "What this machine can do at most: a server that only echoes");
+    "echo", "Measure a plain echo server, as the upper limit of this machine");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--connections", o->connections, "Connections")
+  cmd->add_option("--connections", o->connections, "Number of connections")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000));
-  cmd->add_option("--bytes", o->bytes, "Bytes of a message")
+  cmd->add_option("--bytes", o->bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 100'000));
-  cmd->add_option("--window", o->window, "Messages under way per connection")
+  cmd
+    ->add_option("--window", o->window,
+                 "Maximum number of messages in flight per connection")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'024));
   on_run(
@@ -116,17 +126,24 @@ void add_echo(CLI::App& app, int& code) {
 void add_idle(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<idle_options>();
-  auto* cmd = app.add_subcommand("idle", "Memory of the server per idle user");
+  auto* cmd
+    = app.add_subcommand("idle", "Measure the server's memory per idle user");
   add_server_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--users", o->users, "Users that are counted")
+  cmd
+    ->add_option("--users", o->users,
+                 "Number of users whose memory is measured")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
-  cmd->add_option("--before", o->before, "Users before the first reading")
+  cmd
+    ->add_option(
+      "--before", o->before,
+      "Number of extra users that log in before the first memory reading")
     ->capture_default_str();
-  auto* pid = cmd->add_option("--pid", o->pid, "Process of the server");
-  auto* monitor = cmd->add_option("--monitor", w->monitor,
-                                  "Where the server shows /metrics, instead");
+  auto* pid = cmd->add_option("--pid", o->pid, "Process id of the server");
+  auto* monitor
+    = cmd->add_option("--monitor", w->monitor,
+                      "Address of the server's /metrics, instead of --pid");
   monitor->excludes(pid);
   on_run(
     *cmd, w, code,
@@ -134,7 +151,7 @@ void add_idle(CLI::App& app, int& code) {
       auto bad = complete(*w, o->server) + complete(*w, o->http);
       if (!w->monitor.empty())
         if (o->monitor = client::parse_address(w->monitor); !o->monitor)
-          bad += "--monitor is no address like 127.0.0.1:5300";
+          bad += "--monitor must be an address such as 127.0.0.1:5300";
       if (o->pid == 0 && w->monitor.empty())
         bad += "give --pid or --monitor";
       return bad;
@@ -145,19 +162,23 @@ void add_idle(CLI::App& app, int& code) {
 void add_fanout(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<fanout_options>();
-  auto* cmd = app.add_subcommand("fanout", "A group whose members are online");
+  auto* cmd = app.add_subcommand(
+    "fanout", "Measure deliveries to a group whose members are all online");
   add_server_options(*cmd, *w);
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--receivers", o->receivers, "Members besides the sender")
+  cmd
+    ->add_option("--receivers", o->receivers,
+                 "Number of group members, not counting the sender")
     ->capture_default_str()
     ->check(CLI::Range(1, 100'000));
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
   cmd
-    ->add_option("--window", o->window,
-                 "Messages under way until the last member has them")
+    ->add_option(
+      "--window", o->window,
+      "Maximum number of messages that have not yet reached every member")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000));
   on_run(
@@ -170,23 +191,31 @@ void add_fanout(CLI::App& app, int& code) {
 }
 
 void add_history_options(CLI::App& cmd, history_options& o) {
-  cmd.add_option("--channels", o.channels, "Channels that hold messages")
+  cmd
+    .add_option("--channels", o.channels,
+                "Number of channels that hold messages")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000'000));
-  cmd.add_option("--messages", o.messages, "Messages in each of them")
+  cmd.add_option("--messages", o.messages, "Number of messages per channel")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000));
-  cmd.add_option("--payload", o.payload_bytes, "Bytes of a message")
+  cmd.add_option("--payload", o.payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
-  cmd.add_flag("!--no-fill", o.fill, "They are there from a run before");
-  cmd.add_option("--connections", o.connections, "Connections that read")
+  cmd.add_flag(
+    "!--no-fill", o.fill,
+    "Do not send the messages, because an earlier run has stored them");
+  cmd
+    .add_option("--connections", o.connections,
+                "Number of HTTP connections that read")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000));
-  cmd.add_option("--limit", o.limit, "Messages that a read asks for")
+  cmd.add_option("--limit", o.limit, "Number of messages per read request")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000));
-  cmd.add_option("--seed", o.seed, "Chooses the channels that are read")
+  cmd
+    .add_option("--seed", o.seed,
+                "Random seed for choosing the channels to read")
     ->capture_default_str();
 }
 
@@ -194,7 +223,7 @@ void add_history(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<history_options>();
   auto* cmd = app.add_subcommand(
-    "history", "Time to read the newest messages of a channel over HTTP");
+    "history", "Measure reading the newest messages of a channel over HTTP");
   cmd->footer("Example:\n  jindou-bench history --http 127.0.0.1:5001 \\\n"
               "    --manager-token-file data/manager.token");
   add_http_options(*cmd, *w);
@@ -219,34 +248,44 @@ void add_history(CLI::App& app, int& code) {
 void add_broker_options(CLI::App& cmd, broker_options& o) {
   const std::map<std::string, broker> protocols{
     {"jindou", broker::jindou}, {"mqtt", broker::mqtt}, {"nats", broker::nats}};
-  cmd.add_option("--protocol", o.link.protocol, "jindou, mqtt or nats")
+  cmd
+    .add_option("--protocol", o.link.protocol,
+                "Protocol of the server: jindou, mqtt or nats")
     ->transform(CLI::CheckedTransformer{protocols})
     ->default_str("jindou");
-  cmd.add_option("--label", o.label, "Names the figures")
+  cmd
+    .add_option("--label", o.label, "Label to use in the names of the results")
     ->capture_default_str();
-  cmd.add_option("--pairs", o.pairs, "Senders, each with a receiver")
+  cmd
+    .add_option("--pairs", o.pairs,
+                "Number of senders. Each has its own receiver")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000));
   cmd
     .add_option("--receivers", o.receivers,
-                "Instead one sender with so many receivers")
+                "Use one sender with this many receivers, instead of --pairs")
     ->check(CLI::Range(1, 100'000));
-  cmd.add_option("--window", o.window, "Messages of a sender under way")
+  cmd
+    .add_option("--window", o.window,
+                "Maximum number of messages in flight per sender")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'024));
-  cmd.add_option("--payload", o.payload_bytes, "Bytes of a message")
+  cmd.add_option("--payload", o.payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(24, 500'000));
   cmd.add_flag("--no-persist", o.link.no_persist,
-               "jindou: messages are not stored");
-  cmd.add_option("--pid", o.pid, "Process of the server: its time is shown");
+               "Send messages that the server does not store (jindou only)");
+  cmd.add_option(
+    "--pid", o.pid,
+    "Process id of the server, to report its CPU time per message");
 }
 
 void add_broker(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<broker_options>();
   auto* cmd = app.add_subcommand(
-    "broker", "The same load for servers of other protocols");
+    "broker",
+    "Run the same load against jindou, an MQTT broker or a NATS server");
   cmd->footer("Examples:\n"
               "  jindou-bench broker --protocol mqtt --addr 127.0.0.1:1883 \\\n"
               "    --label mosquitto --window 16\n"
@@ -271,7 +310,7 @@ int summarize(const std::vector<std::string>& files, bool json) {
     std::ifstream in{name};
     report r;
     if (!from_json(nlohmann::json::parse(in, nullptr, false), r))
-      return failed(name + " holds no report of jindou-bench --json");
+      return failed(name + " is not a report written by jindou-bench --json");
     auto same = [&r](const report& x) { return x.benchmark == r.benchmark; };
     auto i = std::find_if(reports.begin(), reports.end(), same);
     if (i == reports.end())
@@ -289,10 +328,12 @@ int summarize(const std::vector<std::string>& files, bool json) {
 void add_summary(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto files = std::make_shared<std::vector<std::string>>();
-  auto* cmd = app.add_subcommand(
-    "summary", "Lays reports (--json) beside floors and targets");
+  auto* cmd
+    = app.add_subcommand("summary", "Compare saved reports with the required "
+                                    "minimums (floors) and the targets");
   add_output_option(*cmd, *w);
-  cmd->add_option("files", *files, "Reports")->required();
+  cmd->add_option("files", *files, "Report files that were written with --json")
+    ->required();
   cmd->callback([w, files, &code] { code = summarize(*files, w->json); });
 }
 

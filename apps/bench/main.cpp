@@ -11,7 +11,7 @@
 namespace {
 
 constexpr const char* about
-  = "Loads a server of the IM protocol and measures it.";
+  = "Generates load for an IM server and measures its performance.";
 
 constexpr const char* examples
   = "Examples:\n"
@@ -30,8 +30,8 @@ constexpr const char* examples
     "  jindou-bench summary echo.json pairs.json\n"
     "\n"
     "Tables and JSON go to standard output, progress to standard error.\n"
-    "Exit codes: 0 done, 1 failed or unsound (lost messages, ...), 2 wrong "
-    "use.\n";
+    "Exit codes: 0 success, 1 failure or invalid results (such as lost\n"
+    "messages), 2 invalid arguments.\n";
 
 } // namespace
 

@@ -14,26 +14,29 @@ void add_output_option(CLI::App& to, words& w) {
 }
 
 void add_server_options(CLI::App& to, words& w) {
-  to.add_option("--addr", w.server, "Address for IM clients")
+  to.add_option("--addr", w.server,
+                "TCP address at which the server accepts clients")
     ->capture_default_str();
   add_http_options(to, w);
 }
 
 void add_http_options(CLI::App& to, words& w) {
   to.add_option("--http", w.http,
-                "Address of the HTTP API, where users get their tokens; "
-                "without it logins carry no token");
+                "Address of the HTTP API, which is used to set the users' "
+                "tokens. Without it, users log in without a token");
   to.add_option("--manager-token-file", w.token_file,
                 "File that holds the manager token for --http");
 }
 
 void add_plan_options(CLI::App& to, words& w) {
-  to.add_option("--warmup", w.warmup, "Time before the first run")
+  to.add_option("--warmup", w.warmup,
+                "Duration of the warm-up before the first run")
     ->capture_default_str();
-  to.add_option("--duration", w.duration, "Time of one run")
+  to.add_option("--duration", w.duration, "Duration of one run")
     ->capture_default_str();
-  to.add_option("--drain-max", w.drain_max,
-                "How long answers are awaited in the end")
+  to.add_option(
+      "--drain-max", w.drain_max,
+      "Maximum time to wait for outstanding responses after the last run")
     ->capture_default_str();
   to.add_option("--runs", w.runs, "Number of runs")
     ->capture_default_str()
@@ -43,7 +46,7 @@ void add_plan_options(CLI::App& to, words& w) {
 std::string complete(const words& w, client::endpoint& server) {
   auto found = client::parse_address(w.server);
   if (!found)
-    return "--addr is no address like 127.0.0.1:5100: " + w.server;
+    return "--addr must be an address such as 127.0.0.1:5100: " + w.server;
   server = *found;
   return {};
 }
@@ -53,7 +56,7 @@ std::string complete(const words& w, http_access& access) {
     return {};
   auto found = client::parse_address(w.http);
   if (!found)
-    return "--http is no address like 127.0.0.1:5001: " + w.http;
+    return "--http must be an address such as 127.0.0.1:5001: " + w.http;
   access.address = w.http;
   access.server = *found;
   if (w.token_file.empty())
@@ -69,7 +72,7 @@ std::string complete(const words& w, plan& when) {
   auto duration = client::parse_duration(w.duration);
   auto drain_max = client::parse_duration(w.drain_max);
   if (!warmup || !duration || duration->count() == 0 || !drain_max)
-    return "--warmup, --duration and --drain-max are durations like 10s";
+    return "--warmup, --duration and --drain-max must be durations such as 10s";
   when.drain_max = *drain_max;
   when.warmup = *warmup;
   when.duration = *duration;

@@ -38,7 +38,7 @@ void im_connection::start(const endpoint& to, login who) {
 void im_connection::on_open() {
   auto pair = wire::make_key_pair();
   if (!pair)
-    return end("no random numbers for a key");
+    return end("cannot generate a key: the random number generator failed");
   private_key_ = std::move(pair->private_key);
   wire::connect_frame f;
   f.version = login_.version;
@@ -126,7 +126,7 @@ void im_connection::on_connack(const wire::connack_frame& f) {
     if (f.has_server_version)
       version_ = std::min(version_, f.server_version);
     if (!f.server_key.empty() && !take_key(f))
-      return end("server key is no X25519 key");
+      return end("the server's key is not a valid X25519 key");
     ready_ = true;
   }
   private_key_.clear();

@@ -12,7 +12,8 @@ namespace {
 using namespace jindou::client;
 namespace exit_code = jindou::exit_code;
 
-constexpr const char* about = "A small client of the IM protocol.";
+constexpr const char* about
+  = "Sends or receives messages over the binary IM protocol.";
 
 constexpr const char* examples
   = "Examples:\n"
@@ -23,8 +24,8 @@ constexpr const char* examples
     "  jindou-client listen --uid u2 --token t2 --count 1 --timeout 10s "
     "--json\n"
     "\n"
-    "Exit codes: 0 done, 1 failed, 2 wrong use, 3 cannot connect, 4 refused,\n"
-    "130 interrupted.\n";
+    "Exit codes: 0 success, 1 failure, 2 invalid arguments, 3 cannot connect,\n"
+    "4 login or message rejected, 130 interrupted.\n";
 
 struct arguments {
   send_options send;
@@ -35,48 +36,60 @@ struct arguments {
 };
 
 void add_login(CLI::App& to, login_options& options, arguments& args) {
-  to.add_option("--uid", options.who.uid, "Who logs in")->required();
-  auto* token = to.add_option("--token", options.who.token,
-                              "The token that POST /user/token was given; "
-                              "other users of this machine can see it");
+  to.add_option("--uid", options.who.uid, "Id of the user who logs in")
+    ->required();
+  auto* token
+    = to.add_option("--token", options.who.token,
+                    "The user's token, as set with POST /user/token. Other "
+                    "users of this machine can see it in the process list");
   to.add_option("--token-file", args.token_file,
-                "A file whose first line is the token; - reads standard input")
+                "File whose first line is the token, or - for standard input")
     ->excludes(token);
-  to.add_option("--addr", options.address, "Address of the node")
+  to.add_option("--addr", options.address, "TCP address of the node")
     ->capture_default_str();
-  to.add_option("--device-flag", options.who.device_flag, "0 app, 1 web, 2 pc")
+  to.add_option("--device-flag", options.who.device_flag,
+                "Device type: 0 (app), 1 (web) or 2 (PC)")
     ->capture_default_str();
   to.add_option("--timeout", args.timeout,
-                "How long to wait, like 500ms or 2m");
+                "Time limit, such as 500ms or 2m. The default is 10s for send "
+                "and no limit for listen");
   to.add_flag("--json", options.json, "Print JSON, one object per line");
 }
 
 void add_send(CLI::App& app, arguments& args) {
   auto& options = args.send;
   auto* cmd = app.add_subcommand(
-    "send", "Sends one message and waits until it is safe (default 10s)");
+    "send", "Send one message and wait for the node's acknowledgement");
   add_login(*cmd, options.session, args);
-  auto* to = cmd->add_option("--to", options.channel,
-                             "The uid or channel that gets the message");
-  auto* type = cmd
-                 ->add_option("--channel-type", options.channel_type,
-                              "Type of the channel given by --to; 1 person")
-                 ->capture_default_str();
-  cmd->add_option("--group", args.group, "A group, instead of --to")
+  auto* to
+    = cmd->add_option("--to", options.channel,
+                      "Id of the user or channel that receives the message");
+  auto* type
+    = cmd
+        ->add_option("--channel-type", options.channel_type,
+                     "Channel type of --to, such as 1 (person) or 2 (group)")
+        ->capture_default_str();
+  cmd
+    ->add_option("--group", args.group,
+                 "Id of the group that receives the message, instead of --to")
     ->excludes(to)
     ->excludes(type);
   cmd->add_flag("--raw", options.raw,
-                "Send the text as it is, not as {\"type\":1,\"content\":...}");
-  cmd->add_flag("--no-persist", options.no_persist, "Do not store it");
-  cmd->add_option("text", options.text, "The message")->required();
+                "Send the text unchanged, instead of wrapping it in "
+                "{\"type\":1,\"content\":...}");
+  cmd->add_flag("--no-persist", options.no_persist,
+                "Deliver the message without storing it");
+  cmd->add_option("text", options.text, "Text of the message")->required();
 }
 
 void add_listen(CLI::App& app, arguments& args) {
   auto& options = args.listen;
   auto* cmd = app.add_subcommand(
-    "listen", "Prints and acknowledges messages as they come");
+    "listen", "Print and acknowledge messages as they arrive");
   add_login(*cmd, options.session, args);
-  cmd->add_option("--count", options.count, "End after so many messages")
+  cmd
+    ->add_option("--count", options.count,
+                 "Exit after this many messages. 0 means no limit")
     ->capture_default_str();
 }
 
@@ -93,19 +106,19 @@ std::string complete(login_options& options, const arguments& args,
   if (!args.timeout.empty()) {
     auto t = parse_duration(args.timeout);
     if (!t)
-      return "--timeout is no duration like 10s: " + args.timeout;
+      return "--timeout must be a duration such as 10s: " + args.timeout;
     options.timeout = *t;
   }
   if (!args.token_file.empty()) {
     auto token = read_token(args.token_file);
     if (!token)
-      return "--token-file holds no token or cannot be read: "
-             + args.token_file;
+      return "--token-file is empty or cannot be read: " + args.token_file;
     options.who.token = *token;
   }
   auto server = parse_address(options.address);
   if (!server)
-    return "--addr is no address like 127.0.0.1:5100: " + options.address;
+    return "--addr must be an address such as 127.0.0.1:5100: "
+           + options.address;
   options.server = *server;
   return "";
 }

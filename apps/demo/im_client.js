@@ -1,18 +1,19 @@
-// A client of the node over JSON-RPC. Who logs in hears at once why it cannot
-// be; who was logged in comes back by itself, and what was on its way then is
-// sent again under its old number, so that it is stored once.
+// A JSON-RPC client for the node. If the first login fails, it reports the
+// reason immediately. After a successful login, it reconnects automatically and
+// resends unacknowledged messages. A retry keeps its `clientMsgNo`, so the node
+// stores the message only once.
 
 const answerTime = 10_000;
 const pingInterval = 25_000;
 const retryTimes = [1_000, 2_000, 5_000, 10_000];
 
 const reasons = {
-  2: "the token is wrong, or nobody has made this user",
-  3: "you are no subscriber",
+  2: "the token is wrong, or this user does not exist",
+  3: "you are not a subscriber",
   4: "you are on the deny list",
   12: "logged in elsewhere",
   13: "you are not on the allow list",
-  15: "the node cannot do it now, try again",
+  15: "the node is temporarily unavailable, try again",
   19: "banned",
   22: "too fast, try again",
   24: "the group is disbanded",
@@ -21,7 +22,10 @@ const reasons = {
 
 export const reasonText = (code) => reasons[code] ?? `reason ${code}`;
 
-/** A refused log-in is an error that names its reason in the text. */
+/**
+ * Returns the text to show for a rejected login. The node reports the rejection
+ * as a JSON-RPC error whose message contains the reason code.
+ */
 function refusalText(result, error) {
   const named = /reasonCode (\d+)/.exec(error?.message);
   return named || !error
@@ -34,25 +38,26 @@ function randomName() {
 }
 
 export class ImClient {
-  #who; // while somebody is or wants to be logged in
+  #who; // the login data, set from `login` until the session ends
   #socket;
   #timers = new Set();
-  #answers = new Map(); // id -> what takes the answer
-  #outgoing = new Map(); // client_msg_no -> message without answer
-  #known = false; // has been logged in
+  #answers = new Map(); // request id -> callback for the response
+  #outgoing = new Map(); // clientMsgNo -> unacknowledged message
+  #known = false; // true after the first successful login
   #retries = 0;
   #ids = 0;
 
   /**
-   * `onStatus(state, text)`: "wait", "on", "off" or "failed", and why.
-   * `onMessage(message)`: a RECV. `onSent(number, result)`: what became of a
-   * message.
+   * `onStatus(state, text)` reports the connection state ("wait", "on", "off"
+   * or "failed") with a text for the user. `onMessage(message)` reports a
+   * received message. `onSent(clientMsgNo, result)` reports the result of a
+   * `send`.
    */
   constructor({ onStatus, onMessage, onSent }) {
     Object.assign(this, { onStatus, onMessage, onSent });
   }
 
-  /** `who`: url, uid, token, deviceFlag. */
+  /** Logs in. `who` has the fields url, uid, token and deviceFlag. */
   login(who) {
     this.#end("wait", "connecting");
     this.#who = { ...who, deviceId: `demo-${randomName()}` };
@@ -63,7 +68,7 @@ export class ImClient {
     this.#end("off", "offline");
   }
 
-  /** Sends bytes (as base64); returns the number that `onSent` will name. */
+  /** Sends a base64 payload. Returns the `clientMsgNo` that `onSent` gets. */
   send(channelId, channelType, payload) {
     const clientMsgNo = randomName();
     const message = { clientMsgNo, channelId, channelType, payload,
@@ -73,7 +78,10 @@ export class ImClient {
     return clientMsgNo;
   }
 
-  /** Asks whether the node is still there; a phone that slept cannot know. */
+  /**
+   * Checks that the connection still works. A phone that wakes from sleep has
+   * no other way to detect a lost connection.
+   */
   ping() {
     return this.#ask("ping", {});
   }
@@ -106,26 +114,29 @@ export class ImClient {
       return this.#end("failed", `refused: ${refusalText(result, error)}`);
     this.#known = true;
     this.#retries = 0;
-    this.#after(pingInterval, () => this.#beat());
+    this.#after(pingInterval, () => this.#heartbeat());
     this.onStatus("on", "online");
     for (const message of this.#outgoing.values())
       this.#deliver(message);
   }
 
-  async #beat() {
+  async #heartbeat() {
     if (await this.ping())
-      this.#after(pingInterval, () => this.#beat());
+      this.#after(pingInterval, () => this.#heartbeat());
   }
 
   async #deliver(message) {
     const got = await this.#ask("send", message);
     if (!got || !this.#outgoing.delete(message.clientMsgNo))
-      return; // goes out again with the next connection
+      return; // an unacknowledged message is resent after the next login
     this.onSent(message.clientMsgNo, got.result ?? {
       reasonCode: 0, text: got.error?.message });
   }
 
-  /** Resolves to the answer, or to nothing if the connection is lost. */
+  /**
+   * Sends a request. The promise resolves to the response, or to `undefined` if
+   * the connection is lost.
+   */
   #ask(method, params) {
     if (this.#socket?.readyState !== WebSocket.OPEN)
       return Promise.resolve();

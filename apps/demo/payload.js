@@ -1,5 +1,5 @@
-// What a payload says to people. Payloads are bytes of any kind; the SDKs write
-// JSON with a `type`, of which 1 is a text.
+// Converts between message payloads and the text on the page. A payload can be
+// any bytes. The SDKs send JSON with a field `type`, where type 1 means text.
 
 const bytesOf = (base64) =>
   Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
@@ -20,14 +20,14 @@ function jsonIn(text) {
   }
 }
 
-/** The base64 of a text message. */
+/** Returns the base64-encoded payload of a text message. */
 export function textPayload(text) {
   const bytes = new TextEncoder().encode(
     JSON.stringify({ type: 1, content: text }));
   return btoa(Array.from(bytes, (x) => String.fromCharCode(x)).join(""));
 }
 
-/** The text to show for the base64 of any payload. */
+/** Returns the text to show for any base64-encoded payload. */
 export function shownText(base64) {
   const bytes = bytesOf(base64);
   const text = textIn(bytes);

@@ -1,14 +1,15 @@
-// The messages on the page, in the order of their ids; those on their way have
-// none yet and stand last. Everything is shown as text, never as HTML.
+// The list of messages on the page, sorted by message id. Unacknowledged
+// messages have no id yet and come last. All content is shown as text, never as
+// HTML.
 
 const linesMax = 500;
-const nearEnd = 40; // pixels
+const nearEnd = 40; // within this many pixels, the list counts as at its end
 
 export class Timeline {
-  #lines = new Map(); // message id -> line
+  #lines = new Map(); // message id -> list item
   #follows = true;
 
-  /** `button` appears while there is something new below. */
+  /** `button` is shown while there are new messages below the visible area. */
   constructor(list, button) {
     Object.assign(this, { list, button });
     list.addEventListener("scroll", () => this.#look());
@@ -22,8 +23,9 @@ export class Timeline {
   }
 
   /**
-   * Shows a message once: `id` (text, empty while it is on its way), `mine`,
-   * `text`, `note`. Returns its line.
+   * Adds a message unless it is already shown, and returns its list item. `id`
+   * is a string, and is empty until the node acknowledges the message. `mine`
+   * is true for the user's own messages. `note` is the small text below `text`.
    */
   add({ id = "", mine, text, note }) {
     if (this.#lines.has(id))
@@ -48,10 +50,10 @@ export class Timeline {
     line.lastChild.textContent = text;
   }
 
-  /** Gives a line that was on its way its id. */
+  /** Sets the message id of a list item after the node has acknowledged it. */
   settle(line, id) {
     if (this.#lines.has(id))
-      line.remove(); // the node has told of it already
+      line.remove(); // the message is already in the list
     else
       this.#place(line, id);
   }

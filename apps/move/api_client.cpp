@@ -35,7 +35,7 @@ bool is_too_deep(const json& x, int depth = 0) {
   return false;
 }
 
-bool passes_by_itself(long status, const std::string& why) {
+bool is_temporary(long status, const std::string& why) {
   return status == 0 || status == 429 || status > 500 || why == "unknown"
          || why == "busy" || why == "stopping" || why.starts_with("unavailable")
          || why.ends_with("deadline exceeded");
@@ -108,7 +108,7 @@ answer api_client::call(const std::string& node, const std::string& path) {
                 url
                   + " wants another manager token; see "
                     "--from-token-file and --to-token-file");
-    else if (!passes_by_itself(got.status, why))
+    else if (!is_temporary(got.status, why))
       return refusal{fmt::format("{}: {}", url, why)};
     else if (std::chrono::steady_clock::now() >= until)
       log_.stop(exit_code::cannot_connect, fmt::format("{}: {}", url, why));

@@ -22,8 +22,8 @@ void check_node(worker& by) {
                                     "would overwrite what they rely on");
 }
 
-void check_still(worker& by, const old_nodes& nodes,
-                 const used_channels& before) {
+void check_unchanged(worker& by, const old_nodes& nodes,
+                     const used_channels& before) {
   for (auto& [key, now] : read_used_channels(by, nodes))
     if (!before.contains(key) || before.at(key).last_seq != now.last_seq)
       by.log.fault("v2 still takes messages, in " + name_of(key));
@@ -51,7 +51,7 @@ void copy_all(const move_options& options, report& log) {
   // Check that no node of v2 went offline during the run.
   nodes = read_nodes(by);
   if (options.last_run)
-    check_still(by, nodes, used);
+    check_unchanged(by, nodes, used);
 }
 
 } // namespace jindou::moving

@@ -115,8 +115,8 @@ struct list_copy {
 /// Returns the subscribers of a channel whose list cannot be read from v2
 /// directly. These are the recipients of the last message. If v2 does not know
 /// them, they are the users who have a conversation with the channel.
-uid_set subscribers_by_detour(worker& by, const channel_key& key,
-                              const old_tables& from) {
+uid_set infer_subscribers(worker& by, const channel_key& key,
+                          const old_tables& from) {
   uid_set res;
   if (auto tag = by.old.get("/tag" + query_of(key)))
     for (auto& node : field(*tag, "nodes"))
@@ -138,7 +138,7 @@ void copy_lists_of(worker& by, const channel_key& key, const old_tables& from) {
   auto slash = key.id.find('/') != std::string::npos;
   list_copy members{by, subscriber_calls, key};
   if (key.type != channel_type::person && slash)
-    members.make(subscribers_by_detour(by, key, from));
+    members.make(infer_subscribers(by, key, from));
   else if (key.type != channel_type::person)
     members.copy();
   if (slash)

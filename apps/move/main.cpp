@@ -14,21 +14,28 @@ namespace {
 using namespace jindou;
 
 constexpr const char* about
-  = "Copies all that a running WuKongIM v2.2 keeps into a running jindou.\n"
-    "Interrupt and repeat it at will, until jindou has clients.";
+  = "Copies the data of a running WuKongIM v2.2 into a running jindou.\n"
+    "You can interrupt and repeat it until clients start to use jindou.";
 
 constexpr const char* examples
   = "Example:\n"
     "  jindou-move --from 10.0.0.1:5001 --to 127.0.0.1:5001 \\\n"
     "    --to-token-file data/manager.token\n"
     "\n"
-    "Exit codes: 0 done, 1 something was not moved, 2 wrong use, 3 a server "
-    "is\n"
-    "away, 4 wrong token or jindou is in use, 5 a node of v2 is not well.\n";
+    "Exit codes:\n"
+    "  0  success\n"
+    "  1  some data was not imported\n"
+    "  2  invalid arguments\n"
+    "  3  a server is unreachable\n"
+    "  4  a token is wrong, or jindou is already in use\n"
+    "  5  a node of v2 is offline or unhealthy\n";
 
 void add_side(CLI::App& app, const std::string& name, const std::string& server,
               moving::api_access& to) {
-  app.add_option(name, to.url, "HTTP API of " + server + ": host:port or URL")
+  app
+    .add_option(name, to.url,
+                "Address of the HTTP API of " + server
+                  + ", as host:port or URL")
     ->required();
   app.add_option_function<std::string>(
     name + "-token-file",
@@ -38,30 +45,37 @@ void add_side(CLI::App& app, const std::string& name, const std::string& server,
         throw CLI::ValidationError{path, "has no token in its first line"};
       to.token = *token;
     },
-    "File with its manager token, if it asks for one");
+    "File with the manager token of " + server + ", if it requires one");
 }
 
 void add_options(CLI::App& app, moving::move_options& x) {
   add_side(app, "--from", "v2", x.from);
   add_side(app, "--to", "jindou", x.to);
   app.add_option("--from-node", x.from_nodes,
-                 "Id and address of a node of v2, in place of what it says");
+                 "Id and HTTP address of a node of v2. Overrides the address "
+                 "that this node reports");
   auto* last = app.add_flag(
     "--final", x.last_run,
-    "Nobody writes to v2: take open streams, too, and fail if it has changed");
-  app.add_flag("--messages-only", x.messages_only, "Leave all else for later")
+    "Last run, after writes to v2 have stopped. Also copies unfinished "
+    "streams. Fails if v2 gets new messages during the run");
+  app
+    .add_flag("--messages-only", x.messages_only,
+              "Copy only messages and their streams. Skip tokens, channel "
+              "records, lists and conversations")
     ->excludes(last);
   app.option_defaults()->always_capture_default();
-  app.add_option("--connections", x.connections, "Calls at once")
+  app.add_option("--connections", x.connections, "Number of parallel requests")
     ->check(CLI::Range(1, 64));
   app
     .add_option("--recents", x.recents,
-                "msg_count of your clients' /conversation/sync: so far back "
-                "deleted chats are found")
+                "The msg_count that your clients pass to /conversation/sync. "
+                "The import reads this many messages of each conversation to "
+                "find up to where the user deleted it")
     ->check(CLI::Range(1, 1'000));
   app
-    .add_option("--patience", x.patience_s,
-                "Seconds for which a server may be away or busy")
+    .add_option(
+      "--patience", x.patience_s,
+      "Seconds to keep retrying while a server is unreachable or busy")
     ->check(CLI::Range(0, 86'400));
 }
 

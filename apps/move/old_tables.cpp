@@ -76,7 +76,7 @@ void read_conversations(worker& by, old_tables& to) {
 /// Adds a conversation for both users of every one-to-one chat that has
 /// messages. Both servers create these conversations only for the first
 /// message, and v2 loses some of them.
-void add_chats_of_two(const used_channels& used, old_tables& to) {
+void add_one_to_one_chats(const used_channels& used, old_tables& to) {
   for (auto& [key, channel] : used) {
     auto ends = split_channel_id(without_command_suffix(key.id));
     if (key.type == channel_type::person && ends)
@@ -145,7 +145,7 @@ old_tables read_tables(worker& by, const used_channels& used) {
       res.records[key] = {number_in(x, "ban"), number_in(x, "disband")};
   });
   read_conversations(by, res);
-  add_chats_of_two(used, res);
+  add_one_to_one_chats(used, res);
   res.users.erase("");
   res.users.erase(std::string{well_known::system_uid});
   return res;

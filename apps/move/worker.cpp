@@ -27,7 +27,7 @@ void worker::in_parallel(const char* title, std::size_t count,
     for (auto i = next++; i < count && !log.stopped(); i = next++, ++done)
       job(one, i);
   };
-  auto tell = [&, before = log.counted(subject::messages).written] {
+  auto print_progress = [&, before = log.counted(subject::messages).written] {
     auto n = log.counted(subject::messages).written - before;
     auto line = fmt::format("{}: {}%{}\n", title, done * 100 / count,
                             n == 0 ? "" : fmt::format(", {} written", n));
@@ -38,10 +38,10 @@ void worker::in_parallel(const char* title, std::size_t count,
     x = std::async(std::launch::async, work);
   for (auto& x : all) {
     while (x.wait_for(std::chrono::seconds{2}) != std::future_status::ready)
-      tell();
+      print_progress();
     x.get();
   }
-  tell();
+  print_progress();
 }
 
 } // namespace jindou::moving

@@ -31,13 +31,12 @@ actors::http::route_addresses node::impl::addresses() const {
   auto with_ip = [&from, machine = machine_ip()](const std::string& addr) {
     auto told = told_address(addr, from.external_ip, machine);
     if (told != addr && from.external_ip.empty())
-      spdlog::info(
-        "[route-address] clients that ask /route for {} are told {}; "
-        "gateway.external-ip changes that",
-        addr, told);
+      spdlog::info("[route-address] the listener on {} is advertised by /route "
+                   "as {}. Set gateway.external-ip to change that address.",
+                   addr, told);
     if (reaches_nobody(told))
-      spdlog::warn("[route-unreachable] clients that ask /route are told {}, "
-                   "where nobody is; set gateway.external-ip",
+      spdlog::warn("[route-unreachable] /route returns {}, which clients "
+                   "cannot connect to. Set gateway.external-ip.",
                    told);
     return told;
   };
@@ -63,9 +62,10 @@ std::string node::impl::find_demo() {
   demo_there_ = std::filesystem::exists(folder + "/index.html", unreadable);
   if (demo_there_)
     return folder;
-  spdlog::warn("[demo-missing] demo.on serves nothing, {} has no index.html; "
-               "scripts/build-demo.sh of the sources makes it",
-               folder);
+  spdlog::warn(
+    "[demo-missing] demo.on is set, but {} has no index.html, so the demo page "
+    "is not served. Run scripts/build-demo.sh in the source tree to create it.",
+    folder);
   return {};
 }
 

@@ -74,9 +74,9 @@ result<void, start_error> node::impl::build() {
 void node::impl::look_at_open_files() {
   open_files_ = raise_open_files();
   if (config_->gateway.connections_max > client_files(open_files_))
-    spdlog::warn("[few-open-files] the system lets this process have {} files "
-                 "open, so {} clients may connect, not {}; LimitNOFILE of the "
-                 "unit or `ulimit -n` changes that",
+    spdlog::warn("[few-open-files] the process may open only {} files, so at "
+                 "most {} clients can connect instead of {}. Raise the limit "
+                 "with LimitNOFILE in the systemd unit or with `ulimit -n`.",
                  open_files_, client_files(open_files_),
                  config_->gateway.connections_max);
 }
@@ -170,11 +170,11 @@ void node::impl::announce() const {
 void node::impl::reload(const configs::options& fresh) {
   for (auto& x : configs::changes(*config_, fresh)) {
     if (x.live)
-      spdlog::info("[option-changed] node takes over {} = {}, was {}", x.name,
+      spdlog::info("[option-changed] node now uses {} = {}, was {}", x.name,
                    x.after, x.before);
     else
-      spdlog::warn("[option-needs-restart] node keeps {} = {} until it is "
-                   "started again with {}",
+      spdlog::warn("[option-needs-restart] node keeps {} = {}. Restart it to "
+                   "apply the new value {}",
                    x.name, x.before, x.after);
   }
   config_.replace(configs::taken_over(*config_, fresh));
@@ -189,9 +189,12 @@ void node::impl::reload(const configs::options& fresh) {
       wrong = ok.error().text;
   }
   if (wrong.empty())
-    spdlog::info("[node-reloaded] node has read its files again");
+    spdlog::info(
+      "[node-reloaded] node has reloaded its configuration and certificates");
   else
-    spdlog::error("[node-reload-failed] node keeps its certificate: {}", wrong);
+    spdlog::error("[node-reload-failed] cannot reload a certificate, the "
+                  "previous one is still in use: {}",
+                  wrong);
 }
 
 // -- stop ---------------------------------------------------------------------
@@ -206,7 +209,8 @@ void node::impl::wait_until_quiet(
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
-  spdlog::info("[node-stopping] node finishes what is in flight");
+  spdlog::info("[node-stopping] node is shutting down and finishing the "
+               "requests in progress");
   if (gateway_) {
     gateway_->stop_accepting();
     gateway_->stop_reading();
@@ -260,7 +264,7 @@ void node::impl::stop() {
   replicas_ = nullptr;
   pushers_ = nullptr;
   system_ = nullptr; // waits for its actors
-  spdlog::info("[node-stopped] node has written everything");
+  spdlog::info("[node-stopped] node has written all data and stopped");
 }
 
 // -- the node -----------------------------------------------------------------

@@ -52,7 +52,8 @@ bool has_unseen_credential(std::initializer_list<std::string> files) {
   });
   if (found != files.end())
     warn("the credential '" + *found
-         + "' is not checked before the unit starts");
+         + "' is not checked, because systemd provides it only when it starts "
+           "the unit");
   return found != files.end();
 }
 
@@ -63,8 +64,8 @@ check_certificates(const configs::options& x) {
     auto peers = load_peer_tls(x);
     if (!peers)
       return peers.error();
-    if (auto doubt = doubt_of_certificate(peers->get()); !doubt.empty())
-      warn(doubt);
+    if (auto warning = certificate_warning(peers->get()); !warning.empty())
+      warn(warning);
   }
   auto& gateway = x.gateway;
   if ((gateway.tls_addr.empty() && gateway.wss_addr.empty())
@@ -75,7 +76,7 @@ check_certificates(const configs::options& x) {
     return explained(tls.error(), x);
   if (auto validity = actors::validity_of(**tls); validity.over)
     warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
-         + "' ended on " + validity.until + "; clients refuse it");
+         + "' expired on " + validity.until + ", so clients will reject it");
   return {};
 }
 
@@ -102,8 +103,8 @@ result<void, configs::config_error> check_further(const configs::options& x,
   }
   if (!only_checked)
     return {};
-  for (auto& doubt : doubts(x))
-    warn(doubt);
+  for (auto& warning : option_warnings(x))
+    warn(warning);
   return check_certificates(x);
 }
 
@@ -137,8 +138,8 @@ using reload_fun = std::function<void()>;
 /// rotation.
 void reopen_log(const configs::options& chosen) {
   if (auto ok = configs::reopen_log(chosen.log); !ok)
-    spdlog::error("[log-not-reopened] node writes on into the file that is "
-                  "open: {}",
+    spdlog::error("[log-not-reopened] cannot reopen the log file, the node "
+                  "keeps writing to the previous file: {}",
                   ok.error().text);
 }
 
@@ -151,7 +152,9 @@ void reload(int argc, char** argv, node& running) {
   auto text = std::get<configs::ending>(parsed).text;
   while (!text.empty() && text.back() == '\n')
     text.pop_back();
-  spdlog::error("[node-reload-failed] node keeps its options: {}", text);
+  spdlog::error("[node-reload-failed] reload failed, the previous "
+                "configuration is still in use: {}",
+                text);
 }
 
 /// Blocks until SIGTERM or SIGINT arrives, and calls `on_hangup` for each
@@ -261,8 +264,8 @@ int run_program(int argc, char** argv) {
     return started.error().code;
   }
   (*started)->announce();
-  for (auto& doubt : doubts(chosen))
-    spdlog::warn("[option-doubtful] {}", doubt);
+  for (auto& warning : option_warnings(chosen))
+    spdlog::warn("[option-doubtful] {}", warning);
   wait_for_end(signals, **started, chosen, [&] {
     reopen_log(chosen);
     reload(argc, argv, **started);

@@ -15,13 +15,16 @@ void end_at_once(int code) {
 }
 
 void store_failed(const storage::error& e) {
-  spdlog::critical("[store-failed] store cannot go on: {}: {}",
-                   to_string(e.what), e.context);
+  spdlog::critical(
+    "[store-failed] node is exiting because the store failed: {}: {}",
+    to_string(e.what), e.context);
   end_at_once(code_of_failure(e.what));
 }
 
 void host_failed(const std::string& why) {
-  spdlog::critical("[host-failed] node cannot go on: {}", why);
+  spdlog::critical("[host-failed] node is exiting after a fatal error in Raft "
+                   "or the cluster network: {}",
+                   why);
   end_at_once(configs::exit_failed);
 }
 

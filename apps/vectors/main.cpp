@@ -12,9 +12,9 @@ constexpr std::size_t file_bytes_max = 256 << 20;
 
 constexpr auto usage
   = "Usage: jindou-vectors FILE\n"
-    "Checks the protocol codec against a file of vectors and prints every\n"
-    "difference by name.\n"
-    "Exit: 0 all agree, 1 some differ, 2 FILE cannot be used.\n"
+    "Checks the protocol codec against the test vectors in FILE, and prints\n"
+    "each difference with the name of its vector.\n"
+    "Exit codes: 0 all vectors match, 1 some differ, 2 FILE cannot be used.\n"
     "Example: jindou-vectors tests/golden/golden-vectors.json\n";
 
 std::optional<std::string> read_file(const char* path) {

@@ -212,7 +212,7 @@ private:
     if (options.link.protocol != broker::jindou)
       return {};
     if (!options.http.given())
-      return "users of jindou are made over HTTP: give --http";
+      return "--http is required to create the users in jindou";
     auto why = make_users(options.http, names_);
     if (why.empty() && options.receivers > 0)
       why = make_group(options.http, topic_, names_);

@@ -21,24 +21,28 @@ void add_pools(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<pools_options>();
   auto* cmd = app.add_subcommand(
-    "pools", "A whole node in this process, without sockets");
+    "pools", "Measure a whole node inside this process, without sockets");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
   cmd
-    ->add_option("--data-dir", o->data_dir, "Folder that is made for its store")
+    ->add_option("--data-dir", o->data_dir,
+                 "Directory to create for the store. It must not exist")
     ->capture_default_str();
   cmd->add_flag("--filled", o->filled,
-                "Instead it holds a store, and keeps it with what is added");
-  cmd->add_option("--channels", o->channels, "Channels, one sender in each")
+                "Use the existing store in --data-dir, and keep it with the "
+                "added messages");
+  cmd
+    ->add_option("--channels", o->channels,
+                 "Number of channels. Each has one sender")
     ->capture_default_str()
     ->check(CLI::Range(2, 1'000'000));
-  cmd->add_option("--rate", o->rate, "Messages per second of all senders")
+  cmd->add_option("--rate", o->rate, "Total messages per second")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000'000));
-  cmd->add_option("--batch", o->batch, "Messages that arrive together")
+  cmd->add_option("--batch", o->batch, "Number of messages per batch")
     ->capture_default_str()
     ->check(CLI::Range(1, 100));
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
   on_run(
@@ -50,29 +54,38 @@ void add_isolation(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<isolation_options>();
   auto* cmd = app.add_subcommand(
-    "isolation", "What users notice of floods, storms and stuck handlers");
+    "isolation", "Measure how overload by some users affects the others");
   cmd->footer("Example:\n  jindou-bench isolation --runs 3 --duration 10s");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
   cmd
-    ->add_option("--data-dir", o->data_dir, "Folder that is made for its store")
+    ->add_option("--data-dir", o->data_dir,
+                 "Directory to create for the store. It must not exist")
     ->capture_default_str();
-  cmd->add_option("--victims", o->victims, "Users that are watched")
+  cmd
+    ->add_option("--victims", o->victims,
+                 "Number of normal users whose latency is measured")
     ->capture_default_str()
     ->check(CLI::Range(20, 100'000));
-  cmd->add_option("--rate", o->rate, "Messages per second of all of them")
+  cmd
+    ->add_option("--rate", o->rate,
+                 "Total messages per second of the normal users")
     ->capture_default_str()
     ->check(CLI::Range(100, 1'000'000));
-  cmd->add_option("--flood", o->flood, "SENDs per second of a flood")
+  cmd
+    ->add_option("--flood", o->flood,
+                 "Total SENDs per second of the high-rate senders")
     ->capture_default_str()
     ->check(CLI::Range(100, 10'000'000));
-  cmd->add_option("--crowd", o->crowd, "Members of the group of the storm")
+  cmd
+    ->add_option("--crowd", o->crowd,
+                 "Number of online members of the busy group")
     ->capture_default_str()
     ->check(CLI::Range(1, 100'000));
-  cmd->add_option("--storm", o->storm, "Messages per second in that group")
+  cmd->add_option("--storm", o->storm, "Messages per second in the busy group")
     ->capture_default_str()
     ->check(CLI::Range(1, 100'000));
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(24, 500'000));
   on_run(
@@ -83,13 +96,15 @@ void add_isolation(CLI::App& app, int& code) {
 void add_storage(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<storage_options>();
-  auto* cmd = app.add_subcommand("storage", "The writer of the store alone");
+  auto* cmd
+    = app.add_subcommand("storage", "Measure only the log writer of the store");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
   cmd
-    ->add_option("--data-dir", o->data_dir, "Folder that is made for the store")
+    ->add_option("--data-dir", o->data_dir,
+                 "Directory to create for the store. It must not exist")
     ->capture_default_str();
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
   on_run(
@@ -101,25 +116,30 @@ void add_user_pool(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<user_pool_options>();
   auto* cmd = app.add_subcommand(
-    "pools-user", "The pool of users alone: as fast as it can, then half");
+    "pools-user",
+    "Measure only the user pool, at full speed and then at half that rate");
   cmd->footer("Examples:\n  jindou-bench pools-user --batch 8\n"
               "  jindou-bench pools-user --event recvack --users 1000");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--users", o->users, "Users, who take turns")
+  cmd
+    ->add_option("--users", o->users,
+                 "Number of users, used in round-robin order")
     ->capture_default_str()
     ->check(CLI::Range(1, 10'000'000));
-  cmd->add_option("--batch", o->batch, "Events that arrive together")
+  cmd->add_option("--batch", o->batch, "Number of events per batch")
     ->capture_default_str()
     ->check(CLI::Range(1, 100));
-  cmd->add_option("--window", o->window, "Batches under way")
+  cmd->add_option("--window", o->window, "Maximum number of batches in flight")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
   auto event = std::make_shared<std::string>("send");
-  cmd->add_option("--event", *event, "What users get: send or recvack")
+  cmd
+    ->add_option("--event", *event,
+                 "Type of event for the user actors: send or recvack")
     ->capture_default_str()
     ->check(CLI::IsMember({"send", "recvack"}));
   on_run(
@@ -134,27 +154,34 @@ void add_push_pool(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<push_pool_options>();
   auto* cmd = app.add_subcommand(
-    "pools-pusher", "The pool of pushers alone: as fast as it can, then half");
+    "pools-pusher",
+    "Measure only the pusher pool, at full speed and then at half that rate");
   cmd->footer("Examples:\n  jindou-bench pools-pusher --receivers 10000\n"
               "  jindou-bench pools-pusher --encrypted --batch 8");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--channels", o->channels, "Groups of all receivers")
+  cmd
+    ->add_option("--channels", o->channels,
+                 "Number of groups. Every receiver is in all of them")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
-  cmd->add_option("--receivers", o->receivers, "Receivers, all online")
+  cmd
+    ->add_option("--receivers", o->receivers, "Number of receivers, all online")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
-  cmd->add_option("--batch", o->batch, "Messages that are pushed together")
+  cmd->add_option("--batch", o->batch, "Number of messages per push")
     ->capture_default_str()
     ->check(CLI::Range(1, 100));
-  cmd->add_option("--window", o->window, "Deliveries under way")
+  cmd
+    ->add_option("--window", o->window,
+                 "Maximum number of deliveries in flight")
     ->capture_default_str()
     ->check(CLI::Range(1, 100'000'000));
-  cmd->add_option("--payload", o->payload_bytes, "Bytes of a message")
+  cmd->add_option("--payload", o->payload_bytes, "Payload size in bytes")
     ->capture_default_str()
     ->check(CLI::Range(1, 500'000));
-  cmd->add_flag("--encrypted", o->encrypted, "For each receiver by itself");
+  cmd->add_flag("--encrypted", o->encrypted,
+                "Encrypt and sign each message separately for each receiver");
   on_run(
     *cmd, w, code, [w, o] { return complete(*w, o->when); },
     [o](std::string& fault) { return run_push_pool(*o, fault); });
@@ -164,11 +191,12 @@ void add_actor(CLI::App& app, int& code) {
   auto w = std::make_shared<words>();
   auto o = std::make_shared<actor_options>();
   auto* cmd = app.add_subcommand(
-    "actor", "What the base class costs beside a plain actor of CAF");
+    "actor",
+    "Measure the overhead of jindou's actor base class over a plain CAF actor");
   cmd->footer("Example:\n  jindou-bench actor --actors 100000 --runs 5");
   add_plan_options(*cmd, *w);
   add_output_option(*cmd, *w);
-  cmd->add_option("--actors", o->actors, "Actors of each kind")
+  cmd->add_option("--actors", o->actors, "Number of actors of each kind")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000'000));
   on_run(

@@ -58,10 +58,11 @@ private:
   std::string build() {
     std::error_code ignored;
     if (std::filesystem::exists(options_.data_dir, ignored))
-      return options_.data_dir + " exists; name a folder to be made";
+      return options_.data_dir
+             + " already exists. Choose a directory that does not exist";
     auto chosen = node_options();
     if (!configs::start_logging(chosen.log, chosen.log_levels))
-      return "cannot log";
+      return "cannot start logging";
     auto started = app::node::start(chosen);
     if (!started)
       return started.error().text;

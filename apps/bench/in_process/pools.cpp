@@ -44,7 +44,7 @@ public:
     if (fault = fault_of_folder(); !fault.empty())
       return {};
     if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {
-      fault = "cannot log";
+      fault = "cannot start logging";
       return {};
     }
     auto started = app::node::start(chosen);
@@ -120,8 +120,9 @@ private:
     if (std::filesystem::exists(options_.data_dir, ignored) == options_.filled)
       return {};
     return options_.data_dir
-           + (options_.filled ? " is no folder with a store"
-                              : " exists; name a folder to be made");
+           + (options_.filled
+                ? " does not contain a store"
+                : " already exists. Choose a directory that does not exist");
   }
 
   void await_logins(clock::time_point until) {

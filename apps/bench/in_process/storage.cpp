@@ -49,7 +49,8 @@ private:
   void open(std::string& fault) {
     std::error_code ignored;
     if (std::filesystem::exists(options_.data_dir, ignored)) {
-      fault = options_.data_dir + " exists; name a folder to be made";
+      fault = options_.data_dir
+              + " already exists. Choose a directory that does not exist";
       return;
     }
     storage::store_options x;

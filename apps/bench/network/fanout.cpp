@@ -26,7 +26,7 @@ public:
 
   report run(std::string& fault) {
     if (!options_.http.given())
-      fault_ = "fanout makes its group over HTTP: give --http";
+      fault_ = "--http is required to create the group";
     make_everybody();
     crowd::events events;
     events.on_ready = [this] { log_in_sender(); };

@@ -10,11 +10,11 @@
 namespace jindou::app {
 
 std::shared_ptr<actors::named_tokens>
-follow_named_tokens(actors::change_router& news,
+follow_named_tokens(actors::change_router& router,
                     const local_replicas& replicas) {
   auto tokens
     = std::make_shared<actors::named_tokens>(replicas.slots()->cache_validity);
-  news.watch([tokens](const command::any& x, bool) {
+  router.watch([tokens](const command::any& x, bool) {
     if (const auto* put = std::get_if<command::control_put>(&x))
       tokens->follow(put->name, put->value);
   });
@@ -33,8 +33,8 @@ follow_named_tokens(actors::change_router& news,
                    std::make_shared<look_up>(look_up{question}));
   });
   if (!read)
-    spdlog::warn("[no-named-tokens] only the manager token of the file counts: "
-                 "{}",
+    spdlog::warn("[no-named-tokens] cannot load the named API tokens: {}. Only "
+                 "the token in the manager token file is accepted.",
                  to_string(read.error()));
   return tokens;
 }

@@ -12,7 +12,7 @@ namespace jindou::app {
 /// to date as the applier applies changes. This needs no leader. If the control
 /// group cannot be read, it logs a warning and starts with no named tokens.
 std::shared_ptr<actors::named_tokens>
-follow_named_tokens(actors::change_router& news,
+follow_named_tokens(actors::change_router& router,
                     const local_replicas& replicas);
 
 } // namespace jindou::app

@@ -41,12 +41,12 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   };
   x.put_value = [by = of.proposer](group_id group, std::string name,
                                    std::string value, reply_ptr<void> done) {
-    auto heard = [to = std::move(done)](const auto& got) {
+    auto on_reply = [to = std::move(done)](const auto& got) {
       to->answer(got ? result<void>{} : result<void>{got.error()});
     };
-    by->propose_to(group,
-                   {command::control_put{std::move(name), std::move(value)}},
-                   make_reply<std::vector<command::applied>>(std::move(heard)));
+    by->propose_to(
+      group, {command::control_put{std::move(name), std::move(value)}},
+      make_reply<std::vector<command::applied>>(std::move(on_reply)));
   };
   x.read_subscribers = [to = of.applier](channel_key key, std::string after,
                                          std::size_t limit, auto answer) {
@@ -99,9 +99,13 @@ void add_webhook_gauges(metrics& to,
         return x ? read(x->backlog_of(which)) : 0;
       });
   };
-  add("jindou_webhook_waiting", "Log entries and reports not told yet.",
+  add("jindou_webhook_waiting",
+      "Number of log entries and in-memory reports that this node has not yet "
+      "processed for a webhook. The label event names the webhook.",
       [](backlog x) { return static_cast<double>(x.waiting); });
-  add("jindou_webhook_lag_seconds", "Age of the oldest report not told yet.",
+  add("jindou_webhook_lag_seconds",
+      "Age in seconds of the oldest report that this node has not yet "
+      "delivered to a webhook. The label event names the webhook.",
       [](backlog x) { return static_cast<double>(x.lag_ms) / 1e3; });
 }
 
@@ -116,7 +120,8 @@ result<void, start_error> back_end::open(const parts& of) {
     return start_error{configs::exit_config, all.error()};
   auto positions = hook_positions_of(of, *all);
   if (!positions)
-    return start_error{.text = "the store does not answer in time"};
+    return start_error{
+      .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
   add_webhook_gauges(*of.stats, health_);
   if (all->empty() && positions->empty())
@@ -142,7 +147,7 @@ result<void, start_error> back_end::open(const parts& of) {
 result<void, start_error> back_end::open_client(const parts& of,
                                                 webhooks::destinations all) {
   if (auto& path = of.config->webhook.secret_file; !path.empty()) {
-    auto secret = secret_of({"secret of webhooks", path});
+    auto secret = secret_of({"webhook secret", path});
     if (!secret)
       return secret.error();
     all.secret = *std::move(secret);

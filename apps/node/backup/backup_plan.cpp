@@ -20,7 +20,7 @@ backup_plan::backup_plan(configs::time_of_day at, std::int64_t whole,
     : at_(at),
       whole_(whole),
       good_(good != 0 ? good : now),
-      fault_(whole > good ? "the last one is doubtful" : "") {
+      fault_(whole > good ? "the last daily backup is suspect" : "") {
   // nop
 }
 
@@ -31,10 +31,10 @@ bool backup_plan::due(std::int64_t now) const {
          && std::abs(now - failed_) >= backup_retry_s;
 }
 
-void backup_plan::made(std::int64_t begun, std::string doubt) {
+void backup_plan::made(std::int64_t begun, std::string warning) {
   whole_ = begun;
-  good_ = doubt.empty() ? begun : good_;
-  fault_ = std::move(doubt);
+  good_ = warning.empty() ? begun : good_;
+  fault_ = std::move(warning);
 }
 
 void backup_plan::failed(std::int64_t now, std::string why) {
@@ -45,7 +45,7 @@ void backup_plan::failed(std::int64_t now, std::string why) {
 std::string backup_plan::fault(std::int64_t now) const {
   auto hours = (now - good_) / 3'600;
   if (fault_.empty() && hours >= backup_late_hours)
-    return "no good one for " + std::to_string(hours) + " hours";
+    return "no good daily backup for " + std::to_string(hours) + " hours";
   return fault_;
 }
 

@@ -21,7 +21,7 @@ public:
 
   /// Records a complete backup that started at `begun`. `warning` says why the
   /// backup is suspect, and is empty for a good backup.
-  void made(std::int64_t begun, std::string doubt);
+  void made(std::int64_t begun, std::string warning);
 
   void failed(std::int64_t now, std::string why);
 

@@ -148,7 +148,7 @@ void backup_runner::end(backup_state::step at) {
 }
 
 void backup_runner::run(const std::string& dir) {
-  spdlog::info("[backup-started] backup into {}", dir);
+  spdlog::info("[backup-started] starting a backup into {}", dir);
   if (auto done = storage::make_copy_folder(dir); !done)
     return fail(done.error());
   if (auto done = make(dir); !done) {
@@ -203,7 +203,8 @@ void backup_runner::tell_damage(const std::string& dir) {
   auto damage = damage_ ? damage_() : std::string{};
   if (damage.empty())
     return;
-  spdlog::error("[backup-damaged] backup in {} has the damage of the store: {}",
+  spdlog::error("[backup-damaged] backup in {} contains corrupt data from the "
+                "store: {}. Keep your older backups.",
                 dir, damage);
   std::lock_guard guard{mutex_};
   state_.damage = std::move(damage);

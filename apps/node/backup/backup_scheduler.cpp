@@ -76,8 +76,8 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   auto then = [ended](const backup_state& x) {
     if (x.at == backup_state::step::done && !x.good())
       if (auto done = storage::backup_series::doubt(x.dir); !done)
-        spdlog::error("[backup-not-marked] backup is doubtful and its name "
-                      "does not say so: {}",
+        spdlog::error("[backup-not-marked] cannot add the suffix .doubtful to "
+                      "a suspect backup, so it looks like a good one: {}",
                       words_of(done.error()));
     ended->set_value(x);
   };
@@ -95,24 +95,26 @@ void backup_scheduler::begin_backup(std::int64_t now) {
 
 void backup_scheduler::end_backup(const backup_state& x, std::int64_t now) {
   if (!foreign_.empty())
-    spdlog::error(
-      "[backup-foreign] {} is of another store, so backups of this "
-      "one are doubtful: restore it, or move the backups of that store away",
-      foreign_);
+    spdlog::error("[backup-foreign] {} is a backup of another store, so new "
+                  "backups are marked as suspect. Restore that backup, or move "
+                  "the backups of the other store to another directory.",
+                  foreign_);
   if (x.at == backup_state::step::failed)
-    plan_->failed(now, "the last one failed: " + x.why);
+    plan_->failed(now, "the last daily backup failed: " + x.why);
   else if (!foreign_.empty())
-    plan_->made(begun_, foreign_ + " is of another store");
+    plan_->made(begun_, foreign_ + " belongs to another store");
   else if (!x.damage.empty())
-    plan_->made(begun_, "the last one has the damage of the store");
+    plan_->made(begun_,
+                "the last daily backup contains corrupt data from the store");
   else
-    plan_->made(begun_, x.behind ? "the last one may lack messages" : "");
+    plan_->made(begun_,
+                x.behind ? "the last daily backup may lack messages" : "");
   prune(now);
 }
 
 void backup_scheduler::prune(std::int64_t now) const {
   if (auto done = series_.prune(config_->backup.keep, now); !done)
-    spdlog::warn("[backup-not-removed] an old backup stays: {}",
+    spdlog::warn("[backup-not-removed] cannot remove an old backup: {}",
                  words_of(done.error()));
 }
 
@@ -122,16 +124,23 @@ void backup_scheduler::add_gauges(metrics& to) const {
                     {"reusable", &store_size::reusable},
                     {"wal", &store_size::wal},
                     {"reserve", &store_size::reserve}})
-    to.gauge("jindou_store_bytes", "What the store takes of its disk.",
+    to.gauge("jindou_store_bytes",
+             "Disk space of the store in bytes. The label kind is used (pages "
+             "that hold data), reusable (free pages inside the store file), "
+             "wal (the write-ahead log) or reserve (the file that is released "
+             "when the disk is full).",
              "kind=\"" + std::string{kind.first} + '"', [this, kind] {
                return static_cast<double>(last().size.*kind.second);
              });
   to.gauge("jindou_backup_age_seconds",
-           "Age of the last good backup; -1: none is known.", "",
-           [this] { return static_cast<double>(last().backup_age_s); });
+           "Age in seconds of the last good backup, daily or manual. -1 if no "
+           "good backup is known.",
+           "", [this] { return static_cast<double>(last().backup_age_s); });
   to.gauge("jindou_backup_missing",
-           "1: the last daily backup failed, is doubtful or overdue.", "",
-           [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
+           "1 if the last daily backup failed or is suspect, or if there has "
+           "been no good daily backup for 30 hours. Otherwise 0, also when "
+           "daily backups are off.",
+           "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
 }
 
 } // namespace jindou::app

@@ -30,8 +30,9 @@ peer::address peer_listener(const option_values& x,
 }
 
 void end_rolled_back(const std::string& why) {
-  spdlog::critical("[founder-rolled-back] node ends, since the other members "
-                   "go on without it: {}",
+  spdlog::critical("[founder-rolled-back] bootstrap node is exiting, because "
+                   "its data directory was lost or rolled back. The other "
+                   "members continue without it: {}",
                    why);
   end_at_once(configs::exit_config);
 }
@@ -60,18 +61,19 @@ result<void, start_error> cluster_member::open() {
   x.members = *peer::parse_members(config_->cluster.members);
   x.listener = peer_listener(*config_, x.members);
   x.port = peers_;
-  x.greeting = [this](node_id to) { return greeting(to); };
+  x.greeting = [this](node_id to) { return handshake_for(to); };
   x.met = [this](const cluster::link::handshake& other) { met(other); };
   x.tls = [this] { return tls_.load(); };
   x.rolled_back = end_rolled_back;
   x.fatal = host_failed;
   auto opened = cluster::link::network::open(std::move(x));
   if (!opened)
-    return start_error{.text = "port for members: " + opened.error()
-                               + "; is node.id right? cluster.listen-addr may "
-                                 "name another address than cluster.members"};
+    return start_error{
+      .text = "cannot open the cluster port: " + opened.error()
+              + ". Check node.id. To listen on another address than the one in "
+                "cluster.members, set cluster.listen-addr"};
   network_ = *std::move(opened);
-  wait_for_witness();
+  wait_for_first_link();
   return {};
 }
 
@@ -80,7 +82,7 @@ result<void, start_error> cluster_member::open() {
 /// copy from before the bootstrap, and the node would then acknowledge messages
 /// without the other members. Only a handshake can reveal that. Running members
 /// reconnect once per second.
-void cluster_member::wait_for_witness() const {
+void cluster_member::wait_for_first_link() const {
   if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
     return;
   auto until = std::chrono::steady_clock::now() + 1'500ms;
@@ -94,13 +96,13 @@ result<void, start_error> cluster_member::read_certificates() {
   auto tls = load_peer_tls(*config_);
   if (!tls)
     return start_error{.text = tls.error().text};
-  if (auto doubt = doubt_of_certificate(tls->get()); !doubt.empty())
-    spdlog::warn("[certificate-doubtful] {}", doubt);
+  if (auto warning = certificate_warning(tls->get()); !warning.empty())
+    spdlog::warn("[certificate-doubtful] {}", warning);
   tls_ = *tls;
   return {};
 }
 
-cluster::link::handshake cluster_member::greeting(node_id to) const {
+cluster::link::handshake cluster_member::handshake_for(node_id to) const {
   auto x = up_to_date(self_, *replicas_.host()->snapshot(), to);
   x.hands_out_copies
     = x.hands_out_copies || replicas_.damaged_messages()->size() != 0;
@@ -114,12 +116,12 @@ cluster::link::handshake cluster_member::greeting(node_id to) const {
 void cluster_member::met(const cluster::link::handshake& other) {
   if (!self_.founder_uuid.empty())
     return;
-  greeted_by_.insert(other.node);
-  auto founder = other.members.front();
-  if (founder == other.node)
+  accepted_by_.insert(other.node);
+  auto bootstrap_node = other.members.front();
+  if (bootstrap_node == other.node)
     self_.founder_uuid = other.data_uuid;
-  else if (founder == other.to
-           && greeted_by_.size() >= other.members.size() / 2)
+  else if (bootstrap_node == other.to
+           && accepted_by_.size() >= other.members.size() / 2)
     self_.founder_uuid = self_.data_uuid;
   else
     return;
@@ -143,9 +145,12 @@ void cluster_member::hand_over() const {
     std::chrono::duration_cast<std::chrono::milliseconds>(
       config_->node.shutdown_time / 4));
   if (done)
-    spdlog::info("[leads-handed-over] node leads no group any more");
+    spdlog::info("[leads-handed-over] node has transferred the leadership of "
+                 "all its Raft groups to other members");
   else
-    spdlog::warn("[leads-kept] node finds no member to take over its groups");
+    spdlog::warn(
+      "[leads-kept] node could not transfer the leadership of all its Raft "
+      "groups before the shutdown. The other members must elect new leaders.");
 }
 
 void cluster_member::close() {

@@ -39,9 +39,9 @@ public:
   void close();
 
 private:
-  cluster::link::handshake greeting(node_id to) const;
+  cluster::link::handshake handshake_for(node_id to) const;
   void met(const cluster::link::handshake& other);
-  void wait_for_witness() const;
+  void wait_for_first_link() const;
 
   shared_options config_;
   const local_replicas& replicas_;
@@ -50,7 +50,7 @@ private:
   /// This node's own handshake data, and the members whose handshake it has
   /// accepted. Only the network thread uses these two fields.
   cluster::link::handshake self_;
-  std::set<node_id> greeted_by_;
+  std::set<node_id> accepted_by_;
   std::atomic<actors::tls_context_ptr> tls_;
   std::unique_ptr<cluster::link::network> network_;
 };

@@ -17,7 +17,7 @@ namespace {
 /// True if the store was created to bootstrap a cluster, and no majority of the
 /// members has accepted it yet. A store that was created for a single node does
 /// not match, because its replica ids have no offset.
-bool is_unwitnessed(const storage::start_report& found) {
+bool is_unconfirmed_bootstrap(const storage::start_report& found) {
   auto offset = storage::replica_offset_of(found.data_uuid);
   return found.founder_uuid.empty() && found.restored_at == 0
          && std::ranges::all_of(found.replicas, [offset](const auto& x) {
@@ -38,7 +38,7 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
   host.cluster.members = std::move(members);
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
   host.cluster.cache_validity = slots.cache_validity;
-  host.cluster.needs_witnesses = is_unwitnessed(found);
+  host.cluster.needs_witnesses = is_unconfirmed_bootstrap(found);
   host.send = peers.sender();
   host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {
     auto work = std::make_shared<storage::cut_work>();

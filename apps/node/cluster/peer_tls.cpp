@@ -22,7 +22,7 @@ load_peer_tls(const option_values& x) {
   return configs::config_error{.key = key, .text = key + ": " + tls.error()};
 }
 
-std::string doubt_of_certificate(SSL_CTX* context) {
+std::string certificate_warning(SSL_CTX* context) {
   if (context == nullptr)
     return {};
   STACK_OF(X509)* chain = nullptr;
@@ -38,8 +38,8 @@ std::string doubt_of_certificate(SSL_CTX* context) {
              == 1
         && X509_STORE_CTX_set_purpose(check.get(), purpose) == 1
         && X509_verify_cert(check.get()) != 1)
-      return std::string{"cluster.tls-cert-file: members with this CA refuse "
-                         "the certificate: "}
+      return std::string{"cluster.tls-cert-file: members that use this CA will "
+                         "reject the certificate: "}
              + X509_verify_cert_error_string(
                X509_STORE_CTX_get_error(check.get()));
   }

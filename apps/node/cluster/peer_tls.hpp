@@ -15,6 +15,6 @@ load_peer_tls(const option_values& x);
 
 /// Returns the reason why a member with the same CA would reject this node's
 /// certificate. Returns "" if the certificate is valid or `context` is null.
-std::string doubt_of_certificate(SSL_CTX* context);
+std::string certificate_warning(SSL_CTX* context);
 
 } // namespace jindou::app

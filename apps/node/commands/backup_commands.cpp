@@ -77,9 +77,9 @@ result<std::string, refusal> token_of(const configs::options& chosen) {
   auto token = read_secret({"manager token", path});
   if (!token)
     return refusal{token.error().text
-                   + "; give the configuration of the running node with "
-                     "--config-file or --http.manager-token-file, as a user "
-                     "who may read that file"};
+                   + ". Pass the configuration of the running node with "
+                     "--config-file or --http.manager-token-file, and run this "
+                     "command as a user who can read the token file"};
   return *token;
 }
 
@@ -146,10 +146,10 @@ result<http_answer, refusal> round_trip(const std::string& address,
   socket.expires_after(answer_time_max);
   socket.connect(ip::tcp::endpoint{ip::make_address(to->ip, wrong), to->port});
   if (!socket)
-    return refusal{"no node answers at " + address + ": "
+    return refusal{"cannot connect to a node at " + address + ": "
                    + socket.error().message()};
   if (!(socket << request << std::flush))
-    return refusal{"the node at " + address + " hung up"};
+    return refusal{"the node at " + address + " closed the connection"};
   std::string bytes(answer_bytes_max, '\0');
   bytes.resize(static_cast<std::size_t>(
     socket.read(bytes.data(), answer_bytes_max).gcount()));
@@ -157,7 +157,7 @@ result<http_answer, refusal> round_trip(const std::string& address,
   parser.eager(true);
   parser.put(boost::asio::const_buffer{bytes.data(), bytes.size()}, wrong);
   if (!parser.is_header_done())
-    return refusal{"what answers at " + address + " is no node"};
+    return refusal{"the server at " + address + " is not a jindou node"};
   return parser.release();
 }
 
@@ -178,11 +178,13 @@ result<flat_object, refusal> ask(const configs::options& chosen,
   if (status == 401)
     return refusal{"the node does not accept this manager token"};
   if (status == 404)
-    return refusal{"what answers at " + address
-                   + " cannot make backups; is it an older node?"};
+    return refusal{
+      "the server at " + address
+      + " cannot make backups. It may be an older version of jindou"};
   flat_object said;
   if (!said.read(got->body()))
-    return refusal{"the node answered " + std::to_string(status)};
+    return refusal{"the node responded with HTTP status "
+                   + std::to_string(status)};
   if (status != 200)
     return refusal{said.text_of("msg", std::to_string(status))};
   return said;
@@ -194,8 +196,9 @@ int report_backup(const std::string& dir, std::uint64_t total,
   std::error_code unseen;
   if (!std::filesystem::exists(dir, unseen) && !unseen)
     std::fprintf(stderr,
-                 "jindou-node: %s is where the node sees it, not here: a "
-                 "service or container has a /tmp and more of its own\n",
+                 "jindou-node: the node wrote the backup to %s in its own file "
+                 "system, but that path does not exist here. A systemd service "
+                 "or a container has its own /tmp and other directories.\n",
                  dir.c_str());
   std::printf("backup of %llu bytes in %s\n",
               static_cast<unsigned long long>(total), dir.c_str());
@@ -205,8 +208,9 @@ int report_backup(const std::string& dir, std::uint64_t total,
   auto damage = state.text_of("damage");
   if (damage.empty())
     return behind.empty() ? configs::exit_ok : configs::exit_damaged;
-  complain("the store that was copied is damaged, keep older backups: "
-           + damage);
+  complain(
+    "keep your older backups, because the store that was copied is corrupt: "
+    + damage);
   return configs::exit_damaged;
 }
 
@@ -223,12 +227,13 @@ int follow(const configs::options& chosen, const std::string& token,
     auto total = state->number_of("total_bytes");
     auto done = state->number_of("done_bytes");
     if (state->text_of("dir") != dir || at == "none")
-      return complain("the node has begun something else");
+      return complain("the node no longer reports this backup. It has "
+                      "restarted or has started another backup");
     if (at == "failed") {
       line.end();
       return complain(state->text_of("reason", "the backup failed"));
     }
-    line.show(at == "copying" ? "copies" : "checks", done, total);
+    line.show(at == "copying" ? "copying" : "checking", done, total);
     if (at != "done")
       continue;
     line.end();
@@ -247,7 +252,8 @@ int backup_to(const configs::options& chosen) {
     return complain(chosen.maintenance.backup_to + ": " + code.message());
   auto body = "{\"dir\":" + wire::json_string(dir) + "}";
   if (flat_object echo; !echo.read(body) || echo.text_of("dir") != dir)
-    return complain(dir + " is not UTF-8, so no node can be told of it");
+    return complain(
+      dir + " is not valid UTF-8, so the path cannot be sent to the node");
   auto token = token_of(chosen);
   if (!token)
     return complain(token.error().text);
@@ -261,7 +267,7 @@ int restore_from(const configs::options& chosen) {
   progress_line line;
   auto& dir = chosen.node.data_dir;
   auto show = [&](std::uint64_t x, std::uint64_t all) {
-    line.show("copies", x, all);
+    line.show("copying", x, all);
     return true;
   };
   storage::restore_target to{chosen.node.id, chosen.cluster.id,

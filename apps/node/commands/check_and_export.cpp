@@ -57,8 +57,8 @@ bool is_backup(const std::string& dir) {
              && !has("/store.made"));
 }
 
-void tell_checksum(const storage::result<storage::copy_manifest>& x,
-                   damage_lines& damage) {
+void print_checksum(const storage::result<storage::copy_manifest>& x,
+                    damage_lines& damage) {
   if (!x)
     return damage(x.error().context);
   std::printf("backup of %s: the checksum is right\n",
@@ -127,7 +127,7 @@ int check_store(const configs::options& chosen) {
   auto census = store ? storage::check_store(**store) : store.error();
   auto pages = checking.get();
   if (sum)
-    tell_checksum(*sum, damage);
+    print_checksum(*sum, damage);
   if (!census || !pages)
     return give_up(dir, census ? pages.error() : census.error());
   for (const auto& what : pages->damage)

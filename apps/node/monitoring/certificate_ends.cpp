@@ -60,7 +60,9 @@ void certificate_ends::add_gauges(metrics& to) {
   for (std::size_t i = 0; i < all.size(); ++i)
     if (ends_[i] != 0)
       to.gauge("jindou_certificate_end_timestamp_seconds",
-               "When the first certificate in the file of an option ends.",
+               "Earliest expiry time, in seconds since 1970, of the "
+               "certificates that the node loaded from a file. The label "
+               "option names the option that configures the file.",
                "option=\"" + all[i].first + '"',
                [this, i] { return static_cast<double>(ends_[i].load()); });
 }

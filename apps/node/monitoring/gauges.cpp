@@ -42,10 +42,51 @@ private:
 };
 
 void add_version_gauge(metrics& to) {
-  to.gauge("jindou_build_info", "Versions of the program and of its store.",
+  to.gauge("jindou_build_info",
+           "Always 1. The label version is the version of jindou, and "
+           "store_format is the version of the store format that it writes.",
            fmt::format(R"(version="{}",store_format="{}")", configs::version,
                        storage::schema::version),
            [] { return 1.0; });
+}
+
+/// Registers the gauges of disk space, retention and corruption. `replicas`
+/// must stay alive as long as the metrics are scraped.
+void add_store_gauges(metrics& to, const local_replicas* replicas) {
+  auto add = [&to](const char* name, const char* help, const char* labels,
+                   std::function<double()> read) {
+    to.gauge(name, help, labels, std::move(read));
+  };
+  auto as_double = [](auto x) { return static_cast<double>(x); };
+  add("jindou_store_free_bytes",
+      "Free space in bytes on the disk that holds the data directory.", "",
+      [=] { return as_double(replicas->health().free_bytes.load()); });
+  add("jindou_store_full",
+      "1 if the store rejects new messages, usually because its disk has too "
+      "little free space. Otherwise 0.",
+      "", [=] { return replicas->health().no_space ? 1.0 : 0.0; });
+  add("jindou_retention_held_groups",
+      "Number of Raft groups led by this node in which retention cannot remove "
+      "messages yet, because it waits for another member or for a webhook.",
+      "", [=] { return as_double(replicas->health().retention_held.load()); });
+  add("jindou_erased_timestamp_seconds",
+      "A time in seconds since 1970. All messages that retention removed "
+      "before this time are erased from this node's store. 0 until the first "
+      "erasure sweep after the start has finished.",
+      "", [=] {
+        return as_double(replicas->health().erased_to_ms.load()) / 1'000;
+      });
+  add("jindou_groups_damaged",
+      "Number of Raft groups whose replica on this node is corrupt and out of "
+      "service.",
+      "",
+      [=] { return as_double(replicas->condition().damaged_groups().size()); });
+  add("jindou_messages_damaged",
+      "Number of messages in this node's store that are known to be corrupt "
+      "and cannot be read.",
+      "", [=, book = replicas->damaged_messages()] {
+        return as_double(book->size());
+      });
 }
 
 } // namespace
@@ -64,25 +105,44 @@ void node::impl::add_pool_gauges() {
                     });
   };
   using inspection::pool_load;
-  add("jindou_actors", "Living actors of a pool.", &pool_load::actors);
-  add("jindou_queue_depth", "Events that wait in a pool.", &pool_load::queue);
-  add("jindou_queue_longest", "Events that wait for one actor, at most.",
+  add("jindou_actors",
+      "Number of running actors in a pool. The label pool is user, channel or "
+      "pusher.",
+      &pool_load::actors);
+  add("jindou_queue_depth",
+      "Number of events in the queues of all actors of a pool. The label pool "
+      "is user, channel or pusher.",
+      &pool_load::queue);
+  add("jindou_queue_longest",
+      "Number of events in the longest actor queue of a pool. The label pool "
+      "is user, channel or pusher.",
       &pool_load::longest);
-  add("jindou_queue_limit", "Events that may wait for one actor.",
+  add("jindou_queue_limit",
+      "Maximum number of events that the queue of one actor may hold. The "
+      "label pool is user, channel or pusher.",
       &pool_load::limit);
 }
 
 /// Registers gauges under the names that WuKongIM v2 uses, so that existing
 /// dashboards keep working.
 void node::impl::add_known_gauges() {
-  auto add
-    = [this](const char* name, const std::function<std::size_t()>& read) {
-        stats_->gauge(name, "As WuKongIM v2 names it.", "",
-                      [read] { return static_cast<double>(read()); });
-      };
-  add("app_conn_count", [this] { return gateway_->connection_count(); });
-  add("app_online_user_count", [this] { return sessions_->user_count(); });
-  add("app_online_device_count", [this] { return sessions_->session_count(); });
+  auto add = [this](const char* name, const char* help,
+                    const std::function<std::size_t()>& read) {
+    stats_->gauge(name, help, "",
+                  [read] { return static_cast<double>(read()); });
+  };
+  add("app_conn_count",
+      "Number of open client connections on this node. This is the WuKongIM v2 "
+      "name of jindou_connections.",
+      [this] { return gateway_->connection_count(); });
+  add("app_online_user_count",
+      "Number of users that have at least one session on this node. This is "
+      "the WuKongIM v2 name of jindou_online_users.",
+      [this] { return sessions_->user_count(); });
+  add("app_online_device_count",
+      "Number of logged-in client sessions on this node. This is the WuKongIM "
+      "v2 name of jindou_sessions.",
+      [this] { return sessions_->session_count(); });
 }
 
 void node::impl::add_gauges() {
@@ -95,37 +155,24 @@ void node::impl::add_gauges() {
   auto others = peer::member_ids(config_->cluster.members);
   if (std::erase(others, replicas_->node()) != 0)
     add_member_gauges(*stats_, replicas_->host(), peers_, others);
+  add_store_gauges(*stats_, replicas_.get());
   auto add = [this](const char* name, const char* help, const char* labels,
                     std::function<double()> read) {
     stats_->gauge(name, help, labels, std::move(read));
   };
   auto as_double = [](auto x) { return static_cast<double>(x); };
-  add("jindou_store_free_bytes", "Free space of the disk of the store.", "",
-      [=, this] { return as_double(replicas_->health().free_bytes.load()); });
-  add("jindou_store_full", "1: the store takes no new messages.", "",
-      [=, this] { return replicas_->health().no_space ? 1.0 : 0.0; });
-  add(
-    "jindou_retention_held_groups", "Groups that may not remove yet.", "",
-    [=, this] { return as_double(replicas_->health().retention_held.load()); });
-  add("jindou_erased_timestamp_seconds",
-      "What retention removed before then has left this store.", "", [=, this] {
-        return as_double(replicas_->health().erased_to_ms.load()) / 1'000;
-      });
-  add("jindou_groups_damaged", "Groups that a damaged replica ended.", "",
-      [=, this] {
-        return as_double(replicas_->condition().damaged_groups().size());
-      });
-  add("jindou_messages_damaged", "Messages that cannot be read any more.", "",
-      [=, book = replicas_->damaged_messages()] {
-        return as_double(book->size());
-      });
-  add("jindou_connections", "Open client connections.", "",
-      [=, this] { return as_double(gateway_->connection_count()); });
-  add("jindou_recv_bytes", "Messages that wait for clients or their RECVACK.",
+  add("jindou_connections",
+      "Number of open client connections on this node, including those that "
+      "have not logged in.",
+      "", [=, this] { return as_double(gateway_->connection_count()); });
+  add("jindou_recv_bytes",
+      "Bytes of memory held by messages that wait to be sent to clients or "
+      "wait for a RECVACK.",
       "", [=] { return as_double(actors::recv_memory::bytes()); });
-  add("jindou_sessions", "Logged-in sessions.", "",
-      [=, this] { return as_double(sessions_->session_count()); });
-  add("jindou_online_users", "Users with a session.", "",
+  add("jindou_sessions", "Number of logged-in client sessions on this node.",
+      "", [=, this] { return as_double(sessions_->session_count()); });
+  add("jindou_online_users",
+      "Number of users that have at least one session on this node.", "",
       [=, this] { return as_double(sessions_->user_count()); });
 }
 

@@ -63,7 +63,7 @@ result<inspection::secrets, start_error> node::impl::shell_secrets() const {
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
     auto path = (given.empty() ? config_->node.data_dir : given) + "/" + name
                 + ".secret";
-    auto secret = secret_of({"secret of the shell", path});
+    auto secret = secret_of({"shell secret", path});
     if (!secret)
       return secret.error();
     *to = *std::move(secret);
@@ -117,7 +117,8 @@ void node::impl::open_shell_port() {
   if (config_->inspection.addr.empty() && !member_)
     return;
   auto closed = [this](const std::string& why) {
-    spdlog::warn("[shell-closed] node lets no jindou-shell in at {}: {}",
+    spdlog::warn("[shell-closed] cannot open the inspection port {}, so "
+                 "jindou-shell cannot connect: {}",
                  config_->inspection.addr, why);
   };
   auto secrets = shell_secrets();

@@ -43,12 +43,12 @@ void add_page_of_accounts(const std::shared_ptr<actors::system_accounts>& to,
 
 std::function<void(const remote_push&)>
 link_pushes(cluster::link::transport_port& peers,
-            const std::shared_ptr<actors::change_router>& news,
+            const std::shared_ptr<actors::change_router>& router,
             const actors::online_users& online, metrics_ptr stats) {
   auto relay = std::make_shared<actors::push_relay>(actors::push_relay_options{
     peers.sender(),
     [online](std::string_view uid) { return online.other_nodes(uid); },
-    [news](const channel_delivery_ptr& x) { news->on_push(x); },
+    [router](const channel_delivery_ptr& x) { router->on_push(x); },
     std::move(stats)});
   peers.subscribe(peer::service::push,
                   {[relay](const peer::link_state& x) { relay->on_link(x); },
@@ -58,8 +58,9 @@ link_pushes(cluster::link::transport_port& peers,
 
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::change_router& news, const slot_map& slots) {
-  news.watch([accounts](const command::any& x, bool) { accounts->follow(x); });
+                       actors::change_router& router, const slot_map& slots) {
+  router.watch(
+    [accounts](const command::any& x, bool) { accounts->follow(x); });
   result<std::string> last = std::string{};
   do {
     last = await_reply<std::string>([&](const auto& done) {
@@ -67,9 +68,11 @@ follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
     });
   } while (last && !last->empty());
   if (!last && last.error() == errc::unknown)
-    return start_error{.text = "the store does not answer in time"};
+    return start_error{
+      .text = "timeout while reading the system accounts from the store"};
   if (!last)
-    spdlog::warn("[no-system-accounts] nobody but ____system is one: {}",
+    spdlog::warn("[no-system-accounts] cannot load system accounts: {}. Only "
+                 "____system is treated as a system account.",
                  to_string(last.error()));
   return {};
 }

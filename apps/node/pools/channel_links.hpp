@@ -17,7 +17,7 @@ namespace jindou::app {
 /// pushes to other nodes, for use as `channel_services::relay`.
 std::function<void(const remote_push&)>
 link_pushes(cluster::link::transport_port& peers,
-            const std::shared_ptr<actors::change_router>& news,
+            const std::shared_ptr<actors::change_router>& router,
             const actors::online_users& online, metrics_ptr stats);
 
 /// Loads the system accounts from this node's applied state, and keeps them up
@@ -26,6 +26,6 @@ link_pushes(cluster::link::transport_port& peers,
 /// Errors: a timeout of the store.
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::change_router& news, const slot_map& slots);
+                       actors::change_router& router, const slot_map& slots);
 
 } // namespace jindou::app

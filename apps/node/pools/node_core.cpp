@@ -108,8 +108,10 @@ barrier_on(const slot_map& slots, group_id first, std::size_t end) {
     return {};
   std::vector<group_id> all(end - first);
   std::iota(all.begin(), all.end(), first);
-  return [ask = slots.barrier, all](bool in_force, reply_ptr<void> answer) {
-    ask(std::make_shared<barrier>(barrier{all, in_force, std::move(answer)}));
+  return [ask = slots.barrier, all](bool wait_until_visible,
+                                    reply_ptr<void> answer) {
+    ask(std::make_shared<barrier>(
+      barrier{all, wait_until_visible, std::move(answer)}));
   };
 }
 

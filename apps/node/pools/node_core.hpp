@@ -90,7 +90,7 @@ private:
 /// Returns a function that runs a read barrier on the groups from `first` to
 /// `end` - 1. It lists the groups explicitly, so that the barrier also waits
 /// for a group that has no leader. The function is empty on a single node.
-std::function<void(bool in_force, reply_ptr<void>)>
+std::function<void(bool wait_until_visible, reply_ptr<void>)>
 barrier_on(const slot_map& slots, group_id first, std::size_t end);
 
 /// Returns the wall-clock time in milliseconds since 1970.

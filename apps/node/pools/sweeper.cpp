@@ -75,8 +75,9 @@ void sweeper_state::watch(const lease& who, std::string_view pool,
   if (std::find(reported_.begin(), reported_.end(), turn) != reported_.end())
     return;
   options_.stats->add(counter::turns_overdue);
-  spdlog::warn("[turn-overdue] {} {} runs one turn for {} ms", pool, key,
-               (now_ns_ - since) / 1'000'000);
+  spdlog::warn("[turn-overdue] {} {} has been in one scheduler run for {} ms. "
+               "A handler may be blocked.",
+               pool, key, (now_ns_ - since) / 1'000'000);
 }
 
 void sweeper_state::on_tick() {

@@ -81,14 +81,14 @@ storage::result<caf::actor> start_repairer(caf::actor_system& system,
 }
 
 peer::receiver repair_receiver(const caf::actor& repairer) {
-  auto tell = [to = repairer.address()](repair_input x) {
+  auto forward = [to = repairer.address()](repair_input x) {
     caf::anon_send(caf::actor_cast<caf::actor>(to), std::move(x));
   };
-  return {[tell](const peer::link_state& x) {
-            tell({x, {}});
+  return {[forward](const peer::link_state& x) {
+            forward({x, {}});
           },
-          [tell](peer::batch x) {
-            tell({std::nullopt, std::move(x)});
+          [forward](peer::batch x) {
+            forward({std::nullopt, std::move(x)});
           }};
 }
 

@@ -143,8 +143,8 @@ result<void, start_error> local_replicas::settle(caf::actor_system& system,
   if (!wait_until_ready())
     return start_error{configs::exit_failed,
                        "data directory " + config->node.data_dir
-                         + ": a group does not get ready; "
-                           "the lines above may say why"};
+                         + ": timeout while waiting for a Raft group to become "
+                           "ready. Earlier log lines may show the reason"};
   if (!founds_)
     return {};
   auto e = keep_slot_table(system, slots_, data_groups_);

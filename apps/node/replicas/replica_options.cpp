@@ -19,13 +19,15 @@ restored_groups(const storage::start_report& report) {
   std::vector<cluster::restored_group> res;
   for (auto& x : report.replicas) {
     if (!x.healthy()) {
-      spdlog::error("[replica-quarantined] group {} takes no part: {}",
+      spdlog::error("[replica-quarantined] the replica of group {} is "
+                    "quarantined and out of service: {}",
                     x.row.group, x.quarantine_reason);
       continue;
     }
     if (x.looked_at_again)
-      spdlog::info("[replica-back] group {} takes part again: it was set aside "
-                   "when a single message was enough for that",
+      spdlog::info("[replica-back] the replica of group {} is back in service. "
+                   "An earlier version quarantined it, but corrupt messages "
+                   "alone no longer cause a quarantine.",
                    x.row.group);
     cluster::restored_group g{storage::restored_of(x), {}};
     for (auto& t : x.tail)
@@ -48,10 +50,9 @@ std::shared_ptr<storage::damage_list>
 damage_list_of(const storage::start_report& report,
                const log_writer_actor& writer) {
   if (!report.damaged.empty())
-    spdlog::error(
-      "[messages-damaged] store has damaged messages: {}, the first "
-      "is {}; everything else goes on",
-      report.damaged.size(), report.damaged.front().what);
+    spdlog::error("[messages-damaged] store has corrupt messages: {}, the "
+                  "first is {}. All other messages are still available.",
+                  report.damaged.size(), report.damaged.front().what);
   auto note = [to = writer.address()](const storage::damaged_row& x) {
     keep_note(to, put_of(x));
   };
@@ -75,8 +76,8 @@ std::uint32_t data_groups_of(const storage::start_report& report,
   for (auto& x : report.replicas)
     groups = std::max<std::uint32_t>(groups, x.row.group);
   if (groups != config->cluster.groups)
-    spdlog::warn("[groups-kept] store keeps the {} groups it was made with; "
-                 "cluster.groups = {} counts for new ones",
+    spdlog::warn("[groups-kept] store keeps the {} groups that it was created "
+                 "with. cluster.groups = {} applies only to a new store.",
                  groups, config->cluster.groups);
   return groups;
 }

@@ -38,14 +38,14 @@ erasure_runner::clock::time_point erasure_runner::turn() {
 erasure_runner::clock::duration erasure_runner::step() {
   if (begun_.count() == 0) {
     begun_ = std::chrono::system_clock::now().time_since_epoch();
-    cuts_wait_ = options_.health->lacks.load() != nullptr;
+    checkpoints_blocked_ = options_.health->lacks.load() != nullptr;
     eraser_.begin();
   } else if (!eraser_.busy()) {
     // The sweep is complete. It may have missed removals from just before its
     // start, which were not in a state checkpoint yet. So report a time that is
     // two checkpoint intervals earlier.
     auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
-    if (!cuts_wait_)
+    if (!checkpoints_blocked_)
       options_.health->erased_to_ms = whole_ms(to);
     return pause_;
   }

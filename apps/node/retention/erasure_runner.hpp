@@ -37,7 +37,7 @@ private:
   std::chrono::system_clock::duration begun_{};
   /// True if the store was rejecting writes when the sweep started. State
   /// checkpoints are delayed then, so the sweep can miss removals of any age.
-  bool cuts_wait_ = false;
+  bool checkpoints_blocked_ = false;
   /// The step that is being written. The pointer expires when the log writer
   /// has made the step durable.
   std::weak_ptr<storage::cut_work> writing_;

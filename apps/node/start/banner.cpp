@@ -23,7 +23,7 @@ std::string from_here(const std::string& addr) {
 /// itself.
 std::string look_inside(const banner_facts& x) {
   if (x.inspection.empty())
-    return "  no shell: inspection.addr is off or taken\n";
+    return "  no shell: inspection.addr is empty or could not be opened\n";
   auto res = fmt::format("  look inside with: {}", x.shell);
   auto address = from_here(x.inspection);
   if (address != "127.0.0.1:5301")
@@ -89,6 +89,7 @@ std::string banner(const banner_facts& x) {
   res += fmt::format("  {} listen --addr {} --uid bob --token bob-secret "
                      "--count 1 &\n",
                      x.client, tcp);
+  res += "  sleep 1\n"; // gives bob time to log in
   res += fmt::format("  {} send --addr {} --uid alice --token alice-secret "
                      "--to bob \"hello\"\n",
                      x.client, tcp);

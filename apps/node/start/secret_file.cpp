@@ -67,9 +67,11 @@ result<std::string, start_error> read_secret(const secret_file& x) {
   while (!secret.empty() && secret.back() <= ' ')
     secret.pop_back();
   if (secret.empty())
-    return content_fault(x, "empty; remove it, the next start makes one");
+    return content_fault(
+      x,
+      "the file is empty. Remove it, and the next start creates a new secret");
   if (secret.size() > secret_bytes_max)
-    return content_fault(x, "too long");
+    return content_fault(x, "the secret is too long (more than 1024 bytes)");
   return secret;
 }
 
@@ -78,10 +80,11 @@ result<std::string, start_error> secret_of(const secret_file& x) {
   if (stat(x.path.c_str(), &info) == 0)
     return (info.st_mode & 077) == 0
              ? read_secret(x)
-             : content_fault(x, "readable by others; run chmod 600 on it");
+             : content_fault(
+               x, "the file is readable by others. Run chmod 600 on it");
   auto secret = random_secret();
   if (secret.empty())
-    return start_error{1, about(x, "there is no randomness")};
+    return start_error{1, about(x, "the random number generator failed")};
   // Write a temporary file and rename it. After a power failure, the secret
   // file is then either complete or missing.
   auto draft = x.path + ".new";

@@ -29,7 +29,8 @@ std::chrono::milliseconds member_state::note(const std::string& not_ready,
 }
 
 void stopping() {
-  sd_notify(0, "STOPPING=1\nSTATUS=finishes what is in flight");
+  sd_notify(0, "STOPPING=1\n"
+               "STATUS=shutting down");
 }
 
 void alive_if(bool lives) {

@@ -26,26 +26,26 @@ std::string listener_in(const std::string& why, const configs::options& x) {
   return {};
 }
 
-std::string cure_of_listener(const std::string& why) {
+std::string listener_advice(const std::string& why) {
   if (why.ends_with(errno_words(EADDRINUSE)))
-    return "another program, or another node, has this port (`ss -ltnp` names "
-           "it); stop it or choose another port";
+    return "Another program or node is using this port (`ss -ltnp` shows "
+           "which). Stop it or choose another port";
   if (why.ends_with(errno_words(EADDRNOTAVAIL)))
-    return "no network interface of this machine has this address";
+    return "No network interface of this machine has this address";
   if (why.ends_with(errno_words(EACCES)))
-    return "only root may take ports below 1024; choose a higher one";
-  return "choose another address";
+    return "Only root can listen on ports below 1024. Choose a higher port";
+  return "Choose another address";
 }
 
-constexpr auto readable = "it must be a file that the user who runs the node "
-                          "can read";
+constexpr auto readable
+  = "The user who runs the node must be able to read this file";
 
 /// Returns the option that caused the start error `why`, and advice on how to
 /// fix it. Either one is empty if it is not known.
 std::pair<std::string, std::string> advice_for(const std::string& why,
                                                const configs::options& x) {
   if (auto key = listener_in(why, x); !key.empty())
-    return {std::move(key), cure_of_listener(why)};
+    return {std::move(key), listener_advice(why)};
   if (why.starts_with("certificate file"))
     return {"gateway.tls-cert-file", readable};
   if (why.starts_with("key "))
@@ -67,18 +67,18 @@ bool reaches_others(const std::string& address) {
 
 configs::config_error explained(const std::string& why,
                                 const configs::options& x) {
-  auto [key, cure] = advice_for(why, x);
-  auto text
-    = (key.empty() ? "" : key + ": ") + why + (cure.empty() ? "" : "; " + cure);
+  auto [key, advice] = advice_for(why, x);
+  auto text = (key.empty() ? "" : key + ": ") + why
+              + (advice.empty() ? "" : ". " + advice);
   return {.key = std::move(key), .text = std::move(text)};
 }
 
-std::vector<std::string> doubts(const configs::options& x) {
+std::vector<std::string> option_warnings(const configs::options& x) {
   std::vector<std::string> out;
   if (!x.http.manager_token_on && reaches_others(x.http.addr))
     out.push_back("http.manager-token-on is off and http.addr is " + x.http.addr
-                  + ": whoever reaches this address may read and send in the "
-                    "name of everybody");
+                  + ". Anyone who can connect to this address can read and "
+                    "send messages as any user");
   return out;
 }
 

@@ -19,6 +19,6 @@ configs::config_error explained(const std::string& why,
 /// Returns a warning for each setting that is valid but is probably a mistake,
 /// such as an HTTP API without a token on a public address. Each warning names
 /// the option.
-std::vector<std::string> doubts(const configs::options& x);
+std::vector<std::string> option_warnings(const configs::options& x);
 
 } // namespace jindou::app

@@ -14,24 +14,25 @@ using storage::fault;
 std::string_view advice(fault what) {
   switch (what) {
   case fault::full:
-    return "free some space and start again";
+    return "Free some disk space and start the node again";
   case fault::io:
   case fault::sync:
-    return "look into the log of the kernel before you start again";
+    return "Check the kernel log for disk errors before you start the node "
+           "again";
   case fault::corrupt:
-    return "the file is damaged; keep a copy of it and restore a backup";
+    return "The file is corrupt. Keep a copy of it and restore a backup";
   case fault::readonly:
-    return "the user of this process must be able to write the directory and "
-           "its files";
+    return "The user who runs the node must be able to write to the directory "
+           "and its files";
   case fault::locked:
-    return "stop the other process, or name another directory";
+    return "Stop the other process, or use another data directory";
   case fault::newer_schema:
-    return "start the version that wrote it, or restore a backup made before "
-           "the upgrade";
+    return "Run the version of jindou that wrote this store, or restore a "
+           "backup from before the upgrade";
   case fault::foreign:
-    return "mend that, or name another directory in node.data-dir";
+    return "Fix this, or set node.data-dir to another directory";
   case fault::no_memory:
-    return "give the process more memory";
+    return "Give the process more memory";
   case fault::none:
   case fault::gone: // says so itself
   case fault::membership:
@@ -74,7 +75,7 @@ start_error store_fault(const std::string& dir, const storage::error& e) {
                                  : "data directory " + dir + ": ")
               + words_of(e);
   if (auto what = advice(e.what); !what.empty())
-    text += "; " + std::string{what};
+    text += ". " + std::string{what};
   return {code_of(e.what), text};
 }
 

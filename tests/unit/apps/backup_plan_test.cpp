@@ -27,7 +27,7 @@ TEST_F(backup_plan_test, is_due_once_a_day_from_its_time_on) {
   EXPECT_TRUE(plan.due(today + 48 * hour));
 }
 
-TEST_F(backup_plan_test, goes_on_after_a_clock_that_was_ahead) {
+TEST_F(backup_plan_test, continues_after_the_clock_was_ahead) {
   plan.made(today + 9'000 * hour, "");
   EXPECT_TRUE(plan.due(today + hour));
 }
@@ -41,10 +41,10 @@ TEST_F(backup_plan_test, tries_again_an_hour_after_a_failure) {
   EXPECT_EQ(plan.fault(today + 31 * hour), "");
 }
 
-TEST_F(backup_plan_test, misses_a_good_one_also_where_nothing_has_failed) {
-  EXPECT_EQ(plan.fault(today + 30 * hour), "no good one for 30 hours");
+TEST_F(backup_plan_test, reports_an_overdue_or_suspect_backup) {
+  EXPECT_EQ(plan.fault(today + 30 * hour), "no good daily backup for 30 hours");
   EXPECT_EQ(backup_plan(at, today, 0, today).fault(today),
-            "the last one is doubtful");
+            "the last daily backup is suspect");
 }
 
 } // namespace jindou::app

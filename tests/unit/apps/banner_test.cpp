@@ -36,6 +36,7 @@ TEST(banner_test, says_where_the_node_is_and_how_to_send_a_first_message) {
   EXPECT_TRUE(says(x, "token: $(cat /data/manager.token)"));
   EXPECT_TRUE(says(x, "http://127.0.0.1:5001/user/token"));
   EXPECT_TRUE(says(x, "build/bin/jindou-client send --addr 127.0.0.1:5100 "));
+  EXPECT_TRUE(says(x, " --count 1 &\n  sleep 1\n  build/bin/jindou-client "));
   EXPECT_FALSE(says(x, "over TLS"));
 }
 

@@ -21,15 +21,14 @@ protected:
 
 } // namespace
 
-TEST_F(scheduler_probe_test, beats_while_the_scheduler_goes_on) {
+TEST_F(scheduler_probe_test, responds_while_the_scheduler_runs) {
   for (int i = 0; i < 3; ++i) {
     EXPECT_TRUE(aut->answered());
     settle();
   }
 }
 
-TEST_F(scheduler_probe_test,
-       stops_while_the_scheduler_is_stuck_and_beats_again) {
+TEST_F(scheduler_probe_test, fails_while_the_scheduler_is_stuck_and_recovers) {
   EXPECT_TRUE(aut->answered());
   for (int i = 0; i < 3; ++i)
     EXPECT_FALSE(aut->answered());
@@ -40,7 +39,7 @@ TEST_F(scheduler_probe_test,
 }
 
 TEST_F(scheduler_probe_test,
-       a_service_manager_hears_nothing_of_a_stuck_scheduler) {
+       sends_no_watchdog_notice_while_the_scheduler_is_stuck) {
   test::notify_socket manager;
   service::alive_if(aut->answered());
   EXPECT_EQ(manager.next_here(), "WATCHDOG=1");

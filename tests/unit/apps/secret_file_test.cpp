@@ -74,9 +74,9 @@ TEST_F(secret_file_test, refuses_one_that_others_can_read) {
 
 TEST_F(secret_file_test, refuses_an_empty_one_and_one_without_end) {
   write("\n");
-  EXPECT_NE(refusal().find("empty; remove it"), std::string::npos);
+  EXPECT_NE(refusal().find("empty. Remove it"), std::string::npos);
   write("");
-  EXPECT_NE(refusal().find("empty; remove it"), std::string::npos);
+  EXPECT_NE(refusal().find("empty. Remove it"), std::string::npos);
   write(std::string(2'000, 'x') + "\n");
   EXPECT_NE(refusal().find("too long"), std::string::npos);
 }

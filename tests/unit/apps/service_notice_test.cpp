@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 // NOLINTBEGIN(concurrency-mt-unsafe): no other thread runs
-TEST(service_notice_test, tells_the_watchdog_at_a_quarter_of_its_time) {
+TEST(service_notice_test, notifies_at_a_quarter_of_the_watchdog_time) {
   ::setenv("WATCHDOG_USEC", "200000", 1);
   auto interval = jindou::app::service::watchdog_interval();
   ::unsetenv("WATCHDOG_USEC");
@@ -25,7 +25,7 @@ TEST(service_notice_test, ends_the_start_of_a_member_when_it_is_ready) {
   EXPECT_EQ(manager.next_here(), "STATUS=not ready: disk-full");
 }
 
-TEST(service_notice_test, lets_nobody_wait_for_ever_for_a_lonely_member) {
+TEST(service_notice_test, ends_the_start_of_a_member_after_a_timeout) {
   using jindou::app::service::member_state;
   jindou::test::notify_socket manager;
   std::chrono::steady_clock::time_point now;

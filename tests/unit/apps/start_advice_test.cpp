@@ -14,7 +14,7 @@ TEST(start_advice_test, names_the_option_of_a_port_that_is_taken) {
   EXPECT_NE(got.text.find("choose another port"), std::string::npos);
 }
 
-TEST(start_advice_test, tells_certificate_and_key_apart) {
+TEST(start_advice_test, distinguishes_certificate_and_key) {
   configs::options x;
   EXPECT_EQ(app::explained("certificate file 'c' cannot be read", x).key,
             "gateway.tls-cert-file");
@@ -27,7 +27,7 @@ TEST(start_advice_test, tells_certificate_and_key_apart) {
             "gateway.tls-key-file");
 }
 
-TEST(start_advice_test, names_who_must_read_the_token) {
+TEST(start_advice_test, names_the_option_of_an_unreadable_token) {
   auto got = app::explained("manager token /etc/t: Permission denied", {}).text;
   EXPECT_EQ(got.find("http.manager-token-file: manager token /etc/t"), 0u);
 }
@@ -38,16 +38,17 @@ TEST(start_advice_test, leaves_other_reasons_alone) {
   EXPECT_EQ(got.text, "the disk is full");
 }
 
-TEST(start_advice_test, doubts_an_api_that_asks_nobody_on_an_open_address) {
+TEST(start_advice_test, warns_of_a_public_api_without_a_token) {
   configs::options x;
-  EXPECT_TRUE(app::doubts(x).empty());
+  EXPECT_TRUE(app::option_warnings(x).empty());
   x.http.addr = "0.0.0.0:5001";
-  EXPECT_TRUE(app::doubts(x).empty());
+  EXPECT_TRUE(app::option_warnings(x).empty());
   x.http.manager_token_on = false;
-  ASSERT_EQ(app::doubts(x).size(), 1u);
-  EXPECT_NE(app::doubts(x)[0].find("http.manager-token-on"), std::string::npos);
+  ASSERT_EQ(app::option_warnings(x).size(), 1u);
+  EXPECT_NE(app::option_warnings(x)[0].find("http.manager-token-on"),
+            std::string::npos);
   for (auto near : {"127.0.0.1:5001", "127.8.0.1:1", "[::1]:5001"}) {
     x.http.addr = near;
-    EXPECT_TRUE(app::doubts(x).empty()) << near;
+    EXPECT_TRUE(app::option_warnings(x).empty()) << near;
   }
 }

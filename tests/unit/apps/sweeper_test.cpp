@@ -86,7 +86,8 @@ TEST_F(sweeper_test, counts_a_turn_over_its_limit_once) {
   }
   EXPECT_EQ(lines.with("[turn-overdue]"),
             std::vector<std::string>{
-              "[turn-overdue] user ann runs one turn for 3000 ms"});
+              "[turn-overdue] user ann has been in one scheduler run for 3000 "
+              "ms. A handler may be blocked."});
 }
 
 TEST_F(sweeper_test, counts_the_next_turn_again) {
@@ -113,7 +114,8 @@ TEST_F(sweeper_test, watches_pushers_too) {
   EXPECT_EQ(overdue(), 1U);
   EXPECT_EQ(lines.with("[turn-overdue]"),
             std::vector<std::string>{
-              "[turn-overdue] pusher 1 runs one turn for 3000 ms"});
+              "[turn-overdue] pusher 1 has been in one scheduler run for 3000 "
+              "ms. A handler may be blocked."});
 }
 
 TEST_F(sweeper_test, lets_a_turn_have_its_time) {

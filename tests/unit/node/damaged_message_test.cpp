@@ -33,7 +33,7 @@ protected:
       auto number = std::to_string(i);
       auto id = 100 + static_cast<std::uint64_t>(i);
       auto got
-        = node->propose(room, {message(id, room, "ann", number, "text")}).get();
+        = node->propose(chat, {message(id, chat, "ann", number, "text")}).get();
       EXPECT_TRUE(got);
       if (got)
         res = got->front();
@@ -56,7 +56,7 @@ protected:
 
   /// Corrupts the stored record of message `number` by replacing it with the
   /// SQL expression `record`.
-  void spoil(int number, const std::string& record) {
+  void corrupt(int number, const std::string& record) {
     auto id = 100 + number;
     run("UPDATE log SET rec = " + record + " WHERE instr(rec, x'"
         + hex_of_id(id) + "') > 0");
@@ -69,7 +69,7 @@ protected:
   }
 
   void expect_history(const seqs& there, const seqs& missing) {
-    auto got = node->read(room);
+    auto got = node->read(chat);
     ASSERT_TRUE(got);
     seqs found;
     for (auto& x : got->messages)
@@ -80,7 +80,7 @@ protected:
 
   test::caught_lines quiet;
   test::temp_folder folder;
-  const channel_key room{channel_type::group, "room"};
+  const channel_key chat{channel_type::group, "room"};
   std::optional<small_node> node;
 };
 
@@ -92,11 +92,11 @@ constexpr auto zeroed = "zeroblob(length(rec))";
 
 } // namespace
 
-TEST_F(damaged_message_test, took_the_group_out_of_service) {
+TEST_F(damaged_message_test, keeps_the_group_in_service) {
   open();
   send(1, 5);
   node.reset();
-  spoil(2, changed);
+  corrupt(2, changed);
   open();
   expect_history({1, 3, 4, 5}, {2});
   EXPECT_EQ(send(6, 6).seq, 6U);
@@ -106,12 +106,12 @@ TEST_F(damaged_message_test, took_the_group_out_of_service) {
   expect_history({1, 3, 4, 5, 6}, {2});
 }
 
-TEST_F(damaged_message_test, ended_a_start_that_met_it) {
+TEST_F(damaged_message_test, does_not_fail_a_start_that_finds_it) {
   for (auto how : {changed, zeroed}) {
     open();
     auto n = static_cast<int>(send(1, 5).seq);
     node.reset();
-    spoil(2, how);
+    corrupt(2, how);
     run("UPDATE store_meta SET value = 0 WHERE name = 'clean_pos'");
     open();
     EXPECT_EQ(node->report().damaged.size(), 1U);
@@ -127,11 +127,11 @@ TEST_F(damaged_message_test, ended_a_start_that_met_it) {
   }
 }
 
-TEST_F(damaged_message_test, kept_a_group_out_that_has_lost_no_more) {
+TEST_F(damaged_message_test, restores_a_group_quarantined_for_one_message) {
   open();
   send(1, 5);
   node.reset();
-  spoil(2, changed);
+  corrupt(2, changed);
   // Quarantine the replicas, as an earlier version did for a corrupt message.
   run("UPDATE replica SET state = 4");
   open();
@@ -139,7 +139,7 @@ TEST_F(damaged_message_test, kept_a_group_out_that_has_lost_no_more) {
   EXPECT_EQ(send(6, 6).seq, 6U);
 }
 
-TEST_F(damaged_message_test, brings_back_groups_of_the_first_release) {
+TEST_F(damaged_message_test, restores_groups_of_the_first_release) {
   namespace fs = std::filesystem;
   fs::copy(fs::path{JINDOU_SOURCE_DIR} / "tests/golden/data-v3/stopped",
            folder.path());
@@ -156,7 +156,7 @@ TEST_F(damaged_message_test, brings_back_groups_of_the_first_release) {
   EXPECT_EQ(send(1, 1).seq, 1U);
 }
 
-TEST_F(damaged_message_test, brings_back_what_waited_behind_the_cut) {
+TEST_F(damaged_message_test, restores_entries_after_the_state_checkpoint) {
   open();
   send(1, 5);
   node.reset();
@@ -177,7 +177,7 @@ TEST_F(damaged_message_test, brings_back_what_waited_behind_the_cut) {
   expect_history({1, 2, 3, 4, 5, 6, 7, 8, 9}, {});
 }
 
-TEST_F(damaged_message_test, takes_back_what_it_said_of_a_row_that_is_whole) {
+TEST_F(damaged_message_test, clears_the_corruption_mark_of_an_intact_row) {
   open();
   send(1, 1);
   node.reset();

@@ -29,8 +29,10 @@ TEST_F(whole_node_test, tells_the_sweeper_how_long_a_handler_may_take) {
   stuck_turn ann{node, "ann"};
   auto line = lines.wait_for("[turn-overdue]");
   auto ms = 0U;
-  ASSERT_EQ(std::sscanf(line.c_str(),
-                        "[turn-overdue] user ann runs one turn for %u ms", &ms),
+  ASSERT_EQ(std::sscanf(
+              line.c_str(),
+              "[turn-overdue] user ann has been in one scheduler run for %u ms",
+              &ms),
             1)
     << line;
   EXPECT_GE(ms, 3'000U);
