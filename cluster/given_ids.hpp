@@ -24,7 +24,7 @@ inline message_id given_id(byte_span rec) {
     return 0;
   auto decoded = command::decode(rec);
   auto x = decoded ? std::get_if<command::append_message>(&*decoded) : nullptr;
-  if (x != nullptr && (x->flags & command::append_flags::moved) != 0)
+  if (x != nullptr && (x->flags & command::append_flags::imported) != 0)
     return 0;
   return load_le<message_id>(body.data());
 }

@@ -58,7 +58,7 @@ struct raft_host_options {
   /// The rest is needed by members of a cluster only.
   member_options cluster;
   peer::sender send;
-  /// The clock of `cluster.standing`.
+  /// The clock of `cluster.cache_validity`.
   std::function<std::int64_t()> steady = boot_clock_ms;
   /// Has the store note that a replica differs from those of the others.
   std::function<void(group_id)> diverged = [](group_id) {};

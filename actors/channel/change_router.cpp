@@ -37,7 +37,7 @@ void change_router::on_command(const command::any& x, bool replayed) {
     one(x, replayed);
 }
 
-void change_router::on_news(channel_news x, const read_fun& read) {
+void change_router::on_channel_change(channel_news x, const read_fun& read) {
   auto to = opened();
   if (!to)
     return;

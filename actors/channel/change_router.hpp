@@ -33,7 +33,7 @@ public:
   /// The router does not call them again.
   void close();
 
-  void on_news(channel_news x, const read_fun& read) override;
+  void on_channel_change(channel_news x, const read_fun& read) override;
   void on_command(const command::any& x, bool replayed) override;
 
   /// Delivers a `remote_push` to its channel actor. The push is dropped if it

@@ -114,8 +114,8 @@ void presence_service::stop() {
 void presence_service::on_update(node_id from, byte_span body,
                                  guard_type& guard) {
   auto update = decode_presence(body);
-  auto applied
-    = update ? state_.hear(from, *update) : presence_state::outcome{{}, 1};
+  auto applied = update ? state_.apply_update(from, *update)
+                        : presence_state::outcome{{}, 1};
   // Do not hold this lock while closing sessions, which take their own locks.
   guard.unlock();
   options_.stats->add(counter::presence_dropped, applied.dropped);

@@ -64,8 +64,8 @@ std::optional<presence_update> presence_state::take(node_id to) {
   return res;
 }
 
-presence_state::outcome presence_state::hear(node_id from,
-                                             const presence_update& x) {
+presence_state::outcome presence_state::apply_update(node_id from,
+                                                     const presence_update& x) {
   outcome res;
   stamp_ = std::max(stamp_, std::min(x.stamp, stamp_max));
   if (x.begins_list)

@@ -53,7 +53,7 @@ public:
 
   /// Applies an update from the linked node `from`. The caller must then send a
   /// confirmation to that node.
-  outcome hear(node_id from, const presence_update& x);
+  outcome apply_update(node_id from, const presence_update& x);
 
   /// Records that node `by` has applied the last update that was sent to it.
   void confirm(node_id by);

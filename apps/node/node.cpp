@@ -56,10 +56,11 @@ result<void, start_error> node::impl::build() {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
-  tokens_ = follow_named_tokens(*news_, *replicas_);
+  tokens_ = follow_named_tokens(*change_router_, *replicas_);
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
-  if (auto ok = follow_system_accounts(accounts_, *news_, *replicas_->slots());
+  if (auto ok
+      = follow_system_accounts(accounts_, *change_router_, *replicas_->slots());
       !ok)
     return ok;
   if (auto ok = open_links(); !ok)
@@ -84,7 +85,7 @@ void node::impl::look_at_open_files() {
 result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
   auto replicas
-    = local_replicas::open(*system_, config_, stats_, peers_, news_);
+    = local_replicas::open(*system_, config_, stats_, peers_, change_router_);
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
@@ -241,7 +242,7 @@ void node::impl::stop() {
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);
-  news_->close();
+  change_router_->close();
   end_all(users_);
   end_all(channels_);
   back_end_.drain(deadline); // the log-outs

@@ -115,7 +115,7 @@ void peer_transport::closed(connection on, const std::string& why) {
 // -- the handshake ------------------------------------------------------------
 
 handshake peer_transport::handshake_for(node_id node) const {
-  auto x = options_.greeting(node);
+  auto x = options_.make_handshake(node);
   x.node = options_.self;
   x.to = node;
   x.members = options_.members;
@@ -151,7 +151,7 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
 void peer_transport::accept(connection on, member& x, handshake other) {
   if (x.out)
     closed(x.on, "it has dialled anew");
-  options_.met(other);
+  options_.on_peer_accepted(other);
   streams_[on].of = &x;
   x.last_handshake = std::move(other);
   x.on = on;

@@ -37,7 +37,7 @@ struct transport_options {
   std::vector<node_id> members;
   /// Returns the current handshake of this node for the given peer. The
   /// transport fills in the node ids and the member list.
-  std::function<handshake(node_id)> greeting;
+  std::function<handshake(node_id)> make_handshake;
   /// The receivers, indexed by service. Batches for a service without callbacks
   /// are dropped.
   std::array<peer::receiver, peer::service_count> receivers;
@@ -49,7 +49,8 @@ struct transport_options {
   std::function<void(const notice&)> note = [](const notice&) {};
   /// Called when this node accepts the handshake of a peer, before any other
   /// data from that peer is delivered.
-  std::function<void(const handshake&)> met = [](const handshake&) {};
+  std::function<void(const handshake&)> on_peer_accepted
+    = [](const handshake&) {};
   /// Requests a `flush` that returns credit to a peer. It is called on the
   /// thread of a service that has processed many bytes. If it does nothing, the
   /// credit is returned with the next regular flush.

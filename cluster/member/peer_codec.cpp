@@ -28,7 +28,7 @@ auto row_fields(auto& x) {
                   x.applied, x.digest_index, x.digest, x.wish.serial,
                   x.wish.node, x.has_read_lease, x.declines, x.ready,
                   x.has_leader_lease, x.taken, x.read_lease_ms, x.excused,
-                  x.in_force);
+                  x.visible_index);
 }
 
 auto message_fields(auto& x) {

@@ -55,7 +55,7 @@ struct group_row {
   /// described in `grant`.
   std::uint16_t read_lease_ms = 0;
   std::uint8_t excused = 0;
-  raft::log_index in_force = 0;
+  raft::log_index visible_index = 0;
 };
 
 /// The status that each node sends to every other node, ten times per second

@@ -17,7 +17,7 @@ constexpr std::size_t pending_grants_max = 8;
 read_lease::read_lease(std::size_t members, member_place self,
                        read_lease_times times)
     : times_(times), self_(self), members_(members) {
-  JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.lease);
+  JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.duration);
 }
 
 // -- leader only --------------------------------------------------------------
@@ -27,7 +27,9 @@ void read_lease::lead(raft::term_t term, std::int64_t now) {
     return;
   JINDOU_MUTANT_POINT("wait-not-from-votes", now = long_ago);
   for (auto& x : members_)
-    x = {.applied = x.applied, .in_force = x.in_force, .granted_at = now};
+    x = {.applied = x.applied,
+         .visible_index = x.visible_index,
+         .granted_at = now};
 }
 
 void read_lease::answered(member_place from, std::int64_t sent) {
@@ -43,7 +45,7 @@ std::int64_t read_lease::leader_lease_end() const {
     if (agreeing > members_.size() / 2)
       sent = std::max(sent, x.answered);
   }
-  return sent + times_.lease;
+  return sent + times_.duration;
 }
 
 void read_lease::renew(raft::log_index commit, std::int64_t now) {
@@ -62,7 +64,7 @@ grant read_lease::give(member_place to, raft::log_index commit,
   auto lags = now - x.owed_since > times_.lag;
   grant res{term_, commit,
             lags ? 0 : std::max<std::int64_t>(leader_lease_end() - now, 0),
-            expired_members(now), in_force()};
+            expired_members(now), visible_index()};
   if (res.ms > 0)
     x.granted_at = std::max(x.granted_at, heard);
   return res;
@@ -85,19 +87,19 @@ void read_lease::take(const grant& x, raft::term_t term, std::int64_t sent) {
   if (x.term < term)
     return;
   excuse(x.excused, x.commit);
-  excuse(UINT8_MAX, x.in_force);
+  excuse(UINT8_MAX, x.visible_index);
   if (x.ms <= 0)
     return;
   if (pending_.size() == pending_grants_max)
     pending_.pop_back();
-  pending_.emplace_back(x.commit, sent + std::min(x.ms, times_.lease));
+  pending_.emplace_back(x.commit, sent + std::min(x.ms, times_.duration));
   JINDOU_MUTANT_POINT("trust-before-applied", pending_.back().first = 0);
   applied(self_, members_[self_].applied);
 }
 
 void read_lease::applied(member_place who, raft::log_index index) {
   members_[who].applied = index;
-  members_[who].in_force = std::max(members_[who].in_force, index);
+  members_[who].visible_index = std::max(members_[who].visible_index, index);
   if (who != self_)
     return;
   for (auto [needed, until] : pending_)
@@ -109,14 +111,14 @@ void read_lease::applied(member_place who, raft::log_index index) {
 void read_lease::excuse(std::uint8_t who, raft::log_index index) {
   for (std::size_t i = 0; i < members_.size(); ++i)
     if ((who >> i & 1) != 0)
-      members_[i].in_force = std::max(members_[i].in_force, index);
+      members_[i].visible_index = std::max(members_[i].visible_index, index);
 }
 
-raft::log_index read_lease::in_force() const {
+raft::log_index read_lease::visible_index() const {
   auto res = members_[self_].applied;
   JINDOU_MUTANT_POINT("in-force-when-committed", return res);
   for (const auto& x : members_)
-    res = std::min(res, x.in_force);
+    res = std::min(res, x.visible_index);
   return res;
 }
 

@@ -21,7 +21,7 @@ constexpr std::int64_t long_ago = INT64_MIN / 2;
 struct read_lease_times {
   /// The duration of a read lease. It must end before the vote delay of the
   /// followers, which is 950 ms.
-  std::int64_t lease = 750;
+  std::int64_t duration = 750;
   /// How long a leader waits after it last granted a lease to a member, before
   /// it considers that lease expired. It must be longer than a lease.
   std::int64_t silence = 1'000;
@@ -44,7 +44,7 @@ struct grant {
   std::uint8_t excused = 0;
   /// The index that is visible on all nodes, as far as the leader knows.
   /// Members that have no link to each other depend on this value.
-  raft::log_index in_force = 0;
+  raft::log_index visible_index = 0;
 };
 
 /// The read lease of one Raft group. It tracks until when this node may use its
@@ -101,7 +101,7 @@ public:
 
   /// Returns the index up to which changes are visible on all nodes. No member
   /// uses an older view, now or later.
-  raft::log_index in_force() const;
+  raft::log_index visible_index() const;
 
   /// Returns the state that determines the future behaviour. The exhaustive
   /// search in the tests uses it to recognise states.
@@ -112,7 +112,7 @@ public:
 private:
   struct of_member {
     raft::log_index applied = 0;
-    raft::log_index in_force = 0;
+    raft::log_index visible_index = 0;
     // Only a leader uses the following fields. They are reset in each term.
     std::int64_t answered = long_ago;
     // The latest time at which a lease granted to this member can have started.
@@ -123,7 +123,7 @@ private:
     std::int64_t owed_since = 0;
 
     auto state() const {
-      return std::tie(applied, in_force, answered, granted_at, owed,
+      return std::tie(applied, visible_index, answered, granted_at, owed,
                       owed_since);
     }
   };

@@ -33,7 +33,7 @@ void view_guard::heard(const peer_node& from) {
       continue;
     JINDOU_MUTANT_POINT("trust-from-receipt", sent = roster_.now.steady);
     of.read_lease.take({row.raft.term, row.raft.commit, row.read_lease_ms,
-                        row.excused, row.in_force},
+                        row.excused, row.visible_index},
                        x->core.term(), sent);
     if (row.has_leader_lease && from.last.echo > of.progress.round) {
       of.progress.round = from.last.echo;
@@ -64,7 +64,7 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
                          takes_part ? to.heartbeats.heard_at() : long_ago, now);
   row.read_lease_ms = takes_part ? static_cast<std::uint16_t>(given.ms) : 0;
   row.excused = given.excused;
-  row.in_force = given.in_force;
+  row.visible_index = given.visible_index;
 }
 
 void view_guard::send_report(peer_node& to) {
@@ -163,8 +163,9 @@ void view_guard::advance_barriers(const hosted_replica& x) {
   if (of.has_leader_lease)
     now = {roster_.round, x.core.shared().commit()};
   now.applied = x.core.applied_index();
-  now.visible_index
-    = x.core.shared().sole_voter() ? now.applied : of.read_lease.in_force();
+  now.visible_index = x.core.shared().sole_voter()
+                        ? now.applied
+                        : of.read_lease.visible_index();
   if (barriers_.advance(x.group(), now))
     for (auto& p : roster_.peers)
       p.heartbeats.ask_for_report();

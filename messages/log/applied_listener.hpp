@@ -23,7 +23,7 @@ public:
 
   /// Reports newly applied changes of one channel. `read` may be called only
   /// until this function returns.
-  virtual void on_news(channel_news x, const read_fun& read) = 0;
+  virtual void on_channel_change(channel_news x, const read_fun& read) = 0;
 
   /// Reports a successfully applied command that concerns a user, a device, a
   /// channel's record or lists, or a value of the control group. `replayed` is

@@ -129,8 +129,8 @@ bool write_body(const append_message& x, byte_vector& bytes) {
   for (auto text : {x.from_uid, x.client_msg_no, id, x.topic, x.stream_no,
                     x.sent_id, x.payload})
     append_text(bytes, text);
-  if ((x.flags & append_flags::moved) != 0)
-    out.number(x.moved_seq);
+  if ((x.flags & append_flags::imported) != 0)
+    out.number(x.imported_seq);
   return true;
 }
 
@@ -252,8 +252,8 @@ result<append_message> read_append(byte_span rec) {
     res.sent_id = texts.text(load_le<std::uint16_t>(p + 34));
   }
   res.payload = texts.text(load_le<std::uint32_t>(p + 24));
-  if ((res.flags & append_flags::moved) != 0)
-    res.moved_seq = texts.number<std::uint32_t>();
+  if ((res.flags & append_flags::imported) != 0)
+    res.imported_seq = texts.number<std::uint32_t>();
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;

@@ -41,7 +41,7 @@ constexpr std::uint16_t dup = 8;
 constexpr std::uint16_t no_duplicate_check = 16;
 /// The message was imported from another server. It is not pushed to any
 /// client.
-constexpr std::uint16_t moved = 32;
+constexpr std::uint16_t imported = 32;
 /// The message is not pushed to the channel's subscribers. It has its own list
 /// of receivers, or no receivers.
 constexpr std::uint16_t no_fan_out = 64;
@@ -74,8 +74,8 @@ struct append_message {
   std::uint8_t setting = 0;
   std::uint16_t flags = 0;
   /// The sequence number of an imported message. It is encoded only if
-  /// `append_flags::moved` is set, as a u32 after the payload.
-  std::uint32_t moved_seq = 0;
+  /// `append_flags::imported` is set, as a u32 after the payload.
+  std::uint32_t imported_seq = 0;
   std::string_view from_uid;
   std::string_view client_msg_no;
   std::string_view channel_id;

@@ -92,7 +92,7 @@ backup_series::newest backup_series::look(std::int64_t now) const {
   return res;
 }
 
-result<void> backup_series::doubt(const std::string& path) {
+result<void> backup_series::mark_suspect(const std::string& path) {
   if (path.ends_with(suspect_suffix))
     return {};
   auto marked = path + std::string{suspect_suffix};

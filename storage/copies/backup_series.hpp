@@ -40,7 +40,7 @@ public:
   /// Marks a backup as suspect by adding `.doubtful` to its name. This is for a
   /// backup that may lack messages or was made from a corrupt store. `prune`
   /// never removes a good backup in favor of a suspect one.
-  static result<void> doubt(const std::string& path);
+  static result<void> mark_suspect(const std::string& path);
 
   /// Removes unfinished backups, and each backup for which `keep` newer ones
   /// exist. For a good backup, only newer good backups count.

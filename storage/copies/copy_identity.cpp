@@ -121,7 +121,7 @@ result<state_change> new_identity(const start_report& copy,
   put("data_uuid", data_uuid);
   put("origin_uuid", lineage_of(copy).origin_uuid);
   put("node_id", number(as.node));
-  res.puts.push_back(founder_row(as.learner ? copy.data_uuid : ""));
+  res.puts.push_back(bootstrap_uuid_row(as.learner ? copy.data_uuid : ""));
   // A learner catches up with the bootstrap node, so its restore does not roll
   // back anything that clients have seen.
   if (!as.learner)

@@ -32,7 +32,7 @@ replica_start first_replica(group_id group, const replica_origin& as) {
   return res;
 }
 
-row_put founder_row(std::string_view data_uuid) {
+row_put bootstrap_uuid_row(std::string_view data_uuid) {
   return {table::store_meta, {"founder_uuid", std::string{data_uuid}}};
 }
 

@@ -31,6 +31,6 @@ void name_replica(replica_start& x, const replica_origin& as);
 replica_start first_replica(group_id group, const replica_origin& as);
 
 /// Returns the row of `store_meta` that stores `start_report::founder_uuid`.
-row_put founder_row(std::string_view data_uuid);
+row_put bootstrap_uuid_row(std::string_view data_uuid);
 
 } // namespace jindou::storage

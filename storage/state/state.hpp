@@ -147,7 +147,7 @@ public:
     = 0;
 
   /// Returns 0 if no message with that id has come from another server.
-  virtual result<message_seq> moved_seq(chan_t chan_no, message_id id) = 0;
+  virtual result<message_seq> imported_seq(chan_t chan_no, message_id id) = 0;
   virtual void put_moved(chan_t chan_no, const moved_row& x) = 0;
   virtual void drop_moved(chan_t chan_no, message_id id) = 0;
 

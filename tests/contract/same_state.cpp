@@ -120,7 +120,7 @@ void expect_same_messages(const both& twin) {
     ASSERT_EQ(*there.streams(of.first, of.second),
               *here.streams(of.first, of.second));
   for (auto& [of, seq] : here.by_id)
-    ASSERT_EQ(*there.moved_seq(of.first, of.second), seq);
+    ASSERT_EQ(*there.imported_seq(of.first, of.second), seq);
   for (auto& [of, bytes] : here.nodes)
     ASSERT_EQ(*there.expired_node(of.first, of.second), bytes);
 }

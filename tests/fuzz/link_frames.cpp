@@ -43,7 +43,7 @@ void run(byte_span input) {
   x.self = 1;
   x.members = {1, 2, 3};
   x.bounds = {{200, 50, 50, 50}, 40, 100};
-  x.greeting = [](node_id) { return handshake_of(1); };
+  x.make_handshake = [](node_id) { return handshake_of(1); };
   x.write = [](connection, std::string bytes) {
     require(decode_frame(share(std::move(bytes))).has_value());
   };

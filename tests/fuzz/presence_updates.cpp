@@ -26,8 +26,8 @@ void run(byte_span input) {
   state.log_in(row_at(1), 0);
   state.link_up(2, 1);
   state.link_up(3, 1);
-  state.hear(3, {true, true, 7, {row_at(3)}});
-  for (auto& kick : state.hear(2, *x).kicks)
+  state.apply_update(3, {true, true, 7, {row_at(3)}});
+  for (auto& kick : state.apply_update(2, *x).kicks)
     require(kick.connection == row_at(1).device.connection);
   state.link_down(2, 0);
   state.sweep(remote_rows::away_ms_max, SIZE_MAX);

@@ -26,7 +26,7 @@ struct killer {
 constexpr killer by_scenarios{"scenario_test.*", 0};
 constexpr killer by_raft_search{"search_test.*", 1};
 constexpr killer by_presence_search{"presence_search_test.*", 1};
-constexpr killer by_read_lease_search{"trust_search_test.*", 1};
+constexpr killer by_read_lease_search{"read_lease_search_test.*", 1};
 constexpr killer by_line_search{"line_search_test.*", 1};
 constexpr killer by_cores{"world_test.agrees*", 2};
 constexpr killer by_tier_a{"tier_a_test.keeps*", 3};

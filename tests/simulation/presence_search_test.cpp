@@ -248,7 +248,7 @@ private:
     records.erase(records.begin());
     if (!update)
       return nodes_[to].confirm(from);
-    for (auto& kick : nodes_[to].hear(from, *update).kicks)
+    for (auto& kick : nodes_[to].apply_update(from, *update).kicks)
       phones_.at(kick.connection & 0xff).kicked = true;
     links_[{to, from}].records.emplace_back();
   }

@@ -47,7 +47,8 @@ std::string text_of(const step& x) {
 /// In each time step, a slow clock advances by 2 and a fast clock by 3. With
 /// these values, a lease on a slow clock ends in the same step as the wait
 /// (`silence`) on a fast clock, which is the worst case.
-constexpr cluster::read_lease_times times{.lease = 3, .silence = 6, .lag = 2};
+constexpr cluster::read_lease_times times{
+  .duration = 3, .silence = 6, .lag = 2};
 
 struct sent_heartbeat {
   // The send times of this heartbeat and of the heartbeat to which it responds.
@@ -59,7 +60,7 @@ struct sent_heartbeat {
 
   auto state() const {
     return std::tie(sent, echo, term, applied, given.term, given.commit,
-                    given.ms, given.excused, given.in_force);
+                    given.ms, given.excused, given.visible_index);
   }
 };
 
@@ -119,7 +120,7 @@ public:
         y.tracker.lead(y.term, clock(i));
         y.tracker.renew(y.applied, clock(i));
       }
-      answered_ = std::max(answered_, y.tracker.in_force());
+      answered_ = std::max(answered_, y.tracker.visible_index());
     }
   }
 
@@ -212,7 +213,7 @@ private:
   raft::log_index committed_ = 0, answered_ = 0;
 };
 
-TEST(trust_search_test, waits_for_the_lease_of_a_slow_follower) {
+TEST(read_lease_search_test, waits_for_the_lease_of_a_slow_follower) {
   EXPECT_GT(explore(world{0,
                           {{pass_time},
                            {pass_time},
@@ -225,7 +226,7 @@ TEST(trust_search_test, waits_for_the_lease_of_a_slow_follower) {
             1'000U);
 }
 
-TEST(trust_search_test, waits_for_the_leases_of_earlier_terms) {
+TEST(read_lease_search_test, waits_for_the_leases_of_earlier_terms) {
   EXPECT_GT(explore(world{1,
                           {{pass_time},
                            {pass_time},
@@ -238,7 +239,7 @@ TEST(trust_search_test, waits_for_the_leases_of_earlier_terms) {
             1'000U);
 }
 
-TEST(trust_search_test, honours_an_applied_index_after_a_restart) {
+TEST(read_lease_search_test, honours_an_applied_index_after_a_restart) {
   EXPECT_GT(explore(world{1,
                           {{elect, 1, 2},
                            {change, 1, 2},

@@ -30,7 +30,7 @@ struct memory_messages final : message_tables {
     });
   }
 
-  result<message_seq> moved_seq(chan_t chan_no, message_id id) override {
+  result<message_seq> imported_seq(chan_t chan_no, message_id id) override {
     return by_id[{chan_no, id}];
   }
 

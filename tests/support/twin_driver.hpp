@@ -189,7 +189,7 @@ public:
         channel(), static_cast<std::uint32_t>(below(32)), below(2) == 0};
     case 9:
       if (below(3) != 0)
-        return below(2) == 0 ? event() : moved();
+        return below(2) == 0 ? event() : imported();
       return command::channel_disband{channel()};
     case 10:
       return members();
@@ -231,11 +231,11 @@ private:
     return x;
   }
 
-  command::any moved() {
+  command::any imported() {
     command::append_message x;
-    x.flags = command::append_flags::moved;
-    x.moved_seq = static_cast<std::uint32_t>(1 + below(4));
-    x.message_id = 9 - x.moved_seq;
+    x.flags = command::append_flags::imported;
+    x.imported_seq = static_cast<std::uint32_t>(1 + below(4));
+    x.message_id = 9 - x.imported_seq;
     x.channel_type = channel_type::group;
     x.channel_id = below(4) == 0 ? "g0" : "moved";
     return x;

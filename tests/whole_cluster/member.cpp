@@ -18,8 +18,8 @@ struct member::parts final : app::node_core {
 
   parts(process& in, const member_options& options)
       : node_core(options.config), life(in), broken(options.broken) {
-    auto opened
-      = app::local_replicas::open(in.system(), config_, stats_, peers_, news_);
+    auto opened = app::local_replicas::open(in.system(), config_, stats_,
+                                            peers_, change_router_);
     if (!opened)
       throw std::runtime_error{opened.error().text};
     replicas_ = *std::move(opened);
@@ -127,7 +127,7 @@ void member::start_transport(timeline& time, const member_options& options) {
   cluster::link::transport_options x;
   x.self = id;
   x.members = peer::member_ids(options.config.cluster.members);
-  x.greeting = [self, host](node_id to) {
+  x.make_handshake = [self, host](node_id to) {
     return up_to_date(self, *host->snapshot(), to);
   };
   x.wake = [this, &time] {

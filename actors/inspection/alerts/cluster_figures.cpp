@@ -30,7 +30,7 @@ cluster_figures figures_of(const raft_snapshot& x) {
       continue;
     res.led += group.role == "leader" ? 1U : 0U;
     res.leaderless += group.leader == 0 ? 1U : 0U;
-    res.untrusted += group.has_read_lease ? 0U : 1U;
+    res.without_read_lease += group.has_read_lease ? 0U : 1U;
     res.waiting += group.waiting;
     // A replica that is catching up knows no commit index beyond the end of its
     // own log. So the applied indexes of its peers also count as committed.

@@ -23,7 +23,7 @@ struct node_lag {
 /// Totals over all Raft groups of this node. The shell, the metrics and the
 /// alerts use them.
 struct cluster_figures {
-  std::uint64_t led = 0, leaderless = 0, untrusted = 0, waiting = 0;
+  std::uint64_t led = 0, leaderless = 0, without_read_lease = 0, waiting = 0;
   node_lag own;
   std::map<node_id, node_lag> peers;
   raft_snapshot::totals total;

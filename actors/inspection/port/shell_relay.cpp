@@ -98,7 +98,7 @@ void shell_relay::send(const asker& to, record_kind kind,
                        const std::string& text) const {
   byte_vector body;
   append_le(body, to.number);
-  append_text(body, text);
+  jindou::append_text(body, text);
   // Requests use the control lane, because operators need the shell most when
   // the other lanes are blocked.
   auto lane = kind == line_kind ? peer::lane::control : peer::lane::bulk;

@@ -182,11 +182,11 @@ bool inquiry::find_way() {
                      }};
   auto number = std::string_view{message_}.substr(0, traced_name_bytes);
   for (auto& x : all.all()) {
-    auto same
-      = facts_.kept
-          ? x.id == facts_.kept->id
-          : x.client_msg_no == number
-              || (number_ != 0 && (x.id == number_ || x.told_id == number_));
+    auto same = facts_.kept
+                  ? x.id == facts_.kept->id
+                  : x.client_msg_no == number
+                      || (number_ != 0
+                          && (x.id == number_ || x.reported_id == number_));
     if (same && (!facts_.way || x.began_us > facts_.way->began_us))
       facts_.way = x;
   }

@@ -70,7 +70,7 @@ message_traces::message_traces(const trace_memory::view& from,
       return;
     auto i = by_id_.at(x.words[0]);
     by_id_[x.words[1]] = i;
-    all_[i].told_id = std::exchange(all_[i].id, x.words[1]);
+    all_[i].reported_id = std::exchange(all_[i].id, x.words[1]);
   });
   each([&](const trace& x) {
     if (x.what == trace_event::pushed)

@@ -22,10 +22,10 @@ enum class stage : std::uint8_t {
   permission,    ///< The user actor checks bans, rate limits, keys and sizes.
   channel_queue, ///< Waits until the channel actor has checked and proposed it.
   log,           ///< Waits until its Raft entry is committed and durable.
-  apply,      ///< Waits for its sequence number and the response.
-  push_queue, ///< Waits until the last pusher starts to push it.
-  write,      ///< Waits until it is written to the last connection.
-  count,      // The number of stages. Must be last.
+  apply,         ///< Waits for its sequence number and the response.
+  push_queue,    ///< Waits until the last pusher starts to push it.
+  write,         ///< Waits until it is written to the last connection.
+  count,         // The number of stages. Must be last.
 };
 constexpr auto stages = static_cast<std::size_t>(stage::count);
 std::string_view to_string(stage x);
@@ -47,7 +47,7 @@ struct message_trace {
   message_id id = 0;
   /// If the message was stored after its sender got an error, this is the
   /// message id in that error response. It differs from `id`.
-  message_id told_id = 0;
+  message_id reported_id = 0;
   message_seq seq = 0;
   errc verdict = errc::none;
   bool no_persist = false;

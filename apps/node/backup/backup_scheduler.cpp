@@ -75,7 +75,7 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   // still runs after the scheduler's thread has stopped.
   auto then = [ended](const backup_state& x) {
     if (x.at == backup_state::step::done && !x.good())
-      if (auto done = storage::backup_series::doubt(x.dir); !done)
+      if (auto done = storage::backup_series::mark_suspect(x.dir); !done)
         spdlog::error("[backup-not-marked] cannot add the suffix .doubtful to "
                       "a suspect backup, so it looks like a good one: {}",
                       words_of(done.error()));

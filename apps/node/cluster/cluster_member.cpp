@@ -61,8 +61,10 @@ result<void, start_error> cluster_member::open() {
   x.members = *peer::parse_members(config_->cluster.members);
   x.listener = peer_listener(*config_, x.members);
   x.port = peers_;
-  x.greeting = [this](node_id to) { return handshake_for(to); };
-  x.met = [this](const cluster::link::handshake& other) { met(other); };
+  x.make_handshake = [this](node_id to) { return handshake_for(to); };
+  x.on_peer_accepted = [this](const cluster::link::handshake& other) {
+    on_peer_accepted(other);
+  };
   x.tls = [this] { return tls_.load(); };
   x.rolled_back = end_rolled_back;
   x.fatal = host_failed;
@@ -113,7 +115,7 @@ cluster::link::handshake cluster_member::handshake_for(node_id to) const {
 /// node, if it is not stored yet. A learner stores it before it gets the first
 /// log entry from that node. The bootstrap node stores its own UUID when a
 /// majority of the members has accepted it.
-void cluster_member::met(const cluster::link::handshake& other) {
+void cluster_member::on_peer_accepted(const cluster::link::handshake& other) {
   if (!self_.founder_uuid.empty())
     return;
   accepted_by_.insert(other.node);
@@ -125,7 +127,7 @@ void cluster_member::met(const cluster::link::handshake& other) {
     self_.founder_uuid = self_.data_uuid;
   else
     return;
-  keep_note(writer_, storage::founder_row(self_.founder_uuid));
+  keep_note(writer_, storage::bootstrap_uuid_row(self_.founder_uuid));
 }
 
 std::string cluster_member::with_reasons(std::string text) const {

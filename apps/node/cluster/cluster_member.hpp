@@ -40,7 +40,7 @@ public:
 
 private:
   cluster::link::handshake handshake_for(node_id to) const;
-  void met(const cluster::link::handshake& other);
+  void on_peer_accepted(const cluster::link::handshake& other);
   void wait_for_first_link() const;
 
   shared_options config_;

@@ -129,7 +129,7 @@ void add_raft_gauges(metrics& to,
   x.add("jindou_raft_groups_untrusted",
         "Number of Raft groups for which this node holds no read lease. It "
         "must contact the leader before each read from these groups.",
-        &of::untrusted);
+        &of::without_read_lease);
   x.add("jindou_raft_proposals_waiting",
         "Number of records that this node has proposed to Raft and that are "
         "not committed yet.",

@@ -30,7 +30,7 @@ actors::channel_services node_core::channel_services_of() {
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)
-    x.relay = link_pushes(*peers_, news_, online_, stats_);
+    x.relay = link_pushes(*peers_, change_router_, online_, stats_);
   x.forget = [this](std::string_view key, const lease* who) {
     channels_->forget(key, who);
   };
@@ -70,7 +70,7 @@ void node_core::share_presence(caf::actor_system& system) {
     actors::presence_options{sessions_, peers_->sender(), stats_, wall_clock_ms,
                              actors::steady_ms, senders_});
   peers_->subscribe(peer::service::presence, presence_->receiver());
-  news_->watch(presence_->watcher());
+  change_router_->watch(presence_->watcher());
   online_ = actors::online_users{sessions_, presence_->parts()->presence};
 }
 
@@ -85,7 +85,7 @@ void node_core::build_pools(caf::actor_system& system) {
   channels_
     = actors::make_channel_directory(system, config_->channel.queue_max, stats_,
                                      [this] { return channel_services_; });
-  news_->open(channels_, sessions_, replicas_->slots());
+  change_router_->open(channels_, sessions_, replicas_->slots());
   user_services_ = std::make_shared<actors::user_services>(user_services_of());
   users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
                                        [this] { return user_services_; });

@@ -53,7 +53,7 @@ protected:
     = peer::member_ids(config_->cluster.members).empty()
         ? nullptr
         : std::make_shared<cluster::link::transport_port>();
-  std::shared_ptr<actors::change_router> news_
+  std::shared_ptr<actors::change_router> change_router_
     = std::make_shared<actors::change_router>();
   std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<id_generator> ids_;

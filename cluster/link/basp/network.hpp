@@ -22,8 +22,8 @@ struct network_options {
   std::shared_ptr<transport_port> port;
   /// These callbacks are passed on to `transport_options`, which describes
   /// them.
-  std::function<handshake(node_id)> greeting;
-  std::function<void(const handshake&)> met;
+  std::function<handshake(node_id)> make_handshake;
+  std::function<void(const handshake&)> on_peer_accepted;
   /// Returns the TLS context for a new connection, or null to use no TLS.
   std::function<std::shared_ptr<SSL_CTX>()> tls;
   /// Both callbacks must terminate the process. `rolled_back` is called if this

@@ -81,8 +81,8 @@ void transport_actor::start() {
     if (member.node < x.self)
       targets_[member.node].address = member;
   }
-  x.greeting = options_.greeting;
-  x.met = options_.met;
+  x.make_handshake = options_.make_handshake;
+  x.on_peer_accepted = options_.on_peer_accepted;
   x.write = [this](connection on, std::string frame) {
     sockets_.at(on).send(std::move(frame));
   };

@@ -73,8 +73,8 @@ notification_kind notification_kind_of(const apply_item& x) {
   using namespace command::append_flags;
   if (auto message = command::decode_append(x.record.span()))
     return {.notified = true,
-            .pushed = (message->flags & (moved | no_fan_out)) == 0,
-            .by_channel = (message->flags & moved) == 0};
+            .pushed = (message->flags & (imported | no_fan_out)) == 0,
+            .by_channel = (message->flags & imported) == 0};
   if (effect_of(op_in(x)) == effect::stream)
     return {.notified = true, .pushed = true};
   if (changes_channel(op_in(x)))
@@ -187,7 +187,7 @@ void change_notifier::send(group_id group, channel_news x) {
       all->wake();
   };
   x.credit = std::shared_ptr<const void>(nullptr, std::move(give_back));
-  options_.listener->on_news(std::move(x), options_.read);
+  options_.listener->on_channel_change(std::move(x), options_.read);
 }
 
 } // namespace jindou::storage

@@ -44,7 +44,8 @@ void message_overlay::drop_streams(chan_t chan_no,
   dropped_.set({chan_no, client_msg_no}, true);
 }
 
-result<message_seq> message_overlay::moved_seq(chan_t chan_no, message_id id) {
+result<message_seq> message_overlay::imported_seq(chan_t chan_no,
+                                                  message_id id) {
   if (auto x = imported_.find(std::pair{chan_no, id}))
     return x->value_or(moved_row{}).seq;
   auto row = tables_.moved(chan_key(rep_, chan_no), id);

@@ -25,7 +25,7 @@ public:
   streams(chan_t chan_no, const std::string& client_msg_no) override;
   void put_stream(chan_t chan_no, const stream_row& x) override;
   void drop_streams(chan_t chan_no, const std::string& client_msg_no) override;
-  result<message_seq> moved_seq(chan_t chan_no, message_id id) override;
+  result<message_seq> imported_seq(chan_t chan_no, message_id id) override;
   void put_moved(chan_t chan_no, const moved_row& x) override;
   void drop_moved(chan_t chan_no, message_id id) override;
   result<byte_vector> expired_node(chan_t chan_no, std::uint32_t no) override;

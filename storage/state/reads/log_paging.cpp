@@ -77,7 +77,7 @@ result<void> name_row(state& of, const log_page_request::row& x, log_page& to) {
     ++to.damaged;
     return {};
   }
-  if ((body->flags & command::append_flags::moved) != 0)
+  if ((body->flags & command::append_flags::imported) != 0)
     return {};
   auto in = body->chan_no != 0
               ? of.channels().find(body->chan_no)

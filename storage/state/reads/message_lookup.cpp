@@ -86,7 +86,7 @@ result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of) {
   seq_span own{message_seq{row.moved_to} + 1, (*found)->head.last_seq};
   std::vector<seq_span> res(what.ids.size(), own);
   for (std::size_t i = 0; row.moved_to != 0 && i < res.size(); ++i) {
-    auto seq = of.messages().moved_seq(row.chan_no, what.ids[i]);
+    auto seq = of.messages().imported_seq(row.chan_no, what.ids[i]);
     if (!seq)
       return seq.error();
     if (*seq != 0)

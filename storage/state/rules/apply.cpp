@@ -74,7 +74,7 @@ result<channel*> applying::find(const command::append_message& x) {
 }
 
 result<void> applying::on(const command::append_message& x) {
-  if (x.moved_seq != 0)
+  if (x.imported_seq != 0)
     return move_in(x);
   auto found = find(x);
   if (!found)
@@ -186,7 +186,7 @@ void applying::store(channel& to, const command::append_message& x,
     x.from_uid);
   stored_seq_ = to.head.last_seq;
   to.last_id = x.message_id;
-  if ((x.flags & command::append_flags::moved) == 0)
+  if ((x.flags & command::append_flags::imported) == 0)
     state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
   if (hash.sent != 0) {
     auto cover = by_number_alone() ? hash_cover::sender : hash_cover::payload;

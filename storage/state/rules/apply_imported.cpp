@@ -19,29 +19,30 @@ result<void> applying::move_in(const command::append_message& x) {
   if (*found == nullptr)
     return refuse(errc::unavailable);
   auto& to = **found;
-  if (x.moved_seq <= to.row.moved_to) {
-    auto seq = state_.messages().moved_seq(to.row.chan_no, x.message_id);
+  if (x.imported_seq <= to.row.moved_to) {
+    auto seq = state_.messages().imported_seq(to.row.chan_no, x.message_id);
     if (!seq)
       return seq.error();
     auto gone
-      = x.moved_seq <= to.row.removed_to
+      = x.imported_seq <= to.row.removed_to
           ? result<bool>{true}
-          : expired_seqs{state_.messages(), to.row}.contains(x.moved_seq);
+          : expired_seqs{state_.messages(), to.row}.contains(x.imported_seq);
     if (!gone)
       return gone.error();
     // The id of a removed or expired message is no longer stored, so it cannot
     // be compared.
-    if (*seq != x.moved_seq && !*gone)
+    if (*seq != x.imported_seq && !*gone)
       return refuse(errc::not_allowed);
-    repeats(to, x.moved_seq, x.message_id);
+    repeats(to, x.imported_seq, x.message_id);
     return {};
   }
-  if (to.head.last_seq != to.row.moved_to || x.moved_seq != to.row.moved_to + 1)
+  if (to.head.last_seq != to.row.moved_to
+      || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
   store(to, x, hashes_of(x, &to));
-  to.row.moved_to = x.moved_seq;
+  to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
-  state_.messages().put_moved(to.row.chan_no, {x.message_id, x.moved_seq});
+  state_.messages().put_moved(to.row.chan_no, {x.message_id, x.imported_seq});
   return {};
 }
 

@@ -13,7 +13,7 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
                               message_id id) {
   if (seq > of.row.moved_to)
     return {};
-  auto named = in.messages().moved_seq(of.row.chan_no, id);
+  auto named = in.messages().imported_seq(of.row.chan_no, id);
   if (!named)
     return named.error();
   // Keep the row if it now refers to a later message with the same id.

@@ -107,7 +107,7 @@ void machine::start_transport(const storage::start_report& report) {
   x.self = id_;
   x.members = own.members;
   x.bounds = env_.time.plan.link;
-  x.greeting = [this, own](node_id to) {
+  x.make_handshake = [this, own](node_id to) {
     return cluster::link::up_to_date(own, host_->snapshot(), to);
   };
   x.receivers[static_cast<std::size_t>(peer::service::raft)]

@@ -39,7 +39,7 @@ TEST(read_lease_test, lagging_follower_gets_none_and_blocks_no_change) {
     x.answered(1, now);
     x.renew(7, now);
     EXPECT_EQ(x.give(2, 7, now, now).ms, now <= 1'000 ? 750 : 0);
-    EXPECT_EQ(x.in_force(), now < 2'000 ? 0U : 7U);
+    EXPECT_EQ(x.visible_index(), now < 2'000 ? 0U : 7U);
   }
   x.applied(2, 7);
   EXPECT_EQ(x.give(2, 9, 2'000, 2'000).ms, 750);

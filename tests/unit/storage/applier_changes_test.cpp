@@ -7,7 +7,7 @@ namespace {
 
 /// Records the notifications that the channel actors would receive.
 struct recording_listener : applied_listener {
-  void on_news(channel_news x, const read_fun& read) override {
+  void on_channel_change(channel_news x, const read_fun& read) override {
     x.lists = read(x.channel);
     notifications.push_back(std::move(x));
   }

@@ -35,8 +35,8 @@ TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
   by_number.chan_no = 1;
   auto refused = message("", "3");
   auto imported = message("old", "1");
-  imported.flags = command::append_flags::moved;
-  imported.moved_seq = 1;
+  imported.flags = command::append_flags::imported;
+  imported.imported_seq = 1;
   run({message("g", "1"), message("g", "1"),
        command::control_put{"position", "7"}, refused, message("h", "1"),
        by_number, imported});

@@ -18,9 +18,9 @@ protected:
     x.channel_type = key.type;
     x.channel_id = key.id;
     x.client_msg_no = client_msg_no;
-    x.moved_seq = seq;
+    x.imported_seq = seq;
     if (seq != 0)
-      x.flags = command::append_flags::moved;
+      x.flags = command::append_flags::imported;
     return twin.make(x);
   }
 

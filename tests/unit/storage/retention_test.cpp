@@ -316,10 +316,10 @@ TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
 TEST_F(retention_test, keeps_an_import_that_a_webhook_has_not_passed) {
   run(command::control_put{"webhook x", "2"});
   command::append_message x;
-  x.flags = command::append_flags::moved;
+  x.flags = command::append_flags::imported;
   x.channel_type = 2;
   x.channel_id = "a";
-  x.message_id = x.moved_seq = 1;
+  x.message_id = x.imported_seq = 1;
   x.payload = "text of a";
   run(x);
   purge("a");
@@ -437,28 +437,28 @@ TEST_F(retention_test, forgets_a_damaged_block_that_it_has_dropped) {
 
 TEST_F(retention_test, drops_the_id_of_an_imported_message_with_it) {
   command::append_message x;
-  x.flags = command::append_flags::moved;
+  x.flags = command::append_flags::imported;
   x.channel_type = 2;
   x.channel_id = "a";
   for (message_id id : {7U, 8U, 7U}) {
     x.message_id = id;
-    ++x.moved_seq;
+    ++x.imported_seq;
     run(x);
   }
   policy("a", {0, 1});
   settle();
   EXPECT_EQ(count("moved"), 1);
-  x.moved_seq = 1;
+  x.imported_seq = 1;
   EXPECT_TRUE(run(x).duplicate);
 }
 
 TEST_F(retention_test, knows_an_expired_import_again_without_its_id) {
   command::append_message x;
-  x.flags = command::append_flags::moved;
+  x.flags = command::append_flags::imported;
   x.channel_type = 2;
   x.channel_id = "a";
   for (auto expire : {0U, 1U}) {
-    x.message_id = ++x.moved_seq;
+    x.message_id = ++x.imported_seq;
     x.expire = expire;
     run(x);
   }

@@ -33,13 +33,13 @@ imported_message read_imported_message(json_fields& x) {
   imported_message out;
   auto& to = out.numbers;
   to.message_id = read_imported_id(x);
-  to.moved_seq = read_u32(x, "message_seq");
+  to.imported_seq = read_u32(x, "message_seq");
   to.expire = read_u32(x, "expire");
   to.setting = static_cast<std::uint8_t>(x.number("setting", 0, UINT8_MAX));
   auto header = read_header(x);
   header.no_persist = false;
   to.flags = wire::to_bits(header);
-  to.flags |= bits::moved | bits::no_duplicate_check;
+  to.flags |= bits::imported | bits::no_duplicate_check;
   out.time = std::uint64_t{1'000} * read_u32(x, "timestamp");
   out.from_uid = x.name("from_uid");
   if (out.from_uid.empty())
@@ -49,7 +49,7 @@ imported_message read_imported_message(json_fields& x) {
   out.client_msg_no = x.text("client_msg_no", limits::wire_string_bytes_max);
   out.topic = x.text("topic", limits::wire_string_bytes_max);
   out.payload = x.bytes("payload", limits::payload_bytes_max);
-  x.refuse_if(to.moved_seq == 0, "message_seq must not be 0");
+  x.refuse_if(to.imported_seq == 0, "message_seq must not be 0");
   x.refuse_if(out.time == 0, "timestamp must not be 0");
   return out;
 }
@@ -69,8 +69,8 @@ imported_history read_imported_history(json_fields& x) {
   imported_history out{read_stored_channel(x), {}};
   message_seq before = 0;
   for (auto& one : import_rows(x, "messages")) {
-    auto seq
-      = out.messages.emplace_back(read_imported_message(one)).numbers.moved_seq;
+    auto seq = out.messages.emplace_back(read_imported_message(one))
+                 .numbers.imported_seq;
     if (before != 0 && seq != before + 1)
       x.refuse_if(true, gap_in(out.channel, before, seq).text);
     before = seq;
@@ -93,16 +93,16 @@ imported_message::command_for(const channel_key& channel) const {
 }
 
 history_range imported_history::overlap() const {
-  return {channel, messages.front().numbers.moved_seq - 1U,
-          messages.back().numbers.moved_seq, limits::history_rows_max};
+  return {channel, messages.front().numbers.imported_seq - 1U,
+          messages.back().numbers.imported_seq, limits::history_rows_max};
 }
 
 result<void, bad_request> imported_history::drop_stored(const history& stored) {
-  message_seq first = messages.front().numbers.moved_seq;
+  message_seq first = messages.front().numbers.imported_seq;
   if (first > stored.last_seq + 1)
     return gap_in(channel, stored.last_seq, first);
   for (const auto& x : stored.messages) {
-    if ((x.body.flags & command::append_flags::moved) == 0)
+    if ((x.body.flags & command::append_flags::imported) == 0)
       return fault_in(channel, fmt::format("message {} was sent to this server;"
                                            " history must come before all such",
                                            x.seq));
@@ -116,7 +116,7 @@ result<void, bad_request> imported_history::drop_stored(const history& stored) {
                                   x.seq, x.body.message_id));
   }
   std::erase_if(messages, [&](const imported_message& x) {
-    return x.numbers.moved_seq <= stored.last_seq;
+    return x.numbers.imported_seq <= stored.last_seq;
   });
   return {};
 }

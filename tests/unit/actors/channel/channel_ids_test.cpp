@@ -48,7 +48,7 @@ TEST_F(channel_ids_test, a_message_that_is_stored_late_is_traced_by_both_ids) {
   inspection::message_traces ways{shared->traces->look(), 0,
                                   [](auto&) { return true; }};
   EXPECT_EQ(ways.all().at(0).id, pushed_id(0));
-  EXPECT_EQ(ways.all().at(0).told_id, res->items.at(0).message_id);
+  EXPECT_EQ(ways.all().at(0).reported_id, res->items.at(0).message_id);
 }
 
 } // namespace

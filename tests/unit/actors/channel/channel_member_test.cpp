@@ -59,7 +59,7 @@ protected:
   void notify(channel_news x) {
     if (x.changes)
       raise(x.channel);
-    router.on_news(std::move(x), [this](const channel_key& key) {
+    router.on_channel_change(std::move(x), [this](const channel_key& key) {
       ++lists_read;
       return std::make_shared<const channel_view>(script->channels[key]);
     });

@@ -38,7 +38,7 @@ protected:
       if (!x)
         return n;
       EXPECT_EQ(decode_presence(encode_presence(*x)), x);
-      for (auto& kick : two.hear(1, *x).kicks)
+      for (auto& kick : two.apply_update(1, *x).kicks)
         kicks.push_back(kick);
       one.confirm(2);
     }
@@ -154,7 +154,8 @@ TEST_F(presence_state_test, late_kick_does_not_affect_newer_logins) {
 TEST_F(presence_state_test, ignores_changes_for_sessions_of_other_nodes) {
   link();
   presence_gone gone{"u", connection_id_of(3, 1, 1)};
-  EXPECT_EQ(two.hear(1, {.changes = {phone_at(3, 1), gone}}).dropped, 2U);
+  EXPECT_EQ(two.apply_update(1, {.changes = {phone_at(3, 1), gone}}).dropped,
+            2U);
   EXPECT_EQ(two.others().size(), 0U);
 }
 

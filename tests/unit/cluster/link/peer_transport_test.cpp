@@ -22,7 +22,7 @@ struct side {
     self.groups = {{.replica = id * 10UL}, {.replica = id * 10UL + 1}};
     options.self = id;
     options.members = {1, 2, 3};
-    options.greeting = [this](node_id) { return self; };
+    options.make_handshake = [this](node_id) { return self; };
     options.receivers[1] = {[this](auto& x) { states.push_back(x); },
                             [this](auto x) { kept.push_back(std::move(x)); }};
     options.write = [this](auto on, const auto& x) { out[on].push_back(x); };
