@@ -176,7 +176,7 @@ using pusher_actor = caf::typed_actor<
   ::extend_with<status_actor>;
 
 namespace app {
-struct proposal_order;  // apps/node/back_end/proposer.hpp
+struct proposal_order;  // apps/node/wiring/proposer.hpp
 struct status_question; // apps/node/monitoring/shell_wiring.cpp
 } // namespace app
 using proposal_order_ptr = std::shared_ptr<app::proposal_order>;

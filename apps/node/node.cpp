@@ -1,7 +1,7 @@
 #include "apps/node/node_impl.hpp"
-#include "apps/node/pools/channel_links.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
+#include "apps/node/wiring/channel_links.hpp"
 #include "configs/logging.hpp"
 #include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"

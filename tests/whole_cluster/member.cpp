@@ -1,6 +1,6 @@
 #include "tests/whole_cluster/member.hpp"
 
-#include "apps/node/pools/node_core.hpp"
+#include "apps/node/wiring/node_core.hpp"
 #include "tests/whole_cluster/sabotage.hpp"
 
 #include <map>

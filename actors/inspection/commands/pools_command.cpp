@@ -1,8 +1,8 @@
 // The `pools` command. It shows the user, channel and pusher pools, or the
 // event types and handlers of one pool.
 
-#include "actors/inspection/alerts/queue_loads.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/inspection/census/queue_loads.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
 

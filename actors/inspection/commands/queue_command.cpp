@@ -2,7 +2,7 @@
 // sending a request to that actor.
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/census.hpp"
+#include "actors/inspection/census/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/steady_ms.hpp"
 

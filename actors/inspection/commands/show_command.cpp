@@ -2,7 +2,7 @@
 // internal actor.
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/census.hpp"
+#include "actors/inspection/census/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/steady_ms.hpp"

@@ -1,10 +1,10 @@
 // The commands `ps` and `top`. They list actors or sessions, by name or by
 // load.
 
-#include "actors/inspection/census.hpp"
+#include "actors/inspection/census/census.hpp"
+#include "actors/inspection/census/first_few.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
-#include "actors/inspection/first_few.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 #include "apps/bench/brokers/links.hpp"
-#include "apps/client/im_connection.hpp"
+#include "apps/client/connection/im_connection.hpp"
 #include "apps/client/words.hpp"
 #include "messages/basics/ids.hpp"
 

@@ -4,8 +4,8 @@
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/user/user_options.hpp"
-#include "apps/node/back_end/proposer.hpp"
 #include "apps/node/start/start_error.hpp"
+#include "apps/node/wiring/proposer.hpp"
 
 #include <chrono>
 #include <memory>

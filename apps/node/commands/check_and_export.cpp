@@ -1,6 +1,6 @@
 #include "apps/node/commands/check_and_export.hpp"
 
-#include "apps/node/commands/export_printer.hpp"
+#include "apps/node/export/export_printer.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
 #include "messages/basics/channel_id.hpp"

@@ -1,6 +1,6 @@
 // Registers the gauges that a node exposes to Prometheus.
 
-#include "actors/inspection/alerts/queue_loads.hpp"
+#include "actors/inspection/census/queue_loads.hpp"
 #include "actors/session/recv_memory.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/monitoring/cluster_gauges.hpp"

@@ -1,7 +1,6 @@
 #include "apps/node/replicas/local_replicas.hpp"
 
 #include "actors/barrier_port.hpp"
-#include "apps/node/back_end/proposer.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
 #include "apps/node/replicas/replica_options.hpp"
@@ -10,6 +9,7 @@
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/sudden_end.hpp"
+#include "apps/node/wiring/proposer.hpp"
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
 #include "configs/command_line.hpp"

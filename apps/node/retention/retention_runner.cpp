@@ -1,9 +1,9 @@
 #include "apps/node/retention/retention_runner.hpp"
 
-#include "apps/node/back_end/proposer.hpp"
 #include "apps/node/retention/erasure_runner.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start/start_deadline.hpp"
+#include "apps/node/wiring/proposer.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/retention/group_retention.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/first_few.hpp"
+#include "actors/inspection/census/first_few.hpp"
 
 #include <gtest/gtest.h>
 

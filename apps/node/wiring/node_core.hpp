@@ -8,8 +8,8 @@
 #include "actors/system_accounts.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/cluster/member_presence.hpp"
-#include "apps/node/pools/sweeper.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
+#include "apps/node/wiring/sweeper.hpp"
 #include "cluster/link/transport_port.hpp"
 #include "messages/peers/peer_address.hpp"
 

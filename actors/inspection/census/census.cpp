@@ -1,7 +1,7 @@
-#include "actors/inspection/census.hpp"
+#include "actors/inspection/census/census.hpp"
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/first_few.hpp"
+#include "actors/inspection/census/first_few.hpp"
 #include "actors/recording/hold.hpp"
 #include "actors/steady_ms.hpp"
 

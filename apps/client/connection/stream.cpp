@@ -1,4 +1,4 @@
-#include "apps/client/stream.hpp"
+#include "apps/client/connection/stream.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/error.hpp>

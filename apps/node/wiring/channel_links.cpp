@@ -1,4 +1,4 @@
-#include "apps/node/pools/channel_links.hpp"
+#include "apps/node/wiring/channel_links.hpp"
 
 #include "actors/channel/push_relay.hpp"
 #include "apps/node/start/start_deadline.hpp"

@@ -1,6 +1,6 @@
-#include "apps/node/pools/sweeper.hpp"
+#include "apps/node/wiring/sweeper.hpp"
 
-#include "actors/inspection/alerts/queue_loads.hpp"
+#include "actors/inspection/census/queue_loads.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <caf/send.hpp>

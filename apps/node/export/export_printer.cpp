@@ -1,4 +1,4 @@
-#include "apps/node/commands/export_printer.hpp"
+#include "apps/node/export/export_printer.hpp"
 
 #include "messages/log/command_parts.hpp"
 #include "messages/log/record.hpp"

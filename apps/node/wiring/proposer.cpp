@@ -1,4 +1,4 @@
-#include "apps/node/back_end/proposer.hpp"
+#include "apps/node/wiring/proposer.hpp"
 
 #include "actors/proposals.hpp"
 

@@ -1,8 +1,8 @@
-#include "apps/node/pools/node_core.hpp"
+#include "apps/node/wiring/node_core.hpp"
 
 #include "actors/steady_ms.hpp"
-#include "apps/node/pools/channel_links.hpp"
 #include "apps/node/spawn_detached.hpp"
+#include "apps/node/wiring/channel_links.hpp"
 
 #include <chrono>
 #include <numeric>
