@@ -56,6 +56,51 @@ TEST(result_test, says_success_without_a_value) {
   EXPECT_EQ(bad.error(), errc::denied);
 }
 
+// Both sides count their owners, so a missed or repeated destructor shows.
+using counted = result<std::shared_ptr<int>, std::shared_ptr<char>>;
+
+static_assert(!std::is_copy_constructible_v<result<std::unique_ptr<int>>>);
+static_assert(std::is_nothrow_move_constructible_v<result<std::string>>);
+
+TEST(result_test, copies_and_destroys_the_side_that_it_holds) {
+  auto value = std::make_shared<int>(1);
+  auto error = std::make_shared<char>('e');
+  {
+    counted good{value};
+    counted bad{error};
+    auto copies = std::pair{good, bad};
+    EXPECT_EQ(*copies.first, value);
+    EXPECT_EQ(copies.second.error(), error);
+    EXPECT_EQ(value.use_count(), 3);
+    EXPECT_EQ(error.use_count(), 3);
+  }
+  EXPECT_EQ(value.use_count(), 1);
+  EXPECT_EQ(error.use_count(), 1);
+}
+
+TEST(result_test, releases_the_old_side_when_it_is_assigned) {
+  auto value = std::make_shared<int>(1);
+  auto error = std::make_shared<char>('e');
+  counted x{value};
+  x = error;
+  EXPECT_FALSE(x);
+  EXPECT_EQ(value.use_count(), 1);
+  x = value;
+  EXPECT_EQ(error.use_count(), 1);
+  const auto& same = x;
+  x = same;
+  EXPECT_EQ(*x, value);
+  EXPECT_EQ(value.use_count(), 2);
+}
+
+TEST(result_test, throws_when_the_missing_side_is_read) {
+  const auto good = name_of(1);
+  const auto bad = name_of(-1);
+  EXPECT_THROW(static_cast<void>(good.error()), std::bad_variant_access);
+  EXPECT_THROW(static_cast<void>(*bad), std::bad_variant_access);
+  EXPECT_THROW(static_cast<void>(bad->size()), std::bad_variant_access);
+}
+
 TEST(reply_test, is_answered_once_and_lost_when_it_is_dropped) {
   std::vector<std::string> got;
   auto note = [&got](result<int> x) {
