@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED ENV{CMAKE_BUILD_TYPE})
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
   set(CMAKE_UNITY_BUILD ON CACHE BOOL "")
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 40 CACHE STRING "")
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 64 CACHE STRING "")
   find_program(JINDOU_CLANG clang++-19)
   if(JINDOU_CLANG AND NOT DEFINED ENV{CXX})
     set(CMAKE_CXX_COMPILER "${JINDOU_CLANG}" CACHE FILEPATH "")
@@ -17,6 +17,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(toolchain) # flags, ccache, sanitizers, allocator
+include(optimisation) # which folders are optimised
 include(rooms)
 include(embed)
 
@@ -53,14 +54,14 @@ jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})
-jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio
-               COLD jindou-client)
-jindou_program(jindou-shell shell MAY_USE jindou_actors ${JINDOU_EDIT}
-               COLD jindou-shell jindou_app_shell)
-jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog
-               COLD jindou-move)
+jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio)
+jindou_program(jindou-shell shell MAY_USE jindou_actors ${JINDOU_EDIT})
+jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog)
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
 jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)
+jindou_link_hot_first(jindou-node messages storage cluster actors app_node)
+jindou_link_hot_first(jindou-bench messages storage cluster actors app_node app_client
+                      app_bench)
 
 include(package) # make deb
 enable_testing()

@@ -1,25 +1,38 @@
 add_library(jindou_fmt STATIC EXCLUDE_FROM_ALL cmake/fmt.cpp)
 target_link_libraries(jindou_fmt PUBLIC jindou_flags spdlog::spdlog)
 
+# Every batch of sources uses these headers, so a change to them rebuilds everything
+# anyway. A build that compiles file by file is quicker to repeat without them.
+if(CMAKE_UNITY_BUILD)
+  set(message_headers messages/actors.hpp messages/log/command.hpp messages/options.hpp
+                      messages/metrics/metrics.hpp messages/raft/cluster.hpp)
+endif()
+
 # Precompiled headers, one set for each set of flags: the compiler refuses those
 # of others.
 function(jindou_precompile name)
   cmake_parse_arguments(SET "" "" "USES;OPTIONS;HEADERS" ${ARGN})
   add_library(jindou_${name} OBJECT EXCLUDE_FROM_ALL cmake/precompiled.cpp)
   target_link_libraries(jindou_${name} PUBLIC jindou_flags CAF::core jindou_fmt ${SET_USES})
+  target_include_directories(jindou_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_options(jindou_${name} PRIVATE ${SET_OPTIONS})
-  target_precompile_headers(jindou_${name} PRIVATE cmake/precompiled.hpp ${SET_HEADERS})
+  target_precompile_headers(jindou_${name} PRIVATE cmake/precompiled.hpp
+                                                   ${message_headers} ${SET_HEADERS})
 endfunction()
 
 function(jindou_reads_ahead target name)
   get_property(libraries TARGET jindou_${name} PROPERTY LINK_LIBRARIES)
   get_property(options TARGET jindou_${name} PROPERTY COMPILE_OPTIONS)
   target_link_libraries(${target} PRIVATE ${libraries})
+  target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_options(${target} PRIVATE ${options})
   target_precompile_headers(${target} REUSE_FROM jindou_${name})
 endfunction()
 
-jindou_precompile(headers)
+jindou_precompile(hot_headers)
+if(jindou_has_cold_code)
+  jindou_precompile(cold_headers OPTIONS -O0)
+endif()
 # Tests spend their time in the rooms, which are optimised.
 jindou_precompile(
   test_headers USES GTest::gtest jindou_asio OPTIONS -O0

@@ -13,31 +13,24 @@ endmacro()
 function(jindou_room name)
   cmake_parse_arguments(ROOM "" "" "MAY_USE" ${ARGN})
   jindou_sources_of(${name})
-  add_library(jindou_${name} STATIC ${sources})
-  target_include_directories(jindou_${name} PUBLIC "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(jindou_${name} PUBLIC jindou_flags ${ROOM_MAY_USE})
-  jindou_reads_ahead(jindou_${name} headers)
+  jindou_library(jindou_${name} SOURCES ${sources} MAY_USE ${ROOM_MAY_USE})
 endfunction()
 
 # A program of apps/<folder>, lands in bin/. All but its main.cpp is the library
-# jindou_app_<folder>, which tests and other programs use too. COLD names
-# those of the two that are not worth optimising. Never for a program with a hot
-# path: their copies of inline functions may win at the link.
+# jindou_app_<folder>, which tests and other programs use too. No main.cpp is
+# optimised. A program with a hot path needs jindou_link_hot_first.
 function(jindou_program name folder)
-  cmake_parse_arguments(APP "" "" "MAY_USE;COLD" ${ARGN})
+  cmake_parse_arguments(APP "" "" "MAY_USE" ${ARGN})
   jindou_sources_of(apps/${folder})
   list(REMOVE_ITEM sources "${here}/main.cpp")
-  add_library(jindou_app_${folder} STATIC ${sources})
-  target_link_libraries(jindou_app_${folder} PUBLIC jindou_flags ${APP_MAY_USE})
+  jindou_library(jindou_app_${folder} SOURCES ${sources} MAY_USE ${APP_MAY_USE})
   add_executable(${name} "${here}/main.cpp")
   target_link_libraries(${name} PRIVATE jindou_app_${folder})
-  foreach(target ${name} jindou_app_${folder})
-    if(target IN_LIST APP_COLD)
-      target_compile_options(${target} PRIVATE -O0)
-    else()
-      jindou_reads_ahead(${target} headers)
-    endif()
-  endforeach()
+  if(jindou_has_cold_code)
+    jindou_reads_ahead(${name} cold_headers)
+  else()
+    jindou_reads_ahead(${name} hot_headers)
+  endif()
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY
                                            "${CMAKE_BINARY_DIR}/bin")
   if(JINDOU_JEMALLOC)
@@ -75,7 +68,7 @@ function(jindou_test_support name folder)
   add_library(jindou_test_${name} STATIC EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(jindou_test_${name} PUBLIC jindou_flags ${SUPPORT_MAY_USE}
                                                    GTest::gtest)
-  jindou_reads_ahead(jindou_test_${name} headers)
+  jindou_reads_ahead(jindou_test_${name} hot_headers)
 endfunction()
 
 # Tests define many names of their own: at most ten of one folder are compiled as

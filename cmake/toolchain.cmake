@@ -33,15 +33,21 @@ else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate
 endif()
 
+# The compiler takes about a tenth less time with jemalloc and huge pages.
+find_library(JINDOU_COMPILER_ALLOCATOR jemalloc)
+set(launcher env)
+if(JINDOU_COMPILER_ALLOCATOR)
+  list(APPEND launcher LD_PRELOAD=${JINDOU_COMPILER_ALLOCATOR} MALLOC_CONF=thp:always)
+endif()
 find_program(JINDOU_CCACHE ccache)
 if(JINDOU_CCACHE)
   # Without a run of the preprocessor; the sloppiness is what precompiled headers
   # need. These hold their paths, so checkouts must not share them.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-      env CCACHE_DEPEND=1
-      CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-      ${JINDOU_CCACHE})
+  list(APPEND launcher CCACHE_DEPEND=1
+       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+       ${JINDOU_CCACHE})
 endif()
+set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 # Stacks have names of functions either way; their lines cost compile time.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1")

@@ -12,6 +12,4 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
 # Packages bring headers with old dates, which ninja misses and clang does not.
 find build -name '*.pch' ! -newer /var/lib/dpkg/status -delete
-# Huge pages where the kernel gives them on request: compilers run faster.
-export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
 cmake --build --preset "$preset" -j "$(scripts/jobs.sh)" ${1:+--target "$@"}

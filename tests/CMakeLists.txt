@@ -39,6 +39,8 @@ set_tests_properties(vectors PROPERTIES LABELS unit)
 # Broken on purpose: the campaigns of tests/contract must notice.
 jindou_mutant_room(storage)
 target_compile_definitions(test_mutants PRIVATE JINDOU_MUTANTS)
+# The precompiled header has read messages/basics/mutant.hpp without that macro.
+set_target_properties(test_mutants PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 target_sources(test_mutants PRIVATE $<TARGET_OBJECTS:jindou_storage_mutant>
                                     ../actors/channel/view_reader.cpp)
 

@@ -1,0 +1,77 @@
+# Decides, folder by folder, which code is optimised. The optimiser takes about half
+# of the compile time, and most of the code runs only at the start or for an operator.
+
+# Hot code is what messages, history reads and conversation reads pass through, and
+# whatever walks over all actors or all rows. The longest matching folder decides,
+# and a folder that is in neither list is hot.
+set(jindou_cold_folders
+    actors/http/api/channels
+    actors/http/api/demo
+    actors/http/api/import
+    actors/http/api/node
+    actors/http/api/users
+    actors/inspection
+    apps/client
+    apps/node
+    apps/shell
+    apps/vectors
+    configs
+    storage/copies
+    storage/repair
+    storage/start)
+set(jindou_hot_folders
+    actors/inspection/census
+    apps/client/connection # the load generator uses it
+    apps/node/export
+    apps/node/wiring)
+foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)
+  if(NOT IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${folder}")
+    message(FATAL_ERROR "cmake/optimisation.cmake lists ${folder}, which does not exist")
+  endif()
+endforeach()
+
+# Other build types compile everything with one set of flags.
+string(COMPARE EQUAL "${CMAKE_BUILD_TYPE}" Release jindou_has_cold_code)
+
+# Sets `heat` to `hot` or `cold` for one source.
+function(jindou_heat_of source)
+  file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}" "${source}")
+  set(heat hot PARENT_SCOPE)
+  while(jindou_has_cold_code AND folder AND NOT folder IN_LIST jindou_hot_folders)
+    if(folder IN_LIST jindou_cold_folders)
+      set(heat cold PARENT_SCOPE)
+      return()
+    endif()
+    cmake_path(GET folder PARENT_PATH folder)
+  endwhile()
+endfunction()
+
+# Makes the static library `name` from two object libraries: `<name>_hot`, which is
+# optimised, and `<name>_cold`, which is not.
+function(jindou_library name)
+  cmake_parse_arguments(LIBRARY "" "" "SOURCES;MAY_USE" ${ARGN})
+  foreach(source IN LISTS LIBRARY_SOURCES)
+    jindou_heat_of("${source}")
+    list(APPEND ${heat}_sources "${source}")
+  endforeach()
+  add_library(${name} STATIC)
+  target_include_directories(${name} PUBLIC "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(${name} PUBLIC jindou_flags jindou_fmt ${LIBRARY_MAY_USE})
+  foreach(heat hot cold)
+    if(${heat}_sources)
+      add_library(${name}_${heat} OBJECT ${${heat}_sources})
+      target_link_libraries(${name}_${heat} PRIVATE ${LIBRARY_MAY_USE})
+      jindou_reads_ahead(${name}_${heat} ${heat}_headers)
+      target_sources(${name} PRIVATE $<TARGET_OBJECTS:${name}_${heat}>)
+    endif()
+  endforeach()
+endfunction()
+
+# Links the hot code of the given libraries into `program` before anything else.
+# Hot and cold objects both hold copies of inline functions and templates, and the
+# linker keeps the first copy. Without this order, hot code would call slow copies.
+function(jindou_link_hot_first program)
+  foreach(library ${ARGN})
+    target_sources(${program} PRIVATE $<TARGET_OBJECTS:jindou_${library}_hot>)
+  endforeach()
+endfunction()
