@@ -10,6 +10,6 @@ scripts/install.sh build
 said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 # In a folder of another compiler CMake forgets the preset along with its cache.
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
-# Packages bring headers with old dates, which ninja misses and clang does not.
-find build -name '*.pch' ! -newer /var/lib/dpkg/status -delete
+[ "$preset" = release ] && folder=build || folder=build/$preset
+scripts/clean-if-headers-changed.sh "$folder"
 cmake --build --preset "$preset" -j "$(scripts/jobs.sh)" ${1:+--target "$@"}
