@@ -5,18 +5,22 @@ get_directory_property(programs BUILDSYSTEM_TARGETS)
 list(FILTER programs INCLUDE REGEX "^jindou-(node|client|shell|bench|move)$")
 add_custom_target(programs DEPENDS ${programs})
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+# An installation first builds what is out of date. That build may run CMake again
+# and rewrite the install rules. The installation then continues with the new rules.
 install(
   CODE "set(jindou_source \"${PROJECT_SOURCE_DIR}\")
         set(jindou_build \"${CMAKE_BINARY_DIR}\")
         set(jindou_programs ${programs})
         set(jindou_version ${PROJECT_VERSION})
-        foreach(program \${jindou_programs})
-          if(NOT EXISTS \"\${jindou_build}/bin/\${program}\")
-            execute_process(
-              COMMAND \"${CMAKE_COMMAND}\" --build \"\${jindou_build}\" --target programs
-                      --parallel ${cores} COMMAND_ERROR_IS_FATAL ANY)
-          endif()
-        endforeach()")
+        file(SHA1 \"\${CMAKE_CURRENT_LIST_FILE}\" rules_before)
+        execute_process(
+          COMMAND \"${CMAKE_COMMAND}\" --build \"\${jindou_build}\" --target programs
+                  --parallel ${cores} COMMAND_ERROR_IS_FATAL ANY)
+        file(SHA1 \"\${CMAKE_CURRENT_LIST_FILE}\" rules_after)
+        if(NOT rules_after STREQUAL rules_before)
+          include(\"\${CMAKE_CURRENT_LIST_FILE}\")
+          return()
+        endif()")
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
 install(SCRIPT cmake/install.cmake)
 install(DIRECTORY apps/demo DESTINATION share/jindou)
