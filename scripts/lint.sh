@@ -11,17 +11,29 @@ cd "$(dirname "$0")/.."
 released=132d5bd
 noted=scripts/linted
 [ "${1:-}" = --new ] && seconds=600 || seconds=86400
-export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1} # as build.sh
 
-# What is there now and was not then, committed or not.
+# The linters run faster with jemalloc and huge pages, as the compiler does.
+with_jemalloc() {
+  LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always "$@"
+}
+
+# Prints the files of the first release under their current names. It follows each
+# rename commit by commit: a file that was moved and then changed is still the same.
+older_files() {
+  {
+    git ls-tree -r --name-only "$released" | sed 's/^/A\t/'
+    git log --reverse --topo-order --format= --name-status --diff-filter=DR \
+      --find-renames -l0 "$released..HEAD"
+    git diff --name-status --diff-filter=DR --find-renames -l0 HEAD
+  } | awk -F '\t' '$1 == "A" { older[$2]; next }
+    $2 in older { delete older[$2]; if ($1 != "D") older[$3] }
+    END { for (file in older) print file }'
+}
+
+# Prints all other files, committed or not.
 new_files() {
-  local index
-  index=$(mktemp)
-  cp "$(git rev-parse --git-path index)" "$index"
-  GIT_INDEX_FILE=$index git add -A
-  GIT_INDEX_FILE=$index git diff --cached --name-only --diff-filter=A \
-    --find-renames -l0 "$released"
-  rm -f "$index"
+  git ls-files --cached --others --exclude-standard |
+    grep -vxFf <(older_files; git ls-files --deleted)
 }
 
 # A header is looked at with its source; one without gets a turn of its own.
@@ -37,12 +49,13 @@ sources_of() {
 
 # -Wshadow is the one warning that builds in batches cannot give.
 tidy() {
-  clang-tidy-22 -p build/lint --extra-arg=-Wno-everything --extra-arg=-Wshadow \
-    --quiet --line-filter="$lines" "$1" 2>/dev/null
+  with_jemalloc clang-tidy-22 -p build/lint --extra-arg=-Wno-everything \
+    --extra-arg=-Wshadow --quiet --line-filter="$lines" "$1" 2>/dev/null
 }
 
 alone() {
-  clang-check-22 -p build/lint --extra-arg=-Wno-everything --extra-arg=-Wshadow "$1"
+  with_jemalloc clang-check-22 -p build/lint --extra-arg=-Wno-everything \
+    --extra-arg=-Wshadow "$1"
 }
 
 # Runs check $1 on file $3, unless list $2 says that it is good as it is.
@@ -74,7 +87,7 @@ lint_cpp() {
   deadline=$(($(date +%s) + seconds))
   lines=$(sed 's/.*/{"name":"&"}/' "$1" | paste -sd, | sed 's/.*/[&]/')
   export deadline lines
-  export -f tidy alone check_once
+  export -f with_jemalloc tidy alone check_once
   cmake --preset lint >/dev/null || return 1
   sources_of "$1" | check_all tidy "$noted"
 }
