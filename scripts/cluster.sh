@@ -61,5 +61,6 @@ echo "All three are ready (processes ${pids[*]}); Ctrl-C ends them."
 echo "A first message from node 1 to node 3, from another terminal:"
 grep '^  curl' "$banners/1"
 grep 'listen --addr' "$banners/3"
+echo "  sleep 1" # the listener must log in first
 grep 'send --addr' "$banners/1"
 wait
