@@ -22,7 +22,6 @@ set(jindou_cold_folders
 set(jindou_hot_folders
     actors/inspection/census
     apps/client/connection # the load generator uses it
-    apps/node/export
     apps/node/wiring)
 foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)
   if(NOT IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${folder}")

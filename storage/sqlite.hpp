@@ -1,7 +1,7 @@
 #pragma once
 
 #include "storage/error.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <concepts>
 #include <memory>

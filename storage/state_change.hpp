@@ -2,7 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/raft/raft.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <cstdint>
 #include <string_view>

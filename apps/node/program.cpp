@@ -1,6 +1,6 @@
 #include "apps/node/program.hpp"
 
-#include "actors/http/webhooks/destinations.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/net/address_list.hpp"
 #include "actors/net/tls_context.hpp"
 #include "apps/node/cluster/peer_tls.hpp"

@@ -1,7 +1,7 @@
 #include "storage/copies/copy_identity.hpp"
 
 #include "messages/log/command_parts.hpp"
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/retention/eraser.hpp"
-#include "storage/schema.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/start/data_folder.hpp"
 #include "storage/start/start_rows.hpp"
 

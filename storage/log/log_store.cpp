@@ -3,11 +3,11 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
-#include "storage/columns.hpp"
 #include "storage/log/file_watch.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/log/tail_runs.hpp"
 #include "storage/log/wal_checkpoint_plan.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/start/data_folder.hpp"
 
 #include <algorithm>

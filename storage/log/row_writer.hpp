@@ -1,7 +1,7 @@
 #pragma once
 
-#include "storage/replica_rows.hpp"
-#include "storage/schema.hpp"
+#include "storage/schema/replica_rows.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/state_change.hpp"
 
 #include <array>

@@ -1,6 +1,6 @@
 #include "storage/offline/offline_store.hpp"
 
-#include "storage/schema.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
 #include "storage/state/rules/apply.hpp"

@@ -1,7 +1,7 @@
 #include "storage/retention/stored_history.hpp"
 
 #include "messages/wire/frame.hpp"
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/overlays/message_overlay.hpp"
 

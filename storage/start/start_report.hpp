@@ -2,8 +2,8 @@
 
 #include "messages/log/store.hpp"
 #include "messages/raft/raft.hpp"
-#include "storage/replica_rows.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/replica_rows.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "storage/start/start_rows.hpp"
 
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/start_check.hpp"
 

@@ -1,8 +1,8 @@
 #include "storage/start/tombstone_scan.hpp"
 
 #include "messages/log/record.hpp"
-#include "storage/columns.hpp"
 #include "storage/log/row_writer.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/overlays/message_overlay.hpp"

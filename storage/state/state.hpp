@@ -4,11 +4,11 @@
 #include "messages/log/command_parts.hpp"
 #include "messages/pools/views.hpp"
 #include "storage/error.hpp"
-#include "storage/replica_rows.hpp"
+#include "storage/schema/replica_rows.hpp"
+#include "storage/schema/tables.hpp"
 #include "storage/state/formats/dedupe_ring.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"
-#include "storage/tables.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "storage/state/state_tables.hpp"
 
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 
 namespace jindou::storage {
 

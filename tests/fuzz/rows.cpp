@@ -2,7 +2,7 @@
 #include "messages/log/record.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/repair/repair_record.hpp"
-#include "storage/replica_rows.hpp"
+#include "storage/schema/replica_rows.hpp"
 #include "storage/state/formats/dedupe_ring.hpp"
 #include "storage/state/formats/erasure_row.hpp"
 #include "tests/fuzz/target.hpp"

@@ -12,7 +12,7 @@ endforeach()
 
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
-    actors/http/webhooks/response_reader.cpp actors/http/webhooks/url.cpp
+    actors/http/webhooks/client/response_reader.cpp actors/http/webhooks/client/url.cpp
     actors/http/webhooks/verdicts.cpp
     actors/net/address_list.cpp actors/net/forwarded_client.cpp
     actors/channel/push_codec.cpp actors/gateway/inbox.cpp
@@ -62,7 +62,7 @@ list(APPEND decoders
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/log/duplicate_window.cpp storage/repair/repair_record.cpp
-     storage/error.cpp storage/replica_rows.cpp storage/start/start_report.cpp)
+     storage/error.cpp storage/schema/replica_rows.cpp storage/start/start_report.cpp)
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)

@@ -1,5 +1,5 @@
-#include "actors/http/webhooks/response_reader.hpp"
-#include "actors/http/webhooks/url.hpp"
+#include "actors/http/webhooks/client/response_reader.hpp"
+#include "actors/http/webhooks/client/url.hpp"
 #include "actors/http/webhooks/verdicts.hpp"
 #include "tests/fuzz/target.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/log/command.hpp"
-#include "storage/columns.hpp"
 #include "storage/log/log_store.hpp"
+#include "storage/schema/columns.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/entry_maker.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/webhooks/destinations.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/recording/webhook_state.hpp"
 #include "messages/metrics/metrics.hpp"

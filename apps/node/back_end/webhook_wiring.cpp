@@ -1,6 +1,6 @@
 #include "apps/node/back_end/webhook_wiring.hpp"
 
-#include "actors/http/webhooks/http_client.hpp"
+#include "actors/http/webhooks/client/http_client.hpp"
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"

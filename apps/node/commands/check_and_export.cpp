@@ -1,11 +1,11 @@
 #include "apps/node/commands/check_and_export.hpp"
 
-#include "apps/node/export/export_printer.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/offline/export_printer.hpp"
 #include "storage/offline/page_check.hpp"
 #include "storage/offline/store_check.hpp"
 #include "storage/offline/store_export.hpp"

@@ -5,7 +5,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/monitoring/cluster_gauges.hpp"
 #include "apps/node/node_impl.hpp"
-#include "storage/schema.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 

@@ -5,11 +5,11 @@
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
+#include "actors/sweeper/sweeper.hpp"
 #include "actors/system_accounts.hpp"
 #include "actors/user/user_directory.hpp"
 #include "apps/node/cluster/member_presence.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
-#include "apps/node/wiring/sweeper.hpp"
 #include "cluster/link/transport_port.hpp"
 #include "messages/peers/peer_address.hpp"
 

@@ -5,7 +5,7 @@
 #include "messages/basics/result.hpp"
 #include "messages/log/store.hpp"
 #include "storage/error.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <cstdint>
 #include <string_view>

@@ -2,7 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 
 #include <algorithm>
 

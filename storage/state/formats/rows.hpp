@@ -3,7 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/pools/views.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "storage/state/overlays/channel_overlay.hpp"
 
 #include "messages/basics/assert.hpp"
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 
 #include <algorithm>
 

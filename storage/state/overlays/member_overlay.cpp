@@ -1,6 +1,6 @@
 #include "storage/state/overlays/member_overlay.hpp"
 
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 
 #include <algorithm>
 

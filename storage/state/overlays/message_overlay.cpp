@@ -1,6 +1,6 @@
 #include "storage/state/overlays/message_overlay.hpp"
 
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 
 #include <algorithm>
 

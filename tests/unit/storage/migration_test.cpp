@@ -1,5 +1,5 @@
 #include "storage/log/log_store.hpp"
-#include "storage/schema.hpp"
+#include "storage/schema/schema.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -1,7 +1,7 @@
 #include "messages/raft/membership.hpp"
-#include "storage/replica_rows.hpp"
+#include "storage/schema/replica_rows.hpp"
+#include "storage/schema/tables.hpp"
 #include "storage/start/start_report.hpp"
-#include "storage/tables.hpp"
 
 #include <gtest/gtest.h>
 

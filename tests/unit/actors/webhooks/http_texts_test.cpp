@@ -1,5 +1,5 @@
-#include "actors/http/webhooks/destinations.hpp"
-#include "actors/http/webhooks/response_reader.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
+#include "actors/http/webhooks/client/response_reader.hpp"
 
 #include <gtest/gtest.h>
 

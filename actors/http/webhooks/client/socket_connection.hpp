@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/webhooks/connection_pool.hpp"
-#include "actors/http/webhooks/destinations.hpp"
+#include "actors/http/webhooks/client/connection_pool.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/http/webhooks/event_loop.hpp"
 #include "actors/net/tls_context.hpp"
 

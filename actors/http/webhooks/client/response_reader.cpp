@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/response_reader.hpp"
+#include "actors/http/webhooks/client/response_reader.hpp"
 
 #include "actors/net/parser_input.hpp"
 #include "messages/limits.hpp"

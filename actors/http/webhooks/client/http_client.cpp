@@ -1,6 +1,6 @@
-#include "actors/http/webhooks/http_client.hpp"
+#include "actors/http/webhooks/client/http_client.hpp"
 
-#include "actors/http/webhooks/socket_connection.hpp"
+#include "actors/http/webhooks/client/socket_connection.hpp"
 #include "actors/steady_ms.hpp"
 
 #include <ctime>

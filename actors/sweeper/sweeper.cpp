@@ -1,4 +1,4 @@
-#include "apps/node/wiring/sweeper.hpp"
+#include "actors/sweeper/sweeper.hpp"
 
 #include "actors/inspection/census/queue_loads.hpp"
 #include "messages/metrics/counter.hpp"

@@ -1,6 +1,6 @@
-#include "actors/http/webhooks/socket_connection.hpp"
+#include "actors/http/webhooks/client/socket_connection.hpp"
 
-#include "actors/http/webhooks/response_reader.hpp"
+#include "actors/http/webhooks/client/response_reader.hpp"
 #include "actors/net/byte_stream.hpp"
 
 #include <boost/asio/io_context.hpp>

@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/url.hpp"
+#include "actors/http/webhooks/client/url.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,4 +1,4 @@
-#include "apps/node/wiring/sweeper.hpp"
+#include "actors/sweeper/sweeper.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"

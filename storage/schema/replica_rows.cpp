@@ -1,4 +1,4 @@
-#include "storage/replica_rows.hpp"
+#include "storage/schema/replica_rows.hpp"
 
 #include "messages/basics/little_endian.hpp"
 

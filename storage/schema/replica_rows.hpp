@@ -4,7 +4,7 @@
 #include "messages/limits.hpp"
 #include "messages/log/log_time.hpp"
 #include "messages/raft/raft.hpp"
-#include "storage/tables.hpp"
+#include "storage/schema/tables.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "apps/node/export/export_printer.hpp"
+#include "storage/offline/export_printer.hpp"
 
 #include "messages/log/command_parts.hpp"
 #include "messages/log/record.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/webhooks/connection_pool.hpp"
+#include "actors/http/webhooks/client/connection_pool.hpp"
 #include "actors/http/webhooks/event_loop.hpp"
 #include "actors/http/webhooks/hook_health.hpp"
 #include "actors/net/tls_context.hpp"

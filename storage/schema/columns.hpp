@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/raft/membership.hpp"
-#include "storage/replica_rows.hpp"
-#include "storage/schema.hpp"
+#include "storage/schema/replica_rows.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/state_change.hpp"
 
 #include <string>

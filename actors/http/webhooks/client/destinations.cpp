@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/destinations.hpp"
+#include "actors/http/webhooks/client/destinations.hpp"
 
 #include "actors/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"

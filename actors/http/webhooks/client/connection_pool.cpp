@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/connection_pool.hpp"
+#include "actors/http/webhooks/client/connection_pool.hpp"
 
 #include <algorithm>
 #include <utility>

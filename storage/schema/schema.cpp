@@ -1,8 +1,8 @@
-#include "storage/schema.hpp"
+#include "storage/schema/schema.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/log/command.hpp"
-#include "storage/columns.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/state/formats/rows.hpp"
 
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/webhooks/client/url.hpp"
 #include "actors/http/webhooks/hook.hpp"
-#include "actors/http/webhooks/url.hpp"
 #include "messages/basics/bytes.hpp"
 
 #include <deque>
