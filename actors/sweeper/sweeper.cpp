@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <string>
 
-namespace jindou::app {
+namespace jindou::actors {
 
 namespace {
 
@@ -96,9 +96,9 @@ void sweeper_state::on_tick() {
   reported_.swap(overdue_);
   if (auto* x = options_.watching.get(); x != nullptr && x->is_due(now_ns_))
     x->look(now_ns_, wall_ms(),
-            actors::inspection::loads_of(*options_.users, *options_.channels,
-                                         *options_.pushers));
+            inspection::loads_of(*options_.users, *options_.channels,
+                                 *options_.pushers));
   self_->delayed_send(self_, std::chrono::seconds{1}, atom::tick::value);
 }
 
-} // namespace jindou::app
+} // namespace jindou::actors

@@ -18,16 +18,16 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::actors {
 
 struct sweeper_options {
-  std::shared_ptr<actors::user_directory> users;
-  std::shared_ptr<actors::channel_directory> channels;
-  std::shared_ptr<actors::pusher_pool> pushers;
+  std::shared_ptr<user_directory> users;
+  std::shared_ptr<channel_directory> channels;
+  std::shared_ptr<pusher_pool> pushers;
   shared_options config;
   metrics_ptr stats;
   /// Looks at the metrics now and then; may be null.
-  std::shared_ptr<actors::inspection::watch> watching = nullptr;
+  std::shared_ptr<inspection::watch> watching = nullptr;
 };
 
 class sweeper_state {
@@ -63,4 +63,4 @@ sweeper_actor::behavior_type
 sweeper(sweeper_actor::stateful_pointer<sweeper_state> self,
         sweeper_options options);
 
-} // namespace jindou::app
+} // namespace jindou::actors

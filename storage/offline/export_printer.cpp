@@ -12,7 +12,7 @@
 #include <functional>
 #include <utility>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 namespace {
 
@@ -21,7 +21,7 @@ namespace {
 constexpr std::size_t export_batch_bytes = 4 << 20;
 constexpr std::size_t export_write_bytes = 256 << 10;
 
-void append_line(byte_vector& to, const storage::exported_message& x) {
+void append_line(byte_vector& to, const exported_message& x) {
   namespace flags = command::append_flags;
   auto body = *command::decode_append(x.record);
   fmt::format_int id{body.message_id};
@@ -46,22 +46,20 @@ void append_line(byte_vector& to, const storage::exported_message& x) {
 
 } // namespace
 
-storage::result<void>
-export_printer::print(const storage::exported_message& x) {
+result<void> export_printer::print(const exported_message& x) {
   auto& bytes = filling_.bytes;
   for (auto part : {as_bytes(x.channel_id), x.record})
     bytes.insert(bytes.end(), part.begin(), part.end());
   filling_.items.push_back({x.seq, x.channel_id.size(), x.record.size()});
-  return bytes.size() < export_batch_bytes ? storage::result<void>{}
-                                           : hand_over();
+  return bytes.size() < export_batch_bytes ? result<void>{} : hand_over();
 }
 
-storage::result<void> export_printer::finish() {
+result<void> export_printer::finish() {
   auto done = hand_over();
   return done ? printed_.get() : done;
 }
 
-storage::result<void> export_printer::hand_over() {
+result<void> export_printer::hand_over() {
   if (printed_.valid())
     if (auto done = printed_.get(); !done)
       return done;
@@ -72,7 +70,7 @@ storage::result<void> export_printer::hand_over() {
   return {};
 }
 
-storage::result<void> export_printer::write(const batch& all) {
+result<void> export_printer::write(const batch& all) {
   byte_vector lines;
   byte_span rest{all.bytes};
   for (const auto& x : all.items) {
@@ -83,10 +81,10 @@ storage::result<void> export_printer::write(const batch& all) {
       continue;
     if (std::fwrite(lines.data(), lines.size(), 1, stdout) != 1
         || std::fflush(stdout) != 0)
-      return storage::system_error(errno, "write the export");
+      return system_error(errno, "write the export");
     lines.clear();
   }
   return {};
 }
 
-} // namespace jindou::app
+} // namespace jindou::storage

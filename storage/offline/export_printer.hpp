@@ -7,7 +7,7 @@
 #include <future>
 #include <vector>
 
-namespace jindou::app {
+namespace jindou::storage {
 
 /// Prints messages as JSON lines to standard output. Printing is half of the
 /// work of an export, so a second thread prints one batch while the caller
@@ -16,10 +16,10 @@ class export_printer {
 public:
   /// Adds a message to the current batch.
   /// Errors: a failure to write an earlier batch.
-  storage::result<void> print(const storage::exported_message& x);
+  result<void> print(const exported_message& x);
 
   /// Prints the last batch, and blocks until all messages are written.
-  storage::result<void> finish();
+  result<void> finish();
 
 private:
   struct batch {
@@ -35,13 +35,13 @@ private:
     byte_vector bytes;
   };
 
-  static storage::result<void> write(const batch& all);
+  static result<void> write(const batch& all);
 
-  storage::result<void> hand_over();
+  result<void> hand_over();
 
   batch filling_;
   batch printing_;
-  std::future<storage::result<void>> printed_;
+  std::future<result<void>> printed_;
 };
 
-} // namespace jindou::app
+} // namespace jindou::storage

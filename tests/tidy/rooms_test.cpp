@@ -25,7 +25,8 @@ const std::map<std::string, names> may_include{
 
 /// Folders that use others of their room and that none of these may use.
 const names top_folders{"actors/gateway/", "actors/http/api/",
-                        "actors/http/webhooks/", "actors/inspection/"};
+                        "actors/http/webhooks/", "actors/inspection/",
+                        "actors/sweeper/"};
 
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{
@@ -180,6 +181,9 @@ std::string room_fault(const std::string& path, const std::string& wanted) {
   if (starts_with(path, "actors/http/webhooks/")
       && starts_with(wanted, "actors/http/api/") && contains(wanted, "json"))
     return ""; // their bodies are those of the API
+  if (starts_with(path, "actors/sweeper/")
+      && starts_with(wanted, "actors/inspection/"))
+    return ""; // it also evaluates the alerts
   for (auto& top : top_folders)
     if (target == room && starts_with(wanted, top) && !starts_with(path, top))
       return "only apps may include " + top;

@@ -144,7 +144,7 @@ int export_store(const configs::options& chosen) {
     = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
   if (!store)
     return give_up(dir, store.error());
-  export_printer out;
+  storage::export_printer out;
   auto print = [&out](const auto& x) { return out.print(x); };
   auto done = only.id.empty() ? export_all(**store, print)
                               : export_channel(**store, as_stored(only), print);

@@ -3,7 +3,7 @@
 #include "tests/support/caught_lines.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
-namespace jindou::app {
+namespace jindou::actors {
 
 namespace {
 
@@ -66,12 +66,10 @@ protected:
 
   test::caught_lines lines;
   std::shared_ptr<jindou::lease> lease;
-  std::shared_ptr<actors::channel_directory> channels
-    = actors::make_channel_directory(sys, 100, stats, nullptr);
-  std::shared_ptr<actors::pusher_pool> pushers
-    = std::make_shared<actors::pusher_pool>(
-      sys, 2, 10,
-      actors::pusher_options{services->sessions, stats, services->steady_ms});
+  std::shared_ptr<channel_directory> channels
+    = make_channel_directory(sys, 100, stats, nullptr);
+  std::shared_ptr<pusher_pool> pushers = std::make_shared<pusher_pool>(
+    sys, 2, 10, pusher_options{services->sessions, stats, services->steady_ms});
   sweeper_actor aut;
 };
 
@@ -159,4 +157,4 @@ TEST_F(sweeper_test, lets_an_idle_user_go_though_it_reminds_it_of_deadlines) {
   EXPECT_EQ(stats->value(counter::users_retired), 1U);
 }
 
-} // namespace jindou::app
+} // namespace jindou::actors
