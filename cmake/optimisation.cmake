@@ -10,6 +10,7 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/node
     actors/http/api/users
+    actors/http/webhooks/client
     actors/inspection
     apps/client
     apps/node
@@ -18,11 +19,12 @@ set(jindou_cold_folders
     configs
     storage/copies
     storage/repair
+    storage/schema
     storage/start)
 set(jindou_hot_folders
     actors/inspection/census
     apps/client/connection # the load generator uses it
-    apps/node/wiring)
+)
 foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)
   if(NOT IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${folder}")
     message(FATAL_ERROR "cmake/optimisation.cmake lists ${folder}, which does not exist")

@@ -31,7 +31,10 @@ endfunction()
 
 jindou_precompile(hot_headers)
 if(jindou_has_cold_code)
-  jindou_precompile(cold_headers OPTIONS -O0)
+  jindou_precompile(
+    cold_headers OPTIONS -O0
+    HEADERS <random> <caf/actor_system_config.hpp> <caf/scoped_actor.hpp>
+            <boost/asio/ip/tcp.hpp> <boost/asio/steady_timer.hpp>)
 endif()
 # Tests spend their time in the rooms, which are optimised.
 jindou_precompile(

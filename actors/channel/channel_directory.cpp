@@ -6,6 +6,8 @@
 
 namespace jindou::actors {
 
+template class directory<channel_actor, channel_batch>;
+
 std::string directory_key(const channel_key& key) {
   std::string res;
   res.reserve(key.id.size() + 1);

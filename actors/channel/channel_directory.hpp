@@ -11,6 +11,9 @@ namespace jindou::actors {
 
 using channel_directory = directory<channel_actor, channel_batch>;
 
+// Compiled once and optimised, even if the caller is in a cold folder.
+extern template class directory<channel_actor, channel_batch>;
+
 /// Makes the only place that spawns CHANNELs. `services->forget` must lead
 /// back here.
 std::shared_ptr<channel_directory>

@@ -6,6 +6,8 @@
 
 namespace jindou::actors {
 
+template class directory<user_actor, user_batch>;
+
 std::shared_ptr<user_directory>
 make_user_directory(caf::actor_system& system, std::int64_t queue_max,
                     metrics_ptr stats,

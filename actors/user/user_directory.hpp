@@ -11,6 +11,9 @@ namespace jindou::actors {
 
 using user_directory = directory<user_actor, user_batch>;
 
+// Compiled once and optimised, even if the caller is in a cold folder.
+extern template class directory<user_actor, user_batch>;
+
 /// Makes the only place that spawns USERs. `services()->forget` must lead back
 /// here.
 std::shared_ptr<user_directory>
