@@ -232,7 +232,9 @@ test('the caller and the log get the reason for a rejection', async () => {
   }
   await api.refuses(/uid/, '/user/token', { token: 'hush' });
   await eventually(() =>
-    /POST \/user\/token of 127.0.0.1 gets 400.*uid must/.test(node.output), 'a line');
-  assert.match(node.output, /GET \/varz of 127.0.0.1 gets 401.*is missing/);
+    /rejected POST \/user\/token from 127.0.0.1 with status 400.*uid must/
+      .test(node.output), 'a line');
+  assert.match(node.output,
+    /rejected GET \/varz from 127.0.0.1 with status 401.*is missing/);
   assert.doesNotMatch(node.output, /hush/);
 });

@@ -40,7 +40,8 @@ test('log and store have the name, not the token', async () => {
   const token = await make('billing');
   await statuses(token);
   await eventually(() =>
-    /billing calls GET \/user\/systemuids: 200/.test(node.output), 'a line');
+    /token billing called GET \/user\/systemuids, status 200/
+      .test(node.output), 'a line');
   const kept = ['store.db', 'store.db-wal']
     .map((x) => readFileSync(join(node.dataFolder, x), 'latin1')).join();
   assert.ok(kept.includes('billing'));
@@ -59,13 +60,18 @@ test('only sensitive calls log their token name at level info', async () => {
   await named.call('/tokens/set', { name: 'mine' });
   await fetch(`http://${node.monitor}/backup`,
     { method: 'POST', headers: { token: node.token }, body: '{"dir":"here"}' });
-  await eventually(() => /token file asks to back up into here: 400/
+  await eventually(() => /admin request: back up to here, token "file", status 400/
     .test(node.output), 'the last line');
-  assert.deepEqual(node.output.match(/(?<= info .* token audit asks to ).*/g), [
-    'set max_age 0 and max_count 5 for channel 2/crew: 200',
-    'clear the policy of type 2: 200', 'purge channel 2/crew: 200',
-    'add the system account bot and 1 more: 200',
-    'remove the system account bot: 200', 'set the token mine: 400']);
+  const lines = node.output.match(/(?<= info .*)admin request: .*token "audit".*/g);
+  assert.deepEqual(lines, [
+    ['set retention to max_age 0 and max_count 5 for channel crew (type 2)', 200],
+    ['clear the retention policy of channel type 2', 200],
+    ['purge channel crew (type 2)', 200],
+    ['add system account bot and 1 more', 200],
+    ['remove system account bot', 200],
+    ['set manager token mine', 400],
+  ].map(([what, status]) =>
+    `admin request: ${what}, token "audit", status ${status}`));
 });
 
 test('only the token of the file manages them, and it stays', async () => {

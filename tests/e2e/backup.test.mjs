@@ -177,7 +177,7 @@ test('a backup says why it cannot be made', async () => {
   const nobody = await run(`--node.data-dir=${node.dataFolder}`,
     '--monitor.addr=127.0.0.1:1', '--backup-to', join(folder, 'x'));
   assert.equal(nobody.code, 1);
-  assert.match(nobody.text, /no node answers at 127\.0\.0\.1:1/);
+  assert.match(nobody.text, /cannot connect to a node at 127\.0\.0\.1:1/);
   assert.ok(!existsSync(join(folder, 'x')));
 
   for (const args of [['--backup-to'], ['--backup-to='],
@@ -203,7 +203,8 @@ test('a restore says why it cannot be done', async () => {
     '--http.addr=127.0.0.1:0', '--monitor.addr=127.0.0.1:0',
     '--inspection.addr=127.0.0.1:0');
   assert.equal(started.code, 1, 'nobody takes it for a new store');
-  assert.match(started.text, /restore again, or remove store\.restoring/);
+  assert.match(started.text,
+    /restore again, or remove the file store\.restoring/);
   assert.equal((await restore(dir, target)).code, 0);
   assert.match((await restore(dir, target)).text, /target holds a store/);
 });
@@ -219,7 +220,7 @@ test('a backup says in words what it cannot name or understand', async () => {
     odd.on('close', (code, signal) => done({ code, signal }));
   });
   assert.deepEqual(end, { code: 1, signal: null }, words);
-  assert.match(words, /is not UTF-8/);
+  assert.match(words, /is not valid UTF-8/);
 
   let answer;
   const other = createServer((_, to) => {
@@ -231,7 +232,7 @@ test('a backup says in words what it cannot name or understand', async () => {
   const at = `--monitor.addr=127.0.0.1:${other.address().port}`;
   for (answer of [{ status: 500, body: { msg: 5 }, words: /: 500$/m },
     { status: 200, body: { state: 1, dir: [], total_bytes: 'x' },
-      words: /begun something else/ }]) {
+      words: /no longer reports this backup/ }]) {
     const made = await run(`--node.data-dir=${node.dataFolder}`, at,
       '--backup-to', join(folder, 'x'));
     assert.equal(made.code, 1, made.text);

@@ -176,7 +176,7 @@ function overTls() {
   test('have their files read by --check-config and by SIGHUP', async () => {
     const check = (...x) => call(c.node(1), '--check-config', ...tls(...x));
     assert.equal(check('ca', 'ca').stderr, '');
-    assert.match(check('other', 'ca').stderr, /warning: .* refuse the cert/);
+    assert.match(check('other', 'ca').stderr, /warning: .* will reject the cert/);
     assert.match(check('ca', 'gone').stderr, /cluster.tls-ca-file: CA file/);
     cpSync(at('ca.pem'), at('former.pem'));
     cpSync(at('other.pem'), at('ca.pem'));

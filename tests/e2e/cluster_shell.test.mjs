@@ -61,7 +61,8 @@ function shell() {
   });
 
   test('transfers leadership for the operate role, as metrics show', async () => {
-    await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'), /may look/);
+    await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'),
+    /needs operate\.secret, but the shell uses the read-only/);
     await assert.rejects(rows('transfer 1 4'), /no voter/);
     for (const to of [3, 1]) {
       await rows(`transfer 1 ${to}`);

@@ -176,7 +176,7 @@ test('a store of a newer version is refused', () => withStore((node, file) => {
   const res = refusedStart(node.dataFolder);
   assert.equal(res.code, 1);
   assert.match(res.text, /newer.*schema 99/);
-  assert.match(res.text, /start the version that wrote it/);
+  assert.match(res.text, /Run the version of jindou that wrote this store/);
 }));
 
 test('a store of another program is refused', () => withStore((node, file) => {
@@ -240,7 +240,8 @@ test('a damaged message costs itself, now and after a start', () =>
         '--backup-to', dir], { encoding: 'utf8' });
       rmSync(dir, { recursive: true });
       assert.equal(copy.status, 65, copy.stderr);
-      assert.match(copy.stderr, /keep older backups: messages: 1, the first/);
+      assert.match(copy.stderr, new RegExp('keep your older backups, because the '
+        + 'store that was copied is corrupt: messages: 1, the first'));
       await node.stop();
     }
   }));
@@ -254,7 +255,7 @@ test('a damaged row of a replica costs its group alone', () =>
     file.find(members).forEach((at) => file.write(at, [77]));
     node.readyStatus = 503;
     await node.run();
-    assert.match(node.output, /group 3 takes no part: .*damaged/);
+    assert.match(node.output, /group 3 is quarantined and out of service: .*damaged/);
     assert.equal((await readiness(node)).reason, 'damaged-groups 3');
     const c = await login(node, 'a');
     const reasons = [];

@@ -12,10 +12,9 @@ test('the commands of the banner send a first message', async () => {
   const node = await NodeProcess.start();
   try {
     const commands = node.output.split('\n')
-      .filter((line) => /^ {2}(curl|\S*jindou-client) /.test(line));
-    assert.equal(commands.length, 4);
-    const script = `set -e\n${commands.slice(0, 3).join('\n')}\n`
-      + `sleep 0.5\n${commands[3]}\nwait\n`;
+      .filter((line) => /^ {2}(curl|sleep|\S*jindou-client) /.test(line));
+    assert.equal(commands.length, 5);
+    const script = `set -e\n${commands.join('\n')}\nwait\n`;
     const { stdout } = await run('bash', ['-c', script], { timeout: 20_000 });
     assert.equal(stdout.match(/\{"status":200\}/g)?.length, 2, stdout);
     assert.match(stdout, /alice.*hello/);

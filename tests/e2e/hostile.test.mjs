@@ -48,7 +48,7 @@ async function refused(name, n, why, attack) {
   await new Promise((done) => setTimeout(done, quiet));
   const from = node.output.length;
   const res = await counted(name, n, attack);
-  const line = new RegExp(`-refused\\] \\S+ is refused: ${why} \\(`);
+  const line = new RegExp(`-refused\\] \\S+ was rejected: ${why} \\(`);
   await eventually(() => line.test(node.output.slice(from)), `${line}`);
   over.set(why, Date.now());
   return res;
@@ -137,7 +137,7 @@ test('headers without end are refused with 431', async () => {
     const long = `GET /health?${'q'.repeat(100_000)} HTTP/1.1`;
     assert.deepEqual(await statuses(node.http, request('', '', long)), [431]);
   });
-  await broken(2, 'no WebSocket request', async () => {
+  await broken(2, 'invalid WebSocket upgrade request', async () => {
     for (const bomb of [repeated('A: b\r\n', 5_000), repeated('x', 20_000)])
       assert.deepEqual(await statuses(node.ws,
         begun('GET / HTTP/1.1', bomb)), [431]);
@@ -202,7 +202,7 @@ test('JSON without a bottom, or without an end, is refused', async () => {
 
 test('a million PINGs end the connection, the others hardly notice', async () => {
   const c = await login('h1');
-  await broken(1, 'PINGs without end', async () => {
+  await broken(1, 'too many PINGs', async () => {
     for (let i = 0; i < 20; ++i)
       c.socket.write(Buffer.alloc(50_000, 0x70));
     const ack = await witness.send('through the flood', 'friend');
@@ -215,7 +215,7 @@ test('a million PINGs end the connection, the others hardly notice', async () =>
 test('a client that never reads what it is sent is closed', async () => {
   const c = await login('h2');
   c.socket.pause();
-  const why = 'it reads too slowly';
+  const why = 'the client reads too slowly';
   const long = 'x'.repeat(400_000);
   await refused('jindou_slow_readers_closed_total', 1, why, async () => {
     for (let i = 0; i < 20; ++i)
@@ -234,7 +234,7 @@ test('bytes that are no frames end the connection', async () => {
     Buffer.from([0x10, 0x02, 0x05, 0x00]), // ends inside
     Buffer.from('GET / HTTP/1.1\r\n\r\n'),
   ];
-  await broken(starts.length, 'no CONNECT', async () => {
+  await broken(starts.length, 'the first frame is not a valid CONNECT', async () => {
     for (const bytes of starts) {
       const raw = await RawSocket.open(node.tcp);
       raw.write(bytes);
@@ -243,7 +243,7 @@ test('bytes that are no frames end the connection', async () => {
     }
   });
   const c = await login('h3');
-  await broken(1, 'no frame', async () => {
+  await broken(1, 'invalid frame', async () => {
     c.socket.write(Buffer.from([0xf0, 0xff]));
     await eventually(() => c.closed, 'the close');
   });
@@ -262,11 +262,11 @@ test('huge names are refused, a huge payload too', async () => {
   const name = 'n'.repeat(32_767);
   const unknown = new Client(name, 'token');
   clients.push(unknown);
-  const named = `its login, \\w+, user n{64}`;
+  const named = `login failed, \\w+, user n{64}`;
   await refused('jindou_logins_refused_total', 1, named, async () =>
     assert.notEqual((await unknown.login(node.tcp)).reason, 1));
   const c = await login('h3');
-  const why = 'a SEND, too_large, user h3';
+  const why = 'invalid SEND, too_large, user h3';
   await refused('jindou_sends_refused_total', 3, why, async () => {
     assert.notEqual((await c.send('x', name, 2)).reason, 1);
     assert.notEqual((await c.send('x', 'friend', 1,
@@ -283,7 +283,7 @@ test('JSON-RPC texts without a bottom are refused, the client stays', async () =
   clients.push(c);
   assert.equal((await c.connect()).reasonCode, 1);
   const deep = '{"a":'.repeat(100_000) + '1' + '}'.repeat(100_000);
-  const why = 'no JSON-RPC request';
+  const why = 'invalid JSON-RPC request';
   await refused('jindou_json_texts_refused_total', 3, why, () => {
     for (const text of [deep, `{"a":${'['.repeat(100_000)}}`,
       `{"method":"send","id":"1","params":{"channelId":[]}}`])
@@ -318,7 +318,7 @@ test('frames against the rules of WebSocket end with 1002', async () => {
     'message inside another': Buffer.concat([begun, websocketFrame(0x82)]),
     'more than 16 MiB': big,
   };
-  await broken(Object.keys(shapes).length, 'no WebSocket frame', async () => {
+  await broken(Object.keys(shapes).length, 'invalid WebSocket frame', async () => {
     for (const [name, bytes] of Object.entries(shapes)) {
       const raw = await openWebsocket(node.ws);
       raw.write(bytes);
@@ -338,7 +338,7 @@ test('messages in fragments without end are bounded', async () => {
     await junk.end(3_000);
   });
   const empty = await openWebsocket(node.ws);
-  const late = 'it did not log in in time';
+  const late = 'login timeout';
   await refused('jindou_connections_timed_out_total', 1, late, async () => {
     empty.write(websocketFrame(0x02));
     for (let i = 0; i < 20; ++i)
@@ -352,7 +352,7 @@ test('messages in fragments without end are bounded', async () => {
 
 test('TLS is not negotiated again', async () => {
   const raw = await RawSocket.open(tls, { ...trust, maxVersion: 'TLSv1.2' });
-  await broken(1, 'a second TLS handshake', async () => {
+  await broken(1, 'TLS renegotiation is not allowed', async () => {
     const said = new Promise((done) => {
       raw.socket.on('error', done);
       raw.socket.renegotiate({}, (e) => { if (e) done(e); });
@@ -363,7 +363,7 @@ test('TLS is not negotiated again', async () => {
 });
 
 test('old TLS and what is no TLS are refused', async () => {
-  const why = 'no TLS handshake';
+  const why = 'invalid TLS handshake';
   await refused('jindou_tls_handshakes_failed_total', 2, why, async () => {
     await assert.rejects(RawSocket.open(tls, { ...trust,
       minVersion: 'TLSv1', maxVersion: 'TLSv1.1',
@@ -401,7 +401,7 @@ test('slow-loris connections have ended with 408', async () => {
   }
   const counted = await metric('jindou_http_errors_total');
   assert.equal(counted - http_errors, lorises.length, 'all others are known');
-  assert.match(node.output, /refused\] \S+ is refused: Request Timeout \(/);
+  assert.match(node.output, /refused\] \S+ was rejected: Request Timeout \(/);
 });
 
 test('a log of some lines and no memory are what is left', async (t) => {
@@ -409,9 +409,10 @@ test('a log of some lines and no memory are what is left', async (t) => {
   // AddressSanitizer keeps what was freed and pads what is used.
   const most = process.env.ASAN_OPTIONS ? 300_000 : 100_000;
   assert.ok(grown < most, `${grown} KiB more`);
-  const reasons = [...node.output.matchAll(/is refused: (.*) \(/g)]
+  const reasons = [...node.output.matchAll(/was rejected: (.*) \(/g)]
     .map((x) => x[1]);
   t.diagnostic(`${grown} KiB more, ${reasons.length} lines`);
+  assert.ok(reasons.length > 0, 'the pattern matches no line of the log');
   // One a second from the io thread, one from that of HTTP.
   const most_lines = 2 * ((Date.now() - begun_at) / 1_000 + 1);
   for (const why of new Set(reasons))

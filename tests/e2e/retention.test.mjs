@@ -69,7 +69,7 @@ describe('retention', { concurrency: true }, () => {
       ['a 2', 'b 2', 'c 2', 'd 2', 'kept 3']);
     assert.equal(await metric(node, 'messages_damaged'), 0);
 
-    assert.match(shrink(node).stderr, /stop the other process/);
+    assert.match(shrink(node).stderr, /Stop the other process/);
     await node.stop();
     await node.run();
     await send(node, 'kept', 1);
@@ -133,8 +133,8 @@ describe('retention', { concurrency: true }, () => {
     await erased(node);
     assert.deepEqual(await seqs(node, 'kept'), [1, 2, 3, 4, 5]);
     await node.stop();
-    assert.match(node.output, /erasure-damaged.* in a damaged page/);
-    assert.match(node.output, /erasure-damaged.* beside a damaged page/);
+    assert.match(node.output, /erasure-damaged.* in a corrupt page/);
+    assert.match(node.output, /erasure-damaged.* next to a corrupt page/);
     assert.ok(file(node).toString('latin1').match(/<\d+> {99}/g).length < 150);
     assert.equal(String(spawnSync('sqlite3', [join(node.dataFolder, 'store.db'),
       'SELECT count(*) FROM erasure']).stdout), '0\n');

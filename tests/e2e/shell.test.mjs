@@ -117,13 +117,13 @@ test('kick ends the sessions of a user, and the log says who did it', async () =
   const bob = await login('bob');
   const refused = await run([...toNode(node, 'look'), '-e', 'kick user:alice']);
   assert.equal(refused.code, 4);
-  assert.match(refused.err, /may look, not operate/);
+  assert.match(refused.err, /needs operate\.secret, but the shell uses the read-only/);
   const { rows } = await ask(node, 'kick user:alice');
   assert.equal(rows[0].user, 'alice');
   await eventually(() => alice.closed, 'alice is out');
   assert.ok(!bob.closed);
   assert.match(node.output,
-    /\[shell-operates\] \S+.* at \S+ gives the order: kick user:alice/);
+    /\[shell-operates\] admin command from \S+.* at \S+: kick user:alice/);
   const gone = await run([...toNode(node), '-e', 'kick user:alice']);
   assert.equal(gone.code, 1);
   bob.socket.destroy();
@@ -258,11 +258,11 @@ test('an address without a node is diagnosed within three seconds', async () => 
   const nobody = await listener(() => {});
   nobody.server.close();
   const cases = [
-    [nobody.at, /nobody listens at/],
-    [silent.at, /says nothing/],
+    [nobody.at, /connection refused at/],
+    [silent.at, /sends nothing/],
     [greeter.at, /another protocol/],
     [node.http, /is an HTTP server/],
-    [node.tcp, /closes the connection|says nothing/],
+    [node.tcp, /closes the connection|sends nothing/],
   ];
   for (const [at, cause] of cases) {
     const got = await run([at, '--secret-file',
@@ -302,7 +302,7 @@ test('a wrong secret is rejected with a message and logged', async () => {
   const got = await run([shellAddress(node), '--secret-file', wrong,
     '-e', 'version']);
   assert.equal(got.code, 4);
-  assert.match(got.err, /refuses the secret/);
+  assert.match(got.err, /rejected the secret/);
   assert.match(node.output, /\[shell-refused\]/);
   assert.ok(!node.output.includes('guess'));
 });

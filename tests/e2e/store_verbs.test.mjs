@@ -150,7 +150,7 @@ test('an old store is read as it is, and a start logs its upgrade', async (t) =>
   assert.match((await verb('--check-store', old.dataFolder)).out,
     new RegExp(`format 3\n[^]*${all.length} messages.*nothing`));
   await old.run();
-  assert.match(old.output, /store-upgraded.* in place of 3.*No copy was made/);
+  assert.match(old.output, /store-upgraded.* from format 3.*No copy was made/);
   assert.deepEqual(
     all.filter((x) => x.channel_id === 'crew').map((x) => x.message_idstr),
     (await old.history('ann', 'crew', 2)).map((x) => x.message_idstr));
@@ -161,8 +161,8 @@ test('invalid commands print an error', async () => {
     [1, /store.db is not there/, '--check-store', folder],
     [1, /no channel 2\/x/, '--export', node.dataFolder, '--channel=2/x'],
     [2, /TYPE\/ID/, '--export', backup, '--channel=crew'],
-    [2, /goes with --export/, '--channel=2/x'],
-    [2, /exclude each other/, '--export', backup, '--shrink'],
+    [2, /requires --export/, '--channel=2/x'],
+    [2, /cannot be used together/, '--export', backup, '--shrink'],
     [2, /time of day/, '--check-config', '--backup.time=24:00'],
     [2, /absolute/, '--check-config', '--backup.dir=here']]) {
     const got = await verb(...args);

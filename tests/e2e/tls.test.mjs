@@ -210,7 +210,7 @@ test('--check-config says what a start would', async () => {
     ['x509', '-in', certFile, '-signkey', keyFile, '-days', '-1']));
   const over = check(listener + files);
   assert.equal(over.status, 0);
-  assert.match(over.stderr, /gateway\.tls-cert-file: .* ended on/);
+  assert.match(over.stderr, /gateway\.tls-cert-file: .* expired on/);
   const late = await NodeProcess.start('--gateway.wss-addr=127.0.0.1:0',
     `--gateway.tls-cert-file=${certFile}`, `--gateway.tls-key-file=${keyFile}`);
   await late.discard();

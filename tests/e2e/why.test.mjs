@@ -48,7 +48,7 @@ async function expectWhy(channel, message, uid, answer, note = /./) {
     throw new Error(`${e.message}, got ${JSON.stringify(said)}`);
   });
   assert.ok(!JSON.stringify(said).includes('secret text'));
-  assert.match(said.notes.join(), /remembered for the last \d+ s/);
+  assert.match(said.notes.join(), /traces are available for the last \d+ s/);
   return said;
 }
 

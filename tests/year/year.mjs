@@ -46,7 +46,7 @@ async function upgrade() {
   await ledger.send(half);
   await run('systemctl stop jindou-node');
   assert.match(await run(`${asNode} /srv/old/jindou-node ${config}`, 1),
-    /restore a backup made before the upgrade/);
+    /restore a backup from before the upgrade/);
   machine.configure('[demo]\non = true');
   await restart();
   await run(`curl -fsS 127.0.0.1:5001/demo/ | grep -F app.js
