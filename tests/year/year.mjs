@@ -45,8 +45,9 @@ async function upgrade() {
   await run('journalctl --sync; journalctl -u jindou-node | grep -F store-upgraded');
   await ledger.send(half);
   await run('systemctl stop jindou-node');
+  // The old release prints this message. Its wording depends on the release.
   assert.match(await run(`${asNode} /srv/old/jindou-node ${config}`, 1),
-    /restore a backup from before the upgrade/);
+    /restore a backup (made|from) before the upgrade/);
   machine.configure('[demo]\non = true');
   await restart();
   await run(`curl -fsS 127.0.0.1:5001/demo/ | grep -F app.js
