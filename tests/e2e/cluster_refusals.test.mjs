@@ -108,7 +108,8 @@ function strangers() {
       raw.write(bytes);
       await raw.end();
     }
-    await c.node(1).says(/somebody at .* not the protocol of jindou nodes/);
+    await c.node(1).says(
+      /an unidentified peer at .* not the protocol of jindou nodes/);
     const silent = await Promise.all(Array.from({ length: 40 }, open));
     await c.node(1).says(/too many connections/);
     silent.forEach((x) => x.close());

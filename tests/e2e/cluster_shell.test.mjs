@@ -62,8 +62,8 @@ function shell() {
 
   test('transfers leadership for the operate role, as metrics show', async () => {
     await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'),
-    /needs operate\.secret, but the shell uses the read-only/);
-    await assert.rejects(rows('transfer 1 4'), /no voter/);
+      /needs operate\.secret, but the shell uses the read-only/);
+    await assert.rejects(rows('transfer 1 4'), /is not a voter/);
     for (const to of [3, 1]) {
       await rows(`transfer 1 ${to}`);
       await eventually(async () => (await cells('raft 1', 'node', 'role'))
@@ -86,7 +86,7 @@ function shell() {
     await ann.send('again', 'bob');
     await eventually(async () => (await rows('lag'))[2].unwritten > 0, 'lag');
     assert.equal((await cells('nodes', 'state'))[2], 'silent: not linked');
-    await assert.rejects(rows('transfer 1 3'), /node 3 is not linked/);
+    await assert.rejects(rows('transfer 1 3'), /node 3 is not connected/);
     await c.node(1).stop();
     assert.match(c.node(1).output, /leads-handed-over/);
   });
@@ -118,7 +118,8 @@ async function makeCluster(t) {
   }, 'the banner', 60_000);
   const type = async (line) =>
     (await promisify(exec)(line, { cwd, env, timeout: 30_000 })).stdout;
-  const [alice, bob, listen, send] = out.trim().split('\n').slice(-4);
+  const [alice, bob, listen, sleep, send] = out.trim().split('\n').slice(-5);
+  assert.equal(sleep, '  sleep 1');
   await type(`${alice}; ${bob}`);
   const heard = type(`exec ${listen.replace('&', '')}`);
   const look = /look inside with: (.*)/.exec(out)[1];
