@@ -123,7 +123,8 @@ hosted_replica::apply_request(raft::apply_range range) {
   apply_requested_ = range.last;
   while (!origins_.empty() && origins_.front().first <= range.last) {
     auto& who = origins_.front();
-    // A single node commits whole jobs, and a proposal never spans two jobs.
+    // A proposal is never applied in parts here, because a single node commits
+    // whole write jobs and a proposal never spans two jobs.
     JINDOU_ASSERT(who.first >= range.first);
     JINDOU_ASSERT(who.first + who.count - 1 <= range.last);
     res->origins.push_back({std::move(who.from), who.request,

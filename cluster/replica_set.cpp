@@ -174,7 +174,8 @@ void replica_set::quarantine(hosted_replica& x) {
   ++quarantined_;
   if (slots_[x.group()].led != 0)
     --led_;
-  // Its entries will never be applied, so remove them from the totals.
+  // The entries of a quarantined replica will never be applied, so remove them
+  // from the totals of unapplied entries.
   touch(x);
 }
 

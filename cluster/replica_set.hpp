@@ -19,7 +19,7 @@ namespace jindou::cluster {
 class replica_set {
 public:
   /// Callbacks that let a cluster member act before and after the output of a
-  /// core is collected.
+  /// Raft core is collected.
   class observer {
   public:
     virtual ~observer() = default;
@@ -47,8 +47,8 @@ public:
   void append(hosted_replica& to, const mutable_block& block,
               std::span<const std::uint32_t> ends, std::uint64_t wall);
 
-  /// Marks a replica whose core has received input, so that the next `pump`
-  /// collects its output.
+  /// Marks a replica whose Raft core has received input, so that the next
+  /// `pump` collects its output.
   void touch(hosted_replica& x);
 
   /// Collects the output of all replicas marked by `touch`. `first` selects the
@@ -56,7 +56,7 @@ public:
   void pump(std::size_t first = 0);
 
   /// Advances the timers of the set and marks all replicas for `pump`. The
-  /// caller must tick the cores itself.
+  /// caller must tick the Raft cores itself.
   void tick();
 
   // -- functions documented in `host` -----------------------------------------

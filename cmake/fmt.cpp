@@ -1,4 +1,5 @@
-// The formatter, compiled once for all who log: see precompiled.hpp.
+// Compiles the formatting code of fmt once for all source files that log. See
+// precompiled.hpp.
 #include <fmt/format.h>
 
 #if FMT_VERSION == 90100

@@ -1,1 +1,2 @@
-// Precompiled headers belong to a target, and a target has a source.
+// This file is empty. CMake builds a precompiled header only as part of a
+// target, and every target needs a source file.

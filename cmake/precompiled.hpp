@@ -1,7 +1,8 @@
 #pragma once
 
-// What most sources include, read once for all of them. `make lint` does
-// without it, so that each file shows that it includes what it needs.
+// The headers that most source files include. They are precompiled once for all
+// files. `make lint` does not use this header, so it detects a file that lacks
+// an include.
 
 #include <caf/actor_system.hpp>
 #include <caf/send.hpp>
@@ -19,8 +20,9 @@
 #include <span>
 #include <variant>
 
-// Every unit that logs would compile all of the formatter, 76 KB of code, which
-// other versions of fmt keep in their library; fmt.cpp has it once.
+// Without this declaration, every source file that logs would compile the
+// formatting code of fmt (76 KB). Other versions of fmt have that code in their
+// library. For this version, fmt.cpp compiles it once.
 #if FMT_VERSION == 90100
 extern template void fmt::detail::vformat_to(fmt::detail::buffer<char>&,
                                              fmt::string_view, fmt::format_args,

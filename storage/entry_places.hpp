@@ -13,8 +13,9 @@ struct entry_places {
   group_id group = 0;
   raft::log_index first = 0;
   std::vector<position> positions = {};
-  /// The term of the entry before `first`. If it is 0, the reader must take the
-  /// term from the record at position `before`.
+  /// The Raft term of the entry that precedes the log index `first`. If it is
+  /// 0, the reader must take the term from the record that is stored at the
+  /// position in the field `before`.
   raft::term_t term_before = 0;
   position before = 0;
 };

@@ -51,7 +51,8 @@ void channel_follower::take(const channel_news& x,
 }
 
 void channel_follower::assign(const channel_view& x) {
-  // Waiting messages must go to the receivers of the old lists.
+  // Push the pending messages before the channel's lists change, so that they
+  // go to the previous receivers.
   pushes.flush(lists);
   lists.assign(x, pushes.quiet());
   if (owns_lists_)
@@ -78,7 +79,8 @@ void channel_follower::edit_by(const channel_news& x) {
 
 void channel_follower::edit(std::span<const command::any> commands,
                             std::span<const command::applied> results) {
-  // Waiting messages must go to the receivers of the old lists.
+  // Push the pending messages before the channel's lists change, so that they
+  // go to the previous receivers.
   pushes.flush(lists);
   auto loaded = reader.has_lists();
   for (std::size_t i = 0; i < commands.size(); ++i) {

@@ -30,7 +30,8 @@ bool conversation_opener::open(
     });
   if (fresh.empty()) {
     if (receivers == subscribers.parts())
-      // Sharing the parts lets the next call return after comparing pointers.
+      // Share the parts of the subscriber list. The next call can then detect
+      // an unchanged list by comparing pointers.
       known_ = subscribers;
     return false;
   }

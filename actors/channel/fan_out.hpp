@@ -35,9 +35,10 @@ public:
     std::size_t bytes = 0;
   };
 
-  /// Returns the pending push, to which the caller must add one message of kind
-  /// `x`. If the message does not fit, the pending push is sent and a new one
-  /// is returned.
+  /// Returns the push that is being collected for the pushers. The caller must
+  /// add one message, which `x` describes, to it. If that message cannot join
+  /// the current push, this function sends the current push and starts a new
+  /// one.
   push_content& place_for(const kind& x, channel_lists& to);
 
   /// Sends the pending push. Call it at the end of a scheduler run, and before

@@ -18,10 +18,11 @@ bool view_reader::holds(std::uint64_t hash, asked as_of,
              && version_of(hash) == as_of.version);
 }
 
-/// A channel reads its own lists only once, and change notifications keep them
-/// up to date. In a cluster, a notification can still be in the mailbox if the
-/// event arrived while this node lagged. In that case a small read is enough,
-/// because its response arrives after the notification.
+/// A channel actor reads its own lists only once, and change notifications keep
+/// them up to date. If this node lagged when an event arrived, a notification
+/// can still be in the actor's mailbox. The actor then reads only the last
+/// sequence number. That is enough, because the response arrives after the
+/// notification.
 step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
   auto gets_notifications = loaded_ && own_;
   if (gets_notifications && !slots_->barrier)
@@ -123,13 +124,13 @@ void view_reader::settle(const channel_fetched& x) {
 }
 
 void view_reader::settle(const person_fetched& x) {
-  // A customer service channel can have very many senders.
+  // Limit the cached senders. A customer service channel can have very many.
   constexpr std::size_t persons_max = 1'000;
   auto as_of = end_read(x.version, x.error);
   if (x.error != errc::none)
     return;
   if (persons_.size() >= persons_max)
-    persons_.clear(); // Entries are read again when they are needed.
+    persons_.clear(); // The view of a sender is read again when it is needed.
   persons_[x.sender] = {as_of, x.view};
 }
 

@@ -169,8 +169,8 @@ bool client_handshake::count_forwarded(std::string_view forwarded,
   auto x = read_forwarded(forwarded, loop_.state().proxies);
   if (x.what == verdict::unreadable) {
     loop_.note_unreadable(link_.transport.remote_address, x.element);
-    // Count the connection for no address. Otherwise all clients of this proxy
-    // would share one limit.
+    // The client's address is unknown, so apply no per-address connection
+    // limit. Otherwise all clients of this proxy would share one limit.
     return true;
   }
   if (x.what == verdict::found)

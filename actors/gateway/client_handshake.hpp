@@ -19,7 +19,7 @@ struct client_link {
   byte_stream stream;
   client_input input;
   session_transport transport;
-  // The address for which the connection gate counts this connection.
+  // The address to whose connection limit this connection counts.
   connection_gate::origin counted;
 };
 

@@ -36,8 +36,8 @@ public:
   /// It does not block. Returns false if that is already the case.
   bool wait_for(std::size_t size_max) {
     goal_ = static_cast<std::int64_t>(size_max);
-    // Check after setting the goal, because other threads can report responses
-    // at any time.
+    // Check the number of open requests only after setting `goal_`, because
+    // other threads can report responses at any time.
     if (!has_waited_enough())
       return true;
     stop_waiting();

@@ -12,8 +12,9 @@ namespace jindou::actors {
 /// The client address that a chain of HTTP proxies reports. Pure.
 struct forwarded_client {
   enum class verdict : std::uint8_t {
-    none,       ///< The list is empty.
-    found,      ///< `address` is set, and `port` if the list has one.
+    none, ///< The list of forwarded addresses is empty.
+    /// The client is in `address`, and in `port` if the list has a port.
+    found,
     unreadable, ///< `element` is not a valid address.
   };
 

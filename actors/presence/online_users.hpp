@@ -101,6 +101,7 @@ public:
   /// Creates an instance in which no user is online.
   online_users();
 
+  /// Combines the sessions of this node (`own`) with those of the other nodes.
   /// Shape: `others` is null on a single node.
   explicit online_users(std::shared_ptr<const session_table> own,
                         std::shared_ptr<remote_sessions> others = nullptr);

@@ -48,7 +48,9 @@ public:
   /// the next `rows` rows and frees the dead ones.
   void sweep(std::int64_t now_ms, std::size_t rows);
 
-  /// These two functions implement the lookups of `remote_sessions`.
+  /// These two functions look up sessions on other nodes for `remote_sessions`.
+  /// `append_devices` adds the online devices of `uid` to `out`. `page` returns
+  /// at most `limit` sessions that follow `after`.
   void append_devices(std::string_view uid,
                       std::vector<online_device>& out) const;
   std::vector<online_session> page(const online_session& after,

@@ -154,7 +154,8 @@ private:
   const std::uint64_t number_;
   mutable std::mutex mx_;
   std::vector<chunk_ptr> open_;
-  std::deque<chunk_ptr> full_; // Ordered by the time when they became full.
+  // The full chunks, in the order in which they became full.
+  std::deque<chunk_ptr> full_;
   std::int64_t exact_since_us_;
 };
 

@@ -141,7 +141,8 @@ node_link::open(const address& at, const tls_files& files) {
     why = x->connect(at, tls);
     if (why.empty())
       return std::unique_ptr<node_link>{new node_link{std::move(x)}};
-    // Leak it, because its destructor would wait for the peer.
+    // Leak the failed connection, because its destructor would wait for the
+    // peer.
     std::ignore = x.release();
   }
   return where + ": " + why;
@@ -159,7 +160,8 @@ bool node_link::lost() const {
 
 node_link::answer node_link::ask(const actors::inspection::question& x,
                                  const std::function<bool()>& given_up) {
-  constexpr auto limit = 8s; // Longer than the node's timeout for a command.
+  // The shell waits longer than the node's own timeout for a command.
+  constexpr auto limit = 8s;
   auto end = std::chrono::steady_clock::now() + limit;
   // Each request uses a new actor, so that a late response to an earlier
   // request is dropped.

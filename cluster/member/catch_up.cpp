@@ -21,8 +21,8 @@ constexpr std::uint64_t catch_up_failed_ticks = 600;
 } // namespace
 
 void catch_up::need(const hosted_replica& x, const raft::fetch_need& what) {
-  // A core has only one open request per peer, so an existing request is from
-  // an earlier term.
+  // A Raft core has only one open request for old entries per peer, so an
+  // existing request is from an earlier term.
   std::erase_if(requests_, [&](const request& y) {
     return y.what.group == x.group() && y.what.need.to == what.to
            && y.stage != stage::reading;

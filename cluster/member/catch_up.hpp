@@ -18,15 +18,15 @@ public:
     // nop
   }
 
-  /// Queues a core's request for old entries. A later call of `deliver` passes
-  /// the result to the core.
+  /// Queues the request of a Raft core for old log entries. A later call of
+  /// `deliver` passes the result to that Raft core.
   void need(const hosted_replica& x, const raft::fetch_need& what);
 
   /// Handles the store's response to a read that `read` has started.
   void fetched(const group_fetch& asked, const result<stored_entries>& got);
 
-  /// Passes the entries that were read to their cores, if they can be sent to
-  /// the peer now.
+  /// Passes the log entries that were read to the Raft cores that requested
+  /// them, if the entries can be sent to the peer now.
   void deliver();
 
   /// Starts store reads for waiting requests, up to the limit per peer.
@@ -55,7 +55,7 @@ private:
 
   roster& roster_;
   std::list<request> requests_;
-  // For each group, the tick until which `failed` returns true.
+  // For each group, the tick until which its last failed read counts as recent.
   std::vector<std::uint64_t> failed_;
   std::uint64_t ticks_ = 0;
 };

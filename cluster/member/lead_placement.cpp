@@ -13,7 +13,8 @@ namespace {
 constexpr std::uint64_t steady_ticks = 20;
 
 /// The disk counts as hanging after this many ticks without a response. A few
-/// ticks later, the cores would step down without choosing a successor.
+/// ticks later, the Raft leaders on this node would step down without choosing
+/// a successor.
 constexpr unsigned hanging_ticks = 15;
 
 /// The applier counts as hanging if it has applied nothing in any group for 2

@@ -18,7 +18,9 @@ class lead_placement {
 public:
   lead_placement(roster& all, const catch_up& old_entries);
 
-  /// These two functions implement `host::transfer` and `host::hand_over`.
+  /// `transfer` makes node `to` the leader of `group`. `hand_over` moves all
+  /// leaderships of this node to other nodes. For the details and errors, see
+  /// `host::transfer` and `host::hand_over`.
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
 

@@ -68,7 +68,7 @@ void member::link(const peer::link_state& state) {
   if (p == nullptr)
     return;
   for (auto x : roster_.replicas.all())
-    // A lane may have opened, so cores may be able to send.
+    // A lane to the peer may have opened, so let every replica try to send.
     roster_.replicas.touch(*x);
   if (!p->stream.update(state))
     return;

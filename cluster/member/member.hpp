@@ -94,9 +94,10 @@ private:
   catch_up catch_up_;
   lead_placement leads_;
   std::vector<of_group> groups_;
-  /// The flow control credit of the batches received since the last flush. The
-  /// flush moves each to `credit_`, together with the number of write jobs that
-  /// must be durable before it is released.
+  /// The flow control credit of the peer batches received since the last flush.
+  /// Releasing a credit lets the peer send more data. The flush moves each
+  /// credit to `credit_`, where it waits until all disk writes queued so far
+  /// are durable.
   std::vector<std::shared_ptr<const void>> new_credit_;
   std::deque<std::pair<std::uint64_t, std::shared_ptr<const void>>> credit_;
   heartbeat scratch_; // A temporary buffer, reused to avoid allocations.

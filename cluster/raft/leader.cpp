@@ -211,7 +211,7 @@ void leader::fetched(replica& self, replica_id to, term_t before,
                      std::span<const entry> entries) {
   auto x = find(to);
   if (x == nullptr || (!entries.empty() && entries[0].index != x->fetching))
-    return; // These entries were requested in an earlier term.
+    return; // Ignore entries that were requested in an earlier term.
   auto first = std::exchange(x->fetching, 0);
   if (entries.empty() || first != x->log.next())
     return; // `replicate` will request the entries that are needed now.

@@ -16,7 +16,7 @@ struct apply_range {
   log_index first = 0, last = 0;
 };
 
-/// A change of leadership or membership that a core reports to its host.
+/// A change of leadership or membership that a Raft core reports to its host.
 struct event {
   enum class what : std::uint8_t {
     /// This replica was elected. It rejects proposals until the event `ready`.
@@ -40,7 +40,7 @@ struct fetch_need {
   std::size_t bytes = 0;
 };
 
-/// The work that a core has produced for its host since the last call of
+/// The work that a Raft core has produced for its host since the last call of
 /// `core::take`.
 struct output {
   /// The jobs to write to disk, in this order. The host reports each finished
@@ -51,8 +51,8 @@ struct output {
   /// The messages for peers, which can be sent immediately. A message that
   /// depends on a disk write appears here only after that write is durable.
   std::vector<message> send;
-  /// The reads of old entries. The host must answer each one exactly once with
-  /// `core::fetched`.
+  /// The reads of old entries. The host must respond to each one exactly once
+  /// with `core::fetched`.
   std::vector<fetch_need> fetch;
 };
 

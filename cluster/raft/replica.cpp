@@ -36,7 +36,9 @@ replica::replica(const config& cfg, const restored& from,
       quorum_(newest_members(from, tail)),
       log_(from, std::move(tail), cfg.limits.cache_bytes_max),
       jobs_(cfg.group),
-      commit_(from.applied), // A leader decides whether later entries commit.
+      // After a restart, only the applied entries are known to be committed.
+      // The leader decides about later entries.
+      commit_(from.applied),
       apply_requested_(from.applied),
       applied_(from.applied),
       log_time_(from.log_time) {

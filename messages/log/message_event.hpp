@@ -60,7 +60,7 @@ struct stream_state {
   std::string event_id;
   std::string event_type;
   std::string visibility;
-  std::uint64_t occurred_at = 0; // milliseconds since 1970
+  std::uint64_t occurred_at = 0; // The time of the event in ms since 1970.
   std::string error;
   /// The content as JSON. It is empty if `text` is the whole content.
   std::string snapshot;

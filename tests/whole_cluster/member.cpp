@@ -29,7 +29,8 @@ struct member::parts final : app::node_core {
 
   process& life;
   defect broken;
-  /// Null until the Raft host has published the state that a handshake needs.
+  /// The peer transport. It is null until the Raft host has published the state
+  /// that a handshake needs.
   std::unique_ptr<peer_transport> links;
   std::map<node_id, nanos> linked_since;
   std::uint64_t connections = 0;

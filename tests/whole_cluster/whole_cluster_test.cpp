@@ -93,7 +93,8 @@ TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
 
 TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {
   auto seed = number_in("JINDOU_FIRST_SEED", 1);
-  // This result stays in memory, so the next run gets other heap addresses.
+  // Keep the first result in memory, so that the next run gets other heap
+  // addresses.
   auto first = run_seed(seed);
   EXPECT_EQ(first.tagged("[trace]"), run_seed(seed).tagged("[trace]"));
   EXPECT_NE(first.tagged("[trace]"), run_seed(seed + 1).tagged("[trace]"));

@@ -31,7 +31,8 @@ public:
   using lost_fun = std::function<lost_messages()>;
   using cluster_fun = std::function<cluster_figures()>;
 
-  /// `lost` and `cluster` are called for each sample. Either may be null.
+  /// For each sample, the watch calls `lost` to get the lost messages and
+  /// `cluster` to get the cluster metrics. Either function may be null.
   explicit watch(metrics_ptr stats, lost_fun lost = nullptr,
                  cluster_fun cluster = nullptr);
 

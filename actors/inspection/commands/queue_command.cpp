@@ -73,7 +73,9 @@ void add_queue_command(registry& to, const node_parts& of) {
   x.sentence = "List the unfinished events of an actor, oldest first";
   x.example = "queue channel:g1/2 --head 5";
   x.arguments_min = x.arguments_max = 1;
-  x.limit = rows_max; // The option `--head` limits the rows instead.
+  // Use the highest row limit, because `--head` limits the rows of this
+  // command.
+  x.limit = rows_max;
   x.options = {{"head", option::type::number, 1, rows_max,
                 "Maximum number of batches to list (default: 20)"}};
   x.run = [of](const request& r, const reply_ptr<table>& answer) {

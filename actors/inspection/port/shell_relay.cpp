@@ -81,7 +81,9 @@ void shell_relay::give(const asker& to, std::string text) {
     return note(to, std::move(text));
   auto at = links_.find(to.node);
   if (at == links_.end() || at->second.queued > answer_bytes_max)
-    return; // The requesting node will report this node as silent.
+    // Drop the response. The requesting node reports that this node did not
+    // respond.
+    return;
   if (text.size() > answer_bytes_max)
     text = encode_failure("has too much to say; lower --limit");
   at->second.queued += at->second.open ? 0 : text.size();

@@ -17,15 +17,16 @@ namespace jindou::actors::inspection {
 /// The stages that a message goes through, in order. Each stage ends when the
 /// next one begins.
 enum class stage : std::uint8_t {
-  read,          ///< Moves from the socket into the queue of the user actor.
-  user_queue,    ///< Waits until the user actor starts to process it.
-  permission,    ///< The user actor checks bans, rate limits, keys and sizes.
-  channel_queue, ///< Waits until the channel actor has checked and proposed it.
-  log,           ///< Waits until its Raft entry is committed and durable.
-  apply,         ///< Waits for its sequence number and the response.
-  push_queue,    ///< Waits until the last pusher starts to push it.
-  write,         ///< Waits until it is written to the last connection.
-  count,         // The number of stages. Must be last.
+  read, ///< The message moves from the socket into the queue of the user actor.
+  user_queue, ///< The message waits until the user actor starts to process it.
+  permission, ///< The user actor checks bans, rate limits, keys and sizes.
+  /// The message waits until the channel actor has checked and proposed it.
+  channel_queue,
+  log,   ///< The message waits until its Raft entry is committed and durable.
+  apply, ///< The message waits for its sequence number and the response.
+  push_queue, ///< The message waits until the last pusher starts to push it.
+  write,      ///< The message waits until it is written to the last connection.
+  count,      // The number of stages. Must be last.
 };
 constexpr auto stages = static_cast<std::size_t>(stage::count);
 std::string_view to_string(stage x);
@@ -34,7 +35,8 @@ std::string_view to_string(stage x);
 /// on the steady clock. A time of 0 means that the step has not happened.
 struct message_trace {
   std::string from_uid;
-  channel_key channel; // Uses the channel id under which messages are stored.
+  // The channel, with the id under which its messages are stored.
+  channel_key channel;
   std::string client_msg_no;
   bool over_http = false;
   trip_id trip = 0;

@@ -126,7 +126,7 @@ std::string reason_of(const message_trace& x, bool store_full) {
   case errc::busy:
     return "The queue of " + where + " was full.";
   case errc::unavailable:
-    // A full disk causes this error even before the message reaches the log.
+    // A full disk causes `unavailable` even before the message reaches the log.
     if (store_full)
       return "The disk of the store is full.";
     if (in_log)

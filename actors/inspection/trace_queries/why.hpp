@@ -47,7 +47,7 @@ struct kept_message {
   message_seq seq = 0;
   std::string from_uid;
   std::string client_msg_no;
-  std::uint64_t sent_ms = 0; // Milliseconds since the Unix epoch.
+  std::uint64_t sent_ms = 0; // The send time in ms since 1970.
   bool sync_once = false;
 };
 

@@ -42,14 +42,15 @@ public:
 private:
   struct known_group {
     group_id group = 0;
-    bool healthy = true; // when the node started
+    // True if the replica was healthy when the node started.
+    bool healthy = true;
   };
 
   std::vector<known_group> known_groups_;
   std::shared_ptr<const storage::store_health> store_;
   std::shared_ptr<const storage::damage_list> damage_;
   std::shared_ptr<const cluster::host_status> status_;
-  /// Null on a single node.
+  /// The port to the Raft host of a cluster member. Null on a single node.
   std::shared_ptr<const cluster::host_port> member_;
   std::size_t running_groups_ = 0;
 };

@@ -72,7 +72,9 @@ std::int64_t newest_log_time(const storage::start_report& report) {
 
 std::uint32_t data_groups_of(const storage::start_report& report,
                              const shared_options& config) {
-  std::uint32_t groups = 0; // group 0 is the control group and is not counted
+  // Group 0 is the control group, so the highest group id is the number of data
+  // groups.
+  std::uint32_t groups = 0;
   for (auto& x : report.replicas)
     groups = std::max<std::uint32_t>(groups, x.row.group);
   if (groups != config->cluster.groups)

@@ -198,7 +198,9 @@ void transport_actor::on_tick() {
   for (auto& [node, x] : targets_)
     if (!x.busy && (all || x.failures < quick_dials)) {
       x.busy = true;
-      ++x.failures; // The count is reset when the link is up.
+      // Count the attempt as failed in advance. The count is reset when the
+      // link is up.
+      ++x.failures;
       system().spawn<caf::detached>(dialer, x.address, caf::actor{this});
     }
   end_turn();

@@ -11,10 +11,11 @@ namespace jindou::storage {
 namespace {
 
 // A replica gets a state checkpoint immediately when its unsaved rows or
-// messages reach a `_due` limit. At a `_max` limit, it stops applying entries
-// until its previous state checkpoint is durable. A state checkpoint blocks the
-// applier and the log writer (5 ms for 65,000 messages), and so delays all
-// clients. That is why state checkpoints are small and frequent.
+// messages reach a lower limit, such as `rows_due`. At an upper limit, such as
+// `rows_max`, it stops applying entries until its previous state checkpoint is
+// durable. A state checkpoint blocks the applier and the log writer (5 ms for
+// 65,000 messages), and so delays all clients. That is why state checkpoints
+// are small and frequent.
 constexpr std::size_t rows_due = 256;
 constexpr std::size_t rows_max = 512;
 constexpr std::size_t messages_due = 1 << 12;

@@ -133,7 +133,8 @@ result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
   message_seq low = 0;
   auto high = shared_.unnoted_to == 0 ? low : x.head.last_seq;
   while (low < high) {
-    // Test the first message first, because most channels have no such message.
+    // Start the binary search at sequence number 1, because most channels have
+    // no message from the time before the store recorded senders.
     auto middle = low == 0 ? 1 : high - (high - low) / 2;
     auto at = locate(x, middle);
     if (!at)
@@ -316,7 +317,8 @@ result<void> channel_overlay::replay(const journal& from) {
     append(*x, entry.pos, entry.hint, {});
     x->cut_seq = head.last_seq;
   }
-  // These entries came from the journal, so do not write them to it again.
+  // The replayed entries came from the journal, so do not write them to it
+  // again.
   pending_.clear();
   return replay_senders(from);
 }

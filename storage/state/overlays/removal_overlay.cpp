@@ -14,8 +14,9 @@ result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
       return at.error();
     drop_row(*at);
   }
-  // Delete the position blocks from block 0 on, because a journal compaction
-  // may have written a block after an earlier removal deleted it.
+  // Delete all position blocks of removed messages, starting at block 0. A
+  // journal compaction may have written a block again after an earlier removal
+  // deleted it.
   if (auto full = static_cast<std::uint32_t>(to / position_block::capacity))
     blocks_.push_back({table::ix, ix_key(of_.rep(), x.row.chan_no, 0),
                        ix_key(of_.rep(), x.row.chan_no, full - 1)});

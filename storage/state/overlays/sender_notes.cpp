@@ -38,8 +38,8 @@ void sender_notes::compacted() {
   for (auto i : written_) {
     auto& x = i->second;
     if (!x.written)
-      // The note changed after the step was sealed, so it must be written
-      // again.
+      // The sender's note changed after this compaction step was prepared, so a
+      // later step must write it again.
       continue;
     x.open = x.written = false;
     --open_;

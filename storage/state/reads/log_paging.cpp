@@ -10,7 +10,8 @@ namespace {
 /// applier cannot apply entries during the scan.
 constexpr std::size_t page_blocks_max = 256;
 
-/// The values of `log_hint` repeat after this many sequence numbers.
+/// `log_hint` shortens a sequence number to a 16-bit hint. The hints repeat
+/// after this many sequence numbers.
 constexpr message_seq seqs_per_hint = 65'535;
 static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
 
@@ -55,9 +56,9 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
   return {};
 }
 
-/// Returns the sequence number of the message in the row `x`. Several sequence
-/// numbers can match the row's hint. The right one is the highest whose
-/// position is not after the row.
+/// Returns the sequence number of the message in the log row `x`. The row has
+/// only a 16-bit hint of that number, so several sequence numbers can match.
+/// The right one is the highest whose message is not stored after this row.
 result<message_seq> seq_of_row(state& of, channel& in,
                                const log_page_request::row& x) {
   auto seq = in.head.last_seq - (in.head.last_seq - x.seq_hint) % seqs_per_hint;

@@ -70,7 +70,8 @@ private:
   ports ports_;
   timeline::timer writer_, applier_, reader_;
   std::unique_ptr<node_store> store_;
-  // Null while the store is closed or has failed.
+  // The cache validity of the node. Null while the store is closed or has
+  // failed.
   cache_validity* versions_ = nullptr;
   std::deque<log_batch> batches_;
   std::deque<apply_order_ptr> orders_;

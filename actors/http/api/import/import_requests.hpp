@@ -16,7 +16,7 @@ struct imported_message {
   /// The numeric fields of the command. Its text fields are only views, so the
   /// strings are stored in the members below.
   command::append_message numbers;
-  std::uint64_t time = 0; // In milliseconds since 1970.
+  std::uint64_t time = 0; // The time of the message in ms since 1970.
   std::string from_uid;
   std::string client_msg_no;
   std::string topic;

@@ -68,7 +68,8 @@ waiting<result<void>> acknowledge_synced(http_call& call,
   }
   auto done = co_await note_read(call, uid, marks);
   if (!done && alone)
-    // Restore the marks, so that a retry can acknowledge them.
+    // The write failed. Keep the synced positions in memory, so that a retry
+    // can acknowledge them.
     call.synced.remember(uid, std::move(marks));
   co_return done;
 }
