@@ -1,11 +1,10 @@
 add_library(jindou_fmt STATIC EXCLUDE_FROM_ALL cmake/fmt.cpp)
 target_link_libraries(jindou_fmt PUBLIC jindou_flags spdlog::spdlog)
 
-# Every batch of sources uses these headers, so a change to them rebuilds everything
-# anyway. A build that compiles file by file is quicker to repeat without them.
+# Add includes to the precompiled*.hpp files, not to the lists in this file. CMake
+# does not rebuild a precompiled header when only such a list changes.
 if(CMAKE_UNITY_BUILD)
-  set(message_headers messages/actors.hpp messages/log/command.hpp messages/options.hpp
-                      messages/metrics/metrics.hpp messages/raft/cluster.hpp)
+  set(message_headers cmake/precompiled_messages.hpp)
 endif()
 
 # Precompiled headers, one set for each set of flags: the compiler refuses those
@@ -31,14 +30,9 @@ endfunction()
 
 jindou_precompile(hot_headers)
 if(jindou_has_cold_code)
-  jindou_precompile(
-    cold_headers OPTIONS -O0
-    HEADERS <random> <caf/actor_system_config.hpp> <caf/scoped_actor.hpp>
-            <boost/asio/ip/tcp.hpp> <boost/asio/steady_timer.hpp>)
+  jindou_precompile(cold_headers USES jindou_asio OPTIONS -O0
+                    HEADERS cmake/precompiled_cold.hpp)
 endif()
 # Tests spend their time in the rooms, which are optimised.
-jindou_precompile(
-  test_headers USES GTest::gtest jindou_asio OPTIONS -O0
-  HEADERS <gtest/gtest.h> <random> <caf/actor_system_config.hpp> <caf/scoped_actor.hpp>
-          <caf/scheduler/test_coordinator.hpp> <boost/asio/ip/tcp.hpp>
-          <boost/beast/http.hpp>)
+jindou_precompile(test_headers USES GTest::gtest jindou_asio OPTIONS -O0
+                  HEADERS cmake/precompiled_tests.hpp)
