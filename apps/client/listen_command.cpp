@@ -43,7 +43,7 @@ public:
   void on_login(std::uint8_t reason) override {
     if (reason != 1)
       return finish(exit_code::refused,
-                    "login refused: " + std::string{reason_name(reason)});
+                    "login rejected: " + std::string{reason_name(reason)});
     logged_in_ = true;
     complain("listening as " + connection_.who().uid);
     keep_alive();

@@ -49,7 +49,7 @@ void add_login(CLI::App& to, login_options& options, arguments& args) {
     ->capture_default_str();
   to.add_option("--device-flag", options.who.device_flag,
                 "Device type: 0 (app), 1 (web) or 2 (PC)")
-    ->capture_default_str();
+    ->default_str(std::to_string(options.who.device_flag));
   to.add_option("--timeout", args.timeout,
                 "Time limit, such as 500ms or 2m. The default is 10s for send "
                 "and no limit for listen");
@@ -68,7 +68,7 @@ void add_send(CLI::App& app, arguments& args) {
     = cmd
         ->add_option("--channel-type", options.channel_type,
                      "Channel type of --to, such as 1 (person) or 2 (group)")
-        ->capture_default_str();
+        ->default_str(std::to_string(options.channel_type));
   cmd
     ->add_option("--group", args.group,
                  "Id of the group that receives the message, instead of --to")

@@ -30,7 +30,7 @@ public:
   void on_login(std::uint8_t reason) override {
     if (reason != 1)
       return finish(exit_code::refused,
-                    "login refused: " + std::string{reason_name(reason)});
+                    "login rejected: " + std::string{reason_name(reason)});
     logged_in_ = true;
     auto number = random_name();
     auto payload = options_.raw ? options_.text : text_payload(options_.text);
