@@ -100,12 +100,14 @@ void add_webhook_gauges(metrics& to,
       });
   };
   add("jindou_webhook_waiting",
-      "Number of log entries and in-memory reports that this node has not yet "
-      "processed for a webhook. The label event names the webhook.",
+      "Number of log entries and queued events that this node has not yet "
+      "processed for a webhook. The label event is the webhook, such as "
+      "msg.notify.",
       [](backlog x) { return static_cast<double>(x.waiting); });
   add("jindou_webhook_lag_seconds",
-      "Age in seconds of the oldest report that this node has not yet "
-      "delivered to a webhook. The label event names the webhook.",
+      "Age in seconds of the oldest event that this node has not yet "
+      "delivered to a webhook. The label event is the webhook, such as "
+      "msg.notify.",
       [](backlog x) { return static_cast<double>(x.lag_ms) / 1e3; });
 }
 
