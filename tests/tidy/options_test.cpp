@@ -99,16 +99,18 @@ TEST(options_test, reads_every_option_somewhere) {
   EXPECT_TRUE(unread.empty()) << joined(unread);
 }
 
-// The log says "takes over" of each of them, which a copy would make a lie.
-TEST(options_test, changes_every_live_option_in_a_test_called_takes_over) {
+// The log says that a reload applied each of them. A copy would make that
+// false.
+TEST(options_test, changes_every_live_option_in_a_test_of_a_reload) {
   std::string tests;
   for (auto& [path, text] : all_texts()) {
     if (!starts_with(path, "tests/unit/")
         || starts_with(path, "tests/unit/configs/"))
       continue;
-    for (auto at = text.find(" takes_over_"); at != text.npos;
-         at = text.find(" takes_over_", at + 1))
-      tests += text.substr(at, text.find("\n}", at) - at);
+    for (const auto* name : {" takes_over_", " applies_reloaded_"})
+      for (auto at = text.find(name); at != text.npos;
+           at = text.find(name, at + 1))
+        tests += text.substr(at, text.find("\n}", at) - at);
   }
   auto live = members(text_of("messages/options.def"), " live)");
   EXPECT_GE(live.size(), 17u);

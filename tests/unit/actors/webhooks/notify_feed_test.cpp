@@ -95,7 +95,7 @@ TEST_F(notify_feed_test, skips_history_that_a_new_member_has_copied) {
   EXPECT_EQ(delivered(), texts{"new"});
 }
 
-TEST_F(notify_feed_test, applies_a_reloaded_limit_of_rejections) {
+TEST_F(notify_feed_test, applies_reloaded_limit_of_rejections) {
   start();
   for (auto number : {"before", "bad", "behind"})
     store(1, number);

@@ -53,7 +53,7 @@ TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
   EXPECT_EQ(count(counter::sends_unjudged), 0U);
 }
 
-TEST_F(veto_hook_test, follows_veto_fail_open_if_the_request_fails) {
+TEST_F(veto_hook_test, applies_reloaded_veto_fail_open) {
   for (auto open : {false, true}) {
     test::edit(services.config)->webhook.veto_fail_open = open;
     std::vector both(2, open ? errc::none : errc::unavailable);
