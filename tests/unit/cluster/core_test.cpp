@@ -233,7 +233,7 @@ TEST_F(core_test, stops_on_a_job_that_is_reported_twice) {
 TEST_F(core_test, stops_on_an_apply_that_it_never_ordered) {
   make_ready();
   propose();
-  EXPECT_DEATH(aut.applied(3), "ordered_");
+  EXPECT_DEATH(aut.applied(3), "apply_requested_");
 }
 
 TEST_F(core_test, stops_on_a_record_with_another_place_or_group) {
