@@ -70,7 +70,7 @@ describe('the disk of a member', { concurrency: true }, () => {
     three.env.ASAN_OPTIONS =
       `verify_asan_link_order=0:${process.env.ASAN_OPTIONS ?? ''}`;
     await cluster.run();
-    await three.says(/1 by node 1, 1 by node 2/);
+    await three.says(/1 led by node 1, 1 led by node 2/);
     const client = await logIn(t, three, 1);
     machine.set({ full: 1 });
     await eventually(() => client.closed, 'the end of the session', patience);
