@@ -11,6 +11,7 @@ root=${2:-/usr}
 stamp=$folder/headers-checked
 
 # A header that no longer exists needs no care here: ninja notices that.
+# shellcheck disable=SC2185 # find reads its paths from standard input
 changed_headers() {
   ninja -C "$folder" -t deps | awk '/^ / && !seen[$1]++ { print $1 }' |
     xargs -r -d '\n' realpath -qe | grep "^$root/" | tr '\n' '\0' |

@@ -14,6 +14,7 @@ namespace jindou {
 /// on. Stands in the line of its `queue_state`, so it must not move.
 struct queued {
   /// Of the first event, if there are several kinds.
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): not set yet
   event_type kind{};
   std::int64_t places = 0;
   /// Steady clock, nanoseconds.

@@ -44,7 +44,7 @@ table response_table(const std::string& verb, const std::string& which,
   if (events.empty())
     res.notes.emplace_back("There are no quarantined events.");
   else if (verb == "drop")
-    res.notes.emplace_back("These events were deleted.");
+    res.notes.emplace_back("dropped");
   return res;
 }
 
