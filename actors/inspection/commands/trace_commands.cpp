@@ -1,7 +1,7 @@
 #include "actors/inspection/commands/trace_commands.hpp"
 
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/trace_queries/inquiry.hpp"
+#include "actors/inspection/commands/inquiry.hpp"
 #include "actors/inspection/trace_queries/slow.hpp"
 #include "actors/inspection/trace_queries/tap.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/inspection/trace_queries/inquiry.hpp"
+#include "actors/inspection/commands/inquiry.hpp"
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/actor_name.hpp"
