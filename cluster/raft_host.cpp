@@ -11,6 +11,8 @@
 
 namespace jindou::cluster {
 
+template class coalescing_actor<raft_host_actor::base>;
+
 namespace {
 
 /// Ticks between two snapshots while nothing happens to leaders or members.

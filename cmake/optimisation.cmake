@@ -10,7 +10,6 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/node
     actors/http/api/users
-    actors/http/webhooks/client
     actors/inspection
     apps/client
     apps/node
@@ -23,6 +22,7 @@ set(jindou_cold_folders
     storage/start)
 set(jindou_hot_folders
     actors/inspection/census
+    actors/inspection/trace_queries
     apps/client/connection # the load generator uses it
 )
 foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)
