@@ -4,10 +4,10 @@
 
 #include <utility>
 
-// Fuzzes the peer transport with frames that have a valid CRC. Each frame is
-// sent twice, either in place of the handshake or after a valid one. Services
-// must get no data while the link is down, and no more than flow control
-// allows.
+// Fuzzes the transport between nodes with frames that have a valid CRC. Each
+// frame is sent twice, either in place of the handshake or after a valid one.
+// The users of the transport, such as Raft, must get no data while the link is
+// down, and no more than flow control allows.
 
 namespace jindou::fuzz {
 

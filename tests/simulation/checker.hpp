@@ -21,8 +21,8 @@ public:
     // nop
   }
 
-  /// Checks the rules I1 to I10 of README.md after the node `who` has flushed
-  /// its output. `all` holds every node, including `who`.
+  /// Checks the Raft safety rules (I1 to I10 in README.md) after the node `who`
+  /// has flushed its output. `all` holds every node, including `who`.
   void check(std::span<const node* const> all, const node& who,
              const effects& did);
 

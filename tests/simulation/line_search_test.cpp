@@ -46,8 +46,9 @@ std::string text_of(step x) {
   return names[x];
 }
 
-/// The proposal number and the content of a log record. The two records of
-/// proposal p have the contents 2p + 1 and 2p + 2. A no-op has the content 0.
+/// Identifies a log record in this test by a pair of its proposal number and a
+/// number that stands for its content. The two records of proposal p have the
+/// contents 2p + 1 and 2p + 2. A no-op has the content 0.
 using content = std::pair<std::uint64_t, std::uint16_t>;
 
 class world {
@@ -204,8 +205,9 @@ private:
   proposal_marks appended_, carried_out_;
   std::size_t committed_ = 0, applied_ = 0;
   std::uint64_t offered_ = 0, answered_ = 0;
-  // Bit sets, indexed by content: the records that were sent, and the records
-  // that expired unsent and so must never be applied.
+  // Two sets of records, with one bit per record. `has_left_` has the records
+  // that were sent. `forbidden_` has the records that expired before they were
+  // sent, and so must never be applied.
   unsigned has_left_ = 0, forbidden_ = 0;
   std::uint16_t last_ = 0;
 };

@@ -48,7 +48,8 @@ public:
     return index <= last() ? prefixes_.at(index - 1) : 0;
   }
 
-  /// Returns true if the log has the bootstrap entry at or before `index`.
+  /// Returns true if the log has the bootstrap entry, which makes all nodes
+  /// voters, at or before `index`.
   bool bootstrapped_by(log_index index) const {
     return bootstrap_ != 0 && bootstrap_ <= index;
   }
@@ -75,7 +76,8 @@ struct packet {
   }
 };
 
-/// The state change and the output of a node between two flushes.
+/// Describes what a node has changed and sent since its output was last
+/// collected by `flush`.
 struct effects {
   raft::view before, after;
   std::vector<packet> send;
@@ -104,19 +106,21 @@ public:
   /// Finishes the oldest pending disk job, if there is one.
   void persist();
 
-  /// Applies all entries that the core has released for applying.
+  /// Applies the committed entries that the Raft core has handed out for
+  /// applying.
   void apply();
 
   /// Completes all pending reads of old entries from the store. If `readable`
   /// is false, the reads return no entries.
   void fetch(bool readable = true);
 
-  /// Takes the output of the core, queues its disk jobs and reads, and returns
-  /// what has changed since the last flush.
+  /// Collects the output of the Raft core and queues the disk writes and reads
+  /// that it asks for. Returns what has changed since the last call.
   effects flush();
 
-  /// Flushes, applies entries, completes reads and finishes disk jobs until no
-  /// work is left. If `slow` is true, the disk jobs stay pending.
+  /// Runs the node until no work is left: it collects the Raft core's output,
+  /// applies entries, and completes disk reads and writes. If `slow` is true,
+  /// the writes stay pending.
   effects settle(bool slow);
 
   packet heartbeat(replica_id to) const {

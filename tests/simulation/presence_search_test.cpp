@@ -32,8 +32,8 @@ struct step {
   };
   what kind = what::log_in;
   node_id at = 0;
-  /// The id of the other node. For a login or logout, this is instead the
-  /// number of the session, counted from 0.
+  /// The id of the other node that this step involves. For a login or logout
+  /// step, it is instead the number of the session, counted from 0.
   std::uint32_t other = 0;
 
   auto state() const {

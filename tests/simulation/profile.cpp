@@ -54,8 +54,8 @@ profile draw_profile(dice& chance) {
   res.delay = chance.one_of({2, 20, 100});
   res.job = chance.one_of({2, 30, 200});
   res.outage = chance.one_of({300, 2000, 2000, 10'000});
-  // Half of the runs have few writes. Under constant writes, a candidate that
-  // must not win lacks an entry and loses anyway, which hides election bugs.
+  // Half of the runs have few writes, because constant writes hide election
+  // bugs: a candidate that must not win then lacks an entry and loses anyway.
   auto quiet = chance.percent(50);
   res.proposal_gap = quiet ? 4000 : chance.one_of({60, 300});
   res.fault_gap = quiet ? 3500 : chance.one_of({800, 3500});

@@ -64,8 +64,9 @@ struct profile {
   /// ignores a hanging disk, and timeouts are as short as network delays. This
   /// checks that the safety of Raft does not depend on timing.
   bool hasty = false;
-  /// The probability of a failure right after a vote, an election, a leader's
-  /// first commit, a log truncation or the bootstrap entry.
+  /// The probability of injecting a failure at a critical moment: right after a
+  /// vote, an election, a leader's first commit, a log truncation or the entry
+  /// that first makes all nodes voters.
   std::uint64_t ambush = 0;
   std::uint64_t loss = 0, repetition = 0, stragglers = 0;
   /// The probability that a node handles more input before it flushes its

@@ -44,9 +44,10 @@ std::string text_of(const step& x) {
          + std::to_string(x.other);
 }
 
-/// In each time step, a slow clock advances by 2 and a fast clock by 3. With
-/// these values, a lease on a slow clock ends in the same step as the wait
-/// (`silence`) on a fast clock, which is the worst case.
+/// The lease timeouts for the worst case of clock drift. In each time step, a
+/// slow clock advances by 2 and a fast clock by 3. A lease on a slow clock then
+/// ends in the same step in which a leader with a fast clock considers it
+/// expired (`silence`).
 constexpr cluster::read_lease_times times{
   .duration = 3, .silence = 6, .lag = 2};
 

@@ -71,8 +71,8 @@ struct world_state {
   std::vector<std::uint32_t> wire; // The packets in flight, sorted.
 };
 
-/// The number of a search step. Numbers below the count of commands select a
-/// command. Higher numbers select a packet that arrives.
+/// Identifies what happens in one step of the search. Numbers below the count
+/// of commands select a command. Higher numbers select a packet that arrives.
 using input = std::uint32_t;
 
 class explorer {
@@ -109,8 +109,8 @@ private:
   // This many states need about 1.5 GB of memory.
   static constexpr std::size_t states_max = 30'000'000;
 
-  /// The previous state and the input by which the search first reached a
-  /// state.
+  /// Records how the search first reached a state: from which previous state,
+  /// and by which command or packet.
   struct step {
     std::uint32_t from = 0;
     input by = 0;
@@ -183,8 +183,9 @@ private:
     return res;
   }
 
-  /// Checks the Raft rules for the step that leads to `next_`. Returns the
-  /// number of the checker's history after that step.
+  /// Checks the Raft safety rules for the step that is being tried. The
+  /// checker's record of past leaders, votes and commits is part of the search
+  /// state, so the function returns the id of the updated record.
   std::uint32_t check(const outcome& got) {
     std::array<const node*, nodes_max> all{};
     for (std::size_t i = 0; i < start_.nodes.size(); ++i)
@@ -231,7 +232,8 @@ private:
   }
 
   const stage& start_;
-  // The events, followed by one `persist` command for each slow disk.
+  // The commands that the search can try: the events that the test lists, then
+  // one `persist` command (finish a write) for each slow disk.
   std::vector<command> commands_;
   std::size_t events_;
   numbered<node> nodes_;

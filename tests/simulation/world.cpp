@@ -51,7 +51,8 @@ struct machine {
   millis down_until = 0, paused_until = 0, disk_until = 0;
   // True if this node keeps its failure after the other nodes have recovered.
   bool broken = false;
-  // For each kind of `occurrence`, true if one is already scheduled.
+  // For each kind of event (`occurrence`), true if one is already scheduled for
+  // this node.
   std::array<bool, 7> scheduled{};
   std::array<link_state, 6> to{};
 };

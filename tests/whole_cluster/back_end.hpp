@@ -8,7 +8,8 @@
 namespace jindou::whole {
 
 /// A simulated back end. It makes the same requests to a node as the HTTP API
-/// does, with the same read barriers before and after them.
+/// does, and waits for replication (read barriers) at the same points before
+/// and after them.
 class back_end {
 public:
   back_end(timeline& time, ledger& book);
@@ -16,9 +17,9 @@ public:
   /// Creates the users and groups of the run. Returns false if that fails.
   bool set_up(member& at);
 
-  /// Sets the rule `which` to its next value. Calls `on_visible` when the
-  /// change is visible on all nodes, which is when the HTTP API would respond
-  /// with 200.
+  /// Changes the access setting `which`, such as a deny list or a token, to its
+  /// next value. Calls `on_visible` when the change is visible on all nodes,
+  /// which is when the HTTP API would respond with 200.
   void change(member& at, rule which, const std::function<void()>& on_visible);
 
   /// Reads the whole history of a chat from the node `at` and records it in the

@@ -12,7 +12,8 @@
 namespace jindou::whole {
 
 /// A simulated client connection that replaces the gateway's session. It
-/// records all frames in both directions in the ledger.
+/// records all frames in both directions in the `ledger`, which is checked
+/// after the run.
 class client_socket : public test::recording_session,
                       public std::enable_shared_from_this<client_socket> {
 public:
@@ -20,7 +21,8 @@ public:
 
   void connect(const std::string& device);
 
-  /// Sends the ledger's messages with these numbers in a single write.
+  /// Sends several test messages in a single write. `numbers` are their indexes
+  /// in `ledger::messages`.
   void send_all(const std::vector<std::size_t>& numbers);
 
   void hang_up();

@@ -45,8 +45,10 @@ void check_acceptance(ledger& x, const message& sent, const attempt& a) {
               "V7", "a later read lacks message", a.as.message);
 }
 
-/// Checks the order of the messages in a chat (rules V3 and V5). Rule V3 skips
-/// retried messages, because any of their attempts may have set their position.
+/// Checks the order of the messages in a chat. The SENDs of one session must
+/// keep their order (rule V3), and a message sent after another one's SENDACK
+/// must be stored after it (V5). Rule V3 skips retried messages, because any of
+/// their attempts may have been the one that was stored.
 void check_order(ledger& x, chat of) {
   std::map<const visit*, message_seq> last_of;
   std::multimap<message_seq, const message*> by_seq;

@@ -22,11 +22,12 @@ enum class chat : std::uint8_t { team, club, talk };
 constexpr std::array all_chats{chat::team, chat::club, chat::talk};
 channel_key key_of(chat x);
 
-/// The settings that the back end keeps changing. Each change increases the
-/// value by 1. The first four rules stop dan from sending while their value is
-/// odd. `denied`, `removed` and `blocked` apply to the `chat` with the same
-/// number, and `muted` applies to all chats. The value of `token` is the token
-/// of the user cat.
+/// The access settings that the back end keeps changing during a run. Each has
+/// a counter that a change increases by 1. The first four stop the user "dan"
+/// from sending while their counter is odd. `denied`, `removed` and `blocked`
+/// apply to the chats `team`, `club` and `talk` in this order, and `muted`
+/// applies to all chats. The counter of `token` is the login token of the user
+/// "cat".
 enum class rule : std::uint8_t { denied, removed, blocked, muted, token };
 constexpr std::size_t rule_count = 5;
 
@@ -101,17 +102,18 @@ struct history_read {
 struct ledger {
   struct write {
     unsigned value = 0;
-    /// The interval of a failed change never ends, because the change may still
-    /// take effect at any time.
+    /// The time from the request to its response. For a failed change it never
+    /// ends, because the change may still take effect at any time.
     interval time;
   };
 
-  /// Returns all values that the rule `x` may have had at some moment in
-  /// `time`.
+  /// Returns all values that the access setting `x` may have had at some moment
+  /// in `time`.
   std::set<unsigned> values_of(rule x, interval time) const;
 
-  /// Returns true if the value of the rule `x` may have been odd at some moment
-  /// in `time`. If `odd` is false, it tests for an even value instead.
+  /// Returns true if the access setting `x` may have been switched on (had an
+  /// odd value) at some moment in `time`. If `odd` is false, tests whether it
+  /// may have been switched off.
   bool may_be(rule x, bool odd, interval time) const;
 
   /// Records a violation of the guarantee `label`, unless `holds` is true. Only
@@ -128,8 +130,9 @@ struct ledger {
   std::map<std::string, std::string> violations;
 };
 
-/// Checks the guarantees V1 to V7 and V11 of README.md after a run, and records
-/// violations in `x`.
+/// Checks the recorded requests and responses after a run, for example for
+/// lost, duplicated or reordered messages (V1 to V7 and V11 in README.md).
+/// Records violations in `x`.
 void check_history(ledger& x);
 
 } // namespace jindou::whole

@@ -24,9 +24,9 @@ struct member_options {
   std::function<void(cluster::link::connection)> close;
 };
 
-/// One run of a node, from its start until it is killed. It has everything
-/// except sockets. Member functions that pass input to the node run inside the
-/// simulated process `life`.
+/// One simulated node, from its start until it is killed. It has all parts of a
+/// real node except sockets. Member functions that pass input to the node run
+/// inside its simulated process, the member `life`.
 class member {
 public:
   member(timeline& time, const scheduling& turns,

@@ -69,7 +69,8 @@ private:
   std::unique_ptr<actors> actors_;
   std::vector<std::function<void()>> backlog_;
   nanos paused_until_{};
-  /// The time of the next event that checks the actors' timers, on their clock.
+  /// The time at which the simulation next checks the actors' timers, measured
+  /// on the actors' clock.
   nanos alarm_ = never;
   bool paused_ = false;
   bool dead_ = false;

@@ -13,8 +13,8 @@ using cluster::link::peer_transport;
 
 profile::profile(timeline& time)
     : latency(time.one_in(3) ? 30ms : 1ms),
-      // Half of the runs have few writes. Under constant writes, a candidate
-      // that must not win loses anyway, which hides election bugs.
+      // Half of the runs have few writes, because constant writes hide election
+      // bugs: a candidate that must not win then loses anyway.
       client_pause(time.one_in(2) ? 2s : 400ms),
       fault_pause(time.one_in(3) ? 2s : 6s) {
   turns.usual = time.one_in(2) ? 100us : 2ms;

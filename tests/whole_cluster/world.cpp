@@ -47,12 +47,14 @@ private:
     });
   }
 
-  /// Changes a random rule. The user dan then sends on every node at the moment
-  /// when the back end gets its response (guarantee V11).
+  /// Changes a random access setting, such as a deny list. As soon as the back
+  /// end gets its response, the user "dan" sends on every node. This checks
+  /// that the change is already visible everywhere (guarantee V11).
   void change_a_rule() {
     auto which = static_cast<rule>(time_.below(rule_count));
     if (book_.writes[rule::muted].back().value % 2 == 1)
-      // Unmute first, because a mute hides the other rules.
+      // Unmute first. A muted user cannot send at all, so the other settings
+      // would not be tested.
       which = rule::muted;
     back_end_.change(nodes_.any_node(), which, [this] {
       for (auto& x : devices_)
@@ -67,7 +69,7 @@ private:
       repeat(drawn_.client_pause, [&x] { x.act(); });
     repeat(drawn_.fault_pause, [this] {
       nodes_.strike();
-      // Change rules while a node may miss the changes.
+      // Change access settings during the failure, when a node may miss them.
       for (auto i = 0; i < 3; ++i)
         change_a_rule();
     });

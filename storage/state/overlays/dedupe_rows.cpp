@@ -6,13 +6,15 @@ namespace jindou::storage {
 
 namespace {
 
-/// The maximum number of `dedupe` rows that one state checkpoint deletes.
+/// The maximum number of rows that one state checkpoint deletes from the table
+/// `dedupe`, which stores the hashes for duplicate detection.
 constexpr std::size_t dedupe_drops_max = 64;
 
-/// If the last `dedupe` row has fewer records than this (half a page), the next
-/// state checkpoint rewrites it with the new records added. Otherwise a node
-/// that writes a state checkpoint for each message, once a second, would create
-/// 259,200 rows of one record in three days.
+/// Keeps the table `dedupe` from filling with tiny rows. If its last row has
+/// fewer records than this (half a page), the next state checkpoint adds the
+/// new records to that row. Otherwise a node that writes a state checkpoint for
+/// each message, once a second, would create 259,200 rows of one record in
+/// three days.
 constexpr std::size_t dedupe_row_short = 256;
 
 } // namespace
@@ -65,10 +67,12 @@ void dedupe_rows::seal(state_change& to) {
   drop_old(to);
 }
 
-/// Returns the ordinal of the first record that this state checkpoint writes.
-/// That is the first new record, or the start of the last row if that row is
-/// short. A row can be extended only if the ring still has all its records, and
-/// their hashes cover the same fields as those of the new records.
+/// Decides where a state checkpoint starts to write the ring buffer of recent
+/// message hashes, and returns the serial number of that record. Writing starts
+/// at the first unsaved record, or at the start of the last table row if that
+/// row is short and can be extended. A row can be extended only if the ring
+/// buffer still has all its records, and their hashes cover the same message
+/// fields as the new hashes.
 std::uint64_t dedupe_rows::begin_row() {
   auto next = std::max(sealed_, ring_.first());
   if (next == ring_.next() || rows_.empty())

@@ -7,19 +7,21 @@
 
 namespace jindou::storage {
 
-/// Saves and loads the duplicate window of one replica in the table `dedupe`.
+/// Lets duplicate detection survive a restart. A replica keeps the hashes of
+/// its recent messages in a ring buffer, and this class saves and loads that
+/// buffer in the table `dedupe`.
 class dedupe_rows {
 public:
   dedupe_rows(dedupe_ring& ring, rep_t rep) : ring_(ring), rep_(rep) {
     // nop
   }
 
-  /// Fills the ring with the records that it had at the state checkpoint
-  /// `mark`.
+  /// Restores the ring buffer of recent message hashes from the table, as it
+  /// was at the state checkpoint `mark`.
   result<void> load(state_tables& tables, const cut_row& mark);
 
-  /// Adds the ring's new records to the state checkpoint `to`, and deletes the
-  /// rows whose records have all left the ring.
+  /// Adds the unsaved message hashes to the state checkpoint `to`. Also deletes
+  /// the table rows whose hashes have all left the ring buffer.
   void seal(state_change& to);
 
 private:
@@ -29,10 +31,10 @@ private:
 
   dedupe_ring& ring_;
   rep_t rep_;
-  // Records with a lower ordinal than this are already part of a state
-  // checkpoint.
+  // The serial number of the first record in the ring buffer that no state
+  // checkpoint has saved yet.
   std::uint64_t sealed_ = 0;
-  // The ordinal of the first record of each `dedupe` row.
+  // For each row of the table `dedupe`, the serial number of its first record.
   std::deque<std::uint64_t> rows_;
 };
 

@@ -11,9 +11,9 @@
 
 namespace jindou::storage {
 
-/// The per-message data that one replica stores outside the log: streams, ids
-/// of imported messages and expiry marks. It combines the tables on disk with
-/// the changes that are not durable yet.
+/// Gives access to the message data that one replica stores outside the log:
+/// streamed content, ids of imported messages and which messages have expired.
+/// It combines the tables on disk with the changes that are not durable yet.
 class message_overlay final : public message_tables {
 public:
   message_overlay(state_tables& tables, rep_t rep)
@@ -42,7 +42,8 @@ public:
   }
 
 private:
-  /// Identifies a stream by channel number, `client_msg_no` and event key.
+  /// Identifies one stream of a streamed message by the channel's internal
+  /// number, the message's `client_msg_no` and the event key.
   using stream_key = std::tuple<chan_t, std::string, std::string>;
 
   state_tables& tables_;

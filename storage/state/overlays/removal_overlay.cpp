@@ -14,9 +14,9 @@ result<void> removal_overlay::drop_messages(channel& x, message_seq to) {
       return at.error();
     drop_row(*at);
   }
-  // Delete all position blocks of removed messages, starting at block 0. A
-  // journal compaction may have written a block again after an earlier removal
-  // deleted it.
+  // Delete the position blocks (index rows that locate 64 messages each) that
+  // cover only removed messages. Always start at block 0, because a journal
+  // compaction may have written a block again after it was deleted.
   if (auto full = static_cast<std::uint32_t>(to / position_block::capacity))
     blocks_.push_back({table::ix, ix_key(of_.rep(), x.row.chan_no, 0),
                        ix_key(of_.rep(), x.row.chan_no, full - 1)});
@@ -37,8 +37,8 @@ result<void> removal_overlay::drop_entries(raft::log_index to) {
   return {};
 }
 
-/// Lists a log row for erasure. Position 0 means that the row's position is
-/// unknown, so that row stays in the file.
+/// Adds the log row at `pos` to the list of rows to delete later. Position 0
+/// means that the row's position is unknown, so that row stays in the file.
 void removal_overlay::drop_row(position pos) {
   if (pos != 0)
     rows_.push_back(pos);

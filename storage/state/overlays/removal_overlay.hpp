@@ -15,8 +15,9 @@ class replica_store;
 /// marks the rows as removed.
 class removal_overlay final : public row_removal {
 public:
-  /// `damage` is the list of corrupt rows, from which deleted position blocks
-  /// are removed. It may be null.
+  /// `damage` is the node's list of corrupt rows, and may be null. When this
+  /// class deletes a corrupt position block (an index row that locates
+  /// messages), it also takes the block off that list.
   removal_overlay(replica_store& of, damage_list* damage)
       : of_(of), damage_(damage) {
     // nop
@@ -28,8 +29,9 @@ public:
 
   void seal(state_change& to);
 
-  /// Returns the size of the pending changes as an equivalent number of table
-  /// rows. A position takes only a few bytes, so 16 of them count as one row.
+  /// Estimates how much the next state checkpoint must write for the pending
+  /// deletions, in table rows. The position of a log row to delete takes only a
+  /// few bytes, so 16 positions count as one table row.
   std::size_t open() const {
     return rows_.size() / 16 + blocks_.size();
   }

@@ -38,8 +38,8 @@ void sender_notes::compacted() {
   for (auto i : written_) {
     auto& x = i->second;
     if (!x.written)
-      // The sender's note changed after this compaction step was prepared, so a
-      // later step must write it again.
+      // The sender's last message changed after this compaction step was
+      // prepared, so a later step must write the sender's row again.
       continue;
     x.open = x.written = false;
     --open_;

@@ -12,10 +12,11 @@
 
 namespace jindou::storage {
 
-/// Holds each sender's last message in one channel until the table `sender` has
-/// it. A state checkpoint writes new notes to the journal. A journal compaction
-/// then writes them to the table, with the values of the last state checkpoint
-/// and never with newer ones.
+/// Remembers the sequence number of each sender's last message in one channel,
+/// until it is written to the table `sender`. Such an item in memory is called
+/// a note. A state checkpoint appends new notes to the journal, a compact list
+/// of recent changes. Journal compaction later writes them to the table, with
+/// the values of the last state checkpoint and never with newer ones.
 class sender_notes {
 public:
   /// Returns the last message of `uid`, or null if the caller must read it from
@@ -26,12 +27,12 @@ public:
   }
 
   /// Records that `uid` sent the channel's newest message. Returns true if this
-  /// adds a new note.
+  /// object had no item for `uid` before.
   bool sent(std::string_view uid, message_seq seq);
 
   /// Records the last message of `uid` as found in the journal or the log,
-  /// unless the existing note is newer or more precise. Returns true if this
-  /// adds a new note.
+  /// unless a newer or more precise value is already known. Returns true if
+  /// this object had no item for `uid` before.
   bool found(std::string_view uid, last_sent found);
 
   /// Calls `f(uid, seq)` for each user who has sent a message since the last
@@ -47,8 +48,9 @@ public:
     fresh_.clear();
   }
 
-  /// Calls `f(uid, last_sent)` for at most `limit` rows that the next journal
-  /// compaction step must write. Returns false if more rows remain.
+  /// Selects the senders that the next step of journal compaction writes to the
+  /// table `sender`. Calls `f(uid, last_sent)` for at most `limit` of them.
+  /// Returns false if more remain.
   template <class F>
   bool compact(std::size_t limit, F f) {
     auto i = notes_.upper_bound(compacted_to_);
@@ -67,15 +69,16 @@ public:
     return true;
   }
 
-  /// Records that the journal compaction step is durable, and drops the notes
-  /// that the table now has.
+  /// Must be called when a step of journal compaction is durable. Frees the
+  /// memory for the senders whose last message is now in the table `sender`.
   void compacted();
 
   std::size_t size() const {
     return notes_.size();
   }
 
-  /// Returns the number of notes that wait for journal compaction.
+  /// Returns the number of senders whose last message journal compaction still
+  /// has to write to the table `sender`.
   std::size_t open() const {
     return open_;
   }
@@ -83,12 +86,12 @@ public:
 private:
   struct note {
     last_sent last;
-    /// The value at the last state checkpoint. While `open` is true, the table
-    /// does not have this value yet.
+    /// The sender's last message as of the last state checkpoint. While `open`
+    /// is true, the table `sender` does not have this value yet.
     last_sent checkpointed = {};
     bool fresh = false;
     bool open = false;
-    // True if the compaction step in flight writes this note.
+    // True while a step of journal compaction is writing this sender's row.
     bool written = false;
   };
 

@@ -60,8 +60,9 @@ void user_overlay::put(const conversation_row& x) {
   conversations_.set({x.uid, x.channel.type, x.channel.id}, x);
 }
 
-/// Merges the rows of the table with the changes in memory. Each change may
-/// delete a row, so the query reads one extra row per change.
+/// Lists conversations by merging the rows of the table with the unsaved
+/// changes in memory. Each change may delete a row, so the query reads one
+/// extra row per change.
 result<std::vector<conversation_row>>
 user_overlay::conversations(std::string_view uid, std::uint8_t kind,
                             const channel_key& after, std::size_t limit) {

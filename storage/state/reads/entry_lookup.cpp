@@ -6,8 +6,9 @@ namespace jindou::storage {
 
 namespace {
 
-/// The maximum number of entries that one lookup locates. That is 32 position
-/// blocks, or about 256 KiB of short messages.
+/// The maximum number of log entries that one lookup locates. That is about 256
+/// KiB of short messages, and takes 32 position blocks (index rows that locate
+/// 64 entries each).
 constexpr raft::log_index located_entries_max = 2'048;
 
 unsigned place_in_block(raft::log_index index) {
@@ -55,8 +56,8 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
   for (auto index = first; index <= last;) {
     auto block = of.log_block_of(index);
     if (!block && index > first)
-      // Return the entries found so far. The request for the rest gets the
-      // error.
+      // Return the entries found so far. The caller gets the error when it asks
+      // for the remaining entries.
       break;
     if (!block)
       return block.error();

@@ -5,10 +5,11 @@
 
 namespace jindou::storage {
 
-/// Returns the positions of the log entries from `first` on. The result ends at
-/// `last` or earlier.
+/// Finds where the Raft log entries from index `first` on are stored in this
+/// node's store. The result ends at index `last` or earlier.
 /// Errors: `fault::not_found` if `first` is not applied or has no row, a
-/// corruption error if its position block is corrupt, and disk I/O errors.
+/// corruption error if the index row that locates it is corrupt, and disk I/O
+/// errors.
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
                                     raft::log_index last);
 

@@ -6,17 +6,19 @@ namespace jindou::storage {
 
 namespace {
 
-/// The maximum number of position blocks that are scanned for one page. The
-/// applier cannot apply entries during the scan.
+/// Limits the scan for one page of messages, because the applier cannot apply
+/// entries during the scan. Counts position blocks, which are index rows that
+/// locate 64 log entries each.
 constexpr std::size_t page_blocks_max = 256;
 
-/// `log_hint` shortens a sequence number to a 16-bit hint. The hints repeat
-/// after this many sequence numbers.
+/// The index of the log stores a message's sequence number shortened to 16 bits
+/// (see `log_hint`). The short values repeat after this many sequence numbers.
 constexpr message_seq seqs_per_hint = 65'535;
 static_assert(log_hint(1) == log_hint(1 + seqs_per_hint));
 
-/// Advances a cursor to the end of its position block, or until the page is
-/// full. Adds the rows of the messages on the way to `x`.
+/// Collects the locations of the next messages in the log for the page request
+/// `x`, and advances the cursor `at` past them. Stops when the page is full or
+/// at the end of one position block (an index row that locates 64 log entries).
 result<void> pass_block(replica_store& of, log_cursor& at,
                         log_page_request& x) {
   auto i = static_cast<unsigned>(at.passed % position_block::capacity);
@@ -56,9 +58,10 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
   return {};
 }
 
-/// Returns the sequence number of the message in the log row `x`. The row has
-/// only a 16-bit hint of that number, so several sequence numbers can match.
-/// The right one is the highest whose message is not stored after this row.
+/// Returns the full sequence number of the message in the log row `x`. Only a
+/// 16-bit short form of that number is known, so several messages of the
+/// channel can match. The right one is the newest match that is not stored
+/// after this row.
 result<message_seq> seq_of_row(state& of, channel& in,
                                const log_page_request::row& x) {
   auto seq = in.head.last_seq - (in.head.last_seq - x.seq_hint) % seqs_per_hint;

@@ -3,13 +3,15 @@
 #include "messages/log/log_page.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 
-/// The applier's two steps of a `log_page_request`. A reader actor reads the
-/// rows between them. If a group cannot be read, its cursor stays where it is,
-/// and the request still succeeds.
+/// Reads stored messages in log order, one page at a time, for the webhooks.
+/// The applier first locates the rows, a reader actor reads them, and the
+/// applier then turns them into messages. If a Raft group cannot be read, its
+/// cursor stays where it is, and the request still succeeds.
 namespace jindou::storage {
 
-/// Finds the log rows of the messages after each cursor, and advances the
-/// cursors past these rows.
+/// Finds where the next messages of each Raft group are stored. Each group has
+/// a cursor in `x` that says where to start, and the cursor is advanced past
+/// the messages found.
 void locate_page(served_replicas& replicas, log_page_request& x);
 
 /// Turns the rows that were read into messages. This needs the applier's state,

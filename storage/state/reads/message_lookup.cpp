@@ -16,15 +16,16 @@ constexpr std::size_t stream_bytes_enough = 1 << 20;
 constexpr std::size_t stream_rows_enough = 512;
 constexpr std::size_t hint_blocks_max = 256;
 
-/// The maximum number of candidates in one response. The requester must read
-/// one log record for each candidate.
+/// The maximum number of possible matches that one search by `client_msg_no`
+/// returns. The requester must read one log record to verify each of them.
 constexpr std::size_t candidates_max = 16;
 
 using hint_set = std::bitset<1 << 16>;
 
-/// Searches the position block backwards from the sequence number `to.rest`.
-/// Adds each message that has a wanted hint and has not expired, and lowers
-/// `to.rest`.
+/// Searches one position block (an index row for 64 messages) for possible
+/// matches of a `client_msg_no`. Adds each unexpired message whose 16-bit hash
+/// is in `wanted` to `to`. The search goes backwards from the sequence number
+/// `to.rest`, and lowers `to.rest` to where it must continue.
 result<void> add_candidates(const result<const position_block*>& block,
                             const hint_set& wanted, expired_seqs& expired,
                             number_candidates& to) {

@@ -15,9 +15,9 @@ view_of(const fetch_streams& what, state& of);
 
 result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of);
 
-/// Returns the messages that may have one of the wanted `client_msg_no` values,
-/// according to the 16-bit hashes in the position blocks. Corrupt blocks are
-/// skipped.
+/// Returns the messages that may have one of the wanted `client_msg_no` values.
+/// It compares only the 16-bit hashes in the channel's index, so false matches
+/// are possible. Corrupt index rows are skipped.
 result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of);
 

@@ -10,13 +10,13 @@ namespace jindou::storage {
 
 namespace {
 
-/// The maximum number of records (32 position blocks) that one search for a
-/// sender's last message reads. The limit keeps a long channel from delaying
-/// other requests.
+/// The maximum number of log records that one search for a sender's last
+/// message reads (32 index rows of 64 messages). The limit keeps a long channel
+/// from delaying other requests.
 constexpr message_seq search_max = 2'048;
 
-/// Returns the sequence numbers for a page of history. Hidden and expired
-/// messages are left out.
+/// Returns the sequence numbers for a page of history. Messages that have
+/// expired or that retention has hidden from reads are left out.
 result<std::vector<message_seq>>
 seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
   std::vector<message_seq> res;

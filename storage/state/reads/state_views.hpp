@@ -17,12 +17,13 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
 
-/// Returns the last sequence number of a channel, and the position and id of
-/// its newest visible message.
+/// Returns the last sequence number of a channel, and the id and storage
+/// position of its newest message that can still be read.
 result<channel_end> end_of(const channel_key& key, state& of);
 
-/// Returns the log positions of the messages that a history request asks for.
-/// The result has only applied messages that are neither hidden nor expired.
+/// Finds where the messages that a history request asks for are stored. The
+/// result has only applied messages that have not expired and that retention
+/// has not hidden from reads.
 result<read_rows_ptr> resolve(const history_request_ptr& what, state& of);
 
 /// Returns the next log records to search for the last message of the user

@@ -6,10 +6,10 @@
 
 namespace jindou::storage {
 
-/// Stores an imported message. Imported messages must come before all other
-/// messages of their channel. Their ids need not increase, so each gets a row
-/// in the table `moved`. Later messages have increasing ids and are found by
-/// binary search.
+/// Stores a message that is imported from another server. Imported messages
+/// must come before all other messages of their channel. Their ids need not
+/// increase, so the table `moved` maps each id to its sequence number. Later
+/// messages have increasing ids and are found by binary search.
 result<void> applying::move_in(const command::append_message& x) {
   if (x.channel_id.empty())
     return refuse(errc::invalid_argument);

@@ -16,15 +16,16 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
   auto named = in.messages().imported_seq(of.row.chan_no, id);
   if (!named)
     return named.error();
-  // Keep the row if it now refers to a later message with the same id.
+  // Keep the mapping from id to sequence number if a later imported message has
+  // reused the id.
   if (*named == seq)
     in.messages().drop_moved(of.row.chan_no, id);
   return {};
 }
 
-/// Deletes the row of `moved` for the imported message `seq`. If the message's
-/// row or page is corrupt, its id cannot be read. The row of `moved` then
-/// stays, which is harmless.
+/// Deletes the imported message `seq` from the table `moved`, which maps
+/// imported ids to sequence numbers. If the stored message or its page is
+/// corrupt, the id cannot be read. The mapping then stays, which is harmless.
 result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
   auto at = in.channels().locate(of, seq);
   if (!at)
@@ -36,8 +37,9 @@ result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
   return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
 }
 
-/// Removes the messages after `removed_to` up to `to`, together with their
-/// expiry marks and imported ids.
+/// Removes a channel's remaining messages up to the sequence number `to`. Also
+/// deletes their expiry flags and, for imported messages, the mappings from id
+/// to sequence number.
 result<void> remove_messages(state& in, channel& of, message_seq to) {
   expired_seqs expired{in.messages(), of.row};
   for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {

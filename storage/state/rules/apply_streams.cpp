@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-// Applies stream events to the streams of a message.
+// Applies stream events. A stream event is one part of a streamed message, such
+// as the next words of a generated reply.
 
 namespace jindou::storage {
 
@@ -64,8 +65,8 @@ void record_event(stream_state event, std::uint64_t time, message_streams& to) {
   to.own = std::move(event);
 }
 
-/// Applies an event to `of.own`. Returns false if the message would exceed its
-/// limit of streams or bytes.
+/// Applies a stream event to the stream that it addresses (`of.own`). Returns
+/// false if the message would exceed its limit of streams or bytes.
 bool change_stream(const command::event_put& x, std::uint64_t time,
                    message_streams& of) {
   if (is_delta(x.effect))

@@ -127,8 +127,9 @@ void clients::await(machine& at, group_id group, bool visible,
   auto answer = make_reply<void>(
     [this, request, commit, next = std::move(then)](result<void> done) {
       if (!done && done.error() == errc::lost)
-        // The process has ended. If the reply was lost for another reason, the
-        // request stays open and violates rule L2.
+        // The node's process has ended, so no response is expected. If the
+        // reply was lost for another reason, the request stays open and the
+        // test fails (rule L2: every request gets a response).
         return;
       auto x = finish(request, done ? errc::none : done.error());
       auto state = x.at->threads().state_of(x.group);
@@ -206,10 +207,11 @@ void clients::on_end(node_id node) {
   });
 }
 
-/// Checks that the node's cached view of the group is not stale (rule V11). It
-/// runs whenever a change completes or a node may have gained a read lease, so
-/// it covers every moment in which a stale view could be used. It also runs for
-/// a paused process, because user actors may resume before the Raft host does.
+/// Checks that a node never uses a stale cached copy (view) of the group's
+/// channel (rule V11). To cover every moment of possible use, the check runs
+/// whenever a channel change completes or a node may have gained a read lease.
+/// It also runs for a paused process, because user actors may resume before the
+/// Raft host does.
 void clients::use_view(machine& at, group_id group) {
   const auto& book = env_.ledgers[group];
   auto& view = views_[at.id()][group];

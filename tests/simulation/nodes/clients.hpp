@@ -17,7 +17,7 @@ namespace jindou::sim::nodes {
 
 /// Simulates the requests that user actors, channel actors and HTTP calls make
 /// to the nodes. These are SENDs that are retried at any node, channel changes,
-/// reads after a read barrier, and uses of cached views.
+/// linearizable reads, and reads of cached channel data.
 class clients {
 public:
   clients(environment& env, std::deque<machine>& machines);
@@ -30,7 +30,8 @@ public:
   /// all nodes.
   void change(machine& at, group_id group);
 
-  /// Waits for a read barrier, then reads the newest messages of the channel.
+  /// Waits until the node has applied all committed entries (a read barrier),
+  /// then reads the newest messages of the channel.
   void read(machine& at, group_id group);
 
   /// Returns true if all requests have a response. Requests to a node whose
@@ -42,8 +43,8 @@ public:
 
   /// If true, the clients make random requests.
   bool active = true;
-  /// If true, an error response violates rule L2, unless it comes from a node
-  /// that has a permanent failure.
+  /// If true, requests must succeed, and an error response fails the test (rule
+  /// L2). Errors from a node that has a permanent failure are still allowed.
   bool strict = false;
   std::uint64_t acknowledged = 0;
 
@@ -52,8 +53,9 @@ private:
     machine* at = nullptr;
     group_id group = 0;
     millis since = 0;
-    /// The ledger's numbers for the attempts and messages of this request. A
-    /// channel change has only an attempt. A read barrier has neither.
+    /// The numbers under which the `ledger` (the record of all requests) knows
+    /// this request's proposed records and its messages. A channel change has
+    /// one record and no message. A read has neither.
     std::vector<std::size_t> attempts{}, messages{};
   };
 
@@ -80,7 +82,8 @@ private:
   std::map<std::uint64_t, call> open_;
   std::uint64_t requests_ = 0;
   std::deque<call> again_;
-  // The cached view of the channel, by node id and then by group.
+  // Each node's cached copy of each group's channel, by node id and then by
+  // group.
   std::array<std::vector<cached_view>, 6> views_;
 };
 

@@ -96,8 +96,8 @@ private:
     else
       for (auto n = plan_.nodes / 2; n > 0; --n)
         nemesis_.break_for_good(nemesis_.anybody());
-    // Wait until half-open links have been replaced. The remaining majority has
-    // no spare node, so it needs all of its links.
+    // Wait until half-open connections have been replaced. The healthy nodes
+    // are only just a majority, so all links between them must work.
     time_.pass(3500);
   }
 
@@ -227,7 +227,8 @@ private:
 
   // -- helpers ----------------------------------------------------------------
 
-  /// Makes the request `call` for every group at every healthy node.
+  /// Calls the client function `call`, such as a send or a read, for every Raft
+  /// group at every healthy node.
   void ask_all(void (clients::*call)(machine&, group_id)) {
     everywhere([&](machine& x, group_id g) {
       (clients_.*call)(x, g);

@@ -16,10 +16,11 @@ struct life_summary {
   situations seen{};
 };
 
-/// Runs one seed of tier A or B. The nodes bootstrap a cluster and serve
-/// clients during the failures that `seed` selects. The rules are checked after
-/// each step. Then all nodes, or only a majority, recover. They must serve
-/// requests, catch up and become idle. `verbose` prints the events.
+/// Runs one simulation of whole nodes, with in-memory or SQLite stores. The
+/// nodes bootstrap a cluster and serve clients during the failures that `seed`
+/// selects. The rules are checked after each step. Then all nodes, or only a
+/// majority, recover. They must serve requests, catch up and become idle.
+/// `verbose` prints the events.
 life_summary live_through(std::uint64_t seed, tier stores,
                           bool verbose = false);
 

@@ -16,7 +16,8 @@ namespace jindou::sim::nodes {
 struct environment {
   timeline time;
   network net{time};
-  /// `logs` and `ledgers` have one checker for each Raft group.
+  /// The checkers, one of each kind per Raft group. `logs` check the consensus
+  /// rules, and `ledgers` check the responses to clients.
   std::vector<log_checker> logs{};
   std::vector<ledger> ledgers{};
 
@@ -25,8 +26,9 @@ struct environment {
   /// `ended` reports that the process of a node has ended.
   std::function<void(const applied_batch&)> answered{};
   std::function<void(node_id)> turned{}, ended{};
-  /// Called when a node takes a critical step in a group. A failure or a
-  /// channel change at this moment is most likely to expose a bug.
+  /// Called when a node takes a critical step in a Raft group, such as winning
+  /// an election. A failure or a channel change at this moment is most likely
+  /// to expose a bug.
   std::function<void(node_id, group_id)> delicate{};
 };
 

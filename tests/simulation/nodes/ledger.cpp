@@ -14,8 +14,9 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// The number of low bits that are reserved for real channel flags. A channel
-/// change stores its attempt number in the bits above them.
+/// The test hides the serial number of each channel change in the channel's
+/// flags, to tell later which change a replica has. This many low bits stay
+/// reserved for the real flags.
 constexpr unsigned flag_bits = 8;
 
 } // namespace
@@ -36,9 +37,9 @@ std::size_t ledger::compose() {
   return messages_.size() - 1;
 }
 
-/// Messages with nearby numbers differ only in their sender, their payload or
-/// their client message number. This checks that duplicate detection compares
-/// all three.
+/// Builds test messages that are nearly equal: messages with nearby numbers
+/// differ only in their sender, their payload or their client message number.
+/// This checks that duplicate detection compares all three.
 std::size_t ledger::send(node_id at, std::size_t message, byte_vector& block) {
   auto number = std::to_string(message / 4);
   auto attempt = std::to_string(attempts_.size());

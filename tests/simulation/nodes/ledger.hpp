@@ -25,13 +25,13 @@ public:
   /// Creates a new message that has not been sent yet, and returns its number.
   std::size_t compose();
 
-  /// Appends the record for a new attempt to send `message` to `block`. Returns
-  /// the attempt number.
+  /// Encodes one more attempt to send `message` as a log record, and appends it
+  /// to the buffer `block`. Returns the serial number of the attempt.
   std::size_t send(node_id at, std::size_t message, byte_vector& block);
 
-  /// Appends the record of a channel change to `block`, and returns the attempt
-  /// number. If `effective` is false, the record leaves an existing channel
-  /// unchanged.
+  /// Encodes a change of the channel's flags as a log record, and appends it to
+  /// the buffer `block`. Returns the serial number of this attempt. If
+  /// `effective` is false, the record leaves an existing channel unchanged.
   std::size_t change(node_id at, bool effective, byte_vector& block);
 
   // -- responses to clients ---------------------------------------------------
@@ -40,7 +40,8 @@ public:
   void refused(std::size_t attempt);
 
   /// Records that the client got the response to a channel change. From now on,
-  /// no node may use a view that is older than this change.
+  /// no node may use a cached copy of the channel that is older than this
+  /// change.
   void visible(std::size_t attempt);
 
   // -- checks of replicas -----------------------------------------------------
@@ -60,8 +61,8 @@ public:
 
   // -- accessors --------------------------------------------------------------
 
-  /// Returns the log index of the oldest view of the channel that a node may
-  /// still use.
+  /// Returns the log index of the newest channel change that was confirmed to a
+  /// client. No node may use a cached copy of the channel that is older.
   log_index view_required() const {
     return view_required_;
   }
@@ -78,8 +79,8 @@ private:
     std::size_t message = 0;
     bool refused = false;
     std::optional<command::applied> result{};
-    /// For a channel change, the log index of the channel's view after the
-    /// change.
+    /// Set only for channel changes. It is the log index of this change, or of
+    /// the last effective change before it if this one changed nothing.
     log_index view = 0;
   };
 
@@ -102,12 +103,13 @@ private:
 
   timeline& time_;
   channel_key channel_;
-  // All attempts, by number. Number 0 is unused.
+  // Every proposed record (attempt), by its serial number. Number 0 is unused.
   std::vector<attempt_row> attempts_{1};
   std::vector<message_row> messages_;
   // The stored messages, by sequence number.
   std::vector<stored_row> history_{1};
-  // The number of the last applied attempt of each node, by node id.
+  // For each node id, the serial number of the node's last applied record. It
+  // is used to check that a node's proposals are applied in order.
   std::array<std::size_t, 6> last_attempt_{};
   message_seq last_acknowledged_ = 0;
   log_index view_ = 0, view_required_ = 0;

@@ -29,13 +29,15 @@ public:
 
   void started(node_id node, const storage::replica_start& found);
 
-  /// Records that the node's replica is quarantined or lost. After that, the
-  /// node must not vote or store entries in this group (rule I12).
+  /// Records that the node's replica is lost or was taken out of service as
+  /// corrupt (quarantined). After that, the node must not vote or store entries
+  /// in this group (rule I12).
   void retired(node_id node) {
     replicas_[node].retired = true;
   }
 
-  /// Checks the state of a Raft core after its host has run.
+  /// Checks the state of a node's Raft core against the consensus rules. It is
+  /// called after the node's Raft host has run.
   void observe(node_id node, const raft::core& core);
 
   /// Checks an entry that `node` has applied. Returns true if this is the first
@@ -47,7 +49,8 @@ public:
     return commits_.size() - 1;
   }
 
-  /// Returns true if the bootstrap entry is on the disk of `node`.
+  /// Returns true if the disk of `node` has the bootstrap entry, the membership
+  /// entry that makes all nodes voters.
   bool has_bootstrap_entry(node_id node) const {
     return replicas_[node].disk.bootstrap != 0;
   }
@@ -97,7 +100,8 @@ private:
   /// entry.
   std::map<std::pair<log_index, term_t>, std::uint64_t> links_;
   std::vector<commit> commits_{2}; // The committed entries, by log index.
-  // The digest of the state after each entry, by log index.
+  // The checksum of the applied state after each entry, by log index. All
+  // replicas must compute the same value.
   std::vector<std::uint64_t> digests_{0, 0};
   bool bootstrap_committed_
     = false; // True if the bootstrap entry has been committed.

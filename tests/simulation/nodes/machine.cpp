@@ -266,9 +266,10 @@ void machine::on_link(const peer::link_state& x) {
   post([x](cluster::host& to) { to.link(x); });
 }
 
-/// Passes a peer batch to the Raft host. It also counts the bytes that the host
-/// still holds and checks them against the flow-control window. This count is
-/// independent of the peer transport's own count.
+/// Passes a batch of records from another node to the Raft host. Also checks
+/// that the bytes which the host has not processed yet fit in the flow-control
+/// window. The test counts these bytes itself and does not trust the
+/// transport's count.
 void machine::on_batch(peer::batch x) {
   if (auto lane = static_cast<std::size_t>(x.records.front().lane); lane != 0) {
     std::size_t bytes = 0;

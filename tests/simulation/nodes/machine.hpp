@@ -54,7 +54,9 @@ public:
   /// Returns true if a real node in this state would report ready on /readyz.
   bool ready() const;
 
-  /// Shape: `host()` and `cache_validity()` require that `up()` is true.
+  /// Returns the node's Raft host.
+  /// Shape: `host()` and `cache_validity()` may be called only while the node
+  /// is running (`up()`).
   const cluster::host& host() const {
     return *host_;
   }
@@ -104,7 +106,7 @@ private:
     transport_turn_;
   store_threads threads_;
   /// The bytes that the Raft host has received but not yet processed, by peer
-  /// and lane.
+  /// and by lane (a stream of a link with its own flow control).
   std::array<cluster::link::lane_bytes, 6> held_{};
   std::shared_ptr<jindou::cache_validity> validity_;
   std::optional<cluster::link::peer_transport> transport_;

@@ -36,8 +36,9 @@ public:
     return res;
   }
 
-  /// Picks the index of the last state checkpoint at random. In half of the
-  /// cases, the checkpoint contains all applied entries.
+  /// Simulates the end of the process, which loses the state applied after the
+  /// last state checkpoint. The index of that checkpoint is picked at random.
+  /// In half of the cases, the checkpoint contains all applied entries.
   void close(bool) override {
     for (auto& x : replicas_) {
       auto applied = x.tables->mark().applied;

@@ -167,8 +167,9 @@ void nemesis::part_for_good() {
   auto other = one % env_.time.plan.nodes + 1;
   env_.time.note(one, "stays without a link to #", {other});
   env_.time.mark("link stays cut");
-  // Only a node that reaches both nodes can be their leader, and a node with a
-  // wrong clock cannot lead. So all wall clocks are set to the same time.
+  // Set all wall clocks to the same time. Only a node that reaches both
+  // separated nodes can be their leader, and a wrong clock would keep it from
+  // leading.
   for (auto& x : machines_)
     x.wall_offset = machines_[0].wall_offset;
   env_.net.block(one, other, never);

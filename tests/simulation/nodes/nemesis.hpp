@@ -17,8 +17,9 @@ public:
   /// chosen more often than followers.
   machine& strike();
 
-  /// With the probability `plan::ambush`, schedules a failure of `node` for the
-  /// next moment. With N groups, the probability is divided by N.
+  /// May schedule a failure of `node` for the next moment, to hit it during a
+  /// critical Raft step. The probability is `plan::ambush` divided by the
+  /// number of Raft groups.
   void ambush(node_id node);
 
   /// Stops injecting failures. Returns the time at which the last one ends.

@@ -11,9 +11,10 @@
 
 namespace jindou::sim::nodes {
 
-/// The data directory of a simulated node. Tiers A and B differ only in the
-/// implementation of this interface. An error that is not temporary ends the
-/// node's process, as in a real node.
+/// The interface to the data directory of a simulated node. It has an in-memory
+/// implementation (tier A) and a SQLite implementation (tier B), and the tiers
+/// differ in nothing else. An error that is not temporary ends the node's
+/// process, as in a real node.
 class node_store {
 public:
   virtual ~node_store() = default;
@@ -49,19 +50,19 @@ public:
   bool failing = false;
 };
 
-/// Returns the duplicate window that is configured on `node`. Short windows
-/// differ between the nodes, to check that local options do not affect the
-/// replicated state.
+/// Returns how many recent messages `node` is configured to search for
+/// duplicates. Small limits differ between the nodes, to check that local
+/// options do not affect the replicated state.
 inline duplicate_window window_at(node_id node, const plan& of) {
   return {of.window < 100 ? of.window * node : of.window};
 }
 
-/// Creates a store for tier A. It keeps logs in vectors and states in
+/// Creates an in-memory store (tier A). It keeps logs in vectors and states in
 /// `memory_tables`, which it rebuilds from the log when the node starts.
 std::unique_ptr<node_store> make_memory_store(timeline& time, node_id node,
                                               const std::string& uuid);
 
-/// Creates a store for tier B, which is the real SQLite store on a `sim_disk`.
+/// Creates the real SQLite store on a simulated disk (tier B).
 std::unique_ptr<node_store> make_sqlite_store(timeline& time, node_id node,
                                               const std::string& uuid);
 

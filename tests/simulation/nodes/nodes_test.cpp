@@ -13,8 +13,9 @@ namespace jindou::sim::nodes {
 
 namespace {
 
-/// Returns the rare situations that the seeds of a tier must reach. The test
-/// fails if they miss one, because that case would then be untested.
+/// Returns the rare situations that the simulated runs with this kind of store
+/// must reach. The test fails if they miss one, because that case would then be
+/// untested.
 situations wanted_in(tier stores) {
   situations res{"catch-up from the store",
                  "credit gone",

@@ -45,10 +45,10 @@ void shrink_link(cluster::link::bounds& x, dice& chance) {
   x.frame_bytes_max = chance.one_of({200, 4000});
 }
 
-/// Chooses the client load. Half of the runs have few writes. Under constant
-/// writes, a candidate that must not win lacks an entry and loses anyway, which
-/// hides election bugs. A few runs write logs that are long enough for the
-/// nodes to compare their digests.
+/// Chooses the client load. Half of the runs have few writes, because constant
+/// writes hide election bugs: a candidate that must not win then lacks an entry
+/// and loses anyway. A few runs write logs that are long enough for the nodes
+/// to compare the checksums of their state.
 void draw_load(plan& x, dice& chance) {
   x.call_gap = chance.percent(50) ? 2000 : chance.one_of({150, 400, 400});
   x.burst = chance.one_of({1, 3, 6});

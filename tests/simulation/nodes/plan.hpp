@@ -42,8 +42,9 @@ enum class ending : std::uint8_t { well, minority_ill, link_cut, store_ruined };
 struct plan {
   std::string_view name;
   std::vector<trouble> troubles;
-  /// The probability of a failure right after an election, a log truncation or
-  /// the bootstrap entry.
+  /// The probability of injecting a failure at a critical moment: right after
+  /// an election, a log truncation or the entry that first makes all nodes
+  /// voters.
   std::uint64_t ambush = 0;
   /// If true, the run has only graceful stops and leadership transfers, so
   /// clients must get no error.
@@ -56,7 +57,8 @@ struct plan {
   millis delay = 2, job = 5, lag = 0;
   /// The maximum number of messages in one proposal.
   std::uint64_t burst = 1;
-  /// The smallest duplicate window that is configured on any node, in messages.
+  /// The smallest number of recent messages that any node is configured to
+  /// search for duplicates.
   std::uint64_t window = 1U << 18;
   /// The number of term ranges (consecutive entries with the same term) that
   /// the in-memory store remembers.

@@ -108,9 +108,9 @@ void store_threads::take(cluster::host_output& from) {
 
 // -- the log writer -----------------------------------------------------------
 
-/// Returns true if the jobs in `batch` directly follow the last written jobs.
-/// This is false after a batch has failed on a full disk, and then this batch
-/// must fail too.
+/// Returns true if the log writes in `batch` directly follow the last
+/// successful writes. If an earlier batch has failed on a full disk, there is a
+/// gap, and `batch` must fail too.
 bool store_threads::follows(const log_batch& batch) const {
   auto last = jobs_;
   return std::all_of(batch.jobs.begin(), batch.jobs.end(),

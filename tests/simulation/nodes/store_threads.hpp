@@ -70,15 +70,16 @@ private:
   ports ports_;
   timeline::timer writer_, applier_, reader_;
   std::unique_ptr<node_store> store_;
-  // The cache validity of the node. Null while the store is closed or has
-  // failed.
+  // The object that tells the node's actors whether their cached data is still
+  // valid. Null while the store is closed or has failed.
   cache_validity* versions_ = nullptr;
   std::deque<log_batch> batches_;
   std::deque<apply_order_ptr> orders_;
   std::deque<cluster::group_fetch> fetches_;
-  // The number of the last written job, by group.
+  // For each Raft group, the serial number of the last completed log write.
   std::vector<std::uint64_t> jobs_;
-  // The results of partly applied proposals, by group.
+  // For each Raft group, the results so far of proposals that have several
+  // entries and are only partly applied.
   std::vector<storage::proposal_parts> parts_;
   bool corrupted_ = false, replaced_ = false;
 };

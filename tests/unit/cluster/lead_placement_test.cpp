@@ -138,7 +138,8 @@ TEST_F(lead_placement_test, hanging_disk_loses_leadership_within_a_second) {
 
 TEST_F(lead_placement_test, replaces_a_leader_whose_applier_hangs) {
   world[1].applier_hangs = true;
-  // Node 1 cannot apply its no-op, so it never becomes a ready leader.
+  // Node 1 cannot apply the no-op entry of its new term, so it never accepts
+  // proposals as leader.
   world.transfer(2, 1, 1);
   world.run(100);
   auto waiting = world.propose(3, 1, {"a"});

@@ -145,7 +145,8 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
   id_in(0);
   world.kill(1);
   auto ahead = id_in(0);
-  // Group 1 also gets a higher id, but its log time still follows the clock.
+  // Message ids in group 1 must also stay above the id from the fast clock. The
+  // timestamps of its log entries still follow the correct clock.
   auto passed_on = id_in(1);
   EXPECT_GT(passed_on, ahead);
   EXPECT_LT(world[3].host->core_of(1)->log_time() + 3'000'000,

@@ -15,8 +15,9 @@
 
 namespace jindou::test {
 
-/// A host with a simulated disk and applier. Both respond immediately, unless a
-/// test sets one of the failure flags.
+/// One simulated cluster member: a Raft host with a simulated disk and applier.
+/// Disk and applier respond immediately, unless a test sets one of the failure
+/// flags.
 struct model_member {
   std::optional<cluster::host> host;
   std::shared_ptr<jindou::cache_validity> cache_validity;
@@ -55,7 +56,8 @@ public:
   void kill(node_id id);
   void link(node_id a, node_id b, bool up);
 
-  /// Opens or closes all lanes in the direction from node `from` to node `to`.
+  /// Lets flow control allow or block sending from node `from` to node `to`, on
+  /// all lanes (streams) of their link.
   void lanes(node_id from, node_id to, bool open);
 
   /// Starts all stopped nodes and runs until each group g is led by its default
@@ -81,16 +83,17 @@ public:
   /// Delivers a record to node `to` as if node `from` had sent it.
   void inject(node_id from, node_id to, peer::record what);
 
-  /// Returns one character per group: the id of its ready leader, or '-' if it
-  /// has none. An example is "123".
+  /// Returns one character per Raft group, as in "123". It is the id of the
+  /// leader that accepts proposals, or '-' if there is none.
   std::string leaders();
 
   /// Returns the concatenated bodies of the commands that node `at` has applied
   /// in `group`.
   std::string history(node_id at, group_id group);
 
-  /// The flow control credit that all peer batches share. Its use count shows
-  /// whether a node still holds credit.
+  /// A stand-in for the flow-control token that each batch between nodes
+  /// carries. Its use count shows whether a node has not yet released a
+  /// received batch.
   std::shared_ptr<int> credit = std::make_shared<int>();
 
 private:
@@ -102,7 +105,8 @@ private:
   group_id groups_;
   cluster::host_limits limits_;
   std::map<node_id, model_member> nodes_;
-  // The epoch of the link between each pair of nodes, or 0 if the link is down.
+  // For each pair of nodes, the serial number (epoch) of their current
+  // connection, or 0 if they are not connected.
   std::map<std::set<node_id>, std::uint64_t> links_;
   std::vector<outcome> requests_;
   std::uint64_t epochs_ = 0;

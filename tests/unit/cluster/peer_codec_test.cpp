@@ -7,8 +7,8 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Returns an encoded append of term 3 in group 1. It carries `rec`, which
-/// follows entry 5 of term 2.
+/// Returns an encoded Raft AppendEntries message of term 3 in group 1. It
+/// carries the entry `rec`, which follows entry 5 of term 2.
 byte_vector append_with(const shared_bytes& rec) {
   byte_vector res;
   encode(1, {.term = 3, .index = 5, .log_term = 2, .entries = {{.bytes = rec}}},

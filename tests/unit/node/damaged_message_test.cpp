@@ -132,7 +132,8 @@ TEST_F(damaged_message_test, restores_a_group_quarantined_for_one_message) {
   send(1, 5);
   node.reset();
   corrupt(2, changed);
-  // Quarantine the replicas, as an earlier version did for a corrupt message.
+  // Mark the replicas as out of service (quarantined), as an earlier version
+  // did for a corrupt message.
   run("UPDATE replica SET state = 4");
   open();
   expect_history({1, 3, 4, 5}, {2});
@@ -164,13 +165,14 @@ TEST_F(damaged_message_test, restores_entries_after_the_state_checkpoint) {
   send(6, 9);
   node->kill();
   node.reset();
-  // Simulate a group that was quarantined while the store's clean position
-  // moved past its log entries.
+  // Simulate a quarantined (out of service) group whose log entries lie before
+  // `clean_pos`, the position at which a start begins to scan the log.
   run("UPDATE replica SET state = 4; UPDATE store_meta SET value = "
       "(SELECT max(pos) FROM log) WHERE name = 'clean_pos'");
   open();
   expect_history({1, 2, 3, 4, 5, 6, 7, 8, 9}, {});
-  // Kill the node before a state checkpoint has moved the clean position.
+  // Kill the node before it writes a state checkpoint. The next start must
+  // still find all log entries.
   node->kill();
   node.reset();
   open();

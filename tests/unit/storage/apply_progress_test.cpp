@@ -6,8 +6,9 @@ namespace jindou::storage {
 
 namespace {
 
-/// Returns a fully applied request for the log indexes `first` to `last`. The
-/// sequence number, position and digest of each item equal its index.
+/// Returns the progress of a request to apply the log entries `first` to
+/// `last`, with all of them applied. Each entry uses its log index as its
+/// sequence number, storage position and state checksum.
 apply_progress applied_range(raft::log_index first, raft::log_index last) {
   auto order = std::make_shared<apply_order>();
   order->first = first;

@@ -23,8 +23,8 @@ struct eraser_test : testing::Test {
                        "log SELECT i, zeroblob(260) FROM n"));
   }
 
-  /// Lists every `stride`th row from `first` on for erasure, as a state
-  /// checkpoint does when it removes a channel's messages.
+  /// Adds every `stride`th log row from `first` on to the list of rows to
+  /// delete, as happens when a channel's messages are removed.
   void release(position first, position stride) {
     std::vector<position> all;
     for (auto pos = first; pos <= 3'000; pos += stride)

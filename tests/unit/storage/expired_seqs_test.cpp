@@ -28,8 +28,8 @@ struct expired_seqs_test : testing::Test {
       tables.nodes, [](const auto& x) { return !x.second.empty(); });
   }
 
-  /// Checks the tree against `list`, where `list[i]` is true if the sequence
-  /// number `base + i + 1` has expired.
+  /// Checks that the stored set of expired messages matches `list`. `list[i]`
+  /// is true if the sequence number `base + i + 1` has expired.
   void expect_as(message_seq base, const std::vector<bool>& list) {
     auto all = fresh();
     auto seq = base;

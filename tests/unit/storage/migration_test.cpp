@@ -66,8 +66,8 @@ private:
   test::sim_vfs_ptr vfs_ = test::register_vfs(disk);
 };
 
-/// Expects that two starts found the same data. The boot numbers are not
-/// compared.
+/// Expects that two starts of a node found the same data in the store. The
+/// counter of starts is not compared.
 void expect_same(const start_report& x, const start_report& y) {
   EXPECT_EQ(x.data_uuid, y.data_uuid);
   EXPECT_EQ(x.next_position, y.next_position);

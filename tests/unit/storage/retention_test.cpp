@@ -87,8 +87,8 @@ struct retention_world {
     run(x);
   }
 
-  /// Runs one sweep of the eraser. Returns true if all of its steps were
-  /// written.
+  /// Lets the eraser make one full pass that deletes the log rows of removed
+  /// messages. Returns true if all of its steps were written.
   bool erase() {
     auto db = connection::open({.path = node.tables.path, .vfs = disk.vfs()});
     if (!db)
@@ -501,7 +501,8 @@ TEST(retention_power_test, survives_power_loss_at_any_point) {
     retention_world x{calls};
     x.fill(1, 20);
     x.policy("a", {0, 3});
-    // The three rounds hide the messages, trim the log and remove the messages.
+    // Retention needs three rounds: it hides the messages from reads, trims the
+    // Raft log, and then removes the messages.
     for (int i = 0; i < 3; ++i)
       x.round();
     ASSERT_EQ(x.on_disk("a"), 20);

@@ -25,15 +25,16 @@ protected:
     return settled(send(from, to, {message("x")}, over_http))->items[0].verdict;
   }
 
-  /// Sets whether mal is on the allow list and deny list of ben, and
-  /// invalidates cached views.
+  /// Sets whether the user "mal" is on the allow list and the deny list of the
+  /// user "ben", and invalidates the cached copies of these lists.
   void set_view_of_mal(const person_view& x) {
     script->persons[{"ben", "mal"}] = x;
     slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
   }
 
   const channel_key feed{channel_type::data, "feed"};
-  /// All channels whose id addresses ben, for messages from mal's client.
+  /// All channels through which the user "mal" can send a message to the user
+  /// "ben".
   const std::vector<channel_key> ways_to_ben{
     {channel_type::person, person_channel_id("mal", "ben")},
     {channel_type::agent, "mal@ben"},

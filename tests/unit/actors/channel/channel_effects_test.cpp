@@ -1,5 +1,5 @@
-// Tests that a list change is complete only when the resulting conversation
-// changes are applied.
+// Tests that a change of a channel's lists, such as adding members, is complete
+// only when the resulting changes to the users' conversations are applied.
 
 #include "messages/basics/hash.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"

@@ -8,8 +8,8 @@ namespace {
 
 class list_change_test : public testing::Test {
 protected:
-  /// Returns a request of `n` add commands whose first part was proposed at
-  /// time 0.
+  /// Returns a list change with `n` commands that each add `uids` to a group.
+  /// The change starts at time 0, and its first proposal is already made.
   list_change adding(std::vector<std::string> uids, std::size_t n = 1) {
     command::members_add add;
     add.channel = {2, "g"};

@@ -8,8 +8,9 @@
 namespace jindou::actors {
 namespace {
 
-/// A relay that receives its own pushes. In these tests, the first character of
-/// a uid is the node on which the user is online.
+/// Tests the relay that forwards pushes to other nodes. Its output is fed back
+/// into the same relay. The first character of a uid is the id of the node on
+/// which the user is online.
 class push_relay_test : public testing::Test {
 protected:
   using names = std::vector<std::string>;

@@ -6,7 +6,9 @@
 namespace jindou::actors::http::test {
 namespace {
 
-/// Tests the HTTP API of a cluster member with a fake barrier function.
+/// Tests when the HTTP API of a cluster member waits at a barrier: to catch up
+/// before a read, or until a write is visible on all nodes. The barrier
+/// function is a fake.
 class call_barriers_test : public http_fixture {
 protected:
   call_barriers_test() {
@@ -29,8 +31,9 @@ protected:
   }
 
   fake_node node;
-  /// The barriers that were requested, each with the number of channel and user
-  /// deliveries made before it.
+  /// A text log of the barriers (waits for replication) that the API requested.
+  /// Each has the number of requests that channel and user actors had received
+  /// before it.
   std::string barriers;
   std::optional<bool> failing;
 };

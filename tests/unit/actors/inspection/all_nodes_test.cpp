@@ -76,8 +76,8 @@ TEST(cluster_figures_test, sees_its_own_lag_by_what_others_have_applied) {
   EXPECT_EQ(sums.peers[3].worst_group, 7u);
 }
 
-/// Node 1 sends requests to node 2. The bulk lane, which carries the responses,
-/// has no flow-control credit.
+/// Tests shell requests from node 1 to node 2. Flow control allows no data on
+/// the bulk lane, the stream of the link that carries the responses.
 class shell_relay_test : public testing::Test {
 protected:
   shell_relay_test() {

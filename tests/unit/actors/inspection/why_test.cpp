@@ -9,8 +9,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// User u1 sends message 2001 to group g1. The tests ask `why` for the receiver
-/// u2, who has connection 5.
+/// Tests the shell command `why`, which explains what happened to a message.
+/// User u1 sends message 2001 to group g1. The tests ask about the receiver u2,
+/// who has connection 5.
 struct why_test : testing::Test, message_story {
   static constexpr message_id id = 2'001;
 

@@ -13,8 +13,8 @@
 
 namespace jindou::actors::webhooks {
 
-/// A fixture that runs one feed against two fake group logs, a fake back end
-/// and a fake clock.
+/// A fixture that runs one feed (the sender of one kind of webhook) against the
+/// fake logs of two Raft groups, a fake back end and a fake clock.
 class feed_world : public testing::Test {
 protected:
   using json = nlohmann::json;
@@ -31,7 +31,8 @@ protected:
   /// startup.
   std::vector<log_cursor> logs_now(hook which);
 
-  /// Replaces the feed with `x` as after a crash. Requests in flight are lost.
+  /// Simulates a crash and a restart by replacing the webhook sender under test
+  /// with `x`. Requests in flight are lost.
   void restart(std::unique_ptr<feed> x);
 
   /// Advances the clock by `ms` and runs all resulting work.

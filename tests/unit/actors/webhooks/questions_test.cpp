@@ -28,8 +28,8 @@ TEST_F(account_source_test, keeps_using_the_last_valid_response) {
 
 class veto_hook_test : public feed_world {
 protected:
-  /// Asks the veto hook about two messages, lets the back end respond with `x`,
-  /// and returns the results.
+  /// Asks the veto webhook whether two messages may be sent, lets the back end
+  /// respond with `x`, and returns the result for each message.
   std::vector<errc> verdicts_after(response x) {
     said_ = std::move(x);
     std::vector<errc> res;

@@ -40,7 +40,9 @@ TEST_F(status_feed_test, never_reports_a_login_after_its_logout) {
   status = 200;
   change("a", false);
   pass(900);
-  now += 100; // Make the new entry due before the retry of the old one.
+  // Advance the clock, so that the new status change is sent before the old one
+  // is retried.
+  now += 100;
   hanging.at(0)({});
   pass(1'000);
   EXPECT_EQ(delivered(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));

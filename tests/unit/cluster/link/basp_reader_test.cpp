@@ -60,8 +60,8 @@ TEST_F(basp_reader_test, passes_frames_of_every_size_up_to_its_bound) {
   EXPECT_FALSE(passes(to_transport, text_of(basp_reader::payload_bytes_max)));
 }
 
-// An actor handle would make CAF open a route through its sender. Messages
-// could then bypass a link that is down.
+// Messages must not contain actor handles. CAF would open a route to that actor
+// through the sending node, and messages could then bypass a link that is down.
 TEST_F(basp_reader_test, passes_no_handle_and_nothing_for_a_third_node) {
   caf::strong_actor_ptr handle;
   EXPECT_FALSE(

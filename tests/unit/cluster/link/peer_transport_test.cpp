@@ -12,8 +12,8 @@ namespace {
 
 using peer::lane;
 
-/// A peer transport with one service that keeps all received batches, so their
-/// credit is not returned.
+/// One end of a link under test. Its receiver keeps all received batches, so
+/// they continue to count against the sender's flow-control window.
 struct side {
   explicit side(node_id id) {
     self.cluster_id = "east";
@@ -114,7 +114,8 @@ protected:
     EXPECT_EQ(caller->ended.back(), on);
   }
 
-  /// Sends `records` records from `b` to `a`. Each uses 100 bytes of credit.
+  /// Sends `records` records from `b` to `a`. Each uses 100 bytes of the
+  /// flow-control window.
   void fill(lane in, int records) {
     for (int i = 0; i < records; ++i)
       b.send(in, std::string(100 - piece_head_bytes, 'x'));
