@@ -39,9 +39,10 @@ void replica_set::append(hosted_replica& to, const mutable_block& block,
   touch(to);
 }
 
-/// Also updates the totals of unapplied entries and bytes. A negative
-/// difference works through unsigned wraparound. A quarantined replica counts
-/// as 0, so that it does not block other groups.
+/// Marks the replica for the next `pump`, and updates the node's totals of
+/// unapplied entries and bytes. The totals can also shrink, through unsigned
+/// wraparound. A quarantined replica counts as 0, so that it does not block
+/// other groups.
 void replica_set::touch(hosted_replica& x) {
   auto& counted = slots_[x.group()];
   auto entries = x.quarantined ? 0 : x.core.last() - x.core.applied_index();
@@ -153,10 +154,11 @@ void replica_set::applied(group_id group, raft::log_index index) {
   touch(*x);
 }
 
-/// Called when `x` has become a ready leader. Appends the configured duplicate
-/// window if the group has a different one. That entry gets the log time of the
-/// no-op before it. Like the no-op, it is written even if the disk is nearly
-/// full.
+/// Called when the replica `x` has become leader and has committed the no-op
+/// entry of its term. If the group's duplicate window (the limits for detecting
+/// retried messages) differs from the configured one, this appends an entry
+/// that changes the window. That entry gets the timestamp of the no-op. Like
+/// the no-op, it is written even if the disk is nearly full.
 void replica_set::begin_lead(hosted_replica& x) {
   if (std::exchange(slots_[x.group()].led, x.core.term()) == 0)
     ++led_;

@@ -14,8 +14,9 @@
 
 namespace jindou::cluster {
 
-/// All replicas of a node. They share one stream of disk writes, one limit for
-/// unapplied entries and one output.
+/// Holds all Raft replicas of a node. The replicas share one queue of disk
+/// writes, one limit for unapplied entries and one buffer of requests for the
+/// log writer and the applier.
 class replica_set {
 public:
   /// Callbacks that let a cluster member act before and after the output of a
@@ -42,8 +43,9 @@ public:
     observer_ = &by;
   }
 
-  /// Appends the records in `block` to the log of `to`. Starts a new write job
-  /// first if the open job would exceed its size limit.
+  /// Appends the records in `block` to the Raft log of the replica `to`. If
+  /// they would make the pending disk write too large, that write is queued
+  /// first and a new one is started.
   void append(hosted_replica& to, const mutable_block& block,
               std::span<const std::uint32_t> ends, std::uint64_t wall);
 
@@ -83,8 +85,8 @@ public:
 
   // -- accessors --------------------------------------------------------------
 
-  /// Returns the number of groups that have had a ready leader on this node and
-  /// are not quarantined.
+  /// Returns the number of groups in which this node has been a working leader
+  /// at least once. Quarantined groups do not count.
   std::size_t led_groups() const {
     return led_;
   }
@@ -96,8 +98,8 @@ public:
            && unapplied_bytes_ + bytes <= limits_.unapplied_bytes_max;
   }
 
-  /// Returns the number of ticks for which the log writer has had a batch
-  /// without responding.
+  /// Returns for how many timer ticks the log writer has not responded to a
+  /// write request.
   unsigned writer_silence() const {
     return writer_silence_;
   }
@@ -139,11 +141,12 @@ public:
 private:
   struct slot {
     std::unique_ptr<hosted_replica> replica;
-    // The last job that the log writer has finished.
+    // The number of this replica's last disk write that the log writer has
+    // finished.
     std::uint64_t finished = 0;
     std::size_t entries = 0; // This replica's share of `unapplied_entries_`.
     std::size_t bytes = 0;   // This replica's share of `unapplied_bytes_`.
-    // The last term in which this replica was a ready leader.
+    // The last term in which this replica became leader and committed an entry.
     raft::term_t led = 0;
     bool touched = false;
   };

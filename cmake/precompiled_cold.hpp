@@ -1,6 +1,7 @@
 #pragma once
 
-// Additional headers that most batches of cold code include.
+// Additional precompiled headers for cold code, which is the code that is
+// compiled without optimization.
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -1,8 +1,9 @@
 #pragma once
 
-// The message types that every batch of sources uses. A change to them rebuilds
-// everything anyway. A build that compiles file by file does not use this
-// header, because it is quicker to repeat without it.
+// Precompiles the message types for the unity build, which compiles many source
+// files as one unit. Every unit uses these types, so a change to them rebuilds
+// everything anyway. A file-by-file build does not use this header, because its
+// rebuilds are faster without it.
 
 #include "messages/actors.hpp"
 #include "messages/log/command.hpp"

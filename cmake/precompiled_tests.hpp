@@ -1,6 +1,6 @@
 #pragma once
 
-// Additional headers that most batches of tests include.
+// Additional precompiled headers that most tests need.
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/beast/http.hpp>

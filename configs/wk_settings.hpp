@@ -22,9 +22,9 @@ struct wk_setting {
 /// the case of keys.
 using wk_settings = std::map<std::string, wk_setting>;
 
-/// Parses a configuration file of WuKongIM v2, in any encoding that
-/// `plain_lines` accepts. Settings with empty values are left out, because v2
-/// uses the default for them.
+/// Parses a configuration file of WuKongIM v2. The function `plain_lines`
+/// defines the accepted text encodings. Settings with empty values are left
+/// out, because v2 uses the default for them.
 result<wk_settings, config_error> read_wk_settings(std::string_view text);
 
 } // namespace jindou::configs

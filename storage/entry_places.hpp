@@ -13,9 +13,9 @@ struct entry_places {
   group_id group = 0;
   raft::log_index first = 0;
   std::vector<position> positions = {};
-  /// The Raft term of the entry that precedes the log index `first`. If it is
-  /// 0, the reader must take the term from the record that is stored at the
-  /// position in the field `before`.
+  /// The Raft term of the entry just before the first requested one. 0 means
+  /// that the term is not known yet. The reader then gets it from that entry's
+  /// row, whose row id is `before`.
   raft::term_t term_before = 0;
   position before = 0;
 };

@@ -45,8 +45,9 @@ constexpr std::uint16_t imported = 32;
 /// The message is not pushed to the channel's subscribers. It has its own list
 /// of receivers, or no receivers.
 constexpr std::uint16_t no_fan_out = 64;
-/// The record is a tombstone that store format 5 wrote for an expired message.
-/// It keeps only the message id and the channel.
+/// The record is a tombstone: a placeholder that version 5 of the store format
+/// wrote in place of an expired message. It keeps only the message id and the
+/// channel.
 constexpr std::uint16_t expired = 128;
 } // namespace append_flags
 
@@ -105,8 +106,8 @@ constexpr std::uint32_t ban = 2;
 constexpr std::uint32_t disband = 4;
 constexpr std::uint32_t send_ban = 8;
 constexpr std::uint32_t allow_stranger = 16;
-/// The channel has a record. A channel that has only messages or member lists
-/// does not have this flag.
+/// The channel has a stored record of its settings. A channel that has only
+/// messages or member lists does not have this flag.
 constexpr std::uint32_t exists = 32;
 } // namespace channel_flags
 

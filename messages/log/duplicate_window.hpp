@@ -16,15 +16,16 @@ struct option_values;
 /// entry. Every new log starts with the defaults below, so these must never
 /// change.
 struct duplicate_window {
-  /// The name in the `control_put` command that changes the window.
+  /// The key under which a `control_put` command stores new limits in the Raft
+  /// group.
   static constexpr std::string_view name = "duplicate-window";
   static constexpr std::uint64_t records_end = 1U << 24;
 
   std::uint64_t records_max = 1U << 18;
   std::uint32_t age_s_max = 3 * 24 * 3600;
 
-  /// Returns the value for "unknown". It describes a log that was started
-  /// before logs recorded their window.
+  /// Returns a special value that means "the limits are unknown". It is used
+  /// for an old log that was created before logs stored these limits.
   static constexpr duplicate_window none() {
     return {0, 0};
   }
@@ -40,14 +41,14 @@ struct duplicate_window {
 /// specify.
 duplicate_window window_of(const option_values& x);
 
-/// Returns the log record that sets the window to `x`. The raft host fills in
-/// the record's head.
+/// Returns the log record that changes a group's limits for duplicate detection
+/// to `x`. The raft host fills in the record's header.
 /// Shape: the value is the number of records (u64), then the age in seconds
 /// (u32).
 byte_vector record_of(const duplicate_window& x);
 
-/// Returns the window that the log record `rec` sets, or `std::nullopt` if it
-/// sets none.
+/// If the log record `rec` changes the limits for duplicate detection, returns
+/// the new limits. Otherwise returns `std::nullopt`.
 /// Shape: `record::has_head(rec)` must be true.
 std::optional<duplicate_window> window_in(byte_span rec);
 

@@ -21,8 +21,8 @@ struct log_cursor {
   /// The index of the last entry that has been processed. In a response, this
   /// includes the entries of the returned page.
   record::log_index passed = 0;
-  /// If false, the request asks only for `applied`, and for no messages of this
-  /// group.
+  /// If false, the caller wants no messages of this group, only the index of
+  /// its last applied entry.
   bool wanted = true;
   /// The index of the last applied entry. 0 means that this node cannot read
   /// the group.
@@ -55,17 +55,18 @@ struct log_page {
   bool more = false;
 };
 
-/// Asks the applier for the messages after each cursor, starting with the first
-/// cursor. A reader fetches the rows, so that reading old rows does not delay
-/// new entries.
+/// Asks the applier for the next page of stored messages, continuing after the
+/// cursor of each Raft group in the given order. A separate reader actor reads
+/// the rows from disk, so that reading old rows does not delay new entries.
 struct log_page_request {
   log_page page;
   /// If fewer than `messages_min` messages are available, the page contains no
   /// messages.
   std::size_t messages_min = 1;
   std::size_t messages_max = 0;
-  /// The name of a value that `command::control_put` has stored. Each cursor of
-  /// the response carries its group's value. Empty requests no value.
+  /// Optionally names a stored key-value pair (see `command::control_put`) to
+  /// read together with the page. The response contains the value of each Raft
+  /// group in that group's cursor. An empty name requests no value.
   std::string value_name = {};
   reply_ptr<log_page> answer = {};
 

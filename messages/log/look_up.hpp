@@ -71,9 +71,9 @@ struct fetch_read_to {
   reply_ptr<message_seq> answer;
 };
 
-/// Asks for the value that a `control_put` command has stored under `name`. The
-/// value is in the Raft group that would hold a user with that name. An empty
-/// response means that there is no value.
+/// Asks for the value of the stored key `name`, which a `control_put` command
+/// has written. The key is mapped to a Raft group in the same way as a user id.
+/// An empty response means that there is no value.
 struct fetch_note {
   std::string name;
   reply_ptr<std::string> answer;
@@ -88,7 +88,8 @@ struct fetch_retention {
 
 using control_values = std::map<std::string, std::string>;
 
-/// Asks for all values of the control group. There are only a few of them.
+/// Asks for all key-value pairs of the control group, which is the Raft group
+/// that stores cluster-wide data. There are only a few of them.
 struct fetch_control {
   reply_ptr<control_values> answer;
 };

@@ -9,9 +9,10 @@
 
 namespace jindou {
 
-/// The unpacked form of `record::head::proposal`. A node numbers its proposals
-/// 1, 2, 3 and so on, separately for each Raft group and each start of the
-/// process (`boot`).
+/// Identifies a proposal, so that a Raft group applies it only once. A node
+/// numbers its proposals 1, 2, 3 and so on, separately for each group and each
+/// start of the process (`boot`). Log records store this struct packed into the
+/// integer `record::head::proposal`.
 struct proposal_number {
   node_id node = 0;
   std::uint64_t boot = 0;
@@ -27,9 +28,10 @@ struct proposal_number {
   }
 };
 
-/// Records the last proposal of each node that a Raft group has applied. The
-/// raft host and the applier both pass the log through this filter, so they
-/// accept the same entries: each proposal number once, and in order.
+/// Ensures that a Raft group applies each proposal once and in order. For this
+/// it remembers the number of the last applied proposal of each node. The raft
+/// host and the applier both use this filter, so they accept the same log
+/// entries.
 struct proposal_marks {
   /// The last accepted proposal number of each node that has proposed anything.
   /// Shape: the numbers are packed and sorted.

@@ -57,7 +57,8 @@ struct retention_view {
 /// The maximum number of rows that one command removes.
 constexpr std::size_t removed_rows_max = 32;
 
-/// The maximum number of log entries that one `log_trim` command covers.
+/// The maximum number of old log entries that one `log_trim` command can
+/// release from replication.
 constexpr std::uint64_t trimmed_entries_max = 4'096;
 
 } // namespace jindou

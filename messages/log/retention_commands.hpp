@@ -16,7 +16,8 @@ namespace jindou::command {
 struct messages_hide {
   channel_key channel;
   std::uint32_t to = 0;
-  /// The policy that required the hiding, as `policy_value` encodes it.
+  /// The retention policy on which this command is based, encoded by
+  /// `policy_value`.
   std::string policy;
 
   static void fields(auto& x, auto& f) {
@@ -26,10 +27,11 @@ struct messages_hide {
   bool operator==(const messages_hide&) const = default;
 };
 
-/// Removes a channel's hidden messages up to the sequence number `to`, so that
-/// their rows can be erased.
+/// Removes a channel's messages up to the sequence number `to`, so that their
+/// rows can be deleted from disk. An earlier command has already hidden these
+/// messages from reads.
 /// Shape: the command covers at most `removed_rows_max` messages, all in the
-/// trimmed part of the log.
+/// part of the log that replication no longer needs (see `log_trim`).
 struct messages_remove {
   std::uint32_t chan_no = 0;
   std::uint32_t to = 0;

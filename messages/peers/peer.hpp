@@ -15,9 +15,9 @@
 /// bodies, whose format each service defines.
 namespace jindou::peer {
 
-/// The lanes of a link. Each lane delivers its records in order and has its own
-/// flow control credit, except that `control` needs no credit. The numeric
-/// values are part of the wire protocol.
+/// The lanes of a link. A link is the connection between two nodes, and a lane
+/// is one ordered stream of records in it. Each lane except `control` has its
+/// own flow control. The numeric values are part of the wire protocol.
 enum class lane : std::uint8_t { control, append, request, bulk };
 constexpr std::size_t lane_count = 4;
 
@@ -34,23 +34,24 @@ struct record {
   shared_bytes body;
 };
 
-/// Records of one service that are sent to or received from `node`. While a
-/// link is up, no record is lost or duplicated. A batch with the `epoch` of an
-/// earlier link is dropped.
+/// Records of one service that are sent to or received from `node`. While the
+/// connection is up, no record is lost or duplicated. `epoch` identifies the
+/// connection, and a batch for an earlier connection is dropped.
 struct batch {
   node_id node = 0;
   std::uint64_t epoch = 0;
   peer::service service = peer::service::raft;
   std::vector<record> records = {};
-  /// Set only in received batches. The peer gets its flow control credit back
-  /// when the last copy of this pointer is destroyed, so a service keeps it
-  /// until it has processed the records.
+  /// Implements flow control for received batches, and is null in others. When
+  /// the last copy of this pointer is destroyed, the peer is allowed to send
+  /// more data. So a service keeps the pointer until it has processed the
+  /// records.
   std::shared_ptr<const void> credit = {};
 };
 
-/// The current state of the link to one node. Services receive it before the
-/// first batch of a link, after the last one, and whenever a lane opens or
-/// closes.
+/// The current state of the link (connection) to one node. Services receive it
+/// before the first batch of a link, after the last one, and whenever flow
+/// control pauses or resumes one of the link's streams (lanes).
 struct link_state {
   node_id node = 0;
   /// Identifies the link. It increases with every link that this process
@@ -61,9 +62,10 @@ struct link_state {
   std::uint64_t boot = 0;
   /// The ids of the peer's replicas, indexed by group.
   std::vector<std::uint64_t> replicas = {};
-  /// For each lane, whether a service may send on it. A closed lane still
-  /// queues the records that were already on their way to the transport. If a
-  /// service keeps sending, the queue overflows and the link is closed.
+  /// For each lane (an ordered stream within the connection), whether a service
+  /// may send on it. A closed lane still queues the records that were already
+  /// on their way to the transport. If a service keeps sending, the queue
+  /// overflows and the connection is closed.
   std::array<bool, lane_count> open = {};
 };
 

@@ -17,14 +17,16 @@ constexpr std::array<std::string_view, lane_count> lane_names{
 struct link_status {
   node_id node = 0;
   bool up = false;
-  /// True if the peer has stopped processing the records of at least one lane.
+  /// True if the peer has stopped processing the records of at least one stream
+  /// (lane) of the connection.
   bool stalled = false;
   /// A human-readable reason why the link is down.
   std::string why = "not linked yet";
   std::uint64_t boot = 0;
-  /// Byte counts for each lane. `credit` is how much may still be sent.
-  /// `queued` is how much waits for credit. `held` is how much was received but
-  /// not processed yet.
+  /// Flow control byte counts for each stream (lane) of the connection.
+  /// `credit` is how much may still be sent. `queued` is how much waits until
+  /// the peer allows more. `held` is how much was received but not processed
+  /// yet.
   std::array<std::uint64_t, lane_count> credit{}, queued{}, held{};
   /// The number of links established and of bytes transferred since the process
   /// started.
@@ -35,7 +37,8 @@ struct link_status {
 struct transport_status {
   /// One entry for each other member of the cluster.
   std::vector<link_status> links;
-  /// The number of connections that were closed before they became a link.
+  /// The number of connections that were closed before their handshake
+  /// succeeded.
   std::uint64_t refused = 0;
 };
 

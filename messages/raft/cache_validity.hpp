@@ -15,10 +15,12 @@ namespace jindou {
 /// jumps, and it keeps running while the machine is suspended.
 std::int64_t boot_clock_ms();
 
-/// Tells actors whether they may use a cached view of stored state. A view is
-/// valid if the node holds the read lease of its Raft group, and the version of
-/// its slot has not changed since the view was requested. This ensures that a
-/// change made over HTTP is visible on all nodes when the response arrives.
+/// Tells actors whether their cached copies of stored data are still valid.
+/// This ensures that a change made over HTTP is visible on all nodes when the
+/// response arrives. A copy is valid under two conditions. First, the node has
+/// a read lease for the Raft group, which is a time-limited permission to read
+/// without asking the leader. Second, the data's slot (hash partition) has the
+/// same version as when the copy was requested.
 ///
 /// Any thread may read this object. Its initial state is that of a single node,
 /// which leads all groups and whose read leases never expire.
@@ -31,8 +33,9 @@ public:
     // nop
   }
 
-  /// True if this node holds the read lease of `group`. Before an actor uses a
-  /// view, it must call this function first and `version_of` second.
+  /// True if this node may currently use cached data of `group` without asking
+  /// the leader. Before an actor uses cached data, it must call this function
+  /// first and `version_of` second.
   bool has_read_lease(group_id group) const {
     auto until = groups_[group].until.load(std::memory_order_acquire);
     return until == for_ever || now_ms_() < until;
@@ -42,7 +45,8 @@ public:
     return versions_[slot].load(std::memory_order_acquire);
   }
 
-  /// True if this node is the ready leader of `group`, as far as it knows.
+  /// True if this node is the leader of `group` and is ready to serve it, as
+  /// far as the node knows.
   bool leads(group_id group) const {
     return groups_[group].leads.load(std::memory_order_acquire);
   }
@@ -53,15 +57,16 @@ public:
     return serves_.load(std::memory_order_acquire);
   }
 
-  /// Increases the version of `slot`, which invalidates its cached views. The
-  /// applier calls this *before* it reports a change of a channel record, list
-  /// or device in that slot as applied.
+  /// Invalidates all cached data of one hash partition (`slot`) by increasing
+  /// its version. The applier calls this *before* it reports a change of a
+  /// channel record, list or device in that partition as applied.
   void raise(slot_id slot) {
     versions_[slot].fetch_add(1, std::memory_order_acq_rel);
   }
 
-  /// Sets the end of the read lease of `group`, and whether this node leads the
-  /// group. The raft host calls this.
+  /// Sets until when this node may use cached data of `group` without asking
+  /// the leader, and whether this node leads the group. The raft host calls
+  /// this.
   /// Units: `lease_end` in ms, by the clock passed to the constructor.
   void publish(group_id group, std::int64_t lease_end, bool leads) {
     groups_[group].until.store(lease_end, std::memory_order_release);

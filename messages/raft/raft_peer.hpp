@@ -42,8 +42,8 @@ struct message {
   term_t log_term = 0;
   log_index commit = 0;
   bool granted = false;
-  /// True if the leader has requested this election. Voters then ignore their
-  /// vote delay.
+  /// True if the leader has requested this election to transfer its leadership.
+  /// Voters then vote even if they have recently heard from a leader.
   bool transfer = false;
   std::vector<entry> entries{};
 };

@@ -36,8 +36,9 @@ struct raft_snapshot {
     /// The node that leads the group, or 0 if no leader is known.
     node_id leader = 0;
     bool has_read_lease = false;
-    /// The membership that this replica uses. It is empty on a learner. On the
-    /// bootstrap node it has one member until the bootstrap.
+    /// The members of the Raft group, as this replica knows them. The list is
+    /// empty on a learner. On the node that starts a new cluster, it has only
+    /// that node until the cluster is formed.
     std::vector<raft::member> members;
     raft::log_index last = 0, commit = 0, applied = 0;
     /// The number of records that this node has proposed and that are not yet
@@ -52,7 +53,8 @@ struct raft_snapshot {
     /// The number of this node's proposals that were committed, and the sum of
     /// their commit latencies.
     std::uint64_t commits = 0, commit_ms = 0;
-    /// The number of proposals and read barriers that timed out.
+    /// The number of proposals that timed out, and the number of reads that
+    /// timed out while they waited for this node to catch up (read barriers).
     std::uint64_t proposals_expired = 0, barriers_expired = 0;
     /// The number of invalid records received from peers.
     std::uint64_t records_refused = 0;

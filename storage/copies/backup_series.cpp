@@ -105,9 +105,9 @@ result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
   result<void> res;
   std::size_t whole = 0;
   std::size_t good = 0;
-  // If the newest good backup belongs to another store, an unfinished backup
-  // may be one that this other store is writing right now. In that case only
-  // suspect backups are removed.
+  // If the newest reliable backup belongs to another store, that store may be
+  // writing an unfinished backup right now. In that case, only backups that are
+  // marked as suspect are removed.
   auto newcomer = !look(now).foreign.empty();
   for (const auto& x : newest_first(now)) {
     if (x.foreign || (newcomer && !x.suspect))

@@ -20,12 +20,13 @@ class backup_series {
 public:
   backup_series(std::string dir, node_id node, store_lineage store);
 
-  /// Returns the path for a backup that starts at `now`. The path of a suspect
-  /// backup ends in `.doubtful`.
+  /// Returns the path for a backup that starts at `now`. If the backup is
+  /// `suspect` (it may be incomplete or corrupt), the path ends in `.doubtful`.
   std::string path_at(std::int64_t now, bool suspect) const;
 
-  /// The start times of this store's newest complete backup (`whole`) and
-  /// newest good backup (`good`). A time is 0 if there is no such backup.
+  /// The start times of this store's newest complete backup (`whole`) and of
+  /// its newest complete backup that is not marked as suspect (`good`). A time
+  /// is 0 if there is no such backup.
   struct newest {
     std::int64_t whole = 0, good = 0;
     /// The path of the newest good backup in the directory if another store
@@ -43,7 +44,8 @@ public:
   static result<void> mark_suspect(const std::string& path);
 
   /// Removes unfinished backups, and each backup for which `keep` newer ones
-  /// exist. For a good backup, only newer good backups count.
+  /// exist. Backups that are marked as suspect never cause the removal of an
+  /// unmarked one.
   /// Shape: this node is not making a backup during the call.
   result<void> prune(std::size_t keep, std::int64_t now) const;
 

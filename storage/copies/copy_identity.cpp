@@ -19,10 +19,10 @@ bool has_other_members(const replica_start& x) {
   return x.healthy() && x.members().all.size() != 1;
 }
 
-/// True if the state checkpoint or the log sets the duplicate window before the
-/// first message after the state checkpoint. Otherwise each node would apply
-/// that message with the window from its own options, and the replicas could
-/// diverge.
+/// True if the backup stores its limits for duplicate detection before any
+/// message that still has to be applied. The limits can be in the saved state
+/// or in the log. Without them, each node would apply that message with the
+/// limits from its own options, and the replicas could diverge.
 bool sets_duplicate_window(const replica_start& x) {
   if (x.cut.window.known())
     return true;
@@ -71,11 +71,11 @@ std::string objection_to(const start_report& copy, const restore_target& to) {
   return joins(to) ? objection_to_joining(copy, to) : "";
 }
 
-/// Hides the membership entry that bootstrapped the former cluster. If the
-/// entry comes after the state checkpoint, it is replaced with a no-op, so that
-/// this replica does not apply it. If the state checkpoint covers it, new
-/// members must start from a copy of the store, so that they do not read it in
-/// the log.
+/// Makes a restored replica forget the cluster that the backup came from, by
+/// hiding the log entry that added that cluster's members. If the saved state
+/// does not include the entry yet, the entry is replaced with a no-op.
+/// Otherwise new members must start from a copy of the store, so that they
+/// never read the entry in the log.
 void leave_cluster(replica_start& x, state_change& out) {
   if (x.cut.members.at > x.row.first_index)
     x.cut.apply_schema = state_by_copy;

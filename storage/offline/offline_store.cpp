@@ -77,9 +77,9 @@ result<void> offline_store::read(duplicate_window window) {
   return {};
 }
 
-/// Loads the channels of a corrupt replica. Channel heads, the journal and
-/// position blocks have their own checksums. So they can still locate messages
-/// when other data of the replica is corrupt.
+/// Loads the channels of a corrupt replica, so that their messages can still be
+/// read. This works because the index data that locates messages (channel
+/// heads, journal and position blocks) has its own checksums.
 result<void> offline_store::salvage(replica_store& x) {
   auto last = tables_.last_channel(x.rep());
   x.mark().cut_no = UINT64_MAX;
@@ -104,8 +104,9 @@ result<void> offline_store::load(replica_start& x, duplicate_window window) {
   for (const auto& t : std::exchange(x.tail, {}))
     if (auto done = apply(to, t.entry.bytes.span(), t.pos, changed); !done)
       return done.error();
-  // Free the duplicate window, because no more entries are applied. The windows
-  // of all groups would take most of the memory that a node needs.
+  // Free the memory for duplicate detection, because no more entries are
+  // applied. For all groups together, it would be most of the memory that a
+  // node needs.
   to.ring() = dedupe_ring{window, 0};
   return {};
 }

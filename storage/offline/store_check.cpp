@@ -50,8 +50,9 @@ private:
     });
   }
 
-  /// Checks the position blocks of the Raft logs. A node needs these blocks to
-  /// send old entries to a member that is catching up.
+  /// Checks the index that maps Raft log indexes to table rows (the position
+  /// blocks). A node needs this index to send old entries to a member that is
+  /// catching up.
   result<void> check_blocks() {
     for (auto& [group, x] : store_.replicas()) {
       for (auto i = x.mark().keep_from + 1; x.loaded() && i <= x.mark().applied;

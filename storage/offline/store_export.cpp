@@ -14,9 +14,10 @@ namespace jindou::storage {
 
 namespace {
 
-/// The export progress of one channel. The log interleaves all channels, so all
-/// cursors stay in memory. A million cursors fit in memory, whereas a million
-/// channel rows and heads would not.
+/// The export progress of one channel. The log mixes the messages of all
+/// channels, so the export keeps one cursor per channel in memory. Cursors are
+/// small: a million of them fit in memory, but the full data of a million
+/// channels would not.
 struct export_cursor {
   export_cursor() = default;
 
@@ -34,13 +35,14 @@ struct export_cursor {
   position first_at = 1;
   std::uint32_t given = 0;
   std::uint32_t last = 0;
-  /// No message with a sequence number in (`given`, `kept_to`] has expired.
+  /// The messages after `given` (the last exported sequence number) and up to
+  /// this sequence number are known not to have expired.
   std::uint32_t kept_to = 0;
 };
 
 /// Exports messages by scanning the log in file order. Messages that the scan
-/// misses are read by position. So a corrupt page or position block loses only
-/// the messages that it holds.
+/// misses are looked up in the channel's index. So a corrupt page or index
+/// block loses only the messages that it holds.
 class message_exporter {
 public:
   message_exporter(offline_store& store, const export_fun& to)
@@ -85,7 +87,8 @@ private:
   struct group {
     /// The export cursors, indexed by channel number.
     std::vector<export_cursor> cursors;
-    /// The number of the Raft log's position block that is cached in `block`.
+    /// The number of the log index block that is cached in `block`. Such a
+    /// block locates 64 consecutive Raft log entries.
     std::optional<std::uint64_t> block_no;
     position_block block;
   };
@@ -119,10 +122,11 @@ private:
     return {};
   }
 
-  /// Returns the sequence number of the channel's last message at or before
-  /// `pos`, according to the channel's position blocks. Messages of a corrupt
-  /// block are included only if a later message is. Otherwise `on_row` can
-  /// still identify them by the hints in the Raft log's blocks.
+  /// Returns the sequence number of the channel's last message that is stored
+  /// at or before the row `pos`, according to the channel's index. Messages in
+  /// a corrupt part of that index count only if a later message counts.
+  /// Otherwise they are left to the log scan, which can still identify them
+  /// through the index of the Raft log.
   static message_seq last_up_to(replica_store& in, channel& x,
                                 const export_cursor& at, position pos) {
     message_seq res = at.given;
@@ -167,9 +171,11 @@ private:
     return gone ? result<void>{} : to_({at.id, at.given, rec});
   }
 
-  /// True if the hint for the entry `index` in the Raft log's position block
-  /// matches `seq`. That block is usually cached, whereas the channel's own
-  /// block would have to be read.
+  /// True if the log entry `index` appears to hold the message with the
+  /// sequence number `seq`. The check uses the shortened sequence number (hint)
+  /// that the index of the Raft log stores for each entry. That index block is
+  /// usually cached, whereas the channel's own index would have to be read from
+  /// disk.
   static bool hints_at(replica_store& in, group& of, raft::log_index index,
                        message_seq seq) {
     auto no = (index - 1) / position_block::capacity;
@@ -202,8 +208,8 @@ private:
     auto& at = of.cursors[no];
     if (pos < at.first_at || at.given >= at.last)
       return {};
-    // A hint is a sequence number modulo 65,535, so it is ambiguous after a gap
-    // of unknown length. In that case, use the channel's position blocks.
+    // The log's index stores sequence numbers only modulo 65,535, so they are
+    // ambiguous after a gap of unknown length. Then use the channel's index.
     if (at.first_at == 0 || at.given >= at.kept_to
         || !hints_at(*in, of, head->index, at.given + 1))
       return catch_up(*in, no, at, pos);

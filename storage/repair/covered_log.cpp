@@ -25,8 +25,8 @@ result<std::vector<covered_log::replica>> covered_log::replicas() {
   return res;
 }
 
-/// Returns the position of the log entry `index`, or 0 if no readable position
-/// block on disk lists it.
+/// Returns the row id at which the log entry `index` is stored. Returns 0 if
+/// the log's index on disk does not list the entry or is corrupt there.
 result<position> covered_log::position_of(const replica& in,
                                           raft::log_index index) {
   if (index == 0 || index > in.applied)

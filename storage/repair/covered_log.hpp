@@ -14,10 +14,11 @@ struct own_entry {
   rep_t rep = 0;
 };
 
-/// Reads the log entries that the state checkpoints on disk cover. These
-/// entries are committed, so they are the same on all members. The class does
-/// not use the applier. It identifies an entry from the position blocks, so the
-/// entry's own row may be corrupt.
+/// Reads log entries for the repair of corrupt rows. It reads only entries
+/// whose effects are already saved in a state checkpoint. These entries are
+/// committed, so they are the same on all members. The class does not use the
+/// applier. It identifies an entry through the log's index (the position
+/// blocks), so the entry's own row may be corrupt.
 class covered_log {
 public:
   explicit covered_log(connection db);
@@ -25,8 +26,8 @@ public:
   covered_log(const covered_log&) = delete;
   covered_log& operator=(const covered_log&) = delete;
 
-  /// Returns which entry is stored at `pos`, or nothing if no state checkpoint
-  /// covers that position.
+  /// Returns which log entry is stored in the row `pos`. Returns nothing if the
+  /// saved state on disk does not include that entry yet.
   result<std::optional<own_entry>> entry_at(position pos);
 
   /// True if the row at `pos` is an intact record of the entry `x`.

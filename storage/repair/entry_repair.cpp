@@ -51,8 +51,8 @@ result<void> entry_repair::on_tick() {
                  "group {} with a copy from another member",
                  row.entry->name.index, row.entry->name.group);
     }
-    // Delete the stored corruption note now. The next start would also clear
-    // it, but only if retention has not erased the repaired row by then.
+    // Delete the stored record that marks this row as corrupt. The next start
+    // would also delete it, but only if the repaired row still exists then.
     state_change note;
     note.what = state_change::kind::note;
     note.drops.push_back(
@@ -89,7 +89,8 @@ result<bool> entry_repair::look_at(position pos, lost_row& row) {
   }
   if (row.entry)
     return log_.is_whole(pos, *row.entry);
-  // No state checkpoint covers the row yet, so try again later.
+  // The entry can be identified only after a state checkpoint includes it, so
+  // try again later.
   row.due = ticks_ + std::min(++row.asked, repair_pause_max);
   return false;
 }
@@ -168,8 +169,8 @@ void entry_repair::on_answer(const repair_record& x) {
     ask_next();
 }
 
-/// Sends a record to a peer, or drops it if the link has no flow-control
-/// credit. Dropping is safe because requests are retried.
+/// Sends a record to a peer, or drops it if flow control has paused the
+/// connection. Dropping is safe because requests are retried.
 void entry_repair::send(const peer::link_state& to,
                         const repair_record& x) const {
   auto one = encode_repair(x);

@@ -112,9 +112,9 @@ void removal_walk::go_on(stored_history& in, retention_step& out) {
     next_ = 0;
 }
 
-/// Adds a command that removes the channel's hidden messages, as far as that is
-/// allowed. Returns true if the channel is finished, and false if the step is
-/// full.
+/// Adds a command that permanently removes those hidden messages of the channel
+/// that no member or webhook still needs. Returns true if the channel is
+/// finished, and false if `out` has reached its work limit first.
 bool removal_walk::visit(stored_history& in, const channel& x,
                          retention_step& out) {
   auto before = std::max(removed_to_, x.row.removed_to);
@@ -127,9 +127,9 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   auto streamed = in.has_streams(x.row.chan_no);
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
-    // If this node has lost the message's position, other members may still
-    // need the message. So the check uses the position of the entry before the
-    // last hide command instead.
+    // If the message's row is unknown here, other members may still need it. So
+    // check a row that is at least as new: the one before the last hide
+    // command.
     if (!may_go(pos != 0 ? pos
                          : in.entry_position(in.checkpoint().hidden_at - 1)))
       break;
@@ -148,7 +148,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
 bool removal_walk::may_go(position pos) {
   if (pos == 0 || pos > bounds_.trimmed_at)
     return false;
-  // A row stays until all webhooks have passed it. This includes imported
+  // A row is kept until all webhooks have processed it. This includes imported
   // messages, because a webhook would count a missing row as a lost message.
   auto reported = pos <= bounds_.reported_at;
   awaits_webhook_ = awaits_webhook_ || !reported;

@@ -25,14 +25,16 @@ private:
              retention_step& out);
 
   chan_t next_ = 0;
-  /// The last sequence number that was checked in the channel `next_`. The
-  /// check used `policy_` and restarts if the policy changes.
+  /// The last sequence number that was checked in the current channel
+  /// (`next_`). If the channel's retention policy changes, the check starts
+  /// again.
   message_seq looked_to_ = 0;
   retention_policy policy_;
 };
 
-/// Iterates over the channels that have hidden messages. It creates commands
-/// that remove the messages which no cluster member and no webhook still needs.
+/// Iterates over the channels in which retention has hidden messages from
+/// reads. It creates commands that permanently remove those messages, once no
+/// cluster member and no webhook needs them.
 class removal_walk {
 public:
   /// Starts a pass, unless one is already running or nothing has changed since

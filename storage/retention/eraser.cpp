@@ -13,8 +13,9 @@ namespace {
 
 constexpr std::size_t erased_page_bytes = 8'192;
 
-/// The costs, in bytes of a step's budget, of reading one log row and of
-/// deleting one row of the table `erasure`.
+/// The eraser limits its work per step, measured in bytes. These are the
+/// amounts that it counts for reading one log row and for deleting one row of
+/// its to-do list (the table `erasure`).
 constexpr std::size_t erasure_read_bytes = 32;
 constexpr std::size_t erasure_drop_bytes = 256;
 
@@ -52,8 +53,8 @@ result<erasure_step> eraser::step(std::size_t bytes) {
     return done.error();
   while (!loading_ && !keys_.empty() && res.bytes < bytes) {
     if (left_.empty() && res.rows != 0)
-      // The `erasure` rows are deleted in a later step than the log rows. The
-      // log writer may reject a step with log rows, and the sweep must still
+      // Delete the to-do list (table `erasure`) in a step of its own. The log
+      // writer may reject a step that deletes log rows, and the pass must still
       // finish.
       break;
     if (left_.empty()) {
@@ -116,8 +117,8 @@ result<void> eraser::erase(position pos, erasure_step& out) {
   auto size = *there ? row_.blob(0).size() : 0;
   auto head = *there ? record::read(row_.blob(0)) : errc::not_found;
   row_.reset();
-  // Never delete an entry that has not been trimmed. If the log has lost its
-  // last rows, their positions are reused for new entries.
+  // Never delete an entry that replication may still need. If the log has lost
+  // its last rows, a listed row id may now belong to a new entry.
   if (head && head->index > trimmed_[head->group])
     return {};
   auto& drops = out.change.drops;

@@ -20,13 +20,13 @@ struct erasure_step {
   std::size_t bytes = 0;
 };
 
-/// Plans the deletion of the log rows that state checkpoints have listed in the
-/// table `erasure`. It works in sweeps, and each sweep goes through the rows in
-/// file order. Each page holds rows of many channels and groups, so deleting
-/// channel by channel would rewrite one page per row. The larger the backlog,
-/// the more rows one page write deletes.
+/// Plans the deletion from disk of the log rows that retention has removed. The
+/// table `erasure` lists these rows. The eraser works in sweeps, and each sweep
+/// goes through the listed rows in file order. Each page holds rows of many
+/// channels and groups, so deleting channel by channel would rewrite one page
+/// per row. The larger the backlog, the more rows one page write deletes.
 /// The eraser only reads the store and returns the deletions for the caller to
-/// write. It needs one bit of memory per position. The next sweep repeats the
+/// write. It needs one bit of memory per log row. The next sweep repeats the
 /// work of an interrupted one.
 class eraser {
 public:
@@ -34,7 +34,8 @@ public:
   /// It may be null.
   eraser(connection& db, damage_list* damage);
 
-  /// Starts a sweep over all rows that the table `erasure` lists now.
+  /// Starts a sweep: one pass over all log rows that now wait for deletion in
+  /// the table `erasure`.
   void begin();
 
   bool busy() const {

@@ -9,9 +9,10 @@ namespace jindou::storage {
 
 namespace {
 
-/// Returns the sequence number of the channel's message at `pos`. Returns 0 if
-/// the message is hidden or journal compaction has not reached it yet.
-/// Positions increase with sequence numbers, so a binary search works.
+/// Returns the sequence number of the channel's message in the log row `pos`.
+/// Returns 0 if retention has hidden the message, or if the channel's index on
+/// disk does not list it yet. Row ids increase with sequence numbers, so a
+/// binary search works.
 message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
   auto low = message_seq{x.row.hidden_to} + 1;
   for (auto end = x.head.last_seq + 1; low < end;) {
@@ -27,10 +28,9 @@ message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
   return 0;
 }
 
-/// Returns the cost, in rows, that one more expired message adds to the next
-/// state checkpoint. The log interleaves channels, and only channels with
-/// nearby numbers share table pages. So a channel far from all others in the
-/// step costs more.
+/// Estimates the disk cost, in rows, of marking one more message as expired.
+/// Only channels with nearby numbers share table pages. So the cost is higher
+/// if no command in `in` concerns a nearby channel yet.
 std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
   auto near = std::ranges::any_of(in.commands, [=](const command::any& x) {
     return std::get<command::message_expire>(x).chan_no / 64 == chan_no / 64;
@@ -43,7 +43,8 @@ std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
 void expiry_scan::go_on(stored_history& in, std::uint64_t now,
                         raft::log_index removable, retention_step& out) {
   if (next_ == 0 && end_ != in.checkpoint().applied) {
-    // The last block may have gained entries, so forget its due time.
+    // The last block of log entries may have grown, so it must be scanned
+    // again.
     due_.resize(end_ / position_block::capacity);
     end_ = in.checkpoint().applied;
     due_.resize(end_ / position_block::capacity + 1);
@@ -56,9 +57,10 @@ void expiry_scan::go_on(stored_history& in, std::uint64_t now,
   next_ = busy_ ? next_ : 0;
 }
 
-/// Scans the current position block of the log for expired messages. Returns
-/// true if the block is finished. A block stays due until a later scan finds
-/// that its expired messages have been removed.
+/// Looks for expired messages in the next block of 64 log entries, and adds
+/// commands that remove them to `out`. Returns false if `out` reached its work
+/// limit before the end of the block. A block with expired messages is scanned
+/// again in every pass, until the messages have been removed.
 bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
                              raft::log_index removable, retention_step& out) {
   auto block = in.log_block(next_);
@@ -80,9 +82,9 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
   return true;
 }
 
-/// Adds a command that expires an overdue message, if that is possible yet.
-/// Returns false if the message is already marked as expired and only its row
-/// waits to be erased.
+/// Adds a command that removes a message whose lifetime has ended, unless it is
+/// too early to remove it. Returns false if the message is already marked as
+/// expired, so that it needs no further check.
 bool expiry_scan::expire(stored_history& in, const overdue& found,
                          std::uint64_t now, raft::log_index removable,
                          retention_step& out) {

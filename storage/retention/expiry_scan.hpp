@@ -8,8 +8,8 @@
 namespace jindou::storage {
 
 /// Finds messages whose own lifetime (the field `expire`) has ended. It reads
-/// the log once and remembers for each position block when the next message in
-/// it expires. This needs no index on disk, so it adds no cost to sending.
+/// the log once, and remembers the earliest expiry time in each block of 64
+/// entries. This needs no index on disk, so it adds no cost to sending.
 class expiry_scan {
 public:
   /// Starts a scan, unless one is already running.
@@ -21,8 +21,9 @@ public:
     return busy_;
   }
 
-  /// Returns the log index up to which the log must be trimmed before the
-  /// overdue messages found so far can be removed.
+  /// Returns the highest log index of the expired messages found so far. They
+  /// can be removed only after the log has been trimmed (released from
+  /// replication) up to this index.
   raft::log_index wanted() const {
     return wanted_;
   }
@@ -45,16 +46,17 @@ private:
   bool scan_block(stored_history& in, std::uint64_t now,
                   raft::log_index removable, retention_step& out);
 
-  /// For each position block of the log, the time at which it must be scanned
-  /// again.
+  /// For each block of 64 log entries, the time at which its next message
+  /// expires. The block must be scanned again at that time.
   /// Units: seconds since 1970.
   std::vector<std::uint32_t> due_;
-  /// The applied log index at the time when `due_` was last resized.
+  /// The last applied log index that the scan knows of. It is used to detect
+  /// that the log has grown.
   raft::log_index end_ = 0;
   raft::log_index wanted_ = 0;
   std::size_t next_ = 0;
-  /// The number of entries of the block `next_` that have been scanned.
-  /// `earliest_` is the earliest expiry time among them.
+  /// The progress within the current block of log entries: the number of
+  /// scanned entries, and the earliest expiry time among them (`earliest_`).
   unsigned scanned_ = 0;
   std::uint64_t earliest_ = UINT32_MAX;
   bool busy_ = false;

@@ -25,9 +25,9 @@ result<void> group_retention::look(stored_history& in,
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {
-    // The last entry that all members have is kept, because a member that
-    // catches up needs its term. If that entry must be removed too, the trim
-    // command adds a newer entry, so the next trim can remove it.
+    // Keep the last entry that all members have, because a member that catches
+    // up needs its term. If that entry must be removed too, a later `log_trim`
+    // command can do so, because each such command adds a newer entry.
     trim_to_ = std::min(by.held_by_all, checkpoint.applied) - 1;
     trims_ = wanted > trimmed_;
     removal_.begin(in, trimmed_);
@@ -46,7 +46,7 @@ result<retention_step> group_retention::step(stored_history& in,
   if (!in.open(group_))
     *this = group_retention{group_};
   away_ = by.held_by_all == 0;
-  // The four tasks run in rotation, because each of them can take hours.
+  // The four retention tasks take turns, because each of them can take hours.
   turn_ = (turn_ + 1) % 4;
   if (turn_ == 0 && policies_.busy())
     policies_.go_on(in, by, res);

@@ -43,8 +43,8 @@ private:
   policy_walk policies_;
   removal_walk removal_;
   expiry_scan expiry_;
-  /// The log index up to which trimming has been proposed. The state checkpoint
-  /// on disk may still have an older value.
+  /// The log index up to which this leader has proposed to release old entries
+  /// from replication (`log_trim`). The value on disk may still be older.
   raft::log_index trimmed_ = 0;
   raft::log_index trim_to_ = 0;
   unsigned turn_ = 0;

@@ -11,8 +11,8 @@ namespace jindou::storage {
 
 namespace {
 
-/// Returns the position that the block holds for the sequence number or log
-/// index `n`, or 0 if it has none. `n` starts at 1.
+/// Looks up the row id of the message or log entry number `n` in an index
+/// block. Returns 0 if the block does not have it. `n` starts at 1.
 position nth_position(const position_block& in, std::uint64_t n) {
   auto i = static_cast<unsigned>((n - 1) % position_block::capacity);
   return i < in.size() ? in.at(i) : 0;

@@ -28,11 +28,11 @@ struct message_facts {
   std::string client_msg_no;
 };
 
-/// Reads one replica from disk, as the last state checkpoint and journal
-/// compaction left it. This state may be older than the applier's, but never
-/// newer. The class has its own connection, so it never blocks the applier.
-/// Corrupt data is returned as absent. A read that fails with a disk error also
-/// returns absent data, and `outcome` keeps that error.
+/// Gives retention read access to the saved state of one replica on disk. This
+/// state may be older than the applier's state in memory, but never newer. The
+/// class has its own connection, so it never blocks the applier. Corrupt data
+/// is returned as absent. A read that fails with a disk error also returns
+/// absent data, and `outcome` keeps that error.
 class stored_history {
 public:
   explicit stored_history(connection db);
@@ -64,8 +64,8 @@ public:
   /// Returns `index_max` if there are no webhooks.
   raft::log_index reported();
 
-  /// Returns a channel. Its head is the one that the last journal compaction
-  /// wrote.
+  /// Returns a channel as it is stored on disk. Its last sequence number dates
+  /// from the last journal compaction, so the newest messages may be missing.
   std::optional<channel> channel_at(chan_t chan_no);
 
   /// Returns the first channel number from `first` to `last` that has hidden
@@ -79,25 +79,26 @@ public:
   bool has_streams(chan_t chan_no);
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
 
-  /// Returns the position block `no` of the Raft log, or an empty block if it
-  /// is missing or corrupt.
+  /// Returns block number `no` of the index that maps Raft log entries to table
+  /// rows. Returns an empty block if that block is missing or corrupt.
   position_block log_block(std::uint64_t no);
 
-  /// Returns the position of a log entry, or 0 if its position block is missing
-  /// or corrupt.
+  /// Returns the row id at which a log entry is stored, or 0 if that part of
+  /// the log's index is missing or corrupt.
   position entry_position(raft::log_index index);
 
-  /// Returns the position of a message, or 0 if its position block is missing
-  /// or corrupt.
+  /// Returns the row id at which a message is stored, or 0 if that part of the
+  /// channel's index is missing or corrupt.
   /// Shape: `1 <= seq <= last_seq`.
   position position_of(const channel& in, message_seq seq);
 
-  /// Returns the position block that covers the message `seq`, or an empty
-  /// block if it is missing or corrupt.
+  /// Returns the block of the channel's index that holds the row id of the
+  /// message `seq`. Returns an empty block if that block is missing or corrupt.
   position_block block_of(const channel& in, message_seq seq);
 
-  /// Returns the journal entries of all channels. These are the messages that
-  /// wait for journal compaction.
+  /// Returns the recent messages of all channels that are listed in the
+  /// journal. Journal compaction has not yet moved them into the index of their
+  /// channel.
   std::vector<journal_entry> uncompacted();
 
   message_facts message_at(position pos);

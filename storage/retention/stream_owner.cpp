@@ -10,12 +10,12 @@ namespace jindou::storage {
 namespace {
 
 /// The search for another message with the same `client_msg_no` covers this
-/// many messages (64 position blocks) in each direction.
+/// many messages (64 index blocks) in each direction.
 constexpr message_seq same_number_reach = 4'096;
 
-/// Adds the positions of the messages around `seq` to `to`. It reads the
-/// channel's position blocks, so it misses messages that are only in the
-/// journal.
+/// Adds the row ids of the channel's messages before and after `seq` to `to`.
+/// It reads the channel's index on disk, so it misses recent messages that are
+/// not indexed there yet.
 void add_neighbours(stored_history& in, const channel& of, message_seq seq,
                     std::vector<journal_entry>& to) {
   constexpr auto capacity = position_block::capacity;
@@ -37,9 +37,9 @@ bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
                    std::uint64_t now, retention_step& out) {
   if (!in.has_streams(x.chan_no, x.client_msg_no))
     return false;
-  // Read the journal before the channel head. In the other order, a concurrent
-  // journal compaction could move entries from the journal to the head, and
-  // both reads would miss them.
+  // Read the journal (recent messages) before the channel's index. In the other
+  // order, a concurrent compaction could move messages from the journal to the
+  // index, and both reads would miss them.
   auto others = in.uncompacted();
   auto of = in.channel_at(x.chan_no).value_or(channel{});
   add_neighbours(in, of, seq, others);

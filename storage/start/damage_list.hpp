@@ -69,8 +69,9 @@ public:
     return removals_;
   }
 
-  /// Removes a range of position blocks from the list because retention is
-  /// about to delete them. Returns the blocks that were listed.
+  /// Removes a range of index rows (position blocks) from the list of corrupt
+  /// rows, because retention is about to delete them. Returns those that were
+  /// listed.
   std::vector<damaged_row> removed(const row_drop_range& blocks);
 
   std::size_t size() const;

@@ -30,7 +30,8 @@ void name_replica(replica_start& x, const replica_origin& as);
 /// term 1.
 replica_start first_replica(group_id group, const replica_origin& as);
 
-/// Returns the row of `store_meta` that stores `start_report::founder_uuid`.
+/// Returns the metadata row that records the UUID of the data directory of the
+/// bootstrap node, which is the node that started the cluster.
 row_put bootstrap_uuid_row(std::string_view data_uuid);
 
 } // namespace jindou::storage

@@ -15,9 +15,10 @@ namespace jindou::storage {
 std::string misfit_of(const start_report& found,
                       const std::vector<node_id>& listed);
 
-/// Returns the boot number for the next start. It is higher than the stored one
-/// and than every boot number in this node's proposals in the store. Otherwise
-/// new proposals would be ignored as old ones.
+/// Returns the boot number, which counts the starts of this node, for the next
+/// start. Every proposal carries this number. So the result is higher than the
+/// stored number and than the number in any stored proposal of this node.
+/// Otherwise new proposals would be ignored as old ones.
 std::uint64_t next_boot(const start_report& found);
 
 } // namespace jindou::storage

@@ -16,8 +16,9 @@ namespace jindou::storage {
 
 namespace {
 
-/// The tombstones of one channel. A tombstone does not contain its sequence
-/// number, so `match` finds that by the tombstone's position.
+/// The tombstones (placeholders for expired messages) of one channel. A
+/// tombstone does not contain its sequence number, so `match` finds that number
+/// by the tombstone's row id.
 struct tombstones {
   /// The positions of the tombstones in ascending order.
   std::vector<position> positions;
@@ -36,8 +37,9 @@ struct tombstones {
 
 using tombstones_by_channel = std::map<chan_t, tombstones>;
 
-/// Matches tombstones against the journal. On a follower, a message can still
-/// be in the journal although the leader had already compacted it.
+/// Finds the sequence numbers of those expired messages that are listed in the
+/// journal of recent messages. A follower can still have a message there
+/// although the leader had already moved it to the channel's index.
 result<void> match_journal(connection& db, rep_t rep,
                            tombstones_by_channel& all) {
   statement rows{db, "SELECT b FROM journal WHERE k >= ? AND k < ?"};

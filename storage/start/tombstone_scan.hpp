@@ -4,10 +4,10 @@
 
 namespace jindou::storage {
 
-/// Fills the `expired_seqs` of all channels when a store is upgraded from
-/// format 5. That format marked an expired message only by a tombstone in its
-/// log row. The function reads the whole log once, but only if retention has
-/// ever trimmed it. It skips corrupt rows.
+/// Builds each channel's set of expired sequence numbers when a store is
+/// upgraded from format 5. That format marked an expired message only by a
+/// placeholder (tombstone) in its log row. The function reads the whole log
+/// once, but only if retention has ever trimmed the log. It skips corrupt rows.
 /// Shape: the caller has started the transaction of the migration.
 result<void> count_tombstones(connection& db);
 

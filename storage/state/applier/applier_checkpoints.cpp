@@ -58,9 +58,10 @@ void applier_checkpoints::final_state_checkpoint(std::size_t i) {
     seal_state_checkpoint(i, true);
 }
 
-/// Seals a state checkpoint and sends it to the log writer. `by_age` is true
-/// if it was due by age. An early one does not delay the state checkpoints of
-/// the other replicas.
+/// Collects the unsaved changes of the replica `i` and sends them to the log
+/// writer as a state checkpoint. `by_age` is true for a regular checkpoint, and
+/// false for an early one that many changes have caused. An early one does not
+/// delay the checkpoints of the other replicas.
 void applier_checkpoints::seal_state_checkpoint(std::size_t i, bool by_age) {
   hand_over(i, replicas_[i].seal());
   if (by_age)
@@ -88,8 +89,8 @@ void applier_checkpoints::hand_over(std::size_t i, state_change&& x) {
 
 std::optional<std::size_t>
 applier_checkpoints::on_durable(const cut_work& work) {
-  // The log writer confirms a quarantine, which another actor may have
-  // requested.
+  // The log writer confirms that it has marked a corrupt replica as
+  // quarantined. Another actor may have requested this.
   if (work.what == state_change::kind::aside) {
     auto i = replicas_.find(work.group);
     if (i && replicas_.take_out(*i))
@@ -115,8 +116,8 @@ applier_checkpoints::on_durable(const cut_work& work) {
   auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
   auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
   compactions_.waits(i, {left, overdue}, now);
-  // Start a due compaction step now. The waiting entries may trigger the next
-  // state checkpoint immediately, which would block the step.
+  // If it is time for a journal compaction step, start it now. Waiting entries
+  // may trigger the next state checkpoint at once, which would block the step.
   compact_if_due(now);
   return i;
 }
@@ -125,8 +126,8 @@ void applier_checkpoints::on_tick() {
   if (replicas_.dead())
     return;
   auto now = self_->clock().now();
-  // A tick that arrives before the planned time is an extra one, and the
-  // planned tick is still pending.
+  // Forget the scheduled timer only if its time has come. An earlier tick has
+  // another source, so the timer is still pending.
   if (next_tick_ && *next_tick_ <= now)
     next_tick_.reset();
   if (next_to_load_ < replicas_.size())
@@ -138,9 +139,9 @@ void applier_checkpoints::on_tick() {
   plan_tick();
 }
 
-/// Starts the next journal compaction step if one is due. A step writes channel
-/// heads as of a durable state checkpoint, so it waits while the replica has
-/// one in flight.
+/// Starts the next step of journal compaction if its time has come. The step
+/// must build on state that is already on disk, so it waits while a state
+/// checkpoint of the replica is being written.
 void applier_checkpoints::compact_if_due(clock_type::time_point now) {
   if (auto i = compactions_.due(now);
       i && !compaction_under_way_ && can_checkpoint(*i))
@@ -161,8 +162,8 @@ void applier_checkpoints::load_next() {
 
 void applier_checkpoints::plan_tick() {
   auto now = self_->clock().now();
-  // A due journal compaction may be waiting for a state checkpoint. Polling at
-  // this interval is often enough.
+  // A journal compaction may be waiting for a state checkpoint to finish. It is
+  // enough to check for that at this interval.
   auto soon = now + options_.config->storage.cut_age / 64;
   std::optional<clock_type::time_point> at;
   if (next_to_load_ < replicas_.size())

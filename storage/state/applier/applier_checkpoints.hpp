@@ -12,9 +12,10 @@
 
 namespace jindou::storage {
 
-/// Schedules the applier's state checkpoints and journal compaction steps. When
-/// one is due, this class seals it (collects its row changes) and sends it to
-/// the log writer.
+/// Schedules the applier's background writes. A state checkpoint saves the
+/// changed state of a replica. Journal compaction moves recent messages into
+/// the index of their channel. When it is time for such a write, this class
+/// collects the row changes and sends them to the log writer.
 class applier_checkpoints {
 public:
   applier_checkpoints(applier_actor::pointer self,
@@ -31,8 +32,9 @@ public:
   /// checkpoint.
   void changed(std::size_t i);
 
-  /// Schedules a journal compaction for data of the replica `i` that did not
-  /// come from a new state checkpoint, such as the journal loaded at startup.
+  /// Schedules a journal compaction for the replica `i` although it has no new
+  /// state checkpoint. This is needed, for example, for the journal rows that
+  /// are loaded at startup.
   void schedule_compaction(std::size_t i);
 
   /// Starts a state checkpoint early if the replica has many unsaved changes.

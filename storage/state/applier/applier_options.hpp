@@ -15,13 +15,14 @@
 
 namespace jindou::storage {
 
-/// Maps each slot to the Raft group that stores it.
+/// Maps each slot (a hash partition of the channels and users) to the Raft
+/// group that stores it.
 using group_map = std::array<group_id, limits::slots>;
 
 struct applier_options {
   shared_options config;
-  /// The options of the state store. The applier overwrites their duplicate
-  /// window with the one from `config`.
+  /// The options of the state store. The applier replaces their limits for
+  /// duplicate detection with those from `config`.
   state_options state;
   /// The data that was read when the store was opened. The applier uses it only
   /// during its own start.

@@ -66,7 +66,8 @@ void applier_requests::apply_queued(std::size_t i) {
   }
 }
 
-/// Starts with the replica after the one that was paused first, so that all
+/// Continues applying the queued requests of all replicas after a pause. It
+/// starts with the replica after the one that was paused first, so that all
 /// replicas get a fair share.
 void applier_requests::resume() {
   auto last = std::exchange(paused_at_, std::nullopt);

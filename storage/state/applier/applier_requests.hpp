@@ -56,8 +56,8 @@ private:
     change_notifier::cursor notified = {};
   };
 
-  /// The pending apply requests of one replica and its partly collected
-  /// response.
+  /// The apply requests that wait for one replica, and the results collected so
+  /// far for a proposal that spans several requests.
   struct queue {
     std::deque<pending_request> requests;
     proposal_parts parts;

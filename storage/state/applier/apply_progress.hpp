@@ -12,7 +12,8 @@ namespace jindou::storage {
 /// so far.
 class apply_progress {
 public:
-  /// `committed_us` is the time that is reported in each `applied_batch`.
+  /// `committed_us` is the commit time of the entries, which the responses to
+  /// the proposers report.
   /// Units: microseconds of the steady clock.
   explicit apply_progress(apply_order_ptr order, std::int64_t committed_us = 0);
 
@@ -33,8 +34,8 @@ public:
     return next() == order_->items.size();
   }
 
-  /// Records the result of the item that was just applied. `digest` is the
-  /// digest of the state after that item.
+  /// Records the result of the log entry that was just applied. `digest` is the
+  /// checksum, after that entry, with which replicas compare their state.
   void note(const command::applied& x, std::uint64_t digest);
 
   /// Returns the progress report for the Raft host.

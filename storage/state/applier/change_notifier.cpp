@@ -48,7 +48,8 @@ effect effect_of(command::op x) {
   case op::user_put:
   case op::device_put:
     return effect::user;
-  // The effect of a message depends on its flags, so callers decode it first.
+  // The effect of a new message depends on its flags, so callers handle
+  // messages before they call this function.
   case op::append_message:
   case op::conversation_put:
   case op::conversation_drop:
@@ -141,8 +142,9 @@ const apply_order::origin* change_notifier::notify(const apply_progress& x,
   return &own;
 }
 
-/// Sends the notifications for the items from `at` up to `end`. Consecutive
-/// items of the same channel and kind share one notification.
+/// Notifies the channel actors of the applied log entries from `at` up to
+/// `end`. Consecutive entries of the same channel and kind share one
+/// notification.
 void change_notifier::notify_items(const apply_progress& x, cursor& at,
                                    std::size_t end,
                                    const apply_order::origin* own) {

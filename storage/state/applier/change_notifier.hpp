@@ -21,8 +21,9 @@ struct notifier_options {
   std::function<std::optional<channel_key>(group_id, std::uint32_t chan_no)>
     key_of;
   applied_listener::read_fun read;
-  /// Called, from any thread, when the weight of the pending notifications has
-  /// dropped to half of `change_notifier::weight_max`.
+  /// Lets a paused applier continue. It is called, from any thread, when the
+  /// size of the unprocessed notifications has dropped to half of the limit
+  /// `change_notifier::weight_max`.
   std::function<void()> wake;
   /// Entries before this position were already in the log when the process
   /// started. They are not pushed, because no current connection existed when
@@ -30,16 +31,16 @@ struct notifier_options {
   position first_fresh = 0;
 };
 
-/// Notifies the channel actors of applied entries. Each channel actor learns of
-/// each of its entries once and in log order. For its own proposal that was
-/// applied in one piece, the response is enough. For all other entries it gets
-/// a `channel_news`.
+/// Notifies the channel actors of applied log entries. Each channel actor
+/// learns of each entry of its channel once and in log order. If the actor
+/// proposed the entries itself and they were applied together, it gets only the
+/// response to its proposal. Otherwise it gets a notification (`channel_news`).
 class change_notifier {
 public:
-  /// The limit for the total weight, in bytes, of the notifications that
-  /// channel actors have not processed yet. A notification weighs the size of
-  /// its entries plus `weight_of_one`. So a node that catches up has fewer
-  /// notifications in flight than a pusher's queue can hold.
+  /// Limits the total size, in bytes, of the notifications that channel actors
+  /// have not processed yet. Each notification counts as the size of its
+  /// entries plus `weight_of_one`. So a node that catches up cannot overflow
+  /// the queues of the actors that push messages to clients.
   static constexpr std::size_t weight_max = 32 << 20;
   static constexpr std::size_t weight_of_one = 64 << 10;
 
@@ -62,10 +63,10 @@ public:
   /// changed a channel, a user or the state of group 0.
   void note(const apply_progress& x) const;
 
-  /// Sends notifications for the applied items up to the end of the next
-  /// proposal, and returns that proposal. The caller must respond to it before
-  /// the next call. Returns null when all items applied so far have been
-  /// handled.
+  /// Sends notifications for the applied log entries up to the end of the next
+  /// proposal, and returns that proposal. The caller must respond to the
+  /// proposal before the next call. Returns null when all entries applied so
+  /// far have been handled.
   const apply_order::origin* notify(const apply_progress& x, cursor& at);
 
   /// True if so many notifications are pending that the applier must not start
@@ -80,8 +81,10 @@ private:
     std::function<void()> wake;
   };
 
-  /// Shape: `own` is the proposal of the items if a channel actor of this node
-  /// proposed them, and null otherwise.
+  /// Notifies the channel actors of the applied log entries from `at` up to
+  /// `end`.
+  /// Shape: `own` is the proposal of the entries if a channel actor of this
+  /// node proposed them, and null otherwise.
   void notify_items(const apply_progress& x, cursor& at, std::size_t end,
                     const apply_order::origin* own);
   void send(group_id group, channel_news x);

@@ -11,9 +11,10 @@ namespace jindou::storage {
 /// The maximum number of rows that one journal compaction step writes.
 constexpr std::size_t compaction_rows_max = 96;
 
-/// Moves the journal of one replica into channel heads and position blocks, a
-/// few rows per step. Only the last step deletes the journal rows. Until then
-/// the journal still has all the data, so a compaction can safely be
+/// Compacts the journal of one replica. The journal is a compact list of
+/// recently stored messages. Compaction moves these into the index of each
+/// channel (its head row and position blocks), a few rows per step. Only the
+/// last step deletes the journal rows, so a compaction can safely be
 /// interrupted after any step.
 class journal_compaction {
 public:

@@ -6,8 +6,9 @@
 
 #include <vector>
 
-/// A row of the table `erasure` lists the positions of the log rows that one
-/// state checkpoint has released for deletion.
+/// Encodes the rows of the table `erasure`. Each of them lists the positions
+/// (row ids) of log rows that retention has removed and that can now be deleted
+/// from disk. One state checkpoint writes one such list.
 /// On disk: a crc32c (u32) of the remaining bytes, then the ascending positions
 /// as varint deltas. The first delta is relative to 0.
 namespace jindou::storage {

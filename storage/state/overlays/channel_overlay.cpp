@@ -49,8 +49,8 @@ result<channel*> channel_overlay::find(chan_t chan_no) {
   return take(shared_.tables.channel(mark_.rep, chan_no));
 }
 
-/// Reads the head of the channel in `row` and adds the channel to the cache.
-/// Returns null if there is no row.
+/// Adds the channel in `row` to the cache, after reading its head (its last
+/// sequence number and newest index block). Returns null if there is no row.
 result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
   if (!row)
     return row.error();
@@ -124,9 +124,9 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   return last_sent{*seq, *seq == 0};
 }
 
-/// Returns the sequence number of the last message that was stored before the
-/// store began to record senders. Positions increase with sequence numbers, so
-/// a binary search works.
+/// Returns the sequence number of the channel's last message from the time
+/// before the store kept an index of senders. Row ids increase with sequence
+/// numbers, so a binary search works.
 result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
   if (x.unnoted)
     return *x.unnoted;
@@ -284,10 +284,10 @@ result<void> channel_overlay::load() {
   }
 }
 
-/// Checks that the highest stored channel number matches `next_chan` of the
-/// state checkpoint. A state checkpoint writes every channel that it counts,
-/// and channels are never deleted. If a channel were not counted, the next new
-/// channel would overwrite its row.
+/// Checks that the counter for new channel numbers (`next_chan`) is one more
+/// than the highest stored channel number. This must hold, because the counter
+/// is saved together with the channels, and channels are never deleted. With a
+/// counter that is too low, a new channel would overwrite an existing one.
 result<void> channel_overlay::check_channels() {
   auto last = shared_.tables.last_channel(mark_.rep);
   if (!last)
@@ -297,9 +297,9 @@ result<void> channel_overlay::check_channels() {
   return {};
 }
 
-/// Replays one journal row to bring the channel heads up to its state
-/// checkpoint. After an interrupted journal compaction, a head may already
-/// contain some of the entries.
+/// Adds the messages that one journal row lists to their cached channels, when
+/// the replica is loaded. After an interrupted journal compaction, a channel
+/// may already have some of these messages.
 result<void> channel_overlay::replay(const journal& from) {
   cached_channel* x = nullptr;
   for (auto& entry : from.entries) {

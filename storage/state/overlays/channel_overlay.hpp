@@ -20,16 +20,18 @@ struct replica_context {
   damage_list* damage;
 };
 
-/// The channels of one replica. It combines the tables on disk, the journal and
-/// the changes since the last state checkpoint. A corrupt message or position
-/// block is skipped and reported to `replica_context::damage`, and the replica
-/// keeps working.
+/// Gives access to the current channels of one replica, by combining the data
+/// on disk with the unsaved changes in memory. A corrupt message or index block
+/// is skipped and reported to `replica_context::damage`, and the replica keeps
+/// working.
 class channel_overlay final : public channel_tables {
 public:
-  /// New channels take their numbers from `mark.next_chan`.
+  /// `mark` is the replica's checkpoint row. New channels take their numbers
+  /// from its counter `next_chan`.
   channel_overlay(const replica_context& shared, cut_row& mark);
 
-  /// Replays the journal from disk into the channel cache.
+  /// Loads the journal, which lists the recently stored messages, from disk
+  /// into the channel cache.
   result<void> load();
 
   result<channel*> find(std::uint8_t type, std::string_view id) override;
@@ -40,21 +42,21 @@ public:
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
 
-  /// Records the result of a log search for the last message of `uid`. Such a
-  /// search is needed for messages that were stored before the store began to
-  /// record senders.
+  /// Remembers the last message that `uid` has sent to the channel, after a
+  /// search of the log has found it. Such a search is needed for messages from
+  /// the time before the store kept an index of senders.
   void found_last(channel& x, std::string_view uid, last_sent found);
 
   result<position> locate(channel& x, message_seq seq) override;
   result<byte_vector> record_at(position pos) override;
   void pass_over(const channel& of, message_seq seq, position pos) override;
 
-  /// Returns the position block that covers the message `seq`. The pointer is
-  /// valid until the next call.
+  /// Returns the block of the channel's index that holds the row id of the
+  /// message `seq`. The pointer is valid until the next call.
   result<const position_block*> block_of(channel& x, message_seq seq);
 
-  /// Reads a position block from the table `ix`. The pointer is valid until the
-  /// next call.
+  /// Reads one index block, which holds the row ids of 64 messages, from the
+  /// table `ix`. The pointer is valid until the next call.
   result<const position_block*> stored_block(std::int64_t key);
 
   void seal(state_change& to);
@@ -99,7 +101,8 @@ private:
   std::vector<chan_t> sealed_;
   // The messages added since the last state checkpoint.
   std::vector<journal_entry> pending_;
-  // The key of `memo_`, which caches the last position block read from disk.
+  // The key of the index block that was last read from disk. `memo_` caches
+  // that block.
   std::int64_t memo_key_ = -1;
   position_block memo_;
 };
