@@ -29,7 +29,9 @@ groups_without_lease(const slot_map& slots,
 }
 
 /// Sends the read request `x` to the applier. If this node holds no read lease
-/// for a Raft group that `x` reads, the request first waits for a read barrier.
+/// for a Raft group that `x` reads, its data may be stale. The request then
+/// first waits until this node has applied all committed entries of that group
+/// (a read barrier).
 /// Shape: `keys` are the hashes of the one or two keys that `x` reads.
 template <class Question>
 void ask_after_barrier(const slot_map& slots, const Question& x,

@@ -16,8 +16,9 @@ namespace jindou::actors {
 /// Returns the Raft group that stores the data of a user.
 using group_of_user = std::function<group_id(std::string_view uid)>;
 
-/// Returns copies of the command `what` that together name all `uids`, each
-/// copy with its Raft group. A copy names only users of that group, and at most
+/// Splits a command for many users by the Raft groups that store these users.
+/// Returns copies of the command `what`, each with its Raft group, that
+/// together name all `uids`. A copy names only users of its group, and at most
 /// `limits::uids_per_command_max` of them. Pure.
 template <class Command>
 std::vector<std::pair<group_id, Command>>

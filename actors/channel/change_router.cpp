@@ -48,8 +48,8 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
   auto key = directory_key(x.channel);
   if (!x.pushed && !to->channels->find(key).lease)
     return;
-  // The notification takes no place in the queue, so a full queue cannot reject
-  // it.
+  // The notification does not count toward the queue limit of the channel
+  // actor, so a full queue cannot reject it.
   auto notification = std::make_shared<channel_delivery>(
     channel_batch{std::move(x)}, 0, nullptr);
   to->channels->deliver(key, notification, [&](lease& where) {
@@ -75,10 +75,10 @@ bool change_router::pools::may_have_receiver(const channel_key& x) const {
              || sessions->contains(ends->second));
 }
 
-/// Attaches the channel's lists, as they are at this point of the log, if the
-/// channel actor has no valid copy. If the actor read the lists itself, it
-/// would get a later state. A member who was removed just after a message would
-/// then miss that message.
+/// Attaches the channel's member lists to the notification `x` if the channel
+/// actor has no valid copy. The lists are read now, at the log index of the
+/// messages. If the actor read them itself, it would get a later state. A
+/// member who was removed just after a message would then miss that message.
 void change_router::pools::add_lists(channel_news& x, lease& to,
                                      const read_fun& read) const {
   auto mark = to.lists_mark.load();

@@ -17,7 +17,7 @@ namespace jindou::actors {
 /// that were sent on this node. Thread-safe.
 class change_router final : public applied_listener {
 public:
-  /// A callback with the same arguments as `applied_listener::on_command`.
+  /// A callback that is informed of a command that the applier has applied.
   using watcher = std::function<void(const command::any&, bool replayed)>;
 
   /// Connects the router to the actor pools, which are created after the
@@ -36,8 +36,9 @@ public:
   void on_channel_change(channel_news x, const read_fun& read) override;
   void on_command(const command::any& x, bool replayed) override;
 
-  /// Delivers a `remote_push` to its channel actor. The push is dropped if it
-  /// cannot have a receiver on this node.
+  /// Delivers messages that another node has forwarded (a `remote_push`) to
+  /// their channel actor. They are dropped if they cannot have a receiver on
+  /// this node.
   void on_push(const channel_delivery_ptr& x);
 
 private:

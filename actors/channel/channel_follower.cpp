@@ -103,7 +103,8 @@ void channel_follower::push_entries(const channel_news& x,
   auto own = x.request != 0;
   auto foreign = !own && static_cast<bool>(services_->slots->barrier);
   for (std::size_t i = 0; i < x.entries.size(); ++i) {
-    // First push the remote messages that were sent before this entry.
+    // Keep the message order: first push the waiting messages that other nodes
+    // forwarded and that were sent before this log entry.
     release_held();
     last_seq_ = std::max(last_seq_, x.results[i].seq);
     auto& bytes = x.entries[i].record;
@@ -125,8 +126,8 @@ void channel_follower::push(std::shared_ptr<push_content> content,
   if (!receivers)
     return pushes.gather(std::move(content), lists);
   pushes.flush(lists);
-  // Every explicit receiver list is split into the same number of parts. So a
-  // uid always gets the same lane, and its messages stay in order.
+  // Split every explicit receiver list into the same number of parts. A uid is
+  // then always served by the same pusher actor, so its messages stay in order.
   subscriber_set given{limits::lanes_of_given_receivers};
   given.assign_in_place(*receivers);
   pushes.push_to(content, given.parts());

@@ -19,22 +19,25 @@ namespace jindou::actors {
 /// order.
 class channel_follower {
 public:
-  /// Returns the connection that sent the record at index `place` of this
-  /// channel actor's own proposal.
+  /// Returns the client connection that sent a message, so that the message is
+  /// not pushed back to it. `place` is the index of the message in the Raft
+  /// proposal that this channel actor made.
   using origin_fun = std::function<connection_id(std::size_t place)>;
 
   void start(channel_actor::pointer self, const channel_services_ptr& services,
              channel_key key);
 
-  /// Handles the response to a read that `reader` started.
+  /// Updates the cached member lists and last sequence number with the result
+  /// of a read that `reader` started.
   void take(const channel_fetched& x);
 
   /// Handles a change notification: updates the lists or pushes the new
   /// messages.
   void take(const channel_news& x, const origin_fun& origin_of);
 
-  /// Updates the channel number and the last sequence number from the results
-  /// of applied messages.
+  /// Updates the cached last sequence number from the results of applied
+  /// messages. It also learns the channel number, which identifies the channel
+  /// in log records.
   void count(std::span<const command::applied> results);
 
   /// Updates the cached lists with commands that the applier has applied.
@@ -46,23 +49,26 @@ public:
   void push(std::shared_ptr<push_content> content,
             const subscriber_set::part& receivers);
 
-  /// Sends messages to the other nodes and to the webhooks if they cannot get
-  /// them from the log. These are noPersist messages and messages with explicit
-  /// `receivers`.
+  /// Forwards the messages that other nodes and webhooks cannot deliver from
+  /// the Raft log. These are messages that are not stored (noPersist) and
+  /// messages with explicit `receivers`.
   void pass_on(const push_content& content,
                const subscriber_set::part& receivers);
 
-  /// Queues a `remote_push` until the lists are loaded and this node has
-  /// applied the message that was sent before it.
+  /// Queues messages that another node has forwarded (a `remote_push`). They
+  /// wait until the member lists are loaded and this node has applied the
+  /// stored message that was sent before them.
   void hold(channel_delivery_ptr x);
 
-  /// Drops the queued remote pushes that arrived before `limit_ms`.
+  /// Drops the messages from other nodes that `hold` queued before the time
+  /// `limit_ms` and that are still waiting.
   void drop_late(std::int64_t limit_ms);
 
   /// Pushes all messages that are ready. Call it at the end of a scheduler run.
   void flush();
 
-  /// These two functions return `step::next` if the data is available.
+  /// These two functions make sure that the member lists or the last sequence
+  /// number are loaded. They return `step::next` if the data is available.
   /// Otherwise they start a read and return `retry`, or `stop` if the read has
   /// failed.
   step need_lists(std::int64_t arrived_ns) {
@@ -81,7 +87,9 @@ public:
     return hash_;
   }
 
-  /// False for a command channel, which uses the lists of its base channel.
+  /// True if the channel has member lists of its own. A command channel has
+  /// none. It carries the command messages of a base channel and uses that
+  /// channel's lists.
   bool owns_lists() const {
     return owns_lists_;
   }

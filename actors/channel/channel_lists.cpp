@@ -125,8 +125,8 @@ errc channel_lists::unsubscribe(const subscription& x) {
   return known ? errc::none : errc::not_subscribed;
 }
 
-/// Removes the listeners that the lists no longer allow. Call it after any
-/// change of the lists.
+/// Ends the subscriptions of the sessions (listeners) whose users may no longer
+/// listen to the channel. Call this after any change of the member lists.
 void channel_lists::review_listeners() {
   if (!listeners_)
     return;

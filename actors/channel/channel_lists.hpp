@@ -19,25 +19,31 @@ inline bool has_two_ends(const channel_key& x) {
   return x.type == channel_type::person || x.type == channel_type::agent;
 }
 
-/// Returns the value of `lease::lists_mark` for lists that were read when their
-/// slot had `version`. The result is never 0.
+/// Returns a tag that identifies which version of the member lists a channel
+/// actor has. The tag is stored in `lease::lists_mark`. `version` is the change
+/// counter of the channel's slot (its hash partition) when the lists were read.
+/// The result is never 0, which means "no lists".
 constexpr std::uint32_t lists_mark_of(std::uint64_t version) {
   return static_cast<std::uint32_t>(version << 1 | 1);
 }
 
-/// A cached copy of a channel's record and lists, together with its listeners.
-/// It decides which users may send and which users receive. A command channel
-/// uses the record and lists of its base channel. Pure.
+/// Caches a channel's settings (its record), its member lists, and the sessions
+/// that have subscribed with SUB (listeners). It decides which users may send
+/// and which users receive. A command channel uses the record and lists of its
+/// base channel. Pure.
 ///
-/// The parameter `may_move` is true if no push is in flight. While a push is in
-/// flight, receivers must keep their lanes, so that the next message cannot
-/// overtake it.
+/// The receivers are split into lanes, and one pusher actor serves each lane in
+/// order. The parameter `may_move` allows receivers to change their lane. It is
+/// true only if no push is in flight, because the next message could otherwise
+/// overtake that push.
 class channel_lists {
 public:
-  /// The channel that owns the lists. Its id has no command suffix.
+  /// The channel that owns the lists. For a command channel, this is its base
+  /// channel, whose id has no command suffix.
   channel_key key;
 
-  /// Replaces the record and the lists with the view `x`.
+  /// Replaces the cached channel record and member lists with the data `x` that
+  /// was read from the store.
   void assign(const channel_view& x, bool may_move);
 
   /// Updates the record and the lists with applied commands. Commands that
@@ -68,8 +74,8 @@ public:
   }
 
   /// `receivers` returns the users that get every message. `listeners` returns
-  /// the additional sessions that get every message. Both results have one part
-  /// per lane.
+  /// the additional sessions that get every message. Both results are split
+  /// into parts (lanes), and one pusher actor serves each part.
   std::vector<subscriber_set::part> receivers(bool may_move);
   std::span<const listener_set::part> listeners(bool may_move);
 

@@ -9,9 +9,10 @@
 
 namespace jindou::actors {
 
-/// Creates conversations with one channel for the receivers that are not known
-/// to have one. If a Raft group rejects the proposal, its users are retried
-/// with the next message. Pure.
+/// Makes sure that each receiver of a channel has a conversation (the user's
+/// read state) for that channel. It proposes one for every receiver that is not
+/// known to have it. If a Raft group rejects the proposal, its users are
+/// retried with the next message. Pure.
 class conversation_opener {
 public:
   conversation_opener(channel_key channel, group_of_user group_of,
@@ -42,12 +43,14 @@ private:
   group_of_user group_of_;
   propose_fun send_;
   subscriber_set known_;
-  /// The next value of `known_`. When all responses have arrived, the uids in
-  /// `refused_` are removed from it.
+  /// The users that will have a conversation if all proposals in flight
+  /// succeed. When all responses have arrived, this set without the rejected
+  /// users (`refused_`) replaces `known_`.
   subscriber_set asked_;
   std::vector<std::string> refused_;
-  /// The read position for new conversations. It does not advance while
-  /// rejected uids wait for a retry, so that these users miss no command.
+  /// In a command channel, new conversations count as read up to this sequence
+  /// number. The number does not advance while rejected users wait for a retry,
+  /// so that they miss no command message.
   message_seq read_to_ = 0;
   proposal_window window_;
 };

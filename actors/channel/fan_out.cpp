@@ -19,9 +19,10 @@ std::size_t record_bytes_of(const push_content& x) {
   return res;
 }
 
-/// Reduces each lane in `parts` to the subscribers that have a session on this
-/// node. It does this only if there are far fewer sessions than subscribers, so
-/// that scanning the sessions is faster than looking up each subscriber.
+/// Removes from the receiver lists in `parts` all subscribers that have no
+/// session on this node. It does this only if there are far fewer sessions than
+/// subscribers. Scanning the sessions is then faster than looking up each
+/// subscriber.
 void keep_those_here(std::vector<subscriber_set::part>& parts,
                      const subscriber_set& all, const session_table& sessions) {
   if (all.size()
@@ -103,9 +104,10 @@ void fan_out::push_to(const std::shared_ptr<const push_content>& content,
       push_in_pieces({content, parts[i], nullptr, first_lane_ + i});
 }
 
-/// Splits a push into smaller pushes on the same lane, so that it does not
-/// block a pusher for long. This is needed for long messages, and for a part
-/// that has grown but cannot be rebalanced yet.
+/// Splits the receivers of a push into smaller pushes for the same pusher
+/// actor, so that no single push blocks that actor for long. This is needed for
+/// long messages, and for a receiver list that has grown but cannot be spread
+/// over more pushers yet.
 void fan_out::push_in_pieces(push_batch all) {
   auto& uids = *all.receivers;
   // Long messages get fewer receivers per push, because they may have to be
@@ -119,8 +121,8 @@ void fan_out::push_in_pieces(push_batch all) {
   for (std::size_t i = 0; i < uids.size(); i += piece) {
     auto first = uids.begin() + static_cast<std::ptrdiff_t>(i);
     auto n = static_cast<std::ptrdiff_t>(std::min(piece, uids.size() - i));
-    // Only the first piece takes a place in the queue. So a queue that accepts
-    // the first piece accepts all.
+    // Only the first piece counts toward the pusher's queue limit. So a queue
+    // that accepts the first piece accepts all pieces.
     push_part(
       {all.content,
        std::make_shared<const std::vector<std::string>>(first, first + n),
@@ -137,8 +139,8 @@ void fan_out::push_part(push_batch part, std::int64_t places) {
         if (e == errc::none)
           return;
         services->traces->push_full(*x.content);
-        // The receivers of a dropped push count as offline. Listeners are not
-        // counted.
+        // The push was dropped, so count its receivers as offline in the
+        // metrics. Sessions that subscribed with SUB are not counted.
         if (!x.only)
           services->stats->add(counter::pushes_parked,
                                x.receivers->size() * x.content->items.size());

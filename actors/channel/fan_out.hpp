@@ -12,9 +12,10 @@
 
 namespace jindou::actors {
 
-/// Passes the messages of one channel to the pushers. It combines the messages
-/// of one scheduler run into one push, and sends each receiver's messages
-/// through that receiver's lane.
+/// Passes the messages of one channel to the pusher actors, which deliver them
+/// to the clients. It combines the messages of one scheduler run into one push.
+/// Each receiver is assigned to one pusher (its lane), so that its messages
+/// stay in order.
 class fan_out {
 public:
   void start(channel_services_ptr services, std::uint64_t first_lane) {
@@ -35,10 +36,9 @@ public:
     std::size_t bytes = 0;
   };
 
-  /// Returns the push that is being collected for the pushers. The caller must
-  /// add one message, which `x` describes, to it. If that message cannot join
-  /// the current push, this function sends the current push and starts a new
-  /// one.
+  /// Returns the batch of messages (the pending push) to which the caller must
+  /// add one message. `x` describes that message. If it cannot join the current
+  /// batch, this function sends that batch to the pushers and starts a new one.
   push_content& place_for(const kind& x, channel_lists& to);
 
   /// Sends the pending push. Call it at the end of a scheduler run, and before
@@ -56,7 +56,8 @@ public:
     return gathered_ != nullptr;
   }
 
-  /// True if no push is in flight. Only then may receivers move to other lanes.
+  /// True if no push is in flight. Only then may a receiver be assigned to
+  /// another pusher without breaking the order of its messages.
   bool quiet() const {
     return under_way_->load() == 0;
   }

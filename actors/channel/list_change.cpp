@@ -75,8 +75,8 @@ bool list_change::settle(const applied_batch& x, std::int64_t now_ms) {
   return true;
 }
 
-/// Each command of the part in flight extends the timeout by 100 ms, because a
-/// list can be long and a disk can be slow.
+/// Each command in the pending proposal extends the request timeout by 100 ms,
+/// because a member list can be long and a disk can be slow.
 void list_change::answer_if_late(std::int64_t limit_ms) {
   constexpr std::int64_t ms_per_command = 100;
   auto commands = static_cast<std::int64_t>(proposed_ - results_.size());

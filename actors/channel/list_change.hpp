@@ -11,10 +11,11 @@
 
 namespace jindou::actors {
 
-/// Carries out one request that changes the record or the lists of a channel.
-/// First it proposes the commands in parts, one part after the other, while the
-/// channel's queue waits. Then it proposes the resulting changes of
-/// conversations. Only the caller waits for this second step. Pure.
+/// Carries out one request that changes the settings or the member lists of a
+/// channel. First it proposes the commands in one or more consecutive Raft
+/// proposals (parts), while the channel's queue waits. Then it proposes the
+/// resulting changes to the users' conversations. Only the caller waits for
+/// this second step. Pure.
 class list_change {
 public:
   list_change(channel_delivery_ptr x, std::int64_t now_ms)
@@ -67,8 +68,8 @@ public:
   /// false if this object did not send that proposal.
   bool settle(const applied_batch& x, std::int64_t now_ms);
 
-  /// Restarts the timeout. Call it when this request had to wait for an earlier
-  /// one.
+  /// Restarts the timeout of this request. Call it when the request had to wait
+  /// for an earlier request.
   void touch(std::int64_t now_ms) {
     since_ms_ = now_ms;
   }
@@ -85,9 +86,9 @@ public:
 private:
   channel_delivery_ptr from_;
   std::int64_t since_ms_;
-  // The request number of the part in flight, or 0 if there is none.
+  // The request number of the proposal in flight, or 0 if there is none.
   std::uint64_t request_ = 0;
-  // The number of proposed commands, including the part in flight.
+  // The number of commands proposed so far, including those still in flight.
   std::size_t proposed_ = 0;
   std::vector<command::applied> results_;
   proposal_window effects_;

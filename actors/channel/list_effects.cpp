@@ -35,8 +35,8 @@ void note_removed(const command::members_remove& x, bool person, people& to) {
 }
 
 /// True if the commands only set the receivers for the next messages of a
-/// temporary channel. A request for real subscribers starts with the channel
-/// record instead.
+/// temporary channel. Such a request starts by replacing the subscriber list. A
+/// request that adds real subscribers starts by writing the channel's settings.
 bool names_receivers(const channel_key& channel,
                      std::span<const command::any> commands) {
   if (channel.type != channel_type::temp || commands.empty())
@@ -46,8 +46,9 @@ bool names_receivers(const channel_key& channel,
 }
 
 /// Returns the users whose conversations the commands change. Live channels
-/// have no conversations. The deny list of a person changes none, because its
-/// channel is not the channel of the one-to-one chat.
+/// have no conversations. A change of a user's own deny list affects no
+/// conversation, because that list does not belong to the channel of a
+/// one-to-one chat.
 people people_of(const channel_key& channel,
                  std::span<const command::any> commands) {
   people res;

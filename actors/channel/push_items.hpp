@@ -8,8 +8,8 @@
 
 namespace jindou::actors {
 
-/// Adds a message to a push. The connection `origin`, which sent the message,
-/// does not receive it.
+/// Adds a message to the batch `to` that will be pushed to clients. The
+/// connection `origin`, which sent the message, does not receive it.
 inline void add_item(push_content& to, stored_message&& x,
                      connection_id origin = 0) {
   read_mark_ptr mark;

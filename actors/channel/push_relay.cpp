@@ -13,8 +13,9 @@ namespace jindou::actors {
 
 namespace {
 
-/// The only record kind of the push service. The value is part of the peer
-/// protocol.
+/// The type code of a record that forwards a push to another node. It is the
+/// only record type of this service. The value is part of the protocol between
+/// nodes.
 constexpr std::uint8_t push_record_kind = 1;
 
 } // namespace

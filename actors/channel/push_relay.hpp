@@ -22,16 +22,17 @@ struct push_relay_options {
   std::function<void(const channel_delivery_ptr&)> deliver;
   metrics_ptr stats;
   /// The maximum total size of received pushes that wait for their channel
-  /// actors. They need their own limit because they hold no credit of the link.
-  /// Holding credit would also block proposals.
+  /// actors. The flow control of the link between the nodes does not count
+  /// waiting pushes, because they would then block Raft proposals too. So they
+  /// need their own limit.
   std::size_t waiting_bytes_max = 32 << 20;
 };
 
-/// Exchanges the pushes that the log does not replicate: noPersist messages and
-/// messages with explicit receivers. It sends local pushes to other nodes and
-/// passes received pushes to the channel actors. Delivery is best effort. A
-/// push is dropped and counted if the link has no credit or a queue is full.
-/// Thread-safe.
+/// Forwards between nodes the pushes that the Raft log does not replicate:
+/// messages that are not stored (noPersist) and messages with explicit
+/// receivers. It sends local pushes to other nodes and passes received pushes
+/// to the channel actors. Delivery is best effort. A push is dropped and
+/// counted if flow control blocks the link or a queue is full. Thread-safe.
 class push_relay {
 public:
   explicit push_relay(push_relay_options options);

@@ -21,8 +21,8 @@ void propose_unopened(const group_ports& ports, const propose_ptr& x) {
       if (found && !found->empty()) {
         rest.uids = *std::move(found);
         x->block->clear();
-        // Encoding cannot fail, because the command with all uids fitted
-        // before.
+        // Encoding cannot fail, because this command is no larger than the
+        // original one, which listed all uids.
         static_cast<void>(command::encode(rest, *x->block));
         x->ends = {static_cast<std::uint32_t>(x->block->size())};
         return caf::anon_send(host, x);

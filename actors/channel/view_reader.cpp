@@ -18,11 +18,11 @@ bool view_reader::holds(std::uint64_t hash, asked as_of,
              && version_of(hash) == as_of.version);
 }
 
-/// A channel actor reads its own lists only once, and change notifications keep
-/// them up to date. If this node lagged when an event arrived, a notification
-/// can still be in the actor's mailbox. The actor then reads only the last
-/// sequence number. That is enough, because the response arrives after the
-/// notification.
+/// A channel actor reads its own member lists only once. After that, change
+/// notifications from the applier keep them up to date. If this node lagged
+/// when a request arrived, such a notification can still be in the actor's
+/// mailbox. The actor then reads only the last sequence number. The response
+/// arrives after the notification, so the lists are up to date by then.
 step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
   auto gets_notifications = loaded_ && own_;
   if (gets_notifications && !slots_->barrier)
@@ -50,15 +50,16 @@ bool view_reader::knows_accounts(std::int64_t arrived_ns) const {
          || person(well_known::system_uid, {}, arrived_ns) != nullptr;
 }
 
-/// The applier updates the system accounts directly. So any completed read of
-/// the channel that stores them proves that they are up to date.
+/// Makes sure that this node's list of system accounts is up to date. The
+/// applier updates that list directly, so it is enough to wait for any read of
+/// the channel that stores the list.
 step view_reader::ask_accounts(std::int64_t arrived_ns) {
   return ask_person(well_known::system_uid, {}, arrived_ns);
 }
 
-/// Returns `next` if the caller may send its read request now. Returns `retry`
-/// if another read is in flight, and `stop` if this read has failed since the
-/// event arrived.
+/// Checks whether the caller may start a read, because only one can be in
+/// flight. Returns `next` if it may, and `retry` if another read is in flight.
+/// Returns `stop` if a read of the same channel has failed since `arrived_ns`.
 step view_reader::begin_read(std::uint64_t hash, std::int64_t arrived_ns) {
   if (failed_.hash == hash && arrived_ns < failed_.at_ns)
     return step::stop(errc::unavailable);
@@ -130,7 +131,7 @@ void view_reader::settle(const person_fetched& x) {
   if (x.error != errc::none)
     return;
   if (persons_.size() >= persons_max)
-    persons_.clear(); // The view of a sender is read again when it is needed.
+    persons_.clear(); // A dropped entry is read again when it is needed.
   persons_[x.sender] = {as_of, x.view};
 }
 

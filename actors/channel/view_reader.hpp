@@ -10,20 +10,21 @@
 
 namespace jindou::actors {
 
-/// Reads views of the applied state for one channel actor, one read at a time,
-/// and checks their cache validity. A view is valid for an event that arrived
-/// at `arrived_ns` in two cases. Either the view was requested after that time,
-/// or this node holds the read lease of its Raft group and the version of its
-/// slot is unchanged.
+/// Reads data from the applied state for one channel actor, one read at a time,
+/// and checks whether a cached copy (a view) is still valid. A view is valid
+/// for an event that arrived at `arrived_ns` in two cases. Either the view was
+/// requested after that time, or this node holds the read lease of the Raft
+/// group and the channel's slot (its hash partition) is unchanged.
 ///
-/// The `ask_` functions return the result for the calling handler. It is
-/// `retry` while a read is in flight, or `stop` if that read has failed since
-/// the event arrived.
+/// The `ask_` functions return what the calling handler must do: `retry` while
+/// a read is in flight, or `stop` if that read has failed since the event
+/// arrived.
 class view_reader {
 public:
-  /// Responses are sent to `asker`, which must pass them to `settle`. `own` is
-  /// false for a command channel. Such an actor uses the lists of its base
-  /// channel and gets no change notifications for them.
+  /// Sets up the reader. Read results are sent to the actor `asker`, which must
+  /// pass them to `settle`. `own` is false for a command channel, whose actor
+  /// uses the member lists of the base channel and is not notified when they
+  /// change.
   void start(channel_actor::pointer asker, const slot_map& slots, bool own) {
     asker_ = asker;
     slots_ = &slots;
@@ -38,8 +39,9 @@ public:
     return ask_channel(key, true, arrived_ns);
   }
 
-  /// Returns the cached view of `sender` in the allow list and deny list of
-  /// `owner`. Returns null if there is no valid view. Then call `ask_person`.
+  /// Returns from the cache whether `sender` is on the allow list or the deny
+  /// list of the user `owner`. Returns null if the cache has no valid entry.
+  /// Then call `ask_person`.
   const person_view* person(std::string_view owner, std::string_view sender,
                             std::int64_t arrived_ns) const;
   step ask_person(std::string_view owner, std::string_view sender,
@@ -69,8 +71,9 @@ public:
   }
 
 private:
-  /// The time at which a view was requested, and the version of its slot just
-  /// before that.
+  /// Records when cached data was read, to check later whether it is still
+  /// valid. It holds the time of the read request, and the change counter of
+  /// the channel's slot (its hash partition) just before that request.
   struct asked {
     std::uint64_t version = 0;
     std::int64_t at_ns = 0;
@@ -106,8 +109,8 @@ private:
   asked lists_;
   read begun_;
   read failed_;
-  /// The cached views of the lists of the person that the channel id names. The
-  /// key is the uid of the sender.
+  /// Caches for each sender's uid whether that sender is on the allow list or
+  /// the deny list of the user that the channel id names.
   std::map<std::string, cached_person, std::less<>> persons_;
 };
 

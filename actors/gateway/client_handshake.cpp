@@ -60,8 +60,8 @@ client_handshake::step client_handshake::on_proxy_header() {
   boost::system::error_code ec;
   if (auto who = asio::ip::make_address(x.address, ec); !ec)
     come_from(who, x.port);
-  // For WebSocket, the upgrade request can still name the real client behind a
-  // trusted proxy.
+  // If a WebSocket connection comes from a trusted proxy, the client's address
+  // is not known yet. The upgrade request can still name it.
   auto known = !kind_.websocket || !state.proxies.contains(address_);
   if (known && !count())
     return {step::action::close};
@@ -74,8 +74,8 @@ client_handshake::step client_handshake::begin_stream() {
   if (!kind_.tls)
     return begin_frames();
   enter(stage::tls, loop_.config().tls_handshake_time);
-  // Pass a copy. If the buffer were moved, the stream would keep its whole
-  // capacity until the connection ends.
+  // Pass a copy of the bytes received so far. If the buffer were moved, the TLS
+  // stream would keep all of its memory until the connection ends.
   link_.stream.secure(loop_.state().tls(), pending_);
   pending_.clear();
   return shake_hands();

@@ -19,7 +19,8 @@ struct client_link {
   byte_stream stream;
   client_input input;
   session_transport transport;
-  // The address to whose connection limit this connection counts.
+  // The client address under which this connection is counted for the limit on
+  // connections per address.
   connection_gate::origin counted;
 };
 

@@ -54,8 +54,9 @@ public:
   /// frames or JSON-RPC.
   parsed_connect parse_connect(bool may_be_json);
 
-  /// Parses the next batch of requests. `inbox::cut` and `json_inbox::cut`
-  /// describe the limits.
+  /// Parses the next batch of requests from the buffered bytes. The batch has
+  /// at most `sends_max` SENDs and SUBs. `inbox::cut` and `json_inbox::cut`
+  /// describe the other limits.
   batch parse(std::uint8_t version, std::size_t sends_max,
               std::size_t others_max, std::int64_t now_ms);
 

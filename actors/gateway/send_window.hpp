@@ -16,9 +16,9 @@ public:
     return unanswered_;
   }
 
-  /// Adds `n` requests. Call it before passing them on, so that no response can
-  /// arrive first. `in_bulk` is true if they also count in the shared window of
-  /// high-rate senders.
+  /// Counts `n` more open requests. Call it before passing them on, so that no
+  /// response can arrive first. `in_bulk` is true if they also count toward the
+  /// limit on open requests that all high-rate senders share.
   void add(std::size_t n, bool in_bulk) {
     unanswered_ += n;
     if (in_bulk)
@@ -26,14 +26,15 @@ public:
   }
 
   /// Removes `n` requests that got their response. Returns how many of them
-  /// counted in the shared window of high-rate senders (`bulk_line`).
+  /// counted toward the limit that all high-rate senders share (`bulk_line`).
   std::size_t answer(std::size_t n) {
     take(unanswered_, n);
     return take(in_bulk_, n);
   }
 
-  /// Marks the session as waiting until at most `size_max` requests are left.
-  /// It does not block. Returns false if that is already the case.
+  /// Records that the session waits until at most `size_max` requests are
+  /// without a response. The call does not block. Returns false if there is no
+  /// need to wait.
   bool wait_for(std::size_t size_max) {
     goal_ = static_cast<std::int64_t>(size_max);
     // Check the number of open requests only after setting `goal_`, because

@@ -97,7 +97,7 @@ session::pushed session_port::append(shared_bytes frames) {
   case outbox::verdict::full:
     break;
   }
-  // An overflow drops the outbox. Avoid that if a DISCONNECT is queued in it.
+  // Closing for overflow drops all queued frames, so keep a queued DISCONNECT.
   if (!queued_last_)
     overflow(std::move(guard));
   return pushed::full;
@@ -158,7 +158,8 @@ std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
   if (loop_->state().crowded())
     loop_->stats().add(counter::recvs_forgotten,
                        unacked_.forget_beyond(limits::crowded_outbox_bytes));
-  // A due RECV may still be in the outbox. A resend would deliver it twice.
+  // Resend no unacknowledged message while output is still queued. Its first
+  // copy may be among that output, and the client would get it twice.
   if (outbox_.weight() > 0)
     return {};
   return unacked_.take_due(before_ms, now_ms, attempts_max);
@@ -242,8 +243,8 @@ bool session_port::bypass(const shared_bytes& block) {
   if (!has_identity_)
     most = std::min(most, before_login_bytes_max);
   auto too_much = outbox_.weight() + block.size() > most;
-  // If a DISCONNECT is queued, drop this block instead of the outbox, so that
-  // the client still receives the DISCONNECT.
+  // If the outbox is full and holds a DISCONNECT, drop only the new bytes, so
+  // that the client still receives the DISCONNECT.
   if (too_much && queued_last_)
     return false;
   outbox_.bypass(block);

@@ -100,20 +100,22 @@ protected:
   /// requested actions stay pending.
   void take_last(std::vector<shared_bytes>& to);
 
-  /// Counts a block that the I/O thread writes directly, such as a pong, toward
-  /// the outbox limit. Returns false if the block must be dropped.
+  /// Counts bytes that the I/O thread writes directly, such as a pong, toward
+  /// the limit on unsent output (the outbox). Returns false if the bytes must
+  /// be dropped.
   bool bypass(const shared_bytes& block);
 
-  /// Reports data that has left the write queue. See `outbox::written`.
+  /// Records that `bytes` bytes and `blocks` whole buffers were written to the
+  /// socket or dropped. They no longer count toward the limit on unsent output.
   void written(std::size_t bytes, std::size_t blocks);
 
-  /// Starts the close. Further frames are accepted only if `serve_on` is true
-  /// and the outbox has not overflowed. `drop_waiting` discards the queued
-  /// frames.
+  /// Starts to close the connection. Further outgoing frames are accepted only
+  /// if `serve_on` is true and the limit on unsent output was not exceeded.
+  /// `drop_waiting` discards the queued frames.
   void begin_end(bool serve_on, bool drop_waiting);
 
-  /// Call it when the socket is closed. It frees all frames, records a trace
-  /// event and notifies the user actor.
+  /// Cleans up after the socket has been closed: frees all frames, records a
+  /// trace event and notifies the user actor.
   void on_closed();
 
   const std::shared_ptr<io_loop> loop_;
@@ -148,8 +150,8 @@ private:
   unacked unacked_;
   requested_actions actions_;
   bool ending_ = false; // True if no further frames are accepted.
-  // True if the final frames are queued. The client can still be served until
-  // its linger time ends.
+  // True if the final frames, such as a DISCONNECT, are queued. The client can
+  // still be served until the grace period before the close (`linger`) ends.
   bool queued_last_ = false;
 };
 

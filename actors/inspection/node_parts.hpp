@@ -72,7 +72,8 @@ struct node_parts {
   std::vector<std::pair<std::string, status_actor>> others;
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
-  /// Lists or deletes quarantined events.
+  /// Lists or deletes quarantined events, which were saved for inspection
+  /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;
   /// Returns the reason why the node is not ready for traffic, or an empty
   /// string if it is ready.

@@ -15,7 +15,8 @@ constexpr std::string_view no_old_streams
 constexpr std::string_view no_account_cache
   = "use /user/systemuids_add and /user/systemuids_remove, at any node";
 
-/// An omitted route. The entry also matches every path below `path`.
+/// A WuKongIM route that jindou deliberately does not offer. The entry also
+/// matches every path below `path`.
 struct absent_route {
   std::string_view path;
   std::string_view advice;

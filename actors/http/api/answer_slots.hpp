@@ -61,8 +61,9 @@ slots_ptr<T> make_slots(const http_call& call, std::size_t n = 1) {
   return std::make_shared<answer_slots<T>>(call, n);
 }
 
-/// Returns a callback that stores a reply in slot `i`. It may be called from
-/// any thread. If it is called several times, only the first reply is kept.
+/// Returns a callback that stores a reply as the result of query number `i`.
+/// The callback may be called from any thread. If it is called several times,
+/// only the first reply is kept.
 template <class T>
 auto answer_to(const slots_ptr<T>& slots, std::size_t i = 0) {
   return [gate = slots->gate, weak = std::weak_ptr{slots}, i](result<T> x) {
@@ -83,8 +84,8 @@ waiting<result<T>> only_answer(slots_ptr<T> slots) {
   co_return slots->take(0);
 }
 
-/// Sets `answer` to a new reply object, and returns the slot in which its
-/// result will arrive.
+/// Prepares to wait for one reply. Sets `answer` to a new reply object for the
+/// responder, and returns the object from which the caller takes the result.
 template <class T>
 slots_ptr<T> expect_answer(const http_call& call, reply_ptr<T>& answer) {
   auto slots = make_slots<T>(call);

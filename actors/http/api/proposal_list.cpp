@@ -43,8 +43,8 @@ void proposal_list::append(std::uint64_t key_hash, const command::any& x,
   record::stamp(rec, head);
 }
 
-/// A wave is limited to about one log batch, because SENDs have to wait while
-/// it is applied.
+/// The proposals that are submitted together (a wave) are limited to about one
+/// log batch, because client SENDs have to wait while they are applied.
 std::vector<keyed_records> proposal_list::take_wave() {
   std::vector<keyed_records> wave;
   std::size_t entries = 0;

@@ -22,7 +22,7 @@ struct keyed_records {
 /// it reaches the size limit of one log batch. Pure.
 class proposal_list {
 public:
-  /// Adds a command for the group that stores `channel`.
+  /// Adds a command for the Raft group that stores `channel`.
   /// Units: `time` is the timestamp of the record in milliseconds since 1970. 0
   /// means the time of the proposal.
   void add(const channel_key& channel, const command::any& x,

@@ -21,9 +21,9 @@ waiting<result<number_candidates>> ask_store(http_call& call,
 waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
 
-/// Submits the proposals in `all`, one wave at a time. Each wave gets the full
-/// request timeout.
-/// Errors: the error of the first failed command. Later waves are not
+/// Submits the Raft proposals in `all` in limited batches (waves), one batch at
+/// a time. Each batch gets the full request timeout.
+/// Errors: the error of the first failed command. Later batches are not
 /// submitted.
 waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
                                                            proposal_list all);

@@ -12,8 +12,8 @@ public:
   /// The longest delay for a back end that is down. It is retried once a
   /// second, as in v2.
   static constexpr std::int64_t of_receiver_ms = 1'000;
-  /// The longest delay for a single report that the back end rejects, while it
-  /// may accept others.
+  /// The longest retry delay for a single webhook request that the back end
+  /// rejects, while it may accept others.
   static constexpr std::int64_t of_report_ms = 5'000;
 
   void fail(std::int64_t now_ms, std::int64_t longest_ms) {

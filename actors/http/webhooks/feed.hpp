@@ -10,7 +10,7 @@
 namespace jindou::actors::webhooks {
 
 /// The only interface through which feeds access the node, the clocks and the
-/// back end.
+/// back end. A feed is the object that sends one kind of webhook.
 struct feed_services {
   shared_options config;
   metrics_ptr stats;
@@ -19,8 +19,8 @@ struct feed_services {
   /// compute the age of a message.
   std::function<std::int64_t()> now_ms;
   std::function<std::int64_t()> steady_ms;
-  /// Returns true if this node sends the webhooks of the group. It does so
-  /// while it leads the group and holds the read lease.
+  /// Returns true if this node sends the webhooks for the messages of this Raft
+  /// group. It does so while it leads the group and holds the read lease.
   std::function<bool(group_id)> leads;
   std::function<void(log_page_request_ptr)> read_log;
   /// Stores a named value in a Raft group, which replicates it.
@@ -37,13 +37,13 @@ struct feed_services {
   std::function<std::uint64_t(const channel_key&)> version_of;
   /// Returns true if the user has a master device online on any node.
   std::function<bool(std::string_view)> has_master;
-  /// Runs a task on the thread of the feeds. The callbacks of `post` also run
-  /// on that thread.
+  /// Runs a task on the thread that sends the webhooks. The callbacks of `post`
+  /// also run on that thread.
   executor run;
   post_fun post;
 
-  /// Returns a reply object that calls `f` with the result on the thread of the
-  /// feeds.
+  /// Returns a reply object that calls `f` with the result on the thread that
+  /// sends the webhooks.
   template <class T, class F>
   reply_ptr<T> reply_to(F f) const {
     return make_reply<T>([to = run, fun = std::move(f)](result<T> x) {
@@ -52,15 +52,16 @@ struct feed_services {
   }
 };
 
-/// Produces the HTTP requests of one hook. All feeds run on one thread and use
-/// only `feed_services`.
+/// A feed produces the HTTP requests for one kind of webhook. All feeds run on
+/// one thread and use only `feed_services`.
 class feed {
 public:
   virtual ~feed() = default;
 
-  /// Does the work that is due. It is called after every response and
-  /// periodically. If `stopping` is true, the feed no longer waits to fill
-  /// batches, and leaves unread messages in the log for the next start.
+  /// Lets the feed do its pending work, such as sending or retrying requests.
+  /// It is called after every response and periodically. If `stopping` is true,
+  /// the feed no longer waits to fill batches, and leaves unread messages in
+  /// the log for the next start.
   virtual void step(bool stopping) = 0;
 
   /// True if the feed has finished the setup that must be done before the node
@@ -75,9 +76,9 @@ public:
   }
 };
 
-/// The interval at which feeds poll the log for new entries. They are not
-/// notified of new entries, so a SEND takes the same code path with and without
-/// webhooks.
+/// The interval at which the webhook senders poll the Raft log for new entries.
+/// They are not notified of new entries, so a SEND takes the same code path
+/// with and without webhooks.
 constexpr std::int64_t poll_interval_ms = 100;
 
 } // namespace jindou::actors::webhooks

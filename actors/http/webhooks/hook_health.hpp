@@ -20,7 +20,8 @@ public:
   void note(hook which, const response& x, std::int64_t now_ms);
   void note(hook which, webhook_backlog x);
 
-  /// Returns the backlog of a hook. It is empty for a disabled hook.
+  /// Returns how much a webhook still has to send, and how far it lags. The
+  /// result is empty for a disabled webhook.
   webhook_backlog backlog_of(hook which) const;
 
   /// Returns the states of all enabled hooks.

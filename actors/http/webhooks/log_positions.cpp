@@ -8,9 +8,9 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Entries without messages cause a save only when there are more than this
-/// many. Saving a position appends a log entry itself, so without this
-/// threshold an idle node would write forever.
+/// A webhook's position in the Raft log is saved after this many entries even
+/// if none of them was a message. Saving appends a log entry itself, so without
+/// this threshold an idle node would write forever.
 constexpr record::log_index unsaved_entries_max = 10'000;
 
 } // namespace
@@ -28,8 +28,8 @@ log_positions::log_positions(const feed_services& services, hook which,
 
 void log_positions::step(bool at_once) {
   auto now = services_.steady_ms();
-  // Save all groups at the same moment, so that the writes share one disk
-  // flush.
+  // Save the positions of all Raft groups at the same moment, so that the
+  // writes share one disk flush.
   auto in_turn = at_once || now >= next_save_ms_;
   if (in_turn)
     next_save_ms_ = now + save_interval_ms;
@@ -73,8 +73,9 @@ void log_positions::take_over(const log_cursor& x) {
   std::from_chars(x.value.data(), x.value.data() + x.value.size(), to.stored);
   to.stored = std::min(to.stored, x.applied);
   to.passed = std::max(to.passed, to.stored);
-  // If the node started with an empty log, it has replicated old messages since
-  // then. Do not report them.
+  // The webhook has no saved position, so it starts where the log ended at
+  // startup. If the log was empty then, the node has since replicated old
+  // messages. Skip those, and start at the applied index.
   if (to.passed == 0)
     to.passed = to.begin > 1 ? to.begin : x.applied;
   if (to.stored == 0)
@@ -101,8 +102,8 @@ std::vector<log_cursor> log_positions::cursors() {
   for (auto& [group, x] : places_)
     if (x.is == place::role::reports)
       res.push_back({group, x.passed});
-  // Shuffle instead of rotating. With rotation, a busy group would nearly
-  // always be read before the next group and delay it.
+  // Return the Raft groups in random order. If the order only rotated, a busy
+  // group would nearly always be read before the next group and delay it.
   std::shuffle(res.begin(), res.end(), random_);
   return res;
 }

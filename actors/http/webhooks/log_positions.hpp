@@ -9,20 +9,23 @@
 
 namespace jindou::actors::webhooks {
 
-/// Returns the key under which each group stores the log position of a hook.
+/// Returns the key under which each Raft group stores how far a webhook has
+/// processed its log.
 std::string position_name(hook which);
 
-/// Tracks up to which log index one hook has reported messages, for each group
-/// that this node leads. Each group replicates its position, so a new leader
-/// continues from there.
+/// Tracks up to which log index (the position) one webhook has sent messages to
+/// the back end, for each Raft group that this node leads. Each group
+/// replicates its position, so a new leader continues from there.
 class log_positions {
 public:
-  /// The interval at which positions are saved. After a crash, the messages
-  /// reported since the last save are sent to the back end again.
+  /// The interval at which a webhook's progress in the log is saved. After a
+  /// crash, the messages sent since the last save are sent to the back end
+  /// again.
   static constexpr std::int64_t save_interval_ms = 1'000;
 
-  /// `at_start` holds the end of each group's log before this node accepted its
-  /// first message. A hook without a stored position starts there.
+  /// `at_start` holds the end of each Raft group's log before this node
+  /// accepted its first message. A webhook that has no saved progress starts
+  /// there.
   log_positions(const feed_services& services, hook which,
                 const std::vector<log_cursor>& at_start);
 
@@ -31,24 +34,26 @@ public:
   /// for the interval.
   void step(bool at_once);
 
-  /// Returns the positions of the groups that this node reports for, in a new
-  /// random order each time.
+  /// Returns the last processed log index of each Raft group whose webhooks
+  /// this node sends. The groups are in a new random order each time.
   std::vector<log_cursor> cursors();
 
   bool leads(group_id group) const;
 
-  /// Records the applied index of each group in `page`, for computing the
-  /// backlog.
+  /// Records the applied index of each Raft group from a log read. It is used
+  /// to compute how many entries the webhook still has to process.
   void saw(const log_page& page);
 
   /// Marks all entries of `group` up to `index` as handled. `had_messages` is
   /// true if the newly handled entries contained a message.
   void pass(group_id group, record::log_index index, bool had_messages);
 
-  /// True if every position that needs to be saved has been saved.
+  /// True if the webhook's progress is saved in every Raft group that needs a
+  /// save.
   bool saved() const;
 
-  /// True if every group that this node leads has a stored position.
+  /// True if every Raft group that this node leads has stored the log index
+  /// from which the webhook continues.
   bool started() const;
 
   std::uint64_t entries_behind() const;
@@ -58,8 +63,9 @@ private:
     enum class role : std::uint8_t { follows, asks, reports };
     role is = role::follows;
     record::log_index begin = 0, passed = 0, applied = 0;
-    /// `stored` is the saved position, or 0 if there is none. The position
-    /// needs to be saved while `stored` is less than `due`.
+    /// `stored` is the log index that was last saved as the webhook's progress,
+    /// or 0 if there is none. `due` is the index that should be saved. A save
+    /// is needed while `stored` is less than `due`.
     record::log_index stored = 0, due = 0;
     bool saving = false;
   };
@@ -78,9 +84,8 @@ private:
   std::int64_t next_save_ms_ = 0;
 };
 
-/// Runs instead of the feed of a disabled hook and deletes its stored
-/// positions. If the hook is enabled again later, it starts at the end of the
-/// log.
+/// Runs for a disabled webhook and deletes its saved progress in the Raft logs.
+/// If the webhook is enabled again later, it then starts at the end of the log.
 class position_eraser final : public feed {
 public:
   position_eraser(const feed_services& services, hook which,

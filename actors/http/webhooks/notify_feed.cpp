@@ -27,7 +27,8 @@ void notify_feed::step(bool stopping) {
   auto look = now >= next_look_ms_;
   if (!retry && !look)
     return;
-  // Alternate between retries and new pages when both are due.
+  // If a retry and a poll for new messages are both waiting, take turns between
+  // them.
   retried_last_ = retry && !(look && retried_last_);
   read(retried_last_ ? retry : std::nullopt, now);
 }
@@ -37,7 +38,8 @@ bool notify_feed::has_failed(group_id group) const {
   return i != arrears_.end() && i->second.pause.failures() != 0;
 }
 
-/// Returns the group whose retry has been due for the longest time, if any.
+/// Returns the Raft group whose failed request should be retried next: the one
+/// whose retry delay ended first. Returns no value if no delay has ended.
 std::optional<group_id> notify_feed::due_retry(std::int64_t now_ms) const {
   std::optional<group_id> res;
   for (auto& [group, x] : arrears_)

@@ -6,11 +6,12 @@
 
 namespace jindou::actors::webhooks {
 
-/// Sends `msg.notify`. It reads the log page by page and has one request in
-/// flight at a time. A page whose request fails is read again later, so an
-/// unreachable back end costs no memory except for the log positions.
+/// Sends the `msg.notify` webhook. It reads messages from the Raft logs in
+/// batches (pages) and has one request in flight at a time. If a request fails,
+/// its page is read again later. So an unreachable back end costs no memory
+/// except for the log positions.
 ///
-/// The groups of a failed page are then retried separately, with half as many
+/// The Raft groups of a failed page are retried separately, with half as many
 /// messages after each failure. A message that the back end cannot process
 /// therefore blocks only its own group.
 class notify_feed final : public feed {
@@ -32,7 +33,8 @@ public:
   webhook_backlog backlog() const override;
 
 private:
-  /// The state of a group that is known to have unreported messages.
+  /// The retry state of a Raft group with messages that the back end has not
+  /// accepted yet.
   struct arrears {
     /// The wall-clock time of the oldest unreported message.
     std::int64_t oldest_ms = 0;
@@ -42,11 +44,11 @@ private:
     std::uint32_t refusals = 0;
   };
 
-  /// The data about a page that is needed to handle the response to its
-  /// request.
+  /// Describes the messages in one webhook request, as far as is needed to
+  /// handle its response.
   struct batch {
     std::vector<log_cursor> cursors;
-    /// The number of messages of each group.
+    /// The number of messages in the request for each Raft group.
     std::map<group_id, std::size_t> counts;
     std::size_t size = 0;
     std::size_t damaged = 0;
@@ -69,8 +71,8 @@ private:
   std::map<group_id, arrears> arrears_;
   backoff pause_;
   /// `next_look_ms_` is the time of the next poll of the log. Before
-  /// `next_push_ms_`, only a full page is sent. After it, a page of any size is
-  /// sent.
+  /// `next_push_ms_`, only a full batch of messages is sent. After that time, a
+  /// batch of any size is sent.
   std::int64_t next_look_ms_ = 0;
   std::int64_t next_push_ms_ = 0;
   bool busy_ = false;

@@ -14,9 +14,10 @@ namespace {
 constexpr std::size_t offline_page_size = 256;
 constexpr std::int64_t offline_sweep_ms = 1'000;
 
-/// Returns the memory that a report needs for its receivers. A subscriber list
-/// is shared with its channel, so only its pointers count. A list that was sent
-/// with the message (a temporary channel) counts in full.
+/// Returns the memory that a pending `msg.offline` request needs for its
+/// receivers. A subscriber list is shared with its channel, so only its
+/// pointers count. A list that was sent with the message (a temporary channel)
+/// counts in full.
 std::size_t held_bytes_of(const channel_key& channel, const uid_parts& parts) {
   auto res = parts.size() * sizeof(uid_parts::value_type);
   if (channel.type == channel_type::temp)
@@ -68,8 +69,9 @@ webhook_backlog offline_feed::backlog() const {
 
 // -- creating reports ---------------------------------------------------------
 
-/// Creates the report for a message. It copies the data, because a reference to
-/// the record would keep its whole log page in memory.
+/// Creates the pending `msg.offline` request (the report) for a message. It
+/// copies the data, because a reference would keep the whole batch of log
+/// entries in memory.
 offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
                                                  std::string_view sent_id,
                                                  const stored_message& x) {
@@ -156,9 +158,9 @@ void offline_feed::keep(const report_ptr& x) {
 
 // -- sending reports ----------------------------------------------------------
 
-/// Returns the next report to send, or null. After a failure, a new report goes
-/// before the retries. Its result shows whether the back end is down or only
-/// rejects certain reports.
+/// Returns the next `msg.offline` request to send, or null. After a failure, a
+/// new request goes before the retries. Its result shows whether the back end
+/// is down or only rejects certain requests.
 offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
   auto due = !failed_.empty() && failed_.begin()->first <= now_ms;
   if (due && (fresh_.empty() || pause_.failures() == 0))
@@ -183,8 +185,8 @@ void offline_feed::begin(const report_ptr& x) {
   });
 }
 
-/// Sends the report if at least one receiver is offline. As in v2, if only the
-/// sender is offline, the report is sent with an empty list.
+/// Sends the `msg.offline` request if at least one receiver is offline. As in
+/// v2, if only the sender is offline, the request is sent with an empty list.
 void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
   std::vector<std::string_view> uids;
   for (auto& part : receivers)
@@ -208,10 +210,10 @@ void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
   ++in_flight_;
 }
 
-/// Schedules a retry of a failed report or drops it. Any client can send a
-/// message that the back end cannot parse (status 400, 413 or 422). Such a
-/// failure does not delay other reports, and the report is dropped if the
-/// memory limit is reached.
+/// Schedules a retry of a failed `msg.offline` request or drops it. Any client
+/// can send a message that the back end cannot parse (status 400, 413 or 422).
+/// Such a failure does not delay other requests, and the request is dropped if
+/// the memory limit is reached.
 void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   auto now = services_.steady_ms();
   auto bad_body = status == 400 || status == 413 || status == 422;
@@ -230,8 +232,9 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
 
 // -- finishing reports --------------------------------------------------------
 
-/// Discards a report if it is older than `webhook.retry-time` or this node no
-/// longer leads its group. Returns true if the report was discarded.
+/// Discards a pending request if its message is older than `webhook.retry-time`
+/// or this node no longer leads the message's Raft group. Returns true if the
+/// request was discarded.
 bool offline_feed::shed(const report& x) {
   if (x.in && note_loss(*x.in)) {
     finish(x);
@@ -256,8 +259,9 @@ void offline_feed::finish(const report& x) {
   advance(*x.in, true);
 }
 
-/// Marks the window as lost if this node no longer leads its group. Returns
-/// true if the leadership was lost now or earlier.
+/// Returns true if this node has lost the leadership of the Raft group since it
+/// began to read the log entries that `x` tracks. The loss is recorded in `x`,
+/// so it still counts if the node becomes the leader again.
 bool offline_feed::note_loss(window& x) const {
   x.lost = x.lost || !positions_.leads(x.group);
   return x.lost;

@@ -9,23 +9,24 @@
 
 namespace jindou::actors::webhooks {
 
-/// Sends `msg.offline`. It makes one request (a report) for each message that
-/// has a receiver with no master device online. Several requests run in
-/// parallel, and the offline receivers are determined again for each attempt. A
-/// failed report waits in memory while later ones are sent. The log position
-/// stays before it until the back end accepts it or it expires.
+/// Sends the `msg.offline` webhook. It makes one request (a report) for each
+/// message that has a receiver with no master device online. Several requests
+/// run in parallel, and the offline receivers are determined again for each
+/// attempt. A failed report waits in memory while later ones are sent. The
+/// saved log position does not pass its message until the back end accepts the
+/// report or the report expires.
 class offline_feed final : public feed {
 public:
-  /// The memory limit for pending reports. It applies separately to reports
-  /// read from the log and to reports passed to `add`. It is enough for about
-  /// 7,000 short messages.
+  /// The memory limit for pending `msg.offline` requests. It applies separately
+  /// to messages read from the log and to messages passed to `add`. It is
+  /// enough for about 7,000 short messages.
   static constexpr std::size_t bytes_max = 4 << 20;
 
   offline_feed(const feed_services& services,
                const std::vector<log_cursor>& at_start);
 
-  /// Queues reports for messages that are not in the log, or whose receivers
-  /// are not in the log.
+  /// Queues `msg.offline` requests for messages that are not in the Raft log,
+  /// or whose receivers are not in the log.
   void add(const push_content& content, const uid_parts& receivers);
 
   void step(bool stopping) override;
@@ -41,7 +42,8 @@ public:
   webhook_backlog backlog() const override;
 
 private:
-  /// Tracks the entries of one group that have been read but not reported yet.
+  /// Tracks the log entries of one Raft group that have been read, but whose
+  /// `msg.offline` requests are not finished yet.
   struct window {
     group_id group = 0;
     record::log_index read = 0;
@@ -59,8 +61,8 @@ private:
     std::int64_t sent_ms = 0;
     bool stored = false;
     std::size_t bytes = 0;
-    /// A report has either its own list of `receivers`, or a location in the
-    /// log (`in` and `index`).
+    /// The receivers of a message that was passed to `add`. A message that was
+    /// read from the log has its location there instead (`in` and `index`).
     uid_parts receivers;
     std::shared_ptr<window> in;
     record::log_index index = 0;
@@ -88,9 +90,10 @@ private:
   receiver_lists lists_;
   std::map<group_id, std::shared_ptr<window>> windows_;
   std::deque<report_ptr> fresh_;
-  /// The failed reports, ordered by the time of their next attempt.
+  /// The failed requests, ordered by the time of their next attempt.
   std::multimap<std::int64_t, report_ptr> failed_;
-  /// The `sent_ms` of all pending reports. The oldest one determines the lag.
+  /// The send times of all messages with a pending request. The oldest time
+  /// determines how far the webhook lags.
   std::multiset<std::int64_t> times_;
   std::size_t logged_bytes_ = 0;
   std::size_t unlogged_bytes_ = 0;

@@ -12,8 +12,9 @@
 
 namespace jindou::actors::webhooks {
 
-/// Passes tasks from actors to the thread of the feeds. It limits the memory of
-/// the queued tasks, and drops and counts the reports above that limit.
+/// Passes tasks from actors to the thread that sends the webhooks. It limits
+/// the memory of the queued tasks. Webhook events above that limit are dropped
+/// and counted.
 class reporter::inlet {
 public:
   inlet(const feed_services& of, counter dropped)

@@ -11,11 +11,11 @@ namespace jindou::actors::webhooks {
 class offline_feed;
 class status_feed;
 
-/// For each hook that reads the log, the state of all groups at startup,
-/// including the hook's stored positions.
+/// For each webhook that reads the Raft logs: where each log ended at startup,
+/// and how far the webhook had processed it.
 using start_positions = std::map<hook, std::vector<log_cursor>>;
 
-/// Runs all feeds of a node on one dedicated thread.
+/// Runs all webhook senders (feeds) of a node on one dedicated thread.
 class reporter {
 public:
   /// The constructor sets `services.run`. `services.post` may call its
@@ -25,12 +25,13 @@ public:
            std::shared_ptr<hook_health> health);
   ~reporter();
 
-  /// Starts the thread. Replies to `done` when `started` is true for every
-  /// feed.
+  /// Starts the thread. Replies to `done` when every webhook sender has
+  /// finished its setup (`feed::started`).
   void start(reply_ptr<void> done);
 
-  /// Stops reading the log. Replies to `done` when the requests in flight have
-  /// finished and the positions are saved.
+  /// Prepares for shutdown and stops reading the Raft logs. Replies to `done`
+  /// when the requests in flight have finished and the progress of each webhook
+  /// is saved.
   void drain(reply_ptr<void> done);
 
   /// Returns the system accounts loaded from the data source, or null if no

@@ -12,7 +12,8 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// The maximum number of requests with new entries that are in flight at once.
+/// The maximum number of `user.onlinestatus` requests in flight at once, not
+/// counting retries.
 constexpr std::size_t status_requests_max = 8;
 
 } // namespace

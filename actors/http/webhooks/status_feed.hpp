@@ -11,15 +11,16 @@
 
 namespace jindou::actors::webhooks {
 
-/// Sends `user.onlinestatus` from a queue in memory. Retries run in parallel
-/// with new entries and never block them. Order is kept only among the entries
-/// of one user, so that a delayed "online" cannot arrive after a later
-/// "offline". A new entry therefore waits for the response to the user's
-/// previous request, and is sent together with that user's failed entries.
+/// Sends the `user.onlinestatus` webhook from a queue in memory. Each entry is
+/// one change of a user's online status. Retries run in parallel with new
+/// entries and never block them. Order is kept only among the entries of one
+/// user, so that a delayed "online" cannot arrive after a later "offline". A
+/// new entry therefore waits for the response to the user's previous request,
+/// and is sent together with that user's failed entries.
 class status_feed final : public feed {
 public:
-  /// The memory limit for pending entries. It holds about 150,000, because all
-  /// connections of a node may close at once.
+  /// The memory limit for status changes that wait to be sent. It is enough for
+  /// about 150,000, because all connections of a node may close at once.
   static constexpr std::size_t bytes_max = 16 << 20;
   static constexpr std::size_t batch_max = 1'000;
 
@@ -65,13 +66,13 @@ private:
   const feed_services& services_;
   std::deque<entry> fresh_;
   std::map<std::string, batch> failed_;
-  /// The users that have an entry in a request in flight.
+  /// The users whose status change has been sent and has no response yet.
   std::set<std::string> posted_;
   /// The uid at which the last retry ended. Retries rotate through the users,
   /// so that one rejected entry does not block all others.
   std::string last_retried_;
-  /// The number of pending entries for each value of `since_ms`. The oldest one
-  /// determines the lag.
+  /// The number of pending status changes for each time at which they were
+  /// queued. The oldest time determines how far the webhook lags.
   std::map<std::int64_t, std::size_t> times_;
   std::size_t size_ = 0;
   std::size_t bytes_ = 0;

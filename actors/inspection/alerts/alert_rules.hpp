@@ -42,7 +42,8 @@ struct alert {
   std::int64_t since_ms = 0;
 };
 
-/// Returns the counter of the batches that found a full queue in pool `x`.
+/// Returns the metric that counts how often a batch of events was sent to a
+/// full queue in the actor pool `x`.
 constexpr counter full_queue_of(pool x) {
   if (x == pool::user)
     return counter::user_queue_full;

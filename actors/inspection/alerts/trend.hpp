@@ -73,9 +73,9 @@ public:
 
   void add(tally now);
 
-  /// `moment` returns the difference between the last two samples. `minute`
-  /// returns the difference over the last minute, or over a shorter time after
-  /// a start.
+  /// `moment` returns the increase of the metrics between the last two samples.
+  /// `minute` returns their increase over the last minute, or over a shorter
+  /// time if the node has just started.
   tally moment() const;
   tally minute() const;
 

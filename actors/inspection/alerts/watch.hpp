@@ -15,8 +15,8 @@ namespace jindou::actors::inspection {
 
 /// The metrics, queue lengths and alerts of the node at the last sample.
 struct watch_report {
-  /// `moment` covers the time between the last two samples. `minute` covers the
-  /// last minute.
+  /// `moment` is the increase of the metrics between the last two samples.
+  /// `minute` is their increase over the last minute.
   tally moment;
   tally minute;
   pool_loads loads{};
@@ -31,8 +31,9 @@ public:
   using lost_fun = std::function<lost_messages()>;
   using cluster_fun = std::function<cluster_figures()>;
 
-  /// For each sample, the watch calls `lost` to get the lost messages and
-  /// `cluster` to get the cluster metrics. Either function may be null.
+  /// For each sample, the watch calls `lost` to get the problems of the store,
+  /// such as corrupt messages, and `cluster` to get the cluster metrics. Either
+  /// function may be null.
   explicit watch(metrics_ptr stats, lost_fun lost = nullptr,
                  cluster_fun cluster = nullptr);
 

@@ -8,12 +8,13 @@
 #include <string_view>
 #include <vector>
 
-/// Lists the actors in memory and their load. The values come from the shared
-/// queue state of each actor (`lease`). No request is sent to the actors, so a
-/// stuck actor appears in the list like any other.
+/// Lists the actors in memory and their load. The values come from the queue
+/// counters that each actor shares with other threads (its queue state,
+/// `lease`). No request is sent to the actors, so a blocked actor appears in
+/// the list like any other.
 namespace jindou::actors::inspection {
 
-/// The kinds of actors that have a shared queue state.
+/// The kinds of actors whose queue and load the shell can list.
 enum class population : std::uint8_t { user, channel, pusher };
 
 /// The load and state of one actor that is in memory.
@@ -46,8 +47,8 @@ struct census {
 census take_census(const node_parts& of, const std::vector<population>& kinds,
                    ranking by, std::size_t most);
 
-/// Returns the load and state of one actor, read from its queue state. `now_ns`
-/// is the current time on the steady clock.
+/// Returns the load and state of one actor, read from its shared queue counters
+/// (`lease`). `now_ns` is the current time on the steady clock.
 actor_look look_at(population kind, std::string_view key, const lease& lease,
                    std::int64_t now_ns);
 

@@ -15,9 +15,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Finds the actor that the first argument names, and calls `change` on its
-/// queue state. Then wakes the actor, so that it notices the change. Fails if
-/// the actor is not in memory.
+/// Finds the actor that the command's first argument names, and calls `change`
+/// on the state that the actor shares with other threads (its queue state).
+/// Then wakes the actor, so that it notices the change. Fails if the actor is
+/// not in memory.
 template <class F>
 void on_actor(const node_parts& of, const request& x,
               const reply_ptr<table>& answer, F change) {

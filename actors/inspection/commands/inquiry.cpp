@@ -16,8 +16,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// If a client message number is not in the traces, `why` searches this many of
-/// the channel's newest stored messages.
+/// If the in-memory message traces do not contain the requested
+/// `client_msg_no`, the `why` command searches this many of the channel's
+/// newest stored messages.
 constexpr std::uint32_t newest_max = 200;
 
 /// Parses `text` as a number, which may be a sequence number or a message id.
@@ -38,8 +39,9 @@ double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
 
-/// Describes why a message waits for an actor: the actor is held, is stuck, or
-/// has other events in its queue.
+/// Returns a sentence that tells the operator why a message waits for an actor.
+/// The actor may be absent from memory, paused with the `hold` command, blocked
+/// in a slow handler, or busy with other queued events.
 std::string condition_of(const std::string& name, const lease* x) {
   if (x == nullptr)
     return name + " is not in memory.";
@@ -75,8 +77,9 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
 
 // -- waiting for the store ----------------------------------------------------
 
-/// Passes the next step to the inspector's thread. Any thread may call this,
-/// once for each request to the store.
+/// Schedules `next` to run on the thread that executes shell commands, after
+/// the store has responded. Any thread may call this, once for each request to
+/// the store.
 void inquiry::go_on_with(std::function<void()> next) {
   if (!later_)
     return next();

@@ -18,9 +18,10 @@
 
 namespace jindou::actors::inspection {
 
-/// Runs one `why` command. It finds the message in the traces or in the store,
-/// reads the receivers of the channel, and then responds. Its reads bypass the
-/// queue of the channel actor, so it also works if that actor is held or stuck.
+/// Runs one `why` shell command, which explains what happened to a message. It
+/// finds the message in the traces or in the store, reads the receivers of the
+/// channel, and then responds. Its reads bypass the queue of the channel actor,
+/// so it also works if that actor is paused or blocked.
 class inquiry : public std::enable_shared_from_this<inquiry> {
 public:
   /// `asked` has three arguments: the channel, the message and the receiver's
@@ -56,9 +57,9 @@ private:
   std::string where_it_waits(cause why) const;
   void add_links(table& to) const;
 
-  /// The next step after a response from the store. The inspector's thread
-  /// polls for it and runs it, because reading the traces would block a thread
-  /// of the store for too long.
+  /// The function to run after a response from the store. The thread that
+  /// executes shell commands polls for it and runs it, because reading the
+  /// traces would block a thread of the store for too long.
   std::function<void()> next_;
   std::atomic<bool> ready_{false};
   const later_fun later_;
@@ -70,7 +71,7 @@ private:
   const reply_ptr<table> answer_;
   const trace_memory::view traces_;
   const clock_pair now_ = clock_pair::read();
-  /// `message_` as a number, or 0 if it is not a number.
+  /// The command's message argument as a number, or 0 if it is not a number.
   std::uint64_t number_ = 0;
   /// The range of sequence numbers that the binary search for the message id
   /// still covers. `from_` is inclusive, and `to_` is exclusive.

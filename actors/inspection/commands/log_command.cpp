@@ -12,8 +12,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The temporary log levels, by module name. Only the inspector's thread uses
-/// them.
+/// The temporary log levels, by module name. Only the thread that executes
+/// shell commands uses them.
 struct temporary_levels {
   struct entry {
     spdlog::level::level_enum before = spdlog::level::info;

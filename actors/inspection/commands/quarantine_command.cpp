@@ -32,8 +32,9 @@ table one_of(const quarantined_event& x) {
   return res;
 }
 
-/// Builds the response from the events that the store returned. `verb` is `ls`,
-/// `show` or `drop`. `which` is an event number, `all` or empty.
+/// Builds the response of the `quarantine` command from the stored events whose
+/// handlers failed. `verb` is `ls`, `show` or `drop`. `which` is an event
+/// number, `all` or empty.
 table response_table(const std::string& verb, const std::string& which,
                      const std::vector<quarantined_event>& events) {
   if (events.empty() && verb != "ls" && which != "all")

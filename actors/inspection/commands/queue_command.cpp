@@ -17,8 +17,8 @@ using lease_ptr = std::shared_ptr<lease>;
 
 constexpr std::string_view pusher_word = "pusher:";
 
-/// Returns the queue state of the named actor, or null if the actor is not in
-/// memory.
+/// Returns the queue counters that the named actor shares with other threads,
+/// or null if the actor is not in memory.
 /// Errors: a message for the operator if the name is invalid.
 result<lease_ptr, std::string> lease_of(const node_parts& of,
                                         std::string_view name) {
@@ -73,8 +73,8 @@ void add_queue_command(registry& to, const node_parts& of) {
   x.sentence = "List the unfinished events of an actor, oldest first";
   x.example = "queue channel:g1/2 --head 5";
   x.arguments_min = x.arguments_max = 1;
-  // Use the highest row limit, because `--head` limits the rows of this
-  // command.
+  // Set the general row limit to its maximum, because this command has its own
+  // option for limiting rows, `--head`.
   x.limit = rows_max;
   x.options = {{"head", option::type::number, 1, rows_max,
                 "Maximum number of batches to list (default: 20)"}};

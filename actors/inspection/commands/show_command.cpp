@@ -18,8 +18,8 @@ namespace {
 
 constexpr std::string_view session_word = "session:";
 
-/// Converts the status text of an actor into facts. Each line of the text has
-/// the form "name value".
+/// Adds the status text of an actor to the response, as name-value pairs. Each
+/// line of the text has the form "name value".
 void add_status(table& to, const result<std::string>& status) {
   if (!status)
     return to.notes.emplace_back(
@@ -40,8 +40,9 @@ void add_status(table& to, const result<std::string>& status) {
   }
 }
 
-/// Adds the state and load of an actor as facts. `lease` is null if the actor
-/// is not in memory.
+/// Adds the state and load of an actor to the response, as name-value pairs.
+/// `lease` holds the actor's queue counters, and is null if the actor is not in
+/// memory.
 void add_lease(table& to, population kind_of, const lease* lease) {
   if (lease == nullptr) {
     to.facts.push_back({"state", "not in memory"});

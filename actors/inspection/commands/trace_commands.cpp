@@ -20,11 +20,13 @@ using namespace std::chrono_literals;
 
 constexpr std::int64_t second_ns = 1'000'000'000;
 
-/// `slow` considers the messages of this period (ten minutes).
+/// The `slow` command lists only messages from this most recent period (ten
+/// minutes).
 constexpr std::int64_t slow_us = 600'000'000;
 
-/// `tap` shows only records that are at least this old, because a record can
-/// become visible shortly after its timestamp.
+/// The `tap` command shows only trace events that are at least this old. An
+/// event can become visible shortly after its timestamp, and could otherwise be
+/// missed.
 constexpr std::int64_t settled_us = 50'000;
 
 std::string since_in_words(const trace_memory::view& x, const clock_pair& now,

@@ -16,9 +16,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Sends one command to several nodes and waits at most 2 s for their
-/// responses. It polls from the inspector's thread, so that this thread does
-/// all the parsing and merging.
+/// Sends one shell command to several nodes and waits at most 2 s for their
+/// responses. The thread that executes shell commands polls for the responses,
+/// so that it does all the parsing and merging itself.
 class survey : public std::enable_shared_from_this<survey> {
 public:
   survey(std::shared_ptr<shell_relay> relay, request asked,

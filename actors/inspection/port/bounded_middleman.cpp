@@ -61,8 +61,8 @@ caf::io::network::multiplexer& bounded_middleman::backend() {
 }
 
 void bounded_middleman::start() {
-  // CAF uses a broker that already exists under this name instead of creating
-  // its own.
+  // Register our own broker for CAF's network protocol (BASP) first. CAF then
+  // uses it instead of creating its default broker.
   named_broker<forgetful_broker>(caf::atom("BASP"));
   middleman::start();
 }

@@ -19,7 +19,8 @@ void newest_conversations::add(conversation_view of, const channel_end& end) {
       || (by_.only_unread && end.newest() <= of.read_to))
     return;
   kept_.push_back({std::move(of), end});
-  // Trimming only at twice the limit keeps the average cost per entry constant.
+  // Drop the oldest conversations only when the list reaches twice its limit.
+  // This keeps the average cost per added conversation constant.
   if (most_ != 0 && kept_.size() >= 2 * most_)
     drop_oldest();
 }

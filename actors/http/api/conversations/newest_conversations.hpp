@@ -8,8 +8,8 @@
 
 namespace jindou::actors::http {
 
-/// A conversation in a response, together with the last message position of its
-/// channel.
+/// A conversation in a response, together with the sequence number and id of
+/// the last message in its channel.
 struct listed_conversation {
   conversation_view of;
   channel_end end;
@@ -26,8 +26,8 @@ public:
     // nop
   }
 
-  /// Adds a candidate. It is ignored if it has no message to show or if the
-  /// request filters it out.
+  /// Offers a conversation for the selection. It is ignored if it has no
+  /// message to show or if the request filters it out.
   void add(conversation_view of, const channel_end& end);
 
   /// Returns the selected conversations, newest first.

@@ -13,8 +13,8 @@
 namespace jindou::actors::http {
 
 struct imported_message {
-  /// The numeric fields of the command. Its text fields are only views, so the
-  /// strings are stored in the members below.
+  /// The log command for this message, with only its numeric fields set. The
+  /// command cannot own strings, so they are stored in the members below.
   command::append_message numbers;
   std::uint64_t time = 0; // The time of the message in ms since 1970.
   std::string from_uid;
@@ -34,8 +34,9 @@ struct imported_history {
   channel_key channel;
   std::vector<imported_message> messages;
 
-  /// Returns the range of stored messages that `drop_stored` needs: the
-  /// sequence numbers of this import and the one before them.
+  /// Returns the range of stored messages that must be read to check this
+  /// import with `drop_stored`. It covers the imported sequence numbers and the
+  /// one before them.
   history_range overlap() const;
 
   /// Removes from `messages` those that the channel already has.

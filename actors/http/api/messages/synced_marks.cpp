@@ -15,8 +15,8 @@ std::string synced_note(const std::string& uid) {
   return "synced/" + uid;
 }
 
-/// Encodes as many marks as fit into one log command. Returns "" if there are
-/// no marks.
+/// Encodes read positions (a channel and a sequence number each) as JSON, but
+/// only as many as fit into one log command. Returns "" if there are none.
 std::string marks_json(const std::vector<read_mark>& marks) {
   std::vector<std::string> kept;
   std::size_t bytes = 0;

@@ -5,17 +5,19 @@
 #include <string>
 #include <vector>
 
-/// Remembers up to which sequence numbers the last /message/sync returned
-/// messages to a user. A single node keeps these marks in memory. A cluster
-/// stores them in the log, because /message/syncack may reach a different node.
+/// Remembers for each channel the last sequence number (the mark) that
+/// /message/sync returned to a user, so that /message/syncack can acknowledge
+/// it. A single node keeps these marks in memory. A cluster stores them in the
+/// log, because /message/syncack may reach a different node.
 namespace jindou::actors::http {
 
-/// Saves the marks of a /message/sync response. They replace the user's
-/// previous marks.
+/// Saves up to which sequence number a /message/sync response has returned the
+/// messages of each channel. These `marks` replace the user's previous ones.
 waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
                                   std::vector<read_mark> marks);
 
-/// Marks the user's channels as read up to the marks saved by `keep_synced`.
+/// Marks the user's channels as read up to the sequence numbers that the last
+/// /message/sync returned. `keep_synced` has saved these numbers.
 waiting<result<void>> acknowledge_synced(http_call& call,
                                          const std::string& uid);
 

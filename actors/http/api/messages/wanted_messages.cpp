@@ -11,8 +11,9 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// The maximum number of `client_msg_nos` in one request. They are matched by a
-/// 16-bit hash, so each one causes a needless read of one in 65,536 messages.
+/// The maximum number of `client_msg_nos` in one request. The search compares
+/// only 16-bit hashes, so for each number it needlessly reads one in 65,536
+/// messages of the channel.
 constexpr std::size_t wanted_numbers_max = 1'000;
 
 /// Reads an array of numbers and keeps the positive ones. Other values cannot

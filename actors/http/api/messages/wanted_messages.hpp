@@ -42,8 +42,9 @@ struct bisection {
     return found || left.first > left.last;
   }
 
-  /// Returns the next range to read. The read yields the first message in the
-  /// upper half that is not corrupt.
+  /// Returns the range that the binary search reads next. The read yields the
+  /// first message that is not corrupt in the upper half of the remaining
+  /// range.
   history_range next(const channel_key& channel) const;
 
   /// Narrows the search with the result of reading the range from `next`.

@@ -24,15 +24,16 @@ struct stream_origin {
   message_id id = 0;
 };
 
-/// Stores `x` with only its `client_msg_no` as the key. The channel cannot be
+/// Stores the channel, sender and id of a streamed message, so that later
+/// stream events can find it by `client_msg_no` alone. The channel cannot be
 /// part of the key: an event may omit the sender, and the stored id of a
 /// one-to-one chat depends on the sender.
 waiting<result<void>> keep_origin(http_call& call,
                                   const std::string& client_msg_no,
                                   const stream_origin& x);
 
-/// Returns the origin that was last stored for `client_msg_no`. Its `id` is 0
-/// if there is none.
+/// Returns the channel, sender and id of the streamed message that was last
+/// stored for `client_msg_no`. The `id` is 0 if there is no such message.
 waiting<result<stream_origin>> read_origin(http_call& call,
                                            const std::string& client_msg_no);
 

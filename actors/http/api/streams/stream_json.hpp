@@ -13,13 +13,14 @@ namespace jindou::actors::http {
 /// How much of the content of streams a history response includes.
 enum class stream_detail : unsigned char {
   none,
-  /// Includes `stream_data`, but not the snapshots of the streams.
+  /// The response includes the field `stream_data`, but not the snapshots of
+  /// the streams.
   basic,
   full,
 };
 
-/// Returns a JSON object with the members that the streams `all` add to the
-/// JSON of their message.
+/// Returns the extra JSON fields of a streamed message, as one JSON object.
+/// `all` holds the streams of that message.
 std::string streams_json(std::string_view client_msg_no,
                          const std::vector<stream_state>& all,
                          stream_detail detail);

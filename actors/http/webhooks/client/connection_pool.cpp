@@ -75,9 +75,9 @@ void connection_pool::expire_waiting(std::int64_t now_ms) {
   });
 }
 
-/// Returns an idle or new slot for `to`, or null if all connections are busy.
-/// It prefers the first idle connection, so that the extra connections of a
-/// load peak stay idle and time out.
+/// Returns the pool entry of an idle or new connection for `to`, or null if all
+/// connections are busy. It prefers the first idle connection, so that the
+/// extra connections of a load peak stay idle and time out.
 connection_pool::slot* connection_pool::slot_for(const url& to) {
   auto origin = to.origin();
   slot* res = nullptr;

@@ -30,8 +30,9 @@ public:
 /// request gets a response or a failure by its deadline. Pure.
 class connection_pool {
 public:
-  /// The maximum number of requests that wait for a connection. It lets this
-  /// many users each have one SEND waiting for its `msg.veto` response.
+  /// The maximum number of requests that wait for a connection. With this
+  /// limit, 10,000 users can each have one SEND that waits for the `msg.veto`
+  /// webhook.
   static constexpr std::size_t waiting_max = 10'000;
   static constexpr std::size_t waiting_bytes_max = 64 << 20;
   /// An idle connection is closed after this time. It is shorter than the

@@ -15,8 +15,8 @@ class response_reader::parser final
 public:
   explicit parser(bool head_only) {
     header_limit(limits::http_header_bytes_max);
-    // Beast's own body limit would also reject the headers, and the status
-    // would be lost.
+    // Disable Beast's own body limit. With it, an oversized body would also
+    // fail the parsing of the headers, and the HTTP status would be lost.
     body_limit(UINT64_MAX);
     skip(head_only);
   }

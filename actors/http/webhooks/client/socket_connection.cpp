@@ -192,8 +192,9 @@ private:
   std::optional<response_reader> reader_;
   shared_bytes request_;
   response_fun done_;
-  /// The number of the latest wait on the socket. Handlers of earlier waits do
-  /// nothing, because it may have been too late to cancel them.
+  /// Counts the asynchronous waits on the socket, to identify the latest one.
+  /// Handlers of earlier waits can still run after they were cancelled. They
+  /// see a different count and do nothing.
   std::uint64_t waits_ = 0;
   bool closed_ = false;
 };
