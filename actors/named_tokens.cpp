@@ -46,8 +46,9 @@ bool named_tokens::current() const {
   return validity_->has_read_lease(0);
 }
 
-/// The comparison does not need to take constant time. Its timing can reveal at
-/// most a digest, and a digest gives no access.
+/// Finds a token by its SHA-256 digest. The comparison does not need to take
+/// constant time, because its timing can reveal at most a digest, and a digest
+/// gives no access.
 std::string named_tokens::name_of(std::string_view token) const {
   auto given = digest_of_token(token);
   std::shared_lock guard{mx_};

@@ -12,31 +12,33 @@
 
 namespace jindou::actors {
 
-/// The named manager tokens that the control group stores, as far as this node
-/// has applied its log. Only the SHA-256 digest of a token is kept. Tokens are
+/// This node's copy of the named access tokens for the HTTP API (manager
+/// tokens). They are stored in the control group, which is the Raft group for
+/// cluster-wide data. Only the SHA-256 digest of a token is kept. Tokens are
 /// random, so the digest needs no salt. Thread-safe.
 class named_tokens {
 public:
-  /// The control group stores each token under a key that consists of this
-  /// prefix and the name of the token.
+  /// Each token is stored under a key that consists of this prefix and the name
+  /// of the token.
   static constexpr std::string_view prefix = "manager token ";
 
   /// The name of the token from `http.manager-token-file`. That token is not
-  /// stored in the control group and cannot be removed, so an operator always
-  /// keeps access.
+  /// stored through Raft and cannot be removed, so an operator always keeps
+  /// access.
   static constexpr std::string_view of_file = "file";
 
   explicit named_tokens(std::shared_ptr<const cache_validity> of);
 
-  /// Returns the command that sets the token for `name`. If `token` is empty,
-  /// the command removes the name.
+  /// Returns the Raft command that sets the token for `name`. If `token` is
+  /// empty, the command removes the token with that name.
   static command::any change(std::string_view name, std::string_view token);
 
-  /// Updates the tokens from a key and value that the control group has
-  /// applied. Keys without `prefix` are ignored.
+  /// Updates the tokens after Raft has applied a change to the cluster-wide
+  /// `key`. Keys without `prefix` are ignored.
   void follow(std::string_view key, const std::string& value);
 
-  /// True if this node holds the read lease of the control group. Without the
+  /// True if this copy of the tokens is known to be up to date. That requires
+  /// the read lease of the Raft group that stores the tokens. Without the
   /// lease, the node may have missed the removal of a token.
   bool current() const;
 

@@ -29,9 +29,10 @@ struct group_commands {
   command::sequence commands;
 };
 
-/// A queue of proposals that each change many users. Only a few of them are in
-/// flight at once, because each one makes the applier look up as many rows as a
-/// command can name users, and all other entries wait during that time. Pure.
+/// Limits how many expensive Raft proposals are in flight at once, and queues
+/// the rest. Each of these proposals changes many users. Applying one takes a
+/// row lookup for each user that it names, and all other entries wait during
+/// that time. Pure.
 class proposal_window {
 public:
   static constexpr std::size_t in_flight_max = 8;
@@ -48,8 +49,8 @@ public:
     return in_flight_.contains(request);
   }
 
-  /// Removes the proposal `request` from the window and returns its commands.
-  /// Call it when the response has arrived.
+  /// Stops tracking the in-flight proposal with the number `request`, and
+  /// returns its commands. Call it when the response has arrived.
   /// Shape: `awaits(request)` must be true.
   group_commands take(std::uint64_t request) {
     return std::move(in_flight_.extract(request).mapped());

@@ -18,7 +18,8 @@ namespace jindou::actors {
 class system_accounts {
 public:
   /// Returns the channel that stores the system accounts. They are stored as
-  /// the allow list of `____system`, which needs no real allow list.
+  /// the allow list of the built-in user `____system`, because that user needs
+  /// no real allow list.
   static channel_key kept_in();
 
   /// True if `uid` is a system account. `____system` is always one.

@@ -61,11 +61,11 @@ struct request {
   role as = role::look;
   /// The name of the caller, as reported by the shell. It is not verified.
   std::string who;
-  /// If the command has not responded by this time, the inspector sends a
-  /// timeout error and drops any later response.
+  /// The deadline of the command. After this time, the shell gets a timeout
+  /// error, and a later response of the command is dropped.
   std::chrono::steady_clock::time_point deadline;
-  /// Runs a function on the inspector's thread after a delay. Call it only from
-  /// that thread.
+  /// Runs a function after a delay, on the thread that runs the shell commands.
+  /// Call `later` only from that thread.
   later_fun later;
 
   /// Returns the value of a `number` option, or `otherwise` if it was not

@@ -53,9 +53,9 @@ enum class outcome : std::uint8_t {
 };
 
 /// The response to a shell command.
-/// Shape: the shell prints facts, then rows, then notes. Each part may be
-/// empty. Strings from users may contain any byte, so the shell escapes control
-/// characters in its tables.
+/// Shape: the shell prints the single named values (`facts`), then the rows,
+/// then the notes. Each part may be empty. Strings from users may contain any
+/// byte, so the shell escapes control characters in its tables.
 struct table {
   outcome end = outcome::ok;
   std::vector<fact> facts;

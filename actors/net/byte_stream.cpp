@@ -15,8 +15,9 @@ namespace {
 /// The maximum number of blocks in one gather write.
 constexpr std::size_t gather_max = 64;
 
-/// The minimum number of written blocks that justifies removing them from the
-/// queue while other blocks still wait. The removal moves the waiting blocks.
+/// While unwritten blocks are in the write queue, written blocks are removed
+/// only when there are at least this many. Each removal has to move the
+/// unwritten blocks.
 constexpr std::size_t written_blocks_max = 64;
 
 bool socket_would_block() {

@@ -13,7 +13,7 @@ namespace jindou::actors {
 struct forwarded_client {
   enum class verdict : std::uint8_t {
     none, ///< The list of forwarded addresses is empty.
-    /// The client is in `address`, and in `port` if the list has a port.
+    /// The client is in `address`. `port` is set if the list names a port.
     found,
     unreadable, ///< `element` is not a valid address.
   };

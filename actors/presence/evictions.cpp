@@ -14,8 +14,9 @@ namespace jindou::actors {
 
 namespace {
 
-/// The pause after closing all sessions. It gives them time to leave the
-/// session table, so that they are not closed and counted again.
+/// After all sessions were closed, this time must pass before that is done
+/// again. Meanwhile the closed sessions leave the session table, so they are
+/// not closed and counted twice.
 constexpr std::int64_t eviction_interval_ms = 3'000;
 
 std::optional<kick_request> kick_for_command(const command::any& x) {

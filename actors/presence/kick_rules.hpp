@@ -14,8 +14,8 @@ namespace jindou::actors {
 /// How long a kicked client is still served before its connection is closed.
 constexpr std::chrono::seconds kick_linger{2};
 
-/// Returns the kick for the connection `old`, which conflicts with a later
-/// login.
+/// Returns the request that closes the connection `old`, because it conflicts
+/// with a later login of the same user.
 inline kick_request kick_for_login(const std::string& uid, connection_id old,
                                    device_policy::fate fate) {
   if (fate == device_policy::fate::replace)
@@ -25,8 +25,8 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
     kick_linger};
 }
 
-/// Returns the kick for the sessions of a master device whose token was
-/// replaced. A new token means that the user logs in on another device.
+/// Returns the request that closes the sessions of a master device whose token
+/// was replaced. A new token means that the user logs in on another device.
 inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
   return {.uid = uid,
           .flag = flag,

@@ -9,7 +9,8 @@ namespace jindou::actors {
 
 namespace {
 
-/// Shape: `x` must have an identity, as every session in the session table has.
+/// Returns the description of the session `x` as an online device.
+/// Shape: `x` must be logged in, as every session in the session table is.
 online_device online_device_of(const session& x) {
   auto who = x.identity();
   return {x.id(), who->device_flag, who->level};

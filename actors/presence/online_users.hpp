@@ -89,8 +89,8 @@ public:
   virtual std::vector<online_session> page(const online_session& after,
                                            std::size_t limit) const = 0;
 
-  /// Sends the kick to all linked nodes. Completes `done` when all of them have
-  /// confirmed it, or after a timeout.
+  /// Asks all connected nodes to close the sessions that match `x`. Completes
+  /// `done` when all of them have confirmed the request, or after a timeout.
   virtual void kick(kick_request x, reply_ptr<void> done) = 0;
 };
 

@@ -11,18 +11,18 @@
 
 namespace jindou::actors {
 
-/// The presence data that this node still has to send over one link: first the
-/// list of all its sessions, and then each change. Only one update is in flight
-/// at a time. So a burst of logins is sent in batches and needs no flow control
-/// by credit. Pure.
+/// The queue of online status data that this node still has to send to one
+/// other node: first the list of all its sessions, and then each change. Only
+/// one update is in flight at a time. So a burst of logins is sent in batches
+/// and needs no other flow control. Pure.
 class presence_feed {
 public:
   /// The maximum number of waiting changes. If more arrive, the waiting changes
   /// are dropped and the full list of sessions is sent again.
   static constexpr std::size_t waiting_max = 100'000;
 
-  /// `changes` is the number of changes that this node made before the link
-  /// came up. They count as confirmed for this link.
+  /// `changes` is the number of logins, logouts and kicks on this node before
+  /// the link to the peer came up. The peer does not need to confirm them.
   explicit presence_feed(std::uint64_t changes)
       : taken_(changes), confirmed_(changes) {
     // nop
@@ -38,7 +38,8 @@ public:
   /// Records that the peer has applied the last update from `take`.
   void confirm();
 
-  /// Returns the number of the last change that the peer has confirmed.
+  /// Returns how far the peer has confirmed this node's logins, logouts and
+  /// kicks, as the sequence number of the last confirmed change.
   std::uint64_t confirmed() const {
     return confirmed_;
   }
@@ -52,12 +53,14 @@ public:
 
 private:
   std::list<presence_change> waiting_;
-  /// The session at which the full list continues. It has no value when the
-  /// whole list has been sent.
+  /// A new peer gets the list of all local sessions in several parts. This is
+  /// the first session of the next part. It has no value when the whole list
+  /// has been sent.
   std::optional<session_key> listed_to_ = session_key{};
   bool begins_ = true;
-  /// True if changes were dropped in favor of a new full list. They count as
-  /// confirmed only when the end of that list is confirmed.
+  /// True if the queue overflowed, so that its changes were dropped and the
+  /// list of all sessions is sent instead. The dropped changes count as
+  /// confirmed only when the peer confirms the end of that list.
   bool skipped_ = false;
   bool under_way_ = false;
   std::uint64_t taken_;

@@ -10,12 +10,14 @@ namespace jindou::actors {
 
 namespace {
 
-/// The number of rows that one tick checks for removal. This holds the lock for
-/// about 1 ms and frees a million dead rows in 20 s.
+/// The number of remote sessions that each timer tick checks, to free the
+/// outdated ones. This holds the lock for about 1 ms and frees a million
+/// outdated sessions in 20 s.
 constexpr std::size_t rows_swept_per_tick = 5'000;
 
-/// The minimum time between two `light_sender` records. It is well below the
-/// one second for which the gateway gives low-rate senders priority.
+/// The minimum time between two notifications to the peers that a low-rate
+/// sender is active on this node. It is well below the one second for which a
+/// node then gives low-rate senders priority over high-rate senders.
 constexpr std::int64_t light_sender_interval_ms = 250;
 
 } // namespace
@@ -141,8 +143,9 @@ void presence_service::send(node_id to, presence_kind kind, byte_vector body) {
     {peer::batch{to, link->second, peer::service::presence, {std::move(x)}}});
 }
 
-/// Sends the pending updates. Then completes the logins and kicks that all
-/// linked nodes have confirmed or that have timed out.
+/// Sends the pending online status updates to the other nodes. Then completes
+/// each waiting login or kick if all connected nodes have confirmed it, or if
+/// it has timed out.
 void presence_service::flush(guard_type guard) {
   for (auto& [node, epoch] : epochs_)
     if (auto update = state_.take(node))

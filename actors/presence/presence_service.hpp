@@ -24,14 +24,15 @@ struct presence_options {
   /// The wall clock and the steady clock, in milliseconds, as in
   /// `user_services`.
   std::function<std::int64_t()> now_ms, steady_ms;
-  /// The times at which low-rate senders last sent. The gateway uses the same
-  /// object.
+  /// Records when a client with a low message rate last sent a message. The
+  /// gateway shares this object and uses it to slow down high-rate senders.
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
 };
 
-/// Connects `presence_state` to the user actors of this node and to the peer
-/// transport. Thread-safe. It is not an actor, because lookups need a lock
-/// anyway, and this way a login needs no extra actor message.
+/// Lets the nodes of a cluster share which users are online. It connects the
+/// logic in `presence_state` to the local user actors and to the network.
+/// Thread-safe. It is not an actor, because lookups need a lock anyway, and
+/// this way a login needs no extra actor message.
 class presence_service : public remote_sessions {
 public:
   static constexpr std::chrono::milliseconds tick_interval{100};
@@ -41,10 +42,10 @@ public:
 
   explicit presence_service(presence_options options);
 
-  /// Announces a session that is already in the session table. Completes
-  /// `known` when every linked node has confirmed it, or after `confirm_time`.
-  /// After the confirmation, any new login on any node is ordered after this
-  /// one.
+  /// Announces a new session to the other nodes. The session must already be in
+  /// the session table. Completes `known` when every connected node has
+  /// confirmed the session, or after `confirm_time`. After the confirmation,
+  /// every node treats any new login as later than this one.
   void log_in(const session& x, reply_ptr<void> known);
   void log_out(const session& x);
 
@@ -54,13 +55,14 @@ public:
                                    std::size_t limit) const override;
   void kick(kick_request x, reply_ptr<void> done) override;
 
-  /// The peer transport calls these two functions when a link changes and when
-  /// a peer batch arrives.
+  /// The cluster's network layer calls `on_link` when a link to another node
+  /// changes, and `on_batch` when records from another node arrive.
   void on_link(const peer::link_state& x);
   void on_batch(const peer::batch& x);
 
-  /// Frees dead rows, handles timeouts and reports low-rate senders to the
-  /// peers. Call it every `tick_interval`.
+  /// Does the periodic work: frees outdated sessions of other nodes, handles
+  /// timeouts, and notifies the peers if a low-rate sender is active here. Call
+  /// it every `tick_interval`.
   void on_tick();
 
   /// Disconnects from the peer transport and completes all waiting logins and
@@ -84,7 +86,9 @@ private:
   presence_options options_;
   mutable std::mutex mx_;
   presence_state state_;
-  /// The epoch of each link that is up, by node.
+  /// For each connected node, the number (epoch) that identifies the current
+  /// link. Each new link gets a new number, so data from an earlier link can be
+  /// ignored.
   std::map<node_id, std::uint64_t> epochs_;
   std::deque<waiter> waiters_;
   std::int64_t sender_reported_ms_ = light_senders::never;

@@ -12,12 +12,13 @@ namespace jindou::actors {
 
 namespace {
 
-/// With this resolution, stamps stay close to the wall clock at up to one
-/// million logins per second.
+/// The resolution of the logical timestamps (stamps) that order logins. With
+/// this value, they stay close to the wall clock at up to one million logins
+/// per second.
 constexpr std::uint64_t stamps_per_ms = 1'000;
 
-/// The highest stamp that is accepted from the clock or from a peer. The limit
-/// keeps a wrong value from making later stamps overflow.
+/// The highest logical timestamp that is accepted from the clock or from a
+/// peer. The limit keeps a wrong value from making later timestamps overflow.
 constexpr std::uint64_t stamp_max = UINT64_MAX / 2;
 
 std::vector<const presence_row*>

@@ -28,21 +28,24 @@ public:
     /// The sessions of this node that must be closed. Each request names one
     /// connection.
     std::vector<kick_request> kicks;
-    /// The number of ignored changes. A change is ignored if the row limit is
-    /// reached, or if its session does not belong to the sending node.
+    /// The number of changes in the update that were ignored. A change is
+    /// ignored if this node already stores the maximum number of remote
+    /// sessions, or if its session does not belong to the sending node.
     std::size_t dropped = 0;
   };
 
-  /// Stamps a new session of this node and queues it for all linked nodes.
-  /// Returns the number of this change, to be compared with `confirmed`. The
-  /// wall clock `wall_ms` decides the order of two logins only if their nodes
-  /// have not exchanged updates in between.
+  /// Gives a new local session its logical timestamp, and queues the login for
+  /// all connected nodes. Returns the sequence number of this change. All these
+  /// nodes know the login when `confirmed()` reaches that number. The wall
+  /// clock `wall_ms` decides the order of two logins only if their nodes have
+  /// not exchanged updates in between.
   std::uint64_t log_in(presence_row x, std::int64_t wall_ms);
 
   void log_out(const presence_gone& x);
 
-  /// Queues a kick for all linked nodes. Returns the number of this change, to
-  /// be compared with `confirmed`.
+  /// Queues a request to close sessions for all connected nodes. Returns the
+  /// sequence number of this change. All these nodes have applied the request
+  /// when `confirmed()` reaches that number.
   std::uint64_t kick(kick_request x, std::int64_t wall_ms);
 
   void link_up(node_id node, std::uint64_t boot);
@@ -58,11 +61,12 @@ public:
   /// Records that node `by` has applied the last update that was sent to it.
   void confirm(node_id by);
 
-  /// Returns the number of the last change that all linked nodes have
-  /// confirmed.
+  /// Returns the sequence number of the last local change (a login, logout or
+  /// kick) that all connected nodes have confirmed.
   std::uint64_t confirmed() const;
 
-  /// Expires and frees rows of other nodes. See `remote_rows::sweep`.
+  /// Frees the outdated sessions of other nodes, checking at most `rows`
+  /// sessions per call. See `remote_rows::sweep`.
   void sweep(std::int64_t now_ms, std::size_t rows) {
     others_.sweep(now_ms, rows);
   }
@@ -86,9 +90,10 @@ private:
 
   by_session<presence_row> own_;
   remote_rows others_;
-  /// The outgoing feed of each linked node.
+  /// For each connected node, the queue of updates that it still has to get.
   std::map<node_id, presence_feed> feeds_;
-  /// The highest stamp that this node has assigned or received.
+  /// The highest logical timestamp that this node has assigned to a login or
+  /// received from a peer.
   std::uint64_t stamp_ = 0;
   std::uint64_t changes_ = 0;
 };

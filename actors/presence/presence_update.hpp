@@ -16,8 +16,8 @@
 /// all orders of events.
 namespace jindou::actors {
 
-/// The record kinds of `peer::service::presence`. The values are part of the
-/// peer protocol.
+/// The types of records that nodes exchange about online status. The values are
+/// part of the peer protocol.
 enum class presence_kind : std::uint8_t {
   update = 1,
   /// Confirms that the last update was applied. The record has no body.
@@ -33,7 +33,7 @@ struct presence_row {
   online_device device;
   /// The hash of the device id.
   std::uint64_t device_hash = 0;
-  /// The logical time of the login. It is higher than the stamp of every login
+  /// The logical timestamp of the login. It is higher than that of every login
   /// that the session's node knew at that time.
   std::uint64_t stamp = 0;
 
@@ -57,8 +57,9 @@ struct presence_gone {
   bool operator==(const presence_gone&) const = default;
 };
 
-/// A kick for the sessions on other nodes. It does not affect sessions that
-/// logged in after `stamp`, unless it names their connection.
+/// A request to close sessions on other nodes. It does not affect sessions that
+/// logged in after the logical timestamp `stamp`, unless it names their
+/// connection.
 struct presence_kick {
   kick_request request;
   std::uint64_t stamp = 0;
@@ -70,14 +71,15 @@ struct presence_kick {
   bool operator==(const presence_kick&) const = default;
 };
 
-/// One change of presence. The index of each alternative is part of the peer
-/// protocol, so their order must not change.
+/// One change of online status: a login, a logout or a kick. The index of each
+/// alternative is part of the peer protocol, so their order must not change.
 using presence_change
   = std::variant<presence_row, presence_gone, presence_kick>;
 
-/// A batch of changes, in the order in which they happened. The updates from
-/// one with `begins_list` to one with `ends_list` together name all current
-/// sessions of the sending node.
+/// A batch of online status changes, in the order in which they happened. A
+/// node can also send the list of all its sessions, split over several updates.
+/// The first of these updates has `begins_list` set, and the last has
+/// `ends_list` set.
 struct presence_update {
   /// No more changes are added to an update that has reached this size. It
   /// holds about 500 logins, which is about 1 ms of work for the thread of the
@@ -86,7 +88,7 @@ struct presence_update {
 
   bool begins_list = false;
   bool ends_list = false;
-  /// The highest stamp that the sending node knows.
+  /// The highest logical timestamp that the sending node knows.
   std::uint64_t stamp = 0;
   std::vector<presence_change> changes = {};
 
@@ -101,7 +103,8 @@ struct presence_update {
 std::size_t encoded_size_of(const presence_change& x);
 
 /// Encodes an update. Uids and kick texts are truncated to
-/// `limits::name_bytes_max` bytes, and a linger time is limited to about 65 s.
+/// `limits::name_bytes_max` bytes. The delay before a kicked connection is
+/// closed is limited to about 65 s.
 byte_vector encode_presence(const presence_update& x);
 
 /// Decodes an update. Returns nothing if it is malformed or larger than any

@@ -35,17 +35,19 @@ public:
   void link_down(node_id node, std::int64_t now_ms);
   void begin_list(node_id node);
 
-  /// Marks the rows of `node` as dead if they were not added again since
-  /// `begin_list`.
+  /// Call it when `node` has finished sending the list of all its sessions. Its
+  /// stored sessions that were not added again since `begin_list` become
+  /// outdated (dead).
   void end_list(node_id node);
 
-  /// Adds or updates a row. Returns false if the row is new and the limit is
-  /// reached.
+  /// Adds or updates a session of another node. Returns false if the session is
+  /// new and the table is full.
   bool add(std::string_view uid, online_device x);
   void remove(std::string_view uid, connection_id connection);
 
-  /// Marks rows as dead if they have been away for `away_ms_max`. Then checks
-  /// the next `rows` rows and frees the dead ones.
+  /// Frees outdated sessions in small steps. First, all sessions of a node
+  /// become outdated if its link has been down for `away_ms_max`. Then the
+  /// function checks the next `rows` sessions and frees the outdated ones.
   void sweep(std::int64_t now_ms, std::size_t rows);
 
   /// These two functions look up sessions on other nodes for `remote_sessions`.
@@ -56,8 +58,8 @@ public:
   std::vector<online_session> page(const online_session& after,
                                    std::size_t limit) const;
 
-  /// Returns the number of rows in memory, including those that are away or
-  /// dead.
+  /// Returns the number of sessions in memory. This includes the sessions of
+  /// disconnected nodes, and outdated sessions that are not freed yet.
   std::size_t size() const {
     return rows_.size();
   }
@@ -82,8 +84,9 @@ private:
   struct source {
     bool linked = false;
     std::uint64_t boot = 0;
-    /// `list` is the number of the node's latest full list. Rows of lists
-    /// before `oldest` are dead.
+    /// The full session lists that the node sends are numbered, and `list` is
+    /// the latest number. A session is outdated if the last list that contained
+    /// it has a number below `oldest`.
     std::uint32_t list = 0, oldest = 0;
     std::int64_t away_until_ms = INT64_MAX;
 
@@ -102,10 +105,11 @@ private:
   std::size_t rows_max_;
   by_session<row> rows_;
   std::map<node_id, source> sources_;
-  /// The row at which `sweep` continues. Connection 0 means that no pass is in
-  /// progress.
+  /// The session at which the next call of `sweep` continues to search for
+  /// outdated sessions. Connection 0 means that no search is in progress.
   session_key swept_to_;
-  /// True if rows were marked as dead since the last pass of `sweep` began.
+  /// True if sessions have become outdated since `sweep` last began to search
+  /// the table, so that another search is needed.
   bool has_dead_ = false;
 };
 

@@ -9,9 +9,10 @@ namespace jindou::actors {
 
 namespace {
 
-/// Returns how many messages of `x` count as missed if `uid` is offline. The
-/// user's own messages do not count. Nothing counts for listeners, in agent
-/// channels, or for messages that were sent on another node.
+/// Returns how many messages of `x` the user `uid` misses by being offline. The
+/// user's own messages do not count. The result is 0 if the push is only for
+/// selected connections (listeners), if the channel is an agent channel, or if
+/// the messages were sent on another node.
 std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
   if (x.only || x.content->foreign
       || x.content->channel.type == channel_type::agent)

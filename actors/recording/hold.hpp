@@ -15,7 +15,7 @@ constexpr std::chrono::minutes hold_time_max{10};
 
 /// Specifies whether an actor may handle its next event.
 enum class pace : std::uint8_t {
-  free, ///< The actor is not held.
+  free, ///< The actor is not paused.
   step, ///< The actor may handle exactly one event.
   none,
   late, ///< The next event has waited too long and gets an error response.
@@ -27,7 +27,8 @@ inline bool is_held(const hold_state& x) {
 }
 
 /// Returns whether the actor may handle its next event. The actor calls this
-/// before each event. If the actor is held and has steps left, the call uses up
+/// before each event. An operator can pause an actor and then allow it a number
+/// of single steps. If the actor is paused and has steps left, the call uses up
 /// one step.
 inline pace pace_of(hold_state& x) {
   auto until = x.held_until_ns.load(std::memory_order_relaxed);
@@ -43,8 +44,8 @@ inline pace pace_of(hold_state& x) {
   return left > 0 ? pace::step : pace::none;
 }
 
-/// Holds the actor for `time`, starting now. This replaces an earlier hold and
-/// discards its unused steps.
+/// Pauses the actor for `time`, starting now. This replaces an earlier pause,
+/// and discards any single steps that the operator allowed during that pause.
 inline void hold(hold_state& x, std::chrono::nanoseconds time) {
   x.steps = 0;
   x.held_until_ns = steady_ns() + time.count();

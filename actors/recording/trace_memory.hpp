@@ -49,7 +49,8 @@ struct trace {
 /// wrote it. So there is one point in time after which no record is missing.
 class trace_memory {
 public:
-  /// With this many words, a chunk takes 64 KiB including its other members.
+  /// The number of 64-bit words of trace data in one memory chunk. With this
+  /// value, a chunk takes 64 KiB including its other members.
   static constexpr std::size_t chunk_words = 8'190;
 
   struct chunk {
@@ -87,8 +88,8 @@ public:
   /// The maximum number of words in one record.
   static constexpr std::size_t words_max = 2'047;
 
-  /// The chunks that existed at one point in time. The view keeps them alive,
-  /// even if the trace memory drops them.
+  /// A snapshot of the trace memory for a reader. The snapshot keeps its chunks
+  /// of records alive, even if the trace memory drops them.
   struct view {
     std::vector<std::shared_ptr<const chunk>> chunks;
     /// The index in `chunks` of the first chunk that was not full yet.
@@ -120,8 +121,8 @@ public:
   view look() const;
 
 private:
-  /// The chunk that a thread writes to. `owner` is the `number_` of the trace
-  /// memory that the chunk belongs to.
+  /// One thread's reference to the memory chunk into which it writes trace
+  /// records. `owner` identifies the `trace_memory` that the chunk belongs to.
   struct cursor {
     std::uint64_t owner = 0;
     chunk_ptr to;
@@ -149,8 +150,9 @@ private:
   void turn_over(cursor& x);
 
   const std::size_t chunks_max_;
-  /// Identifies this trace memory in the thread-local cursors. A number is
-  /// never reused.
+  /// The unique id of this object. Each thread stores it with its current
+  /// chunk, to know which trace memory the chunk belongs to. An id is never
+  /// reused.
   const std::uint64_t number_;
   mutable std::mutex mx_;
   std::vector<chunk_ptr> open_;

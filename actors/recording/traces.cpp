@@ -18,9 +18,10 @@ constexpr std::size_t names_max = 600;
 
 constexpr trace_word http_bit = trace_word{1} << 63;
 
-/// All connection ids of a node have the same first byte. A `pushed` record
-/// stores this byte once, in its first word. In each connection id of the
-/// record, the result of the push replaces that byte.
+/// The mask for the lower 7 bytes of a connection id. All connection ids of a
+/// node have the same highest byte, so a `pushed` record stores that byte only
+/// once, in its first word. In each connection id, the record uses the highest
+/// byte for the result of the push.
 constexpr trace_word below_first_byte = (trace_word{1} << 56) - 1;
 
 std::string_view clipped(std::string_view name) {

@@ -72,7 +72,7 @@ public:
   /// The result of a push to one connection.
   enum class push : std::uint8_t {
     done,
-    too_slow,  ///< The outbox was full, so the connection is closed.
+    too_slow,  ///< The connection is closed because its output buffer was full.
     gone,      ///< The connection was already closing.
     set_aside, ///< The push failed twice and was quarantined.
   };
@@ -83,19 +83,21 @@ public:
     push how = push::done;
   };
 
-  /// Records that a pusher has finished `x`, which it started at `since_us`. A
-  /// receiver with no connection in `to` was offline.
+  /// Records that a pusher (delivery actor) has finished sending `x` to the
+  /// connections in `to`. It started at `since_us`. A receiver with no
+  /// connection in `to` was offline.
   void pushed(const push_content& x, std::span<const push_to> to,
               std::int64_t since_us);
 
-  /// Records that some receivers missed `x` because the queue of a pusher was
-  /// full.
+  /// Records that some receivers missed the messages in `x`, because the queue
+  /// of a pusher (delivery actor) was full.
   void push_full(const push_content& x);
 
   void acked(connection_id by, std::span<const message_id> ids);
   void resent(connection_id to, message_id id, unsigned attempts);
 
-  /// Records a `written` or `too_slow` event of a connection.
+  /// Records that a connection has written all its output (`written`), or that
+  /// its client reads too slowly (`too_slow`).
   void note(trace_event what, connection_id who);
 
   /// Records an `opened` or `closed` event of a connection.
@@ -127,7 +129,8 @@ traces_ptr no_traces();
 
 // -- decoded records ----------------------------------------------------------
 
-/// A decoded `trace_event::read` record.
+/// A decoded trace record about a message that arrived on a socket or over
+/// HTTP.
 struct read_trace {
   explicit read_trace(const trace& x);
 
@@ -142,7 +145,8 @@ struct read_trace {
   std::string_view client_msg_no;
 };
 
-/// One message of a decoded `trace_event::answered` record.
+/// The result for one message, decoded from the trace record of a response to a
+/// sender.
 struct answer_trace {
   trip_id trip = 0;
   message_id id = 0;
@@ -160,7 +164,7 @@ struct answers_trace {
   std::vector<answer_trace> items;
 };
 
-/// A decoded `trace_event::pushed` record.
+/// A decoded trace record about messages that were pushed to connections.
 struct push_trace {
   explicit push_trace(const trace& x);
 
@@ -170,7 +174,7 @@ struct push_trace {
   std::vector<traces::push_to> to;
 };
 
-/// A decoded `trace_event::opened` or `trace_event::closed` record.
+/// A decoded trace record about a login or a closed connection.
 struct session_trace {
   explicit session_trace(const trace& x);
 

@@ -6,9 +6,10 @@
 
 namespace jindou::actors {
 
-/// The times at which a low-rate sender last sent a message, on this node and
-/// on other nodes. High-rate senders are slowed down for a low-rate sender on
-/// any node, because all nodes write to the same logs.
+/// Records when a client with a low message rate last sent a message, on this
+/// node and on other nodes. While such a client is active, high-rate senders
+/// are slowed down. This applies across nodes, because all nodes write to the
+/// same Raft logs.
 /// Units: milliseconds of the steady clock.
 struct light_senders {
   static constexpr std::int64_t never = INT64_MIN / 2;

@@ -31,7 +31,8 @@ public:
   /// Closes the sessions that match `which`.
   void end(const kick_request& which);
 
-  /// Sends each RECV again whose RECVACK is overdue.
+  /// Sends a message (RECV) again if the client has not acknowledged it in
+  /// time.
   void push_again(const user_services& services);
 
 private:

@@ -31,7 +31,8 @@ public:
   }
 
   /// Returns the next event without removing it, or null if the queue is empty.
-  /// It also completes the deliveries whose events have all been taken.
+  /// When all events of a batch have been taken, this function also
+  /// acknowledges the batch to its sender.
   const user_event* peek() {
     for (;; next_batch()) {
       if (current() && next_ < current()->content.events.size())
@@ -61,9 +62,10 @@ public:
     return res;
   }
 
-  /// Moves to the next batch if the current one is finished and the next one
-  /// starts with a SEND of the same session. Returns true if it has moved. The
-  /// caller must then complete the delivery of the finished batch.
+  /// Lets the caller process the SENDs of several batches together. Moves to
+  /// the next batch if the current one is finished and the next one starts with
+  /// a SEND of the same session. Returns true in that case, and the caller must
+  /// then acknowledge the finished batch to its sender.
   bool turn_to_more_sends() {
     if (next_ < current()->content.events.size() || waiting_.empty()
         || waiting_.front().x->content.from != current()->content.from
@@ -83,8 +85,8 @@ public:
   }
 
   /// Records that an operator has paused this actor with the shell's `hold`
-  /// command. Each queued batch keeps the first time at which this was
-  /// recorded.
+  /// command. Each queued batch remembers since when it has been waiting for
+  /// the paused actor.
   void note_held(std::int64_t now_ms) {
     auto note
       = [=](entry& x) { x.held_ms = x.held_ms == 0 ? now_ms : x.held_ms; };
@@ -93,8 +95,8 @@ public:
       note(x);
   }
 
-  /// Returns the time at which `note_held` first saw the current batch, or 0 if
-  /// it never did.
+  /// Returns the time since which the current batch has waited because an
+  /// operator paused this actor. Returns 0 if no pause has delayed the batch.
   std::int64_t held_since_ms() const {
     return current_.held_ms;
   }

@@ -8,8 +8,10 @@
 
 namespace jindou::actors {
 
-/// The two slots that hold the data of a user's view. One stores the user's
-/// devices, and the other stores the user's channel record.
+/// Lets a user actor check whether its cached user data is still valid. The
+/// data is stored in two slots (parts of the key space). One slot has the
+/// user's devices, and the other has the user's channel record, with flags such
+/// as the ban.
 class user_slots {
 public:
   user_slots(const slot_map& map, std::string_view uid)
@@ -24,9 +26,10 @@ public:
            + map_->cache_validity->version_of(record_);
   }
 
-  /// True if the flags of the channel record, as read at `read_version`, are
-  /// still valid. This needs only the read lease for the record, so an election
-  /// in the Raft group of the devices does not delay a SEND.
+  /// True if the user's flags, such as the ban, are still the same as when they
+  /// were cached at `read_version`. The check needs the read lease only of the
+  /// Raft group that stores the flags. So an election in the group that stores
+  /// the user's devices does not delay a SEND.
   bool has_same_flags(std::uint64_t read_version) const {
     return map_->cache_validity->has_read_lease(map_->group_of[record_])
            && version() == read_version;

@@ -1,5 +1,5 @@
-// The handler of the OnSend chain that asks the back end whether messages may
-// be sent.
+// The step in the processing of a SEND that asks the back end whether the
+// message may be sent.
 
 #include "actors/steady_ms.hpp"
 #include "actors/user/user.hpp"
@@ -34,16 +34,17 @@ step pass_verdicts(sending& x, const std::vector<errc>& verdicts) {
 
 } // namespace
 
-/// The user's queue waits until the back end responds, as it does when a view
-/// is read.
+/// Asks the back end whether the messages in `x` may be sent. The user's later
+/// events wait in the queue until the back end responds, as they do while the
+/// user's data is loaded.
 step user_state::ask_back_end(sending& x) {
   if (x.verdicts)
     return pass_verdicts(x, *x.verdicts);
   auto& self = *x.self;
   auto questions = questions_of(x, self.uid_);
-  // Slow responses add up for the messages in the queue. A message that has
-  // waited too long is rejected. Accepting it would let a high-rate sender
-  // bypass the check.
+  // If the back end is slow, the delays add up for the messages in the queue. A
+  // message that has waited too long is rejected without asking. Accepting it
+  // would let a high-rate sender bypass the back end's check.
   std::chrono::nanoseconds waited{steady_ns() - x.from->arrived_ns()};
   if (questions.empty() || waited > limits::request_deadline)
     return pass_verdicts(x, {});

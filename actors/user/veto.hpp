@@ -9,8 +9,8 @@
 
 namespace jindou::actors {
 
-/// One SEND that the back end must allow or reject. The views and the pointer
-/// are valid only during the call of `veto_fun`.
+/// One SEND that the back end must allow or reject. `from_uid` and `item` are
+/// valid only during the call of `veto_fun`.
 struct veto_question {
   /// The channel as the sender named it, not its stored id.
   channel_key channel;

@@ -25,8 +25,8 @@ std::size_t take_bytes(char* bytes, std::size_t, std::size_t n, void* to) {
 }
 
 /// True if `x` is nested more than 200 levels deep. Copying and writing JSON is
-/// recursive, and a stream snapshot can hold any JSON, so deep nesting could
-/// overflow the stack.
+/// recursive, so deep nesting could overflow the stack. Such input is possible,
+/// because the snapshot of a streamed message can hold any JSON.
 bool is_too_deep(const json& x, int depth = 0) {
   if (x.is_structured())
     for (auto& inner : x)

@@ -112,9 +112,9 @@ struct list_copy {
   }
 };
 
-/// Returns the subscribers of a channel whose list cannot be read from v2
-/// directly. These are the recipients of the last message. If v2 does not know
-/// them, they are the users who have a conversation with the channel.
+/// Guesses the subscribers of a channel whose list cannot be read from v2
+/// directly. Returns the recipients of the channel's last message. If v2 does
+/// not know them, returns the users who have a conversation with the channel.
 uid_set infer_subscribers(worker& by, const channel_key& key,
                           const old_tables& from) {
   uid_set res;

@@ -34,8 +34,9 @@ public:
     before_ = have_ = there.value_or(0);
     if (have_ > last_)
       stop_for_own_messages();
-    // The final run also reads channels that are complete, so that jindou
-    // compares the newest message of every channel.
+    // The final run of the import also reads channels that are already fully
+    // copied. This makes jindou compare the newest message of every channel
+    // with the one in v2.
     done_ = !there || (have_ == last_ && !by.options.last_run);
   }
 
@@ -47,10 +48,10 @@ public:
     return done_;
   }
 
-  /// Returns this channel's part of the request for the next page. The page
-  /// starts with the last message that jindou already has, for two reasons. v2
-  /// omits the flags of the first message of a page, and jindou checks that
-  /// this message equals its own copy.
+  /// Builds the JSON that asks v2 for the next page of this channel's messages.
+  /// The page starts with the last message that jindou already has, for two
+  /// reasons. First, v2 omits the flags of the first message of a page. Second,
+  /// jindou checks that this message equals its own copy.
   json question() const {
     auto res = json_of(key_);
     res["last_msg_seq"] = std::max<message_seq>(have_, 1);
@@ -117,10 +118,10 @@ private:
       send();
   }
 
-  /// Imports the streams of `message`. They must be imported before the
-  /// message, because the next run continues after the last imported message.
-  /// Returns false if a stream is still open, so that the message has to wait
-  /// for a later run.
+  /// Imports the streams of `message`, which hold content that was sent in
+  /// parts. They must be imported before the message, because the next run
+  /// continues after the last imported message. Returns false if a stream is
+  /// still open, so that the message has to wait for a later run.
   bool copy_streams(const json& message) {
     if (!by_.options.last_run && is_streaming(message)) {
       by_.log.note("a stream is open in " + name_of(key_)
@@ -162,9 +163,9 @@ private:
   std::size_t bytes_ = 0;
 };
 
-/// Channels with the same leader in v2 that are read in one request. A batch is
-/// either one long channel, or several short channels that fit into one
-/// response.
+/// A group of channels whose messages are read in one request, from the v2 node
+/// that leads them all. A batch is either one channel with many messages, or
+/// several channels whose messages fit into one response.
 struct channel_batch {
   std::string leader;
   std::vector<const used_channels::value_type*> channels;
@@ -212,13 +213,14 @@ void copy_batch(worker& by, const channel_batch& batch) {
 void copy_messages(worker& by, const old_nodes& nodes,
                    const used_channels& used) {
   std::vector<channel_batch> all;
-  // Maps the id of a leader to the index of its unfinished batch in `all`.
+  // For each v2 node, the index in `all` of the batch that is being filled with
+  // the channels that this node leads.
   std::map<std::uint64_t, std::size_t> open;
   for (auto& x : used) {
     auto [last_seq, leader] = x.second;
     // v2 accepts a sender uid that contains "@", which makes the id of a
-    // one-to-one chat ambiguous. This is reported as a note, because an error
-    // would make every run fail.
+    // one-to-one chat ambiguous. Such a chat is skipped. The report gets only a
+    // note, because an error would make every run fail.
     if (x.first.type == channel_type::person && !split_channel_id(x.first.id)) {
       by.log.note("messages of " + name_of(x.first)
                   + " stay behind: that id does not name two users");

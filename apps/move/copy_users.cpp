@@ -67,10 +67,10 @@ void copy_record(worker& by, const channel_key& key, const old_record& x) {
                tally_of(by.got(done, "record of " + name_of(key))));
 }
 
-/// Returns, for each conversation in `shown`, the sequence number up to which
-/// the user deleted it. v2 does not report this number, but it hides the
-/// deleted messages. If a conversation has fewer than `asked` messages, the
-/// deleted part ends just before its oldest message.
+/// Finds out how far the user has deleted each conversation in `shown`, and
+/// returns that sequence number. v2 does not report this number, but it hides
+/// the deleted messages. So if v2 returned fewer messages than the `asked`
+/// number, the deleted part ends just before the oldest returned message.
 std::map<channel_key, message_seq>
 deleted_of_shown(const std::string& uid, const json& shown, std::size_t asked) {
   std::map<channel_key, message_seq> res;

@@ -25,9 +25,10 @@ json asked_as_user(const channel_key& channel, const char* who) {
   return res;
 }
 
-/// Adds the id, type, visibility, time and sequence number of each stream's
-/// last event to `rows`. Only /message/eventsync of v2 returns them. If that
-/// request fails, the report gets a note.
+/// Adds details of the last event of each message stream to `rows`: its id,
+/// type, visibility, time and sequence number. Only the v2 route
+/// /message/eventsync returns these details. If that request fails, the import
+/// report gets a note.
 void add_last_events(worker& by, const channel_key& channel, json& rows) {
   auto question = asked_as_user(channel, "from_uid");
   question["client_msg_no"] = rows.front()["client_msg_no"];
@@ -58,8 +59,9 @@ json first_header(worker& by, const channel_key& channel, const json& message) {
   return {{is_command_channel(channel.id) ? "sync_once" : "red_dot", 1}};
 }
 
-/// A message that is older than one hour counts as finished, because v2 drops
-/// an open stream 10 minutes after its last event.
+/// True if the streamed message can still get more parts (events). A message
+/// that is older than one hour counts as finished, because v2 drops an open
+/// stream 10 minutes after its last event.
 bool is_streaming(const json& message) {
   using namespace std::chrono;
   auto long_ago = system_clock::to_time_t(system_clock::now() - hours{1});

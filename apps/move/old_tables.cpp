@@ -51,8 +51,8 @@ void walk_by_time(worker& by, const std::string& path, bool upwards,
   }
 }
 
-/// Reads all stored conversations from v2. v2 pages them by position, so rows
-/// can shift between pages while v2 is in use. Large pages reduce the number of
+/// Reads all stored conversations from v2. v2 pages them by offset, so rows can
+/// shift between pages while v2 is in use. Large pages reduce the number of
 /// rows that are missed.
 void read_conversations(worker& by, old_tables& to) {
   json before;

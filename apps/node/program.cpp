@@ -80,12 +80,12 @@ check_certificates(const configs::options& x) {
   return {};
 }
 
-/// Validates the options that only the module that uses them can check: the
-/// proxy addresses and the webhook URLs. If `only_checked` is true, the node
-/// will not start, and this also checks the TLS files and prints warnings to
-/// standard error. A real start loads the TLS files itself, because a problem
-/// with them can be temporary.
-/// Errors: name the option and the problem. The loader adds the file and line.
+/// Validates the options that the configuration loader cannot check itself: the
+/// proxy addresses and the webhook URLs. `only_checked` is true if the node
+/// will not start. In that case, the function also checks the TLS files and
+/// prints warnings to standard error. A real start loads the TLS files itself,
+/// because a problem with them can be temporary.
+/// Errors: the option and its problem. The loader adds the file and line.
 result<void, configs::config_error> check_further(const configs::options& x,
                                                   bool only_checked) {
   auto& gateway = x.gateway;

@@ -31,8 +31,8 @@ std::string usage_of(const shell_command& x) {
   return res + ". Example: " + std::string{x.example};
 }
 
-/// Returns a reply that sorts and limits the rows as the request specifies, and
-/// then forwards the table to `answer`.
+/// Wraps the reply callback `answer`. The wrapper sorts and limits the rows of
+/// a table as the request specifies, and then passes the table to `answer`.
 reply_ptr<table> arranged(request by, reply_ptr<table> answer) {
   return make_reply<table>(
     [by = std::move(by), answer = std::move(answer)](result<table> x) {
@@ -53,8 +53,9 @@ std::vector<std::string> names_that_begin(const registry& all,
   return res;
 }
 
-/// Returns the completions for a word after the command name. These are option
-/// names if the word starts with `--`. Otherwise the command supplies them.
+/// Returns the tab completions for a word after the command name. If the word
+/// starts with `--`, they are option names. Otherwise the command supplies
+/// them.
 std::vector<std::string> arguments_that_begin(const shell_command* of,
                                               std::string_view begin) {
   constexpr std::size_t most = 100;
@@ -74,8 +75,8 @@ double number_of(const std::string& text) {
   return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
 }
 
-/// Logs an admin command. It uses its own copy of the logger, so that no log
-/// level setting can suppress the line.
+/// Writes an audit line for an admin command. The function uses its own copy of
+/// the logger, so that no log level setting can suppress the line.
 void audit(const request& x) {
   auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);

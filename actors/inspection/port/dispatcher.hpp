@@ -17,8 +17,8 @@ struct secrets {
   std::string operate;
 };
 
-/// The deadline and the timer function for one request. The dispatcher copies
-/// both into the `request`.
+/// The deadline of one shell request, and the function with which its command
+/// can schedule delayed work. The dispatcher copies both into the `request`.
 struct request_timing {
   std::chrono::steady_clock::time_point deadline;
   later_fun later;
@@ -31,8 +31,8 @@ class dispatcher {
 public:
   dispatcher(registry commands, secrets keys);
 
-  /// Handles one encoded `question`. It replies exactly once with an encoded
-  /// `table`, either immediately or later from any thread.
+  /// Handles one JSON-encoded request from a shell. Replies exactly once with a
+  /// JSON-encoded `table`, either immediately or later from any thread.
   void ask(std::string_view question, const request_timing& now,
            const reply_ptr<std::string>& answer) const;
 

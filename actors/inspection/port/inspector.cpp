@@ -38,8 +38,9 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
            encode_failure("the node did not respond within "
                           + std::to_string(answer_time.count()) + " s"));
   });
-  // The reply can arrive on any thread, even after this actor has ended. So the
-  // callback only sends a task to the actor.
+  // The command can reply on any thread, even after this actor has ended. So
+  // the callback does not use the actor's state, and only sends a task to the
+  // actor.
   auto back = make_reply<std::string>(
     [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
       auto said

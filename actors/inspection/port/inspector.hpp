@@ -17,9 +17,9 @@
 
 namespace jindou::actors::inspection {
 
-/// Drops exit and error messages, because any remote peer could terminate the
-/// actor with them. The actor is stopped with an empty task instead (see
-/// `end`).
+/// A base class that makes an actor ignore CAF's exit and error messages.
+/// Otherwise any remote peer could terminate the actor by sending one. To stop
+/// the actor, call `end`, which sends it an empty task.
 template <class Base>
 class exit_guard : public Base {
 public:
@@ -69,8 +69,8 @@ private:
 inner_inspector_actor::behavior_type
 inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
 
-/// Passes a request from within this process to the inspector. The inspector
-/// enforces no timeout for it.
+/// Passes a shell request that comes from this process, not from the network,
+/// to the inspector actor. No timeout applies to such a request.
 void ask(const inner_inspector_actor& x,
          const std::shared_ptr<const dispatcher>& of, std::string text,
          reply_ptr<std::string> answer);

@@ -13,9 +13,10 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// The results of `why`, from most to least informative. The node to which the
-/// receiver was connected knows most. Next is the node on which the message was
-/// sent.
+/// The results of the shell command `why`, from most to least informative. If
+/// nodes report different results, the earliest in this list is shown. The node
+/// to which the receiver was connected knows most about a message, followed by
+/// the node on which the message was sent.
 constexpr std::array causes_by_priority{
   cause::acknowledged,     cause::written,          cause::connection_lost,
   cause::tries_used_up,    cause::not_acknowledged, cause::slow_reader,
@@ -25,8 +26,9 @@ constexpr std::array causes_by_priority{
   cause::offline,          cause::refused,          cause::in_log,
   cause::in_channel_queue, cause::in_user_queue};
 
-/// Ranks the response of one node. The response with the lowest value supplies
-/// the facts and notes of the merged table.
+/// Ranks one node's response to a shell command that ran on several nodes. The
+/// response with the lowest rank supplies the named values (`facts`) and the
+/// notes of the merged table.
 std::pair<bool, std::ptrdiff_t> rank_of_response(const node_answer& x) {
   auto at = std::ranges::find_if(causes_by_priority, [&x](cause why) {
     return !x.said.facts.empty() && x.said.facts[0].text == to_string(why);

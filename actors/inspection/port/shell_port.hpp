@@ -27,9 +27,10 @@ struct shell_port_options {
 /// to connect.
 constexpr const char* app_identifier = "jindou/inspection";
 
-/// The network port for shells. It runs its own actor system, separate from
-/// that of the node, because a peer on a CAF port can send messages to any
-/// actor of that system. Only reply objects connect the two systems.
+/// The network port to which `jindou-shell` connects. The port has its own
+/// actor system, because a peer on a CAF port can send messages to any actor of
+/// that system. Only reply callbacks connect this system with the node's actor
+/// system.
 class shell_port {
 public:
   /// Starts the inspector and opens the port.

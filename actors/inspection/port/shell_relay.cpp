@@ -48,9 +48,9 @@ void shell_relay::on_link(const peer::link_state& x) {
     links_.erase(x.node);
 }
 
-/// Handles requests and responses from another node. It does not hold the
-/// flow-control credit of the batch, because a slow command must not block a
-/// lane of the link.
+/// Handles shell requests and responses from another node. For flow control,
+/// the batch counts as processed at once, not when its commands finish.
+/// Otherwise a slow command could block other traffic on the link.
 void shell_relay::on_batch(const peer::batch& x) {
   std::lock_guard guard{mutex_};
   for (auto& one : x.records) {
@@ -101,8 +101,9 @@ void shell_relay::send(const asker& to, record_kind kind,
   byte_vector body;
   append_le(body, to.number);
   jindou::append_text(body, text);
-  // Requests use the control lane, because operators need the shell most when
-  // the other lanes are blocked.
+  // A link between two nodes has several lanes, which are streams with separate
+  // flow control. Requests use the control lane, because operators need the
+  // shell most when the other lanes are blocked.
   auto lane = kind == line_kind ? peer::lane::control : peer::lane::bulk;
   peer::record one{kind, lane, shared_bytes{std::move(body)}};
   send_({{to.node, to.epoch, peer::service::shell, {std::move(one)}}});

@@ -14,8 +14,8 @@
 namespace jindou::actors::inspection {
 
 /// Forwards shell commands to cluster members and collects their responses.
-/// Both stay plain strings here, so that the thread of the peer transport does
-/// no parsing. Any thread may call the functions.
+/// Commands and responses stay plain strings here, so that the cluster's
+/// network thread does no parsing. Any thread may call the functions.
 class shell_relay : public std::enable_shared_from_this<shell_relay> {
 public:
   /// A function that runs a command line on this node. It must not reply before
@@ -25,8 +25,8 @@ public:
   /// The maximum number of relayed commands that this node runs at the same
   /// time.
   static constexpr std::size_t answering_max = 64;
-  /// The maximum size of one response. It also limits the total size of the
-  /// responses that wait for flow-control credit on one link.
+  /// The maximum size of one response. The same limit applies to the total size
+  /// of the responses that wait for a congested link to another node.
   static constexpr std::size_t answer_bytes_max = 3 << 20;
 
   shell_relay(node_id self, peer::sender send);

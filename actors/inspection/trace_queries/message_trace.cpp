@@ -95,9 +95,10 @@ void message_traces::begin(const trace& x, const wanted& which) {
   all_.push_back(std::move(p));
 }
 
-/// Returns the message with this `trip_id`, or nullptr. A client can reuse a
-/// client seq or message number, so the last message that was read at or before
-/// `at_us` is chosen.
+/// Returns the message with the temporary trace id `trip`, or nullptr. Several
+/// messages can have the same id, because a client can reuse a client seq or
+/// message number. So the function chooses the last one that the node received
+/// at or before `at_us`.
 message_trace* message_traces::find(trip_id trip, std::int64_t at_us) {
   auto found = by_trip_.find(trip);
   if (found == by_trip_.end())
@@ -163,8 +164,9 @@ void message_traces::answer(const trace& x) {
   }
 }
 
-/// Applies a `pushed` record to its messages. The push stages of a message end
-/// when its slowest receiver is finished.
+/// Updates the traces of the messages that a `pushed` trace record names. A
+/// message has many receivers, so the slowest one determines when the stages
+/// `push_queue` and `write` end.
 void message_traces::push(const trace& x) {
   push_trace in{x};
   auto last = in.since_us;

@@ -24,9 +24,11 @@ enum class stage : std::uint8_t {
   channel_queue,
   log,   ///< The message waits until its Raft entry is committed and durable.
   apply, ///< The message waits for its sequence number and the response.
-  push_queue, ///< The message waits until the last pusher starts to push it.
-  write,      ///< The message waits until it is written to the last connection.
-  count,      // The number of stages. Must be last.
+  /// The message waits until the last pusher (delivery actor) starts to send
+  /// it.
+  push_queue,
+  write, ///< The message waits until it is written to the last connection.
+  count, // The number of stages. Must be last.
 };
 constexpr auto stages = static_cast<std::size_t>(stage::count);
 std::string_view to_string(stage x);
@@ -83,8 +85,8 @@ class message_traces {
 public:
   using wanted = std::function<bool(const read_trace&)>;
 
-  /// Builds the traces of the messages that were read at or after `since_us`
-  /// and for which `which` returns true.
+  /// Builds the traces of the messages that the node received at or after
+  /// `since_us` and for which `which` returns true.
   message_traces(const trace_memory::view& from, std::int64_t since_us,
                  const wanted& which);
 
@@ -102,7 +104,8 @@ private:
            std::int64_t at_us);
 
   std::vector<message_trace> all_;
-  /// Maps a `trip_id` to the index in `all_` of the last message with that id.
+  /// Finds messages by their temporary trace id, which need not be unique.
+  /// `by_trip_` holds the index in `all_` of the last message with each id.
   /// `earlier_[i]` is the index of the previous message with the same id as
   /// message `i`.
   std::unordered_map<trip_id, std::size_t> by_trip_;
@@ -113,8 +116,9 @@ private:
   std::unordered_map<connection_id, std::vector<std::int64_t>> written_;
 };
 
-/// Returns the channel of the message in a `read` record, with the channel id
-/// under which messages are stored.
+/// Returns the channel of the message that the trace record `x` describes. The
+/// result has the channel id under which messages are stored, which can differ
+/// from the id that the sender wrote.
 channel_key channel_of(const read_trace& x);
 
 } // namespace jindou::actors::inspection

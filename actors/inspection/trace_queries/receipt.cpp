@@ -12,8 +12,8 @@ bool holds(std::span<const std::uint64_t> all, std::uint64_t x) {
   return std::find(all.begin(), all.end(), x) != all.end();
 }
 
-/// Keeps the earliest time in `what`. A value of 0 means that it is not set
-/// yet.
+/// Sets `what` to `at_us` if `at_us` is earlier, or if `what` is still 0 (not
+/// set).
 void first(std::int64_t& what, std::int64_t at_us) {
   if (what == 0 || at_us < what)
     what = at_us;

@@ -27,7 +27,8 @@ struct handover {
   std::int64_t closed_us = 0;
 };
 
-/// Specifies the message and the user for which a `receipt` is built.
+/// Specifies the message and the user whose delivery history (`receipt`) is
+/// looked up in the traces.
 struct receipt_question {
   std::string_view uid;
   /// The hash of the channel whose subscriber list determines the receivers.
@@ -48,10 +49,12 @@ struct receipt {
   /// One entry for each connection of the user that is open now or appears in
   /// the traces.
   std::vector<handover> links;
-  /// True if at least one pusher has finished pushing the message.
+  /// True if at least one pusher (an actor that delivers messages to
+  /// connections) has finished with the message.
   bool pushed = false;
   std::int64_t pushed_us = 0;
-  /// True if the message found the queue of at least one pusher full.
+  /// True if at least one pusher (delivery actor) could not accept the message
+  /// because its queue was full.
   bool push_full = false;
 
   /// Specifies whether the user first joined or first left the subscribers

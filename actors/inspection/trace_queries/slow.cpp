@@ -29,7 +29,8 @@ std::string digits_of_us(std::int64_t us) {
   return digits(std::chrono::microseconds{us});
 }
 
-/// If the sender has no response yet, returns a copy of the trace in which the
+/// Makes the waiting time of an unfinished message count in its duration. If
+/// the sender has no response yet, returns a copy of the trace in which the
 /// current stage ends at `now_us`. Otherwise returns the trace unchanged.
 message_trace as_of_now(message_trace x, std::int64_t now_us) {
   if (!x.is_answered())

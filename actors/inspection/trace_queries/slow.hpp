@@ -25,7 +25,8 @@ struct clock_pair {
 };
 
 /// Returns a table of the `limit` slowest messages, with the duration of each
-/// stage. For a message without a response, the time until `now` counts. Pure.
+/// stage. A message whose sender has no response yet is measured until `now`.
+/// Pure.
 table slowest(const std::vector<message_trace>& of, std::size_t limit,
               const clock_pair& now);
 

@@ -10,9 +10,9 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// `tap` assumes that the last event of a message occurs within this time. It
-/// searches this far before its time range to find the messages that later
-/// events belong to.
+/// The longest time for which the shell command `tap` expects a message to
+/// produce events. An event in the requested time range can belong to an
+/// earlier message, so `tap` searches this much further back for messages.
 constexpr std::int64_t journey_us = 10'000'000;
 
 bool is_of_connection(trace_event x) {

@@ -34,8 +34,8 @@ std::string_view to_string(cause x) {
 
 namespace {
 
-/// Returns the queue in which a message waits. The sender must not have a
-/// response yet.
+/// Returns the queue in which a message is waiting, as a result for the shell
+/// command `why`. Call it only for a message whose sender has no response yet.
 cause queue_of(const message_trace& x) {
   switch (x.reached()) {
   case stage::log:
@@ -57,8 +57,8 @@ bool is_command(const why_facts& x) {
   return (x.way && x.way->sync_once) || (x.kept && x.kept->sync_once);
 }
 
-/// Returns the cause if the message was not pushed to any connection of the
-/// user.
+/// Explains, for the shell command `why`, why a message was not pushed to any
+/// connection of the user.
 cause cause_if_not_pushed(const why_facts& x) {
   using change = receipt::change;
   if (x.at->first_change == change::joined)
@@ -126,7 +126,8 @@ std::string reason_of(const message_trace& x, bool store_full) {
   case errc::busy:
     return "The queue of " + where + " was full.";
   case errc::unavailable:
-    // A full disk causes `unavailable` even before the message reaches the log.
+    // A full disk causes the error `unavailable` even before the message
+    // reaches the Raft log.
     if (store_full)
       return "The disk of the store is full.";
     if (in_log)
@@ -138,9 +139,9 @@ std::string reason_of(const message_trace& x, bool store_full) {
   }
 }
 
-/// If the user has several connections, the result is that of the connection
-/// where the delivery got furthest. This relies on the order of the values in
-/// `cause`.
+/// Determines why the user did or did not receive the message. If the user has
+/// several connections, the connection on which the delivery got furthest
+/// decides. This relies on the order of the values in `cause`.
 cause cause_of(const why_facts& x) {
   if (x.way && !x.way->is_answered() && !x.kept)
     return queue_of(*x.way);

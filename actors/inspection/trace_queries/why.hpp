@@ -60,13 +60,14 @@ struct why_facts {
   /// The delivery of the message to the user. It is set only if the message was
   /// accepted.
   std::optional<receipt> at;
-  /// True if the user is a receiver of the channel now. Empty if this is
-  /// unknown.
+  /// True if the user is currently among the users who receive the channel's
+  /// messages. Empty if this is unknown.
   std::optional<bool> member;
   /// True if no trace record has been dropped since the message was sent.
   bool remembered = false;
-  /// False if this node need not push the message. A cluster member pushes a
-  /// message only if a receiver is connected to that member.
+  /// False if it is normal that this node did not push the message to anyone. A
+  /// cluster member pushes a message only if a receiver is connected to that
+  /// member.
   bool push_expected = true;
   std::int64_t now_us = 0;
   /// The interval and the maximum number of retries for an unacknowledged RECV.
@@ -74,11 +75,13 @@ struct why_facts {
   unsigned retry_max = 0;
 };
 
-/// Returns the result for one connection, or nullopt if that connection neither
-/// sent the message nor had it pushed.
+/// Returns why one connection did or did not receive the message. Returns
+/// nullopt if the connection did not send the message and the message was not
+/// pushed to it.
 std::optional<cause> cause_at(const handover& x, const why_facts& of);
 
-/// Returns the overall result for all connections of the user. Pure.
+/// Returns why the user did or did not receive the message, considering all of
+/// the user's connections. Pure.
 cause cause_of(const why_facts& x);
 
 /// Returns a sentence that explains why and where a message was rejected.

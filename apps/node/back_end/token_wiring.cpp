@@ -19,8 +19,8 @@ follow_named_tokens(actors::change_router& router,
       tokens->follow(put->name, put->value);
   });
   auto read = await_reply<void>([&](const reply_ptr<void>& done) {
-    // This callback runs in the applier's thread, so no token can change
-    // between the read and the update of `tokens`.
+    // This callback runs on the thread that applies Raft entries. So no token
+    // can change between the read from the store and the update of `tokens`.
     auto take = [tokens, done](const result<control_values>& all) {
       if (!all)
         return done->answer(all.error());

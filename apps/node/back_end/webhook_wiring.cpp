@@ -31,8 +31,9 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.node = static_cast<node_id>(of.config->node.id);
   x.now_ms = of.now_ms;
   x.steady_ms = actors::steady_ms;
-  // Also require the read lease. A leader that is partitioned from the other
-  // nodes would treat all of their users as offline.
+  // For webhooks, a node counts as the leader only while it also holds the read
+  // lease. Otherwise a leader that is partitioned from the other nodes would
+  // treat all of their users as offline.
   x.leads = [known = of.slots->cache_validity](group_id group) {
     return known->leads(group) && known->has_read_lease(group);
   };
@@ -61,9 +62,9 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   return x;
 }
 
-/// Reads the saved log positions at which the webhooks continue. The result
-/// covers the enabled webhooks, and disabled webhooks that still have a saved
-/// position.
+/// Reads how far each webhook has reported the Raft logs, so that it can
+/// continue from there. The result covers the enabled webhooks, and disabled
+/// webhooks that still have a saved position.
 result<webhooks::start_positions>
 hook_positions_of(const back_end::parts& of,
                   const webhooks::destinations& all) {
@@ -140,7 +141,8 @@ result<void, start_error> back_end::open(const parts& of) {
                                                    *positions, health_);
   auto started = await_reply<void>(
     [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
-  // No webhook is enabled. The reporter only had to remove old saved positions.
+  // If no webhook is enabled, stop the webhook reporter again. It was started
+  // only to delete the saved log positions of disabled webhooks.
   if (started && all->empty())
     close();
   return {};

@@ -37,21 +37,23 @@ public:
   back_end();
   ~back_end();
 
-  /// Starts the HTTP client and the webhook reporter. Call it before the node
-  /// accepts messages. Otherwise a message could be stored before the first log
-  /// position of a webhook, and would never be reported.
+  /// Starts the HTTP client and the reporter that sends the webhooks. Call it
+  /// before the node accepts messages. Otherwise a message could be stored
+  /// before the point in the Raft log at which a webhook starts, and would
+  /// never be reported.
   /// Errors: an invalid URL, secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
-  /// Adds the back-end callbacks to the services of the user actors and channel
-  /// actors, and the webhook states to the alerts. Call the first two overloads
-  /// before `build_chains`.
+  /// Connects the back end to the rest of the node. The first two overloads
+  /// give the user actors and the channel actors their back-end callbacks, and
+  /// must be called before `build_chains`. The third makes the state of the
+  /// webhooks available to the alerts.
   void attach(actors::user_services& to) const;
   void attach(actors::channel_services& to) const;
   void attach(actors::inspection::watch& to) const;
 
-  /// Waits up to 2 seconds for requests in flight and saves the log positions,
-  /// so that no event is sent twice after a graceful shutdown.
+  /// Waits up to 2 seconds for webhook requests in flight, and saves how far
+  /// each webhook has got. So no event is sent twice after a graceful shutdown.
   void drain(std::chrono::steady_clock::time_point deadline) const;
 
   void close();

@@ -9,8 +9,9 @@ namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
 
-/// A good backup is overdue at this age. It allows for the longest day (25
-/// hours) and for several hours to copy a large store.
+/// A problem is reported when the last good backup reaches this age. The value
+/// allows for the longest day (25 hours) and for several hours to copy a large
+/// store.
 constexpr std::int64_t backup_late_hours = 30;
 
 } // namespace

@@ -13,14 +13,15 @@ namespace jindou::app {
 class backup_plan {
 public:
   /// `whole` is the start time of the last complete backup. `good` is the start
-  /// time of the last complete backup that is not suspect.
+  /// time of the last complete backup that is not suspect. A suspect backup is
+  /// one that may be corrupt, lack messages or hold the wrong store.
   backup_plan(configs::time_of_day at, std::int64_t whole, std::int64_t good,
               std::int64_t now);
 
   bool due(std::int64_t now) const;
 
   /// Records a complete backup that started at `begun`. `warning` says why the
-  /// backup is suspect, and is empty for a good backup.
+  /// backup may be unsafe to restore, and is empty for a good backup.
   void made(std::int64_t begun, std::string warning);
 
   void failed(std::int64_t now, std::string why);

@@ -71,8 +71,9 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   prune(now);
   auto ended = std::make_shared<std::promise<backup_state>>();
   auto outcome = ended->get_future();
-  // The backup runner's thread marks a suspect backup, because that thread
-  // still runs after the scheduler's thread has stopped.
+  // This callback marks a finished backup as suspect if it may be corrupt or
+  // lack messages. It runs on the thread that makes the backup, because that
+  // thread keeps running after the scheduler's thread has stopped.
   auto then = [ended](const backup_state& x) {
     if (x.at == backup_state::step::done && !x.good())
       if (auto done = storage::backup_series::mark_suspect(x.dir); !done)
@@ -87,8 +88,8 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   // operator who restores the newest good backup must not get that store.
   foreign_ = series_.look(now).foreign;
   auto path = series_.path_at(now, !foreign_.empty());
-  // The runner rejects the start while a manual backup is running. The daily
-  // backup then stays due and is tried again at the next check.
+  // `start` fails while a manual backup is running. The daily backup is then
+  // tried again at the next check.
   if (backups_.start(path, config_->backup.free_bytes_min, then).empty())
     under_way_ = std::move(outcome);
 }

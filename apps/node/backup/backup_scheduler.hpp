@@ -63,8 +63,9 @@ private:
   std::optional<backup_plan> plan_;
   std::future<backup_state> under_way_;
   std::int64_t begun_ = 0;
-  /// The path of a backup of another store, which makes the running backup
-  /// suspect. Empty if there is no such backup.
+  /// The path of the newest good backup if it belongs to another store, and
+  /// empty otherwise. If it is set, the running backup is marked as suspect,
+  /// because this node may have started with the wrong data.
   std::string foreign_;
   std::int64_t good_before_start_ = 0;
   std::atomic<std::shared_ptr<const report>> last_{

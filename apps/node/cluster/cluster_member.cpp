@@ -79,10 +79,11 @@ result<void, start_error> cluster_member::open() {
   return {};
 }
 
-/// On a bootstrap node that is still the only voter of a group, waits up to 1.5
-/// seconds for a link to another member. The data directory could be an old
-/// copy from before the bootstrap, and the node would then acknowledge messages
-/// without the other members. Only a handshake can reveal that. Running members
+/// Guards against starting the first node of a cluster (the bootstrap node)
+/// with a data directory from before the cluster was formed. Such a node would
+/// acknowledge messages without the other members, and only a handshake with
+/// one of them can reveal that. So if this node is the only voter of a Raft
+/// group, the function waits up to 1.5 seconds for a link. Running members
 /// reconnect once per second.
 void cluster_member::wait_for_first_link() const {
   if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
@@ -111,10 +112,12 @@ cluster::link::handshake cluster_member::handshake_for(node_id to) const {
   return x;
 }
 
-/// Handles an accepted handshake by storing the data UUID of the bootstrap
-/// node, if it is not stored yet. A learner stores it before it gets the first
-/// log entry from that node. The bootstrap node stores its own UUID when a
-/// majority of the members has accepted it.
+/// Records from which data directory the cluster was started, when a peer's
+/// handshake is accepted. The function stores the UUID of the data directory of
+/// the first member (the bootstrap node), unless it is already stored. Any
+/// other member stores the UUID before it gets the first log entry from that
+/// node. The bootstrap node stores it when a majority of the members has
+/// accepted its handshake.
 void cluster_member::on_peer_accepted(const cluster::link::handshake& other) {
   if (!self_.founder_uuid.empty())
     return;

@@ -11,9 +11,10 @@
 
 namespace jindou::app {
 
-/// Shares online status between the members of a cluster. It connects the
-/// presence service and the session evictions to the peer links, to the applied
-/// log entries and to a timer. It must be destroyed before the actor system.
+/// Shares online status between the members of a cluster, and closes sessions
+/// whose access was revoked. It supplies the objects that do this work with
+/// network events, applied Raft entries and timer ticks. It must be destroyed
+/// before the actor system.
 class member_presence {
 public:
   member_presence(caf::actor_system& system, const slot_map& slots,
@@ -22,18 +23,19 @@ public:
   member_presence& operator=(const member_presence&) = delete;
   ~member_presence();
 
-  /// Returns the presence service, the evictions and the login barrier, which
-  /// the user actors need.
+  /// Returns the cluster services that the user actors need. They share online
+  /// status, close revoked sessions, and delay a login until this node has
+  /// caught up with the Raft logs.
   const std::shared_ptr<const actors::member_sessions>& parts() const {
     return parts_;
   }
 
-  /// Returns the callbacks through which the peer transport delivers link
-  /// changes and presence batches.
+  /// Returns the callbacks that the cluster's network layer calls when a link
+  /// changes or online status data arrives.
   peer::receiver receiver() const;
 
-  /// Returns the callback that the change router must call for each applied
-  /// command.
+  /// Returns a callback that closes the sessions whose access a Raft command
+  /// revokes. `change_router` must call it for each applied command.
   std::function<void(const command::any&, bool replayed)> watcher() const;
 
 private:

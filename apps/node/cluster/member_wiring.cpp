@@ -14,9 +14,10 @@ using cluster::link::handshake;
 
 namespace {
 
-/// True if the store was created to bootstrap a cluster, and no majority of the
-/// members has accepted it yet. A store that was created for a single node does
-/// not match, because its replica ids have no offset.
+/// True if this store was created for the first node of a new cluster, and no
+/// majority of the members has accepted it yet. Returns false for a store that
+/// was created for a single node. Such a store is recognized by its replica
+/// ids, which lack the offset that is derived from the data directory's UUID.
 bool is_unconfirmed_bootstrap(const storage::start_report& found) {
   auto offset = storage::replica_offset_of(found.data_uuid);
   return found.founder_uuid.empty() && found.restored_at == 0
@@ -63,8 +64,9 @@ handshake handshake_of(const storage::start_report& found) {
   res.boot = found.boot_id;
   res.groups.resize(found.replicas.size());
   for (auto& x : found.replicas) {
-    // Start with the maximum as the last log index. A quarantined replica keeps
-    // this value, because the length of its log is unknown.
+    // Start with the maximum value as the last log index. A replica that is out
+    // of service (quarantined) keeps this value, because the length of its log
+    // is unknown.
     if (x.row.group < res.groups.size())
       res.groups[x.row.group]
         = {.replica = x.row.replica_id, .last = UINT64_MAX};

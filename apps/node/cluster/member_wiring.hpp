@@ -14,8 +14,10 @@
 /// simulated nodes can use the same wiring.
 namespace jindou::app {
 
-/// Configures a Raft host, before it is spawned, as one of `members`. Also sets
-/// the read barrier of `slots`. The caller sets the random seed.
+/// Prepares the options of the Raft host (the actor that runs all Raft groups)
+/// for a cluster of `members`. Call it before the host is spawned. It also sets
+/// `slots.barrier`, with which reads wait for committed entries to be applied.
+/// The caller sets the random seed.
 /// Shape: `host.writer`, `host.appliers` and `slots.cache_validity` must be
 /// set.
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
@@ -27,9 +29,9 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
 /// startup. The caller sets the field `process`.
 cluster::link::handshake handshake_of(const storage::start_report& found);
 
-/// Asks the log writer to store a row that belongs to this node only. `writer`
-/// is a weak address, because a strong handle would keep the writer's thread
-/// alive and block the shutdown of the node.
+/// Stores a row on this node only, without replication, by sending it to the
+/// log writer actor. `writer` is a weak address, because a strong handle would
+/// keep the writer's thread alive and block the shutdown of the node.
 void keep_note(const caf::actor_addr& writer, storage::row_put row);
 
 } // namespace jindou::app

@@ -65,10 +65,10 @@ void print_checksum(const storage::result<storage::copy_manifest>& x,
               storage::date_of(*x).c_str());
 }
 
-/// Reads a file into the kernel's page cache, up to half the size of the
-/// physical memory. SQLite checks single pages from the end of the file
-/// backwards, which is much slower than sequential reads. Read errors are
-/// ignored here, because SQLite reports them.
+/// Speeds up the store check by loading a file into the kernel's page cache, up
+/// to half the size of the physical memory. SQLite checks single pages from the
+/// end of the file backwards, which is much slower than sequential reads. Read
+/// errors are ignored here, because SQLite reports them.
 void read_ahead(storage::plain_file& file) {
   auto left
     = std::int64_t{::sysconf(_SC_PHYS_PAGES)} / 2 * ::sysconf(_SC_PAGESIZE);
@@ -113,8 +113,9 @@ int check_store(const configs::options& chosen) {
                                         storage::plain_file::mode::read);
   auto store
     = storage::offline_store::open(dir, window_of(chosen), std::ref(damage));
-  // Start the sequential reads only after the store is open. Otherwise the
-  // single-page reads of the open would have to wait for them.
+  // Start the sequential reads of the file only after the store is open.
+  // Opening the store reads single pages, and these reads would otherwise have
+  // to wait.
   std::optional<storage::result<storage::copy_manifest>> sum;
   auto checking = std::async([&] {
     if (is_backup(dir))

@@ -14,8 +14,9 @@ namespace jindou::app {
 void add_raft_gauges(metrics& to,
                      const std::shared_ptr<cluster::host_port>& host);
 
-/// Registers the metrics that only a cluster member has: those per Raft group,
-/// per other member, and per lane of a link.
+/// Registers the metrics that only a cluster member has. There are metrics for
+/// each Raft group, for each other member, and for each stream (lane) of the
+/// connection to a member.
 void add_member_gauges(
   metrics& to, const std::shared_ptr<cluster::host_port>& host,
   const std::shared_ptr<cluster::link::transport_port>& peer_transport,

@@ -17,8 +17,9 @@ namespace {
 
 namespace inspection = actors::inspection;
 
-/// Caches the queue sizes of the pools for 500 ms, so that all gauges of one
-/// scrape share one measurement. Measuring is slow when there are many actors.
+/// Caches the queue sizes of the user, channel and pusher actors for 500 ms, so
+/// that all gauges of one scrape share one measurement. Measuring is slow when
+/// there are many actors.
 class recent_loads {
 public:
   explicit recent_loads(std::function<inspection::pool_loads()> look)
@@ -91,8 +92,9 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
 
 } // namespace
 
-/// Registers the gauges of the actor pools. Their cache needs no lock, because
-/// only the HTTP thread reads the gauges.
+/// Registers the gauges for the number of actors and their queue sizes. The
+/// cache of these values needs no lock, because only the HTTP thread reads the
+/// gauges.
 void node::impl::add_pool_gauges() {
   auto loads = std::make_shared<recent_loads>(
     [this] { return inspection::loads_of(*users_, *channels_, *pushers_); });

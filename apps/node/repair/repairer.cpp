@@ -15,8 +15,9 @@
 
 namespace jindou::app {
 
-/// A message from the peer transport to the repairer. It is a change of a
-/// link's state if `link` is set, and a peer batch otherwise.
+/// A message from the network layer to the actor that repairs corrupt log
+/// entries. If `link` is set, it reports a change of the link to another node.
+/// Otherwise it carries records from another node.
 struct repair_input {
   std::optional<peer::link_state> link;
   peer::batch batch;

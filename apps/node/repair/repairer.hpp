@@ -33,8 +33,8 @@ struct repairer_options {
 storage::result<caf::actor> start_repairer(caf::actor_system& system,
                                            repairer_options options);
 
-/// Returns the callbacks through which the peer transport delivers link changes
-/// and peer batches to `repairer`.
+/// Returns the callbacks that forward link changes and records from other nodes
+/// to the actor `repairer`.
 peer::receiver repair_receiver(const caf::actor& repairer);
 
 } // namespace jindou::app

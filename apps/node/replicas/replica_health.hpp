@@ -22,15 +22,15 @@ public:
                  std::shared_ptr<const storage::store_health> store,
                  std::shared_ptr<const storage::damage_list> damage);
 
-  /// Adds the state of the Raft host. Call it once during the start, before
-  /// `not_ready` or `broken`.
+  /// Makes the health checks include the state of the running Raft groups. Call
+  /// it once during the start, before `not_ready` or `broken`.
   void follow(const cluster::raft_host_options& host, bool in_cluster);
 
   /// Returns why the node cannot take all traffic, or "" if it can.
   std::string not_ready() const;
 
-  /// Like `not_ready`, but ignores a full disk, because reads and deliveries
-  /// still work then.
+  /// Returns why the node cannot work, or "" if it can. Unlike `not_ready`, it
+  /// ignores a full disk, because reads and deliveries still work then.
   std::string broken() const;
 
   /// Returns the groups with a corrupt replica, found at the start or later.
@@ -50,7 +50,8 @@ private:
   std::shared_ptr<const storage::store_health> store_;
   std::shared_ptr<const storage::damage_list> damage_;
   std::shared_ptr<const cluster::host_status> status_;
-  /// The port to the Raft host of a cluster member. Null on a single node.
+  /// The thread-safe interface to the actor that runs the Raft groups. Null on
+  /// a single node.
   std::shared_ptr<const cluster::host_port> member_;
   std::size_t running_groups_ = 0;
 };

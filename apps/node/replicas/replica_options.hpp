@@ -27,7 +27,7 @@ std::shared_ptr<storage::damage_list>
 damage_list_of(const storage::start_report& report,
                const log_writer_actor& writer);
 
-/// Returns the latest log time of all replicas.
+/// Returns the newest timestamp in the Raft logs of this node's replicas.
 /// Units: milliseconds since 1970.
 std::int64_t newest_log_time(const storage::start_report& report);
 
@@ -37,17 +37,20 @@ std::int64_t newest_log_time(const storage::start_report& report);
 std::uint32_t data_groups_of(const storage::start_report& report,
                              const shared_options& config);
 
-/// Returns the Raft group of each slot in a cluster with `groups` data groups.
+/// Returns the table that assigns each slot (a part of the key space) to one of
+/// the `groups` Raft groups that hold data.
 std::shared_ptr<const storage::group_map> groups_of_slots(std::uint32_t groups);
 
-/// Returns the options of the applier. The caller adds the actor handles.
+/// Returns the options of the applier, the actor that applies committed Raft
+/// entries. The caller adds the actor handles.
 storage::applier_options
 applier_options_of(const shared_options& config,
                    std::shared_ptr<const storage::start_report> report,
                    std::shared_ptr<cache_validity> versions, metrics_ptr stats);
 
-/// Returns the options of the Raft host, without the quarantined replicas. The
-/// caller adds the actor handles.
+/// Returns the options of the Raft host, the actor that runs all Raft groups.
+/// Replicas that are out of service (quarantined) are left out. The caller adds
+/// the actor handles.
 cluster::raft_host_options host_options_of(
   const shared_options& config, const storage::start_report& report,
   const std::shared_ptr<storage::store_health>& health, metrics_ptr stats);

@@ -15,8 +15,8 @@ namespace {
 /// about 0.2 ms to a disk flush that SENDs also wait for.
 constexpr std::size_t erasure_step_bytes = 32 << 10;
 
-/// Converts the option `retention.rate` (rows per second) to bytes per second.
-/// One row allows the eraser to rewrite this many bytes.
+/// Converts the speed limit `retention.rate` from rows per second to bytes per
+/// second. Rewriting this many bytes counts as one row.
 constexpr std::size_t erasure_bytes_per_row = 512;
 
 } // namespace
@@ -41,9 +41,11 @@ erasure_runner::clock::duration erasure_runner::step() {
     checkpoints_blocked_ = options_.health->lacks.load() != nullptr;
     eraser_.begin();
   } else if (!eraser_.busy()) {
-    // The sweep is complete. It may have missed removals from just before its
-    // start, which were not in a state checkpoint yet. So report a time that is
-    // two checkpoint intervals earlier.
+    // The pass over the store is complete, so report up to which time removed
+    // messages are erased. The pass may have missed messages that were removed
+    // just before its start, because no state checkpoint had written these
+    // removals to the store yet. So report the start time minus two checkpoint
+    // intervals.
     auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
     if (!checkpoints_blocked_)
       options_.health->erased_to_ms = whole_ms(to);

@@ -32,14 +32,15 @@ private:
   storage::eraser eraser_;
   clock::duration pause_;
   clock::time_point due_ = clock::now() + pause_;
-  /// The wall-clock time at which the current sweep started. Zero between
-  /// sweeps.
+  /// The wall-clock time at which the current erasure pass over the store
+  /// started. Zero between passes.
   std::chrono::system_clock::duration begun_{};
-  /// True if the store was rejecting writes when the sweep started. State
-  /// checkpoints are delayed then, so the sweep can miss removals of any age.
+  /// True if the store was rejecting writes when the current erasure pass
+  /// started. Removals of messages then reach the store late, because state
+  /// checkpoints are delayed. So the pass can miss removed messages of any age.
   bool checkpoints_blocked_ = false;
-  /// The step that is being written. The pointer expires when the log writer
-  /// has made the step durable.
+  /// The erasure step that the log writer is writing to disk. The pointer
+  /// expires when the step is durable, and only then can the next step start.
   std::weak_ptr<storage::cut_work> writing_;
 };
 

@@ -58,8 +58,9 @@ private:
     return std::min(options_.config->retention.interval, retention_look_max);
   }
 
-  /// Checks for new work if that is due, and runs one retention step of the
-  /// next busy group. Returns the time at which to call again.
+  /// Runs one retention step for the next Raft group that this node leads and
+  /// that has work to do. Before that, it looks for new work if the check
+  /// interval has passed. Returns the time at which to call again.
   clock::time_point turn() {
     auto now = clock::now();
     const auto& chosen = options_.config->retention;
