@@ -37,8 +37,8 @@ inline void pass_id(id_generator& ids, message_id id, std::int64_t margin_ms) {
     ids.next(id_generator::milliseconds_of(id) + margin_ms + 1);
 }
 
-/// Returns the highest message id that a leader has assigned in the restored
-/// log of a group, or 0 if there is none.
+/// Returns the highest message id that a leader has assigned in the log of a
+/// Raft group, as loaded at startup. Returns 0 if there is none.
 inline message_id highest_id(const restored_group& of) {
   auto res = of.state.last_id;
   for (const auto& x : of.tail)

@@ -23,8 +23,9 @@ std::string leaders_in_words(const raft_snapshot& x) {
   return res;
 }
 
-/// Returns the reason why the node accepts no clients. A full disk is added
-/// here, because the snapshot shows it only as a replica that is catching up.
+/// Returns the reason why the node accepts no clients, for a log line. `full`
+/// says whether the disk is full. The status `x` alone would show a full disk
+/// only as a replica that is catching up.
 std::string why_withdrawn(const raft_snapshot& x, bool full) {
   return full ? "disk-full; " + x.not_ready : x.not_ready;
 }

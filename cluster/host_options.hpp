@@ -29,24 +29,25 @@ struct restored_group {
   std::vector<tail_record> tail; // The entries after `state.applied`, in order.
 };
 
-/// The size limits and settings of a host.
+/// The size limits and settings of the host, which runs all Raft replicas of a
+/// node.
 struct host_limits {
   flush_limits flush;
-  /// The maximum size of one write job of a group. A larger proposal gets a job
-  /// of its own.
+  /// The maximum size of one batch of log entries that a Raft group writes to
+  /// disk. A larger proposal gets a batch of its own.
   std::size_t round_entries_max = limits::proposal_batch_entries_max;
   std::size_t round_bytes_max = limits::proposal_batch_bytes_max;
-  /// The limits for entries that are proposed but not yet applied, in all
-  /// groups together. They apply to the logs, and separately to the proposal
-  /// queues.
+  /// The limits for entries that are proposed but not yet applied, summed over
+  /// all Raft groups. The limits apply once to the entries in the logs, and
+  /// once to the proposals that this node has queued for the leaders.
   std::size_t unapplied_entries_max = limits::proposals_in_flight_max;
   std::size_t unapplied_bytes_max = 64 << 20;
   /// The maximum size of the proposal queue of one group.
   std::size_t line_bytes_max = 16 << 20;
   /// The maximum number of bytes that were sent to a peer and that the peer has
-  /// not yet reported as read. It applies to entries and to proposals
-  /// separately. This much data can still be on its way to the peer transport
-  /// when a lane closes.
+  /// not yet reported as read. Log entries and forwarded proposals are counted
+  /// separately. This much data can still reach the peer transport after its
+  /// flow control has told the sender to pause.
   std::size_t unread_bytes_max = 1 << 20;
   /// The number of ticks between two write attempts while the disk is full.
   std::uint32_t retry_ticks = 10;
@@ -77,13 +78,15 @@ struct member_options {
   std::uint32_t groups = 0;
   /// The seed for the random election timeouts.
   std::uint64_t seed = 0;
-  /// The object in which the host publishes its read leases. The host starts to
-  /// write to it in its constructor.
+  /// The shared object in which this node publishes its read leases. Other
+  /// threads read it to learn until when they may use cached data. The
+  /// constructor of `host` already writes to it.
   std::shared_ptr<jindou::cache_validity> cache_validity = {};
-  /// True for a bootstrap node with a new data directory. Such a node cannot
-  /// tell its first start from a start after the loss of its disk. It therefore
-  /// serves no requests until it is connected to a majority. Members of an
-  /// already bootstrapped cluster would reject the connection.
+  /// True for the bootstrap node (the member that creates the cluster) if its
+  /// data directory is new. Such a node cannot tell its first start from a
+  /// start after the loss of its disk. It therefore serves no requests until it
+  /// is connected to a majority. If the cluster already exists, the other
+  /// members reject the connection.
   bool needs_witnesses = false;
 };
 

@@ -22,17 +22,18 @@ struct group_fetch {
 /// A problem that the host reports to the operator in a log line.
 struct host_alarm {
   enum class what : std::uint8_t {
-    /// The state digest at entry `index` differs between this node and `node`.
+    /// This node and `node` have different checksums of their state (digests)
+    /// after applying entry `index`.
     digest_differs,
-    /// A majority has a different state digest than this replica, so the
-    /// replica is quarantined.
+    /// The checksum of this replica's state differs from that of a majority.
+    /// The replica is therefore quarantined (taken out of service).
     digest_odd,
     unreadable, ///< `node` needs entry `index`, but the store cannot read it.
     /// `node` has sent an invalid record. This is reported once per connection.
     bad_record,
-    /// The log has proposals that this node numbered with boot number `index`,
-    /// but that its data directory does not know about. The directory is an old
-    /// copy.
+    /// This node's data directory is an old copy. The log shows this: it has
+    /// proposals from a start of this node that the directory does not know
+    /// about. `index` is the number of that start.
     boot_behind,
   };
   what kind = what::digest_differs;
@@ -41,7 +42,9 @@ struct host_alarm {
   std::uint64_t index = 0;
 };
 
-/// The work that a host has produced since the last call of `host::take`.
+/// The work that the Raft replicas of a node have produced since the last call
+/// of `host::take`: disk writes, messages to send, entries to apply and
+/// responses. The caller carries it out.
 struct host_output {
   struct answer {
     proposer_actor to;
@@ -63,7 +66,8 @@ struct host_output {
   // The batches for the log writer, in order. The result of each must be passed
   // to `host::flushed` exactly once.
   std::vector<log_batch> write;
-  // The batches for peers, at most one per peer and flush.
+  // The message batches to send to other nodes. Each call of `host::flush` adds
+  // at most one batch per node.
   std::vector<peer::batch> send;
   std::vector<std::shared_ptr<apply_order>> apply;
   // The reads of old entries. The result of each must be passed to
@@ -76,8 +80,9 @@ struct host_output {
   std::size_t proposals = 0; // The number of accepted commands.
   std::size_t refused = 0;
 
-  /// Adds an error response for a proposal that the applier will not respond
-  /// to.
+  /// Responds to a proposal with the error `why`. Use this for a proposal that
+  /// fails before it is applied, because the applier responds only to applied
+  /// ones.
   void fail(const proposer_actor& to, std::uint64_t request, errc why) {
     answers.push_back({to, std::make_shared<const applied_batch>(
                              applied_batch{request, why, {}})});

@@ -20,11 +20,12 @@ namespace jindou::cluster {
 
 class host;
 
-/// A thread-safe queue for the cluster inputs of the raft host: link changes,
-/// peer batches, read barriers and leadership requests. No call waits for the
-/// actor. The actor is woken once for all inputs that have arrived since it
-/// last emptied the queue. Inputs that arrive after the actor has ended are
-/// dropped, and their replies fail with `lost`.
+/// A thread-safe input queue for the raft host, the actor that runs this node's
+/// Raft replicas. It carries link changes, messages from peers, read barriers
+/// and leadership requests. No call waits for the actor. The actor is woken
+/// once for all inputs that have arrived since it last emptied the queue.
+/// Inputs that arrive after the actor has ended are dropped, and their replies
+/// fail with `lost`.
 ///
 /// The port is created before the actor, so that the raft host and the peer
 /// transport can each be given access to the other.

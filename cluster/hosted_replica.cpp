@@ -33,12 +33,15 @@ std::uint64_t stamp_id(std::span<std::byte> rec, id_generator& ids,
   return static_cast<std::uint64_t>(id_generator::milliseconds_of(id));
 }
 
-/// Returns `log_time`, raised to the timestamp of a new message id. Ids can run
-/// ahead of the clock, and after a restart new ids begin above the last log
-/// time. The log time must therefore keep up with the ids.
+/// Returns the timestamp for a log entry (its log time): the later of
+/// `log_time` and `id_time`, which is the timestamp inside the entry's new
+/// message id. Ids can run ahead of the clock, and after a restart new ids
+/// begin above the last log time. The log time must therefore keep up with the
+/// ids.
 ///
-/// A timestamp more than 60 s ahead is ignored. Otherwise ids from a clock that
-/// was wrong once would expire the duplicate window of every group.
+/// An `id_time` more than 60 s ahead is ignored. Otherwise a clock that was
+/// wrong once would make every group forget the recent messages that it needs
+/// to detect retries.
 std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
   constexpr std::uint64_t step_ms_max = 60'000;
   return id_time > log_time + step_ms_max ? log_time
@@ -71,7 +74,7 @@ void hosted_replica::append(const mutable_block& block,
     h.op = built.op;
     h.flags = built.flags;
     h.proposal = built.proposal;
-    // A record that already has a time keeps it.
+    // Use the current time only if the proposer has not set a time.
     h.time = built.time == 0 ? wall : built.time;
     if (h.op == static_cast<std::uint8_t>(command::op::append_message))
       h.log_time = covering(h.log_time, stamp_id(rec, ids, wall));
@@ -123,8 +126,8 @@ hosted_replica::apply_request(raft::apply_range range) {
   apply_requested_ = range.last;
   while (!origins_.empty() && origins_.front().first <= range.last) {
     auto& who = origins_.front();
-    // A proposal is never applied in parts here, because a single node commits
-    // whole write jobs and a proposal never spans two jobs.
+    // All entries of a proposal are in `range`, because a single node writes
+    // them to disk in one batch and commits whole batches.
     JINDOU_ASSERT(who.first >= range.first);
     JINDOU_ASSERT(who.first + who.count - 1 <= range.last);
     res->origins.push_back({std::move(who.from), who.request,

@@ -14,9 +14,9 @@
 
 namespace jindou::cluster {
 
-/// A Raft core together with its connection to the store. It fills in the
-/// header of each record that it appends, and tracks the store positions of the
-/// durable entries.
+/// One Raft replica: the Raft state machine (`core`) and the bookkeeping that
+/// connects it to the store. This class fills in the header of each record that
+/// it appends, and tracks where the store has put the durable entries.
 class hosted_replica {
 public:
   hosted_replica(const raft::config& cfg, restored_group from);
@@ -41,8 +41,9 @@ public:
   /// entries.
   std::shared_ptr<apply_order> apply_request(raft::apply_range range);
 
-  /// Responds with `unknown` to each proposal that was passed to `await` and
-  /// has not been passed on to the applier.
+  /// Fails each proposal that was registered with `await` and has not been
+  /// passed to the applier yet. The error is `unknown`, because the proposal
+  /// may still be applied.
   void abandon(host_output& out);
 
   bool awaited() const {
@@ -60,8 +61,9 @@ public:
   }
 
   raft::core core;
-  /// The duplicate window of the group after the last entry that was passed to
-  /// the applier.
+  /// The group's limits for detecting retries: how many messages it remembers,
+  /// and for how long. Log entries can change the limits. This value includes
+  /// all entries that were passed to the applier.
   duplicate_window window;
   bool quarantined = false;
 

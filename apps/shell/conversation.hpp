@@ -16,7 +16,9 @@ namespace jindou::shell {
 struct settings {
   address at;
   tls_files files;
-  /// If this is empty, the shell searches `known_folders` for a secret.
+  /// The path of the file with the secret that authenticates the shell. If the
+  /// path is empty, the shell searches the usual data directories
+  /// (`known_folders`) for a secret.
   std::string secret_file;
   look how;
   std::chrono::milliseconds watch{0};

@@ -222,7 +222,7 @@ int main(int argc, char** argv) {
   }
   auto code = run(args);
   std::fflush(nullptr);
-  // Skip the cleanup at exit, because a failed connection would wait for its
-  // peer.
+  // Exit without running destructors, because the destructor of a failed
+  // connection would wait for the remote side.
   std::_Exit(code);
 }

@@ -146,8 +146,8 @@ void append_csv(std::string& to, const std::vector<std::string>& row) {
   to += '\n';
 }
 
-/// Formats the rows as CSV. If the response has no columns, it writes one line
-/// for each fact instead.
+/// Formats the rows of a response as CSV. A response without columns has only
+/// facts (named values), and each fact then gets one line.
 std::string csv_of(const table& x, bool headless) {
   std::string res;
   if (x.columns.empty()) {

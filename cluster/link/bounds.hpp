@@ -9,7 +9,8 @@
 
 namespace jindou::cluster::link {
 
-/// A number of bytes for each lane.
+/// One byte count for each lane. A lane is an ordered stream of records within
+/// the connection between two nodes, with its own flow control.
 using lane_bytes = std::array<std::uint64_t, peer::lane_count>;
 
 /// The time between two ticks. Links measure timeouts in ticks instead of clock
@@ -20,22 +21,24 @@ constexpr std::chrono::milliseconds tick_interval{250};
 /// The size limits and timeouts of a link. They are the same on all nodes. Only
 /// tests use other values.
 struct bounds {
-  /// The flow control window of each lane: the number of bytes that a node may
-  /// have sent and the peer has not processed yet. A record that starts inside
-  /// the window is sent completely. A window of 1 MiB sustains 110 MB/s, and a
-  /// larger one would only delay heartbeats. The control lane never waits for
-  /// credit. If it exceeds its window, the link is closed.
+  /// The flow control window of each lane (stream within a connection): how
+  /// many bytes a node may send before the peer has processed them. A record
+  /// that starts inside the window is sent completely. A window of 1 MiB
+  /// sustains 110 MB/s, and a larger one would only delay heartbeats. The first
+  /// lane carries control messages and never waits. If it exceeds its window,
+  /// the link is closed.
   lane_bytes window{16 << 20, 1 << 20, 1 << 20, 256 << 10};
   /// The maximum total size of the records in one frame. A longer record is
   /// split across frames.
   std::size_t frame_bytes_max = 256 << 10;
   std::size_t record_bytes_max = 4 << 20;
-  /// The maximum number of bytes that may wait for credit in one lane. It is
-  /// large because all proposals of a node and the appends of all its Raft
-  /// groups can already be on their way to the transport when the lane closes.
+  /// The maximum number of bytes that may be queued in one lane (stream within
+  /// a connection) while flow control blocks it. The limit is large because
+  /// senders learn of the block late. By then, all proposals of the node and
+  /// the appends of all its Raft groups can be on their way to the transport.
   std::size_t queue_bytes_max = 96 << 20;
-  /// A lane closes if the peer processes none of its outstanding bytes for this
-  /// many ticks.
+  /// Senders are told to pause on a lane (stream within a connection) if the
+  /// peer processes none of the bytes sent on it for this many ticks.
   std::uint32_t stall_ticks = 8;
   /// A connection is closed if nothing arrives on it for this many ticks.
   std::uint32_t silence_ticks = 12;

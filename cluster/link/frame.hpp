@@ -26,8 +26,8 @@ struct frame {
   shared_bytes body;
 };
 
-/// A record or a fragment of a record, together with the service that it
-/// belongs to.
+/// One unit of data in a frame: a whole record, or a fragment of a long one. It
+/// names the service (such as Raft or push) that receives the record.
 struct piece {
   peer::service service = peer::service::link;
   peer::record record;
@@ -39,25 +39,28 @@ struct piece {
 /// length u32.
 constexpr std::size_t piece_head_bytes = 8;
 
-/// The body of a `frame_kind::records` frame: one u64 limit for each lane,
-/// followed by the pieces.
+/// The body of a data frame (`frame_kind::records`). It holds one u64 flow
+/// control limit for each lane (stream within the connection), followed by the
+/// records or their fragments.
 struct records_body {
-  /// The credit granted for each lane. The peer may start a new record as long
-  /// as it has sent fewer bytes than this in the lane.
+  /// The flow control limit for each lane (stream within the connection). The
+  /// node that gets this frame may start a new record as long as it has sent
+  /// fewer bytes than this in the lane.
   lane_bytes limits{};
   std::vector<piece> pieces;
 };
 
-/// Returns the number of bytes of lane credit that sending `x` uses.
+/// Returns the number of bytes that sending `x` counts against the flow control
+/// limit.
 inline std::uint64_t cost_of(const peer::record& x) {
   return piece_head_bytes + x.body.size();
 }
 
 std::string encode_frame(frame_kind kind, byte_span body);
 
-/// Encodes `records` into one or more frames, each with at most `bytes_max`
-/// bytes of pieces. A record is split only if it does not fit into an empty
-/// frame.
+/// Encodes `records` into one or more frames. Each frame holds at most
+/// `bytes_max` bytes of records, including their headers. A record is split
+/// only if it does not fit into an empty frame.
 std::vector<std::string> encode_records(const lane_bytes& limits,
                                         std::span<const piece> records,
                                         std::size_t bytes_max);

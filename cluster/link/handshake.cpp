@@ -42,7 +42,8 @@ std::string settings_mismatch(const handshake& a, const handshake& b) {
   return {};
 }
 
-/// True if `holds` is true for the two states of at least one group.
+/// Compares two handshakes Raft group by Raft group. True if the predicate
+/// `holds` accepts the pair of group states for at least one group.
 /// Shape: `a` and `b` have the same number of groups.
 template <class Test>
 bool in_any_group(const handshake& a, const handshake& b, Test holds) {

@@ -20,8 +20,8 @@ constexpr std::uint16_t protocol = 1;
 struct handshake {
   struct group {
     std::uint64_t replica = 0;
-    /// The id of the replica that the sender knows as the voter of this group
-    /// on the peer, or 0 if it knows none.
+    /// The replica id that the receiving node has as a voter of this group,
+    /// according to the sender. It is 0 if the sender knows no such voter.
     std::uint64_t yours = 0;
     /// The number of voters in the group's current membership. It is 0 on a
     /// learner, and 1 on the bootstrap node until the bootstrap is complete.
@@ -40,8 +40,9 @@ struct handshake {
   std::string cluster_id;
   /// The unique id of the sender's data directory.
   std::string data_uuid;
-  /// The `data_uuid` of the bootstrap node whose log the sender follows. Empty
-  /// if the sender does not follow one yet.
+  /// Identifies the cluster that the sender's log comes from: the `data_uuid`
+  /// of the node that created the cluster (the bootstrap node). Empty if the
+  /// sender has not joined a cluster yet.
   std::string founder_uuid;
   std::uint64_t boot = 0;
   /// A random number. It distinguishes two processes that run on copies of the
@@ -64,8 +65,9 @@ struct handshake {
 /// Returns the name of a node for messages, such as "node 3".
 std::string name_of(node_id node);
 
-/// Returns `x` with the group states updated from the snapshot `now`, for
-/// sending to node `to`. The entries of quarantined groups are not changed.
+/// Returns the handshake to send to node `to`: a copy of `x` with the current
+/// state of each Raft group, taken from `now`. The states of quarantined groups
+/// are not updated.
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to);
 
 byte_vector encode(const handshake& x);
@@ -89,10 +91,10 @@ std::string objection_to_successor(const handshake& own,
                                    const handshake& fresh,
                                    bool former_is_linked);
 
-/// True if `own` is the bootstrap node and considers itself the only voter of a
-/// group, while `other` knows that the group has several voters. The data
-/// directory of `own` then dates from before the bootstrap, and any write that
-/// it acknowledged would be lost.
+/// Detects that this node created the cluster, but now runs on an older copy of
+/// its data directory. True if `own` is the bootstrap node and considers itself
+/// the only voter of a group, while `other` knows that the group has several
+/// voters. Any write that this node acknowledged would then be lost.
 bool is_rolled_back(const handshake& own, const handshake& other);
 
 } // namespace jindou::cluster::link

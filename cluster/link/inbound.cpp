@@ -9,16 +9,18 @@
 
 namespace jindou::cluster::link {
 
-/// Counts the processed bytes of each lane. The threads of all services update
-/// it.
+/// Counts the received bytes that have been processed, for flow control. There
+/// is one counter per lane (stream within a connection). The threads of all
+/// receiving services update the counters.
 struct inbound::tally {
   std::array<std::atomic<std::uint64_t>, peer::lane_count> bytes{};
   lane_bytes quarter{};
   std::function<void()> wake;
 };
 
-/// The object that `peer::batch::credit` points to. Its destructor counts the
-/// bytes of the batch as processed.
+/// A token that travels with a received batch, in `peer::batch::credit`. Its
+/// destructor counts the bytes of the batch as processed, which lets the peer
+/// send more data.
 class inbound::receipt {
 public:
   receipt(std::shared_ptr<tally> to, std::size_t lane, std::uint64_t bytes)

@@ -9,8 +9,8 @@ bool outbound::send(piece x) {
   if (x.record.body.size() > bounds_.record_bytes_max)
     return false;
   auto& to = lanes_[static_cast<std::size_t>(x.record.lane)];
-  // A lane that has credit has an empty queue, because `allow` drains it. So
-  // this record cannot overtake another one.
+  // Send at once if flow control allows it. The record cannot overtake a queued
+  // one, because `allow` drains the queue whenever the limit rises.
   if (x.record.lane == peer::lane::control || to.sent < to.limit) {
     to.sent += cost_of(x.record);
     ready_.push_back(std::move(x));
@@ -26,7 +26,8 @@ bool outbound::send(piece x) {
 void outbound::allow(const lane_bytes& limits) {
   for (std::size_t i = 0; i < lanes_.size(); ++i) {
     auto& x = lanes_[i];
-    // Cap the limit, because the peer cannot have processed more than was sent.
+    // Distrust a flow control limit that is more than one window beyond the
+    // bytes sent. The peer cannot have processed more than was sent.
     auto limit = std::min(limits[i], x.sent + bounds_.window[i]);
     if (limit <= x.limit)
       continue;
@@ -47,7 +48,7 @@ void outbound::tick() {
 }
 
 std::array<bool, peer::lane_count> outbound::open() const {
-  // The control lane is always open.
+  // The first lane carries control messages, which flow control never blocks.
   std::array<bool, peer::lane_count> res{true};
   for (std::size_t i = 1; i < lanes_.size(); ++i)
     res[i] = lanes_[i].sent < lanes_[i].limit

@@ -11,21 +11,22 @@
 
 namespace jindou::cluster::link {
 
-/// The sending side of one link. It releases records while their lane has
-/// credit and queues the others.
+/// The sending side of the connection to one node. It passes records on while
+/// the peer's flow control limit allows, and queues the others. Each lane
+/// (stream within the connection) has its own limit and queue.
 class outbound {
 public:
   explicit outbound(const bounds& limits) : bounds_(limits) {
     // nop
   }
 
-  /// Releases or queues a record. Returns false if the record is too large or
-  /// the queue is full. The link must then be closed, because it may not lose a
-  /// record.
+  /// Makes a record ready for sending, or queues it if flow control blocks it.
+  /// Returns false if the record is too large or the queue is full. The
+  /// connection must then be closed, because it must not lose a record.
   bool send(piece x);
 
-  /// Applies the credit limits received from the peer, and releases the queued
-  /// records that they allow.
+  /// Applies the flow control limits received from the peer. Queued records
+  /// that now fit within the limits become ready for sending.
   void allow(const lane_bytes& limits);
 
   void tick();
@@ -35,7 +36,9 @@ public:
     return ready_;
   }
 
-  /// Returns for each lane whether it has credit and is not stalled.
+  /// Returns for each lane (stream within the connection) whether more data
+  /// should be sent. That is the case if the flow control limit is not reached
+  /// and the peer has not stopped processing the lane.
   std::array<bool, peer::lane_count> open() const;
 
   void describe(peer::link_status& to) const;
@@ -43,8 +46,8 @@ public:
 private:
   struct lane {
     std::uint64_t limit = 0, sent = 0, queued = 0;
-    /// The number of ticks in which the lane had outstanding bytes and the peer
-    /// processed none of them.
+    /// The number of ticks in which the peer had unprocessed bytes from this
+    /// stream and processed none of them. It is used to detect a stalled peer.
     std::uint32_t idle_ticks = 0;
     std::deque<piece> queue;
   };

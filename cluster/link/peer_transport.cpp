@@ -128,8 +128,9 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
     return refuse(on, "a greeting is malformed");
   auto node = from.node = from.dialled ? from.node : other->node;
   auto own = handshake_for(node);
-  // Reply with a handshake even if the peer will be rejected. A bootstrap node
-  // needs the reply to detect that it was rolled back.
+  // Reply with a handshake even if the peer will be rejected. The node that
+  // created the cluster needs the reply to detect that it runs on an old copy
+  // of its data directory.
   if (!from.dialled)
     options_.write(on, encode_frame(frame_kind::handshake, encode(own)));
   auto* of = find(node);
@@ -146,8 +147,8 @@ void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
     options_.note({notice::kind::rolled_back, node, on, why});
 }
 
-/// Accepts the handshake of a member. The first `records` frame confirms this
-/// to the peer and grants the initial credit.
+/// Accepts the handshake of a member. The first data frame confirms this to the
+/// peer, and tells the peer how many bytes it may send.
 void peer_transport::accept(connection on, member& x, handshake other) {
   if (x.out)
     closed(x.on, "it has dialled anew");
@@ -231,15 +232,16 @@ void peer_transport::flush(member& to) {
                            + " has more to send than a link may hold");
   if (to.state.open != to.out->open())
     notify_receivers(to);
-  // A frame without records serves as a heartbeat and carries the current
-  // credit.
+  // A frame is sent even without records. It then serves as a heartbeat and
+  // carries the current flow control limits.
   if (!to.out->ready().empty() || to.ticks_since_frame > 1 || to.in.grant_due())
     write_records(to);
 }
 
 void peer_transport::flush() {
   do {
-    // A service may send more as soon as it is notified of an open lane.
+    // Reset the flag before the services are notified. A service may send more
+    // data as soon as it learns that flow control allows it.
     sent_ = false;
     for (auto& x : members_)
       if (x->state.up)

@@ -22,8 +22,8 @@ using connection = std::uint64_t;
 /// Reports that a link came up, went down or was rejected, so that the event
 /// can be logged.
 struct notice {
-  /// `rolled_back` means that the data directory of this bootstrap node was
-  /// rolled back. The process must then terminate.
+  /// `rolled_back` means that this node created the cluster, but now runs on an
+  /// older copy of its data directory. The process must then terminate.
   enum class kind : std::uint8_t { up, down, refused, rolled_back };
   notice::kind what = kind::up;
   /// The id of the peer, or 0 if the peer has not identified itself.
@@ -38,8 +38,8 @@ struct transport_options {
   /// Returns the current handshake of this node for the given peer. The
   /// transport fills in the node ids and the member list.
   std::function<handshake(node_id)> make_handshake;
-  /// The receivers, indexed by service. Batches for a service without callbacks
-  /// are dropped.
+  /// The callbacks that get incoming data, one set for each service (such as
+  /// Raft or push). Data for a service without callbacks is dropped.
   std::array<peer::receiver, peer::service_count> receivers;
   /// The output to the network. Neither callback may call back into the
   /// transport. `close` is called after the last frame of every connection,
@@ -51,9 +51,10 @@ struct transport_options {
   /// data from that peer is delivered.
   std::function<void(const handshake&)> on_peer_accepted
     = [](const handshake&) {};
-  /// Requests a `flush` that returns credit to a peer. It is called on the
-  /// thread of a service that has processed many bytes. If it does nothing, the
-  /// credit is returned with the next regular flush.
+  /// Asks the owner to call `flush` soon, so that a peer learns that it may
+  /// send more data. It is called on the thread of a service that has processed
+  /// many received bytes. If the callback does nothing, the peer learns this at
+  /// the next regular `flush`.
   std::function<void()> wake = [] {};
   link::bounds bounds;
 };

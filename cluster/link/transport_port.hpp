@@ -11,9 +11,10 @@
 
 namespace jindou::cluster::link {
 
-/// The thread-safe interface between the services and the transport actor. It
-/// is created before that actor and outlives it. It wakes the actor only once
-/// for all batches that arrive between two of its runs.
+/// The thread-safe interface through which the services of a node (such as Raft
+/// or push) reach the transport actor, which talks to other nodes. The port is
+/// created before that actor and outlives it. It wakes the actor only once for
+/// all batches that arrive between two runs of the actor.
 class transport_port : public std::enable_shared_from_this<transport_port> {
 public:
   using receivers = std::array<peer::receiver, peer::service_count>;

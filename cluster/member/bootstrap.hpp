@@ -5,11 +5,12 @@
 
 namespace jindou::cluster {
 
-/// On the bootstrap node, turns the learners into voters in each group in which
-/// it is still the sole voter. Does nothing until the learners have nearly
-/// caught up in all of these groups. The reason is that the node depends on
-/// them for a quorum afterwards, and that they cannot serve clients while they
-/// lag in any group.
+/// Completes the creation of a cluster. The first member (the bootstrap node)
+/// starts as the only voter of each Raft group. On that node, this function
+/// makes the other members voters too. It does nothing until they have nearly
+/// caught up in all groups that still have one voter. The reason is that the
+/// node needs them for a quorum afterwards, and that they cannot serve clients
+/// while they lag in any group.
 void bootstrap_groups(roster& all, const catch_up& old_entries);
 
 } // namespace jindou::cluster

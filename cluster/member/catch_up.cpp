@@ -21,8 +21,9 @@ constexpr std::uint64_t catch_up_failed_ticks = 600;
 } // namespace
 
 void catch_up::need(const hosted_replica& x, const raft::fetch_need& what) {
-  // A Raft core has only one open request for old entries per peer, so an
-  // existing request is from an earlier term.
+  // Drop an earlier request for the same group and peer. It must be from an
+  // earlier term, because a leader has only one open request for old entries
+  // per peer.
   std::erase_if(requests_, [&](const request& y) {
     return y.what.group == x.group() && y.what.need.to == what.to
            && y.stage != stage::reading;
@@ -83,8 +84,8 @@ void catch_up::deliver() {
 
 void catch_up::read() {
   std::array<std::size_t, members_max> under_way{};
-  // Waiting requests come last in the list, so the running ones are counted
-  // first.
+  // Start waiting reads, up to the limit per peer. They come last in the list,
+  // so the reads that are already running are counted first.
   for (auto& x : requests_) {
     auto to = peer_of(x);
     if (to == nullptr || x.stage == stage::failed)

@@ -7,8 +7,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// The number of log indexes for which digests are kept. Replicas that are
-/// further apart than this are compared after the slower one has caught up.
+/// The number of log indexes for which the state checksums (digests) of the
+/// replicas are kept for comparison. Replicas that are further apart than this
+/// are compared after the slower one has caught up.
 constexpr std::size_t digest_marks_max = 32;
 
 } // namespace

@@ -11,8 +11,9 @@
 
 namespace jindou::cluster {
 
-/// The recent state digests of all replicas of one group, by log index.
-/// Comparing them detects a replica whose state has diverged.
+/// Detects a replica whose state has diverged from the others. The table keeps
+/// the recent state checksums (digests) of all replicas of one Raft group, and
+/// compares those for the same log index.
 class digest_table {
 public:
   /// The result of comparing the digests at one log index.

@@ -20,14 +20,14 @@ public:
 
   void tick();
 
-  /// Schedules a heartbeat for the next flush.
+  /// Makes the next `host::flush` send a heartbeat to the peer.
   void schedule() {
     due_ = true;
   }
 
   /// Schedules an urgent heartbeat, to which the peer replies immediately. The
-  /// heartbeat is delayed while an earlier urgent one is unconfirmed, so any
-  /// number of read barriers costs one heartbeat per round trip.
+  /// heartbeat is delayed while an earlier urgent one has no reply, so any
+  /// number of calls costs only one heartbeat per round trip.
   void ask() {
     asks_ = true;
   }
@@ -42,12 +42,14 @@ public:
     return due_ || (asks_ && asked_ <= echoed_);
   }
 
-  /// Records that `x` is sent at `now`, and fills in its fields `echo`,
-  /// `urgent` and `report`.
+  /// Prepares the outgoing heartbeat `x` by filling in its fields `echo`,
+  /// `urgent` and `report`. Remembers the send time `now` until the peer
+  /// confirms the heartbeat.
   void send(heartbeat& x, std::int64_t now);
 
-  /// Handles a heartbeat from the peer. Returns false if it echoes a number
-  /// that was never sent, or a lower number than before.
+  /// Records a heartbeat from the peer, which also confirms one of this node's
+  /// heartbeats by repeating its number. Returns false if that number was never
+  /// sent, or is lower than the one confirmed before.
   bool take(const heartbeat& x);
 
   /// Records `now` as the arrival time of the heartbeat received since the last

@@ -36,10 +36,11 @@ std::optional<std::size_t> choose_successor(const contender& leader,
 
 raft::timeouts timeouts_of_rank(std::size_t rank) {
   raft::timeouts res;
-  // Rank 0 waits 3 extra ticks, so that the vote delays of all other members
-  // have ended too. Each further rank waits 7 ticks longer. It then campaigns
-  // later even if its clock is 10 % faster (4 ticks) and its last heartbeat
-  // from the leader came one interval earlier (2 ticks).
+  // Stagger the election timeouts to avoid split votes. The preferred leader
+  // (rank 0) waits 3 ticks beyond the time in which members refuse to vote
+  // after hearing a leader. Each further rank waits 7 ticks longer. That member
+  // then campaigns later even if its clock is 10 % faster (4 ticks) and its
+  // last heartbeat from the leader came one interval earlier (2 ticks).
   res.election_min = res.promise + 3 + 7 * static_cast<unsigned>(rank);
   res.election_max = res.election_min + 1;
   return res;

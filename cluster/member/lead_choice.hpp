@@ -36,10 +36,10 @@ std::optional<std::size_t> choose_successor(const contender& leader,
                                             std::span<const contender> others,
                                             bool must_go);
 
-/// Returns the timeouts for the member with this rank. After a leader fails,
-/// the members start elections one after the other, in the order of their
-/// ranks. With 33 groups and random timeouts from one common range, most node
-/// failures would cause a split vote in some group.
+/// Returns the Raft timeouts for a member. `rank` is its position in the order
+/// of preferred leaders. After a leader fails, the members start elections one
+/// after the other, in this order. With 33 groups and random timeouts from one
+/// common range, most node failures would cause a split vote in some group.
 raft::timeouts timeouts_of_rank(std::size_t rank);
 
 } // namespace jindou::cluster

@@ -7,9 +7,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// A member counts as stable after this many ticks without a change. This is
-/// longer than all members need to notice that one of them has stopped
-/// responding.
+/// A member counts as stable for choosing a leader if its health and the number
+/// of peers it reaches have not changed for this many ticks. This is longer
+/// than all members need to notice that one of them has stopped responding.
 constexpr std::uint64_t steady_ticks = 20;
 
 /// The disk counts as hanging after this many ticks without a response. A few
@@ -17,9 +17,10 @@ constexpr std::uint64_t steady_ticks = 20;
 /// a successor.
 constexpr unsigned hanging_ticks = 15;
 
-/// The applier counts as hanging if it has applied nothing in any group for 2
-/// s. The next leader needs another 2 s to let this node's read lease expire. A
-/// change that waits for both must still finish within the request timeout.
+/// This node gives up its leaderships if it has been unable to apply any log
+/// entry for this many ticks (2 s). The next leader needs another 2 s to let
+/// this node's read lease expire. A write that waits for both must still finish
+/// within the request timeout.
 constexpr unsigned stuck_ticks = 40;
 
 constexpr std::uint64_t transfer_retry_ticks = 80;
@@ -90,8 +91,9 @@ bool lead_placement::transferred(const request& x) {
          && (of.core.read_index() || roster_.ready_leader(of) != nullptr);
 }
 
-/// True if the handover is complete: other nodes lead the groups, and all
-/// responding peers know that they must not transfer a leadership back.
+/// True if this node has finished giving away its leaderships: other nodes lead
+/// the groups, and all responding peers know that they must not transfer a
+/// leadership back.
 bool lead_placement::handed_over() {
   auto knows = [this](const peer_node& p) {
     return !p.heartbeats.alive() || p.heartbeats.echoed() >= leaving_;
@@ -183,8 +185,9 @@ contender lead_placement::contender_of(const hosted_replica& x,
 
 void lead_placement::place(hosted_replica& x) {
   auto& of = groups_[x.group()];
-  // A stuck leader may transfer its leadership before it is ready. It may never
-  // become ready, and until then it grants no read leases.
+  // Normally a leader transfers its leadership only after it has applied the
+  // first entry of its term. A leader that cannot apply entries does not wait
+  // for that. It may never get there, and until then it grants no read leases.
   auto stuck
     = x.quarantined || roster_.replicas.applier_silence() >= stuck_ticks;
   if ((of.tried_in == x.core.term() && ticks_ < of.retry)

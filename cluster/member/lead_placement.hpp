@@ -24,19 +24,22 @@ public:
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
 
-  /// Adopts newer operator choices of leaders from the peer's last heartbeat.
+  /// Learns from a peer's last heartbeat which leader an operator has chosen
+  /// for each group. A newer choice replaces the one that this node knows.
   void heard(const peer_node& from);
 
   void tick();
 
-  /// Starts the transfers that are due, and responds to the requests that have
-  /// finished or timed out.
+  /// Starts a leadership transfer in each group that should have a different
+  /// leader. Responds to the transfer requests that have finished or timed out.
   void settle();
 
   /// Fails all pending requests with `stopping`.
   void abandon();
 
-  /// Fills in the fields `wish` and `declines` of an outgoing heartbeat row.
+  /// Fills in two fields of the group's part of an outgoing heartbeat: the
+  /// leader that an operator has chosen (`wish`), and whether this node refuses
+  /// to lead the group (`declines`).
   void fill(const hosted_replica& x, group_row& row) const;
 
   /// True if this node should not lead any group, because it is stopping or
@@ -86,7 +89,8 @@ private:
   std::array<steadiness, members_max> steady_;
   std::vector<request> requests_;
   std::uint64_t ticks_ = 0;
-  // The heartbeat round in which the handover of all leaderships began, or 0.
+  // The number of the first heartbeat that tells the peers that this node is
+  // giving away all its leaderships. It is 0 if the node is not doing that.
   std::uint64_t leaving_ = 0;
   bool unfit_ = false;
   bool due_ = true;

@@ -68,7 +68,8 @@ void member::link(const peer::link_state& state) {
   if (p == nullptr)
     return;
   for (auto x : roster_.replicas.all())
-    // A lane to the peer may have opened, so let every replica try to send.
+    // Flow control may allow sending to the peer again, so let every replica
+    // try to send.
     roster_.replicas.touch(*x);
   if (!p->stream.update(state))
     return;
@@ -140,9 +141,9 @@ bool member::on_heartbeat(peer_node& from, byte_span bytes) {
   return sound;
 }
 
-/// Handles the row of one group in a peer's heartbeat. Returns false if the row
-/// is invalid. An invalid or ignored row is cleared, so that no other component
-/// uses it.
+/// Passes the state that a peer's heartbeat reports for one Raft group (a row)
+/// to the local replica `x`. Returns false if the row is invalid. An invalid or
+/// ignored row is cleared, so that no other component uses it.
 bool member::on_row(peer_node& from, hosted_replica& x) {
   auto& row = from.last.rows[x.group()];
   auto id = from.replicas[x.group()];
@@ -223,8 +224,8 @@ void member::end_flush() {
   catch_up_.deliver();
   leads_.settle();
   views_.settle();
-  // Rotate the first group, so that no group starves when a lane is nearly
-  // full.
+  // Collect the output of the replicas. A different group goes first each time,
+  // so that none starves when flow control allows only a little data.
   roster_.replicas.pump(roster_.round);
   catch_up_.read();
   for (auto& p : roster_.peers) {
@@ -238,10 +239,11 @@ void member::end_flush() {
     judge();
 }
 
-/// Releases the flow control credit of received batches whose entries are
-/// durable. A slow disk or a slow applier therefore slows down the peers.
-/// Entries that only wait for their commit must not hold credit, because the
-/// commit index arrives in the same lane.
+/// Lets the peers send more data, by reporting received batches as processed
+/// once their entries are on disk. A slow disk or a slow applier therefore
+/// slows down the peers. The report must not wait for the entries to be
+/// committed, because flow control would then block the message that carries
+/// the commit index.
 void member::return_credit() {
   const auto& replicas = roster_.replicas;
   for (auto& x : new_credit_)
@@ -269,8 +271,9 @@ void member::judge() {
     auto follows = [g](const peer_node& p) {
       return p.heartbeats.alive() && p.last.rows[g].raft.leader != 0;
     };
-    // If only a minority has full disks, this node gets no entries and accepts
-    // no SENDs, while other nodes do. It counts as having no lease.
+    // If this node's disk is full but a majority has space, this node gets no
+    // entries and accepts no SENDs, while other nodes do. Treat the node as
+    // having no read lease, so that it reports "not ready".
     auto spared = roster_.replicas.store_full() && !roster_.out_of_space(*x)
                   && !x->core.shared().sole_voter();
     readiness_.note(
@@ -298,12 +301,14 @@ void member::before_take(hosted_replica& x) {
     return;
   for (const auto& m : x.core.shared().quorum().members())
     if (m.id != x.core.leader_id() && roster_.peer_of(x, m.id) == nullptr)
-      x.core.credit(m.id, false); // No handshake has named this replica yet.
+      // Send nothing to this replica. No peer has reported its id in a
+      // handshake yet.
+      x.core.credit(m.id, false);
   for (const auto& p : roster_.peers) {
-    // Send no entries to a peer with a full disk, so that it keeps its reserve
-    // for votes. The exception is a peer that is needed for a majority.
-    // Proposals are rejected then, but a new leader must still commit its
-    // no-op.
+    // Send no entries to a peer with a full disk, so that it keeps its reserved
+    // disk space for storing votes. The exception is a peer that is needed for
+    // a majority. Proposals are rejected then, but a new leader must still
+    // commit its no-op entry.
     auto spared = p.last.full && !roster_.out_of_space(x);
     x.core.credit(p.replicas[x.group()], p.stream.open(peer::lane::append)
                                            && !spared && takes_part(x));

@@ -18,9 +18,10 @@
 
 namespace jindou::cluster {
 
-/// The part of a host that exists only in a cluster. It connects the Raft cores
-/// to their peers. On each flush, it runs the components for proposals,
-/// catch-up, leader placement and read leases in a fixed order.
+/// Connects the Raft replicas of this node to those on other nodes. A single
+/// node has no such object. After each batch of inputs, it runs its components
+/// in a fixed order: proposal forwarding, catch-up of lagging peers, leader
+/// placement and read leases.
 class member : replica_set::observer {
 public:
   /// Creates the member and adds a replica to `replicas` for each of `groups`.
@@ -30,8 +31,9 @@ public:
   member(const member&) = delete;
   member& operator=(const member&) = delete;
 
-  /// A flush consists of `begin_flush` and `end_flush`. The host adds new
-  /// proposals between the two calls.
+  /// `begin_flush` and `end_flush` together process the inputs received so far
+  /// and produce the messages for the peers. The caller adds new proposals
+  /// between the two calls.
   void begin_flush(moment now);
   void end_flush();
 
@@ -94,10 +96,10 @@ private:
   catch_up catch_up_;
   lead_placement leads_;
   std::vector<of_group> groups_;
-  /// The flow control credit of the peer batches received since the last flush.
-  /// Releasing a credit lets the peer send more data. The flush moves each
-  /// credit to `credit_`, where it waits until all disk writes queued so far
-  /// are durable.
+  /// The flow control tokens of the batches that have just arrived from peers.
+  /// Destroying a token lets its peer send more data. `end_flush` moves each
+  /// token to `credit_`, where it waits until all disk writes queued so far are
+  /// durable.
   std::vector<std::shared_ptr<const void>> new_credit_;
   std::deque<std::pair<std::uint64_t, std::shared_ptr<const void>>> credit_;
   heartbeat scratch_; // A temporary buffer, reused to avoid allocations.

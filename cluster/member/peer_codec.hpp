@@ -9,8 +9,8 @@
 #include <span>
 #include <vector>
 
-/// The wire format of the records of `peer::service::raft`. All numbers are
-/// little-endian.
+/// The wire format of the Raft messages, heartbeats and forwarded proposals
+/// that nodes exchange. All numbers are little-endian.
 namespace jindou::cluster {
 
 /// The record types, with their values on the wire. A `messages` or `proposals`
@@ -46,13 +46,16 @@ struct group_row {
   /// True if the sender is the leader and accepts proposals. The following
   /// fields are set only in that case.
   bool ready = false;
-  /// True if the sender holds the leader's lease. This proves that no entry
-  /// after `raft.commit` was committed when the echoed heartbeat arrived.
+  /// True if the sender holds a leader lease, during which no other leader can
+  /// be elected. This proves that `raft.commit` was up to date when the sender
+  /// got the heartbeat that it confirms in `heartbeat::echo`.
   bool has_leader_lease = false;
-  /// The number of the receiver's last proposal in the leader's log.
+  /// Acknowledges the proposals that the receiver has forwarded to this leader.
+  /// It is the number of the last one that the leader has appended to its log.
   std::uint64_t taken = 0;
-  /// The next three fields carry the read lease for the receiver. They are
-  /// described in `grant`.
+  /// The next three fields carry the read lease that the leader grants to the
+  /// receiver, which allows the receiver to use cached data. They are described
+  /// in `grant`.
   std::uint16_t read_lease_ms = 0;
   std::uint8_t excused = 0;
   raft::log_index visible_index = 0;
@@ -70,8 +73,8 @@ struct heartbeat {
   /// The sender's wall clock time.
   /// Units: ms since 1970.
   std::uint64_t wall = 0;
-  /// The number of bytes that the sender has read on this connection from the
-  /// lanes `append` and `request`.
+  /// Acknowledgements for flow control: how many bytes of Raft appends and of
+  /// forwarded proposals the sender has read on this connection.
   std::uint64_t appends_read = 0, requests_read = 0;
   /// The number of peers that respond to the sender.
   std::uint8_t hears = 0;
@@ -110,10 +113,10 @@ void encode(group_id group, std::span<const byte_span> proposals,
 /// Decodes a complete heartbeat record. Returns false if it is malformed.
 bool decode(byte_span bytes, heartbeat& x);
 
-/// Decodes the next Raft message. Returns false if it is malformed or its
-/// entries do not meet the preconditions of `core::plausible`. The entries are
-/// copied, because the cache of an idle group would otherwise keep whole
-/// network frames in memory.
+/// Decodes the next Raft message. Returns false if the message is malformed, or
+/// if its entries fail the basic checks that `core::plausible` relies on. The
+/// entries are copied, because the entry cache of an idle group would otherwise
+/// keep whole network frames in memory.
 bool decode(le_reader& in, group_message& x);
 
 /// Decodes the next list of proposals. Returns false if a record is corrupt or

@@ -7,8 +7,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// A record is closed when it reaches this size, so that the peer can process
-/// it while the next record is still in transit.
+/// Messages for a peer are packed into one record until it reaches this size.
+/// The peer can then process that record while the next one is still in
+/// transit.
 constexpr std::size_t stream_record_bytes = 64 << 10;
 
 } // namespace
@@ -29,8 +30,8 @@ bool peer_stream::open(peer::lane lane) const {
 }
 
 void peer_stream::send(group_id group, const raft::message& x) {
-  // Empty appends also use the append lane. The peer would reject one that
-  // overtook earlier appends.
+  // Appends without entries use the same ordered stream (lane) as other
+  // appends. The peer would reject one that overtook earlier appends.
   auto appends = x.kind == raft::message::what::append;
   encode(group, x,
          buffer_of(appends ? peer::lane::append : peer::lane::control));

@@ -11,11 +11,13 @@
 
 namespace jindou::cluster {
 
-/// Collects the messages of all groups for one peer into one batch per flush.
+/// Collects the outgoing messages of all Raft groups for one peer, so that they
+/// are sent as one batch.
 ///
-/// The stream also limits the data that the peer has not yet read. The peer
-/// transport reports a closed lane only a few flushes later, and in that time
-/// each of 33 groups could send a full window.
+/// The class also limits the data that the peer has not yet read. The flow
+/// control of the peer transport is not enough, because its request to pause
+/// arrives a few batches late. In that time, each of 33 groups could send a
+/// full Raft send window.
 class peer_stream {
 public:
   explicit peer_stream(std::size_t unread_bytes_max)
@@ -31,8 +33,8 @@ public:
     return link_;
   }
 
-  /// True if more data may be sent in `lane`, which must be `append` or
-  /// `request`.
+  /// True if flow control allows sending more data of this type. `lane` must be
+  /// `append` (log entries) or `request` (forwarded proposals).
   bool open(peer::lane lane) const;
 
   void send(group_id group, const raft::message& x);

@@ -16,8 +16,9 @@ std::span<std::byte> record_at(const propose& what, std::size_t i) {
   return std::span{*what.block}.subspan(start, what.ends[i] - start);
 }
 
-/// Records in `request` that its item `at` is record `i` of the proposal
-/// `what`, so that the applier can respond to the proposer.
+/// Adds the proposer of a committed record to `request`, so that the applier
+/// can send it a response. The record is number `i` in the proposal `what`, and
+/// item `at` in `request`.
 void name_origin(const propose& what, std::uint32_t i, apply_order& request,
                  std::uint32_t at) {
   auto behind = static_cast<std::uint32_t>(what.ends.size() - i - 1);
@@ -145,7 +146,8 @@ std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
                                                      apply_order& request,
                                                      std::uint32_t at) {
   auto next = proposal_number{last_.node, last_.boot, committed_ + 1}.packed();
-  // This deliberate bug identifies a proposal by its position, not its number.
+  // Tests can enable this deliberate bug to check that they detect it. It
+  // identifies a proposal by its position instead of its number.
   JINDOU_MUTANT_POINT("known-by-index", number = next);
   if (number != next || committed_ == furthest_)
     return {};

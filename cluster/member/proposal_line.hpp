@@ -20,8 +20,9 @@ namespace jindou::cluster {
 /// in order, so an election delays proposals but does not fail them.
 class proposal_line {
 public:
-  /// Identifies a ready leader by its term, and the connection to it by its
-  /// epoch.
+  /// Identifies where proposals are sent: the term of the leader, and the
+  /// number of the connection to it (`epoch`). If either changes, proposals
+  /// that were already sent may be lost.
   struct route {
     raft::term_t term = 0;
     std::uint64_t epoch = 0;
@@ -40,14 +41,14 @@ public:
   /// decreases from one call to the next.
   void add(propose_ptr what, std::int64_t deadline);
 
-  /// Returns the next proposal whose deadline has passed, or null. The caller
-  /// must respond to it with `unknown`. No-ops with the same numbers replace
-  /// its records in the queue, so a record that has not reached a log yet is
-  /// never applied.
+  /// Times out the next proposal whose deadline has passed and returns it, or
+  /// returns null. The caller must respond to the proposal with the error
+  /// `unknown`. Its queued records are replaced by no-ops with the same
+  /// numbers, so a record that has not reached a log yet is never applied.
   std::shared_ptr<const propose> expire(std::int64_t now);
 
-  /// Sets the route to the leader. If the route has changed, all uncommitted
-  /// records are sent again.
+  /// Sets the leader and the connection to which proposals are sent. If either
+  /// has changed, all uncommitted records are sent again.
   void aim(route to);
 
   /// Fills `out` with the next unsent records. The first record is always
@@ -58,22 +59,24 @@ public:
   /// Records that the first `count` records from `peek` were sent.
   void sent(std::size_t count);
 
-  /// Handles the number of this node's last proposal in the leader's log, as
-  /// reported in the leader's heartbeat.
+  /// Handles the leader's acknowledgement of forwarded proposals. The leader
+  /// has appended this node's records up to `number`. If the acknowledgements
+  /// have not advanced for `stall_ticks`, the later records are sent again.
   void taken(std::uint64_t number);
 
   void tick();
 
-  /// Handles a committed record with this proposal `number`, which is item `at`
-  /// of `request`. If the record is from this queue, adds its proposer to
-  /// `request`. Returns the deadline of the proposal if this was its last
-  /// record and it has not expired.
+  /// Matches a committed record with the queued proposal that it came from, so
+  /// that the proposer gets a response. The record has the proposal number
+  /// `number` and is item `at` of `request`. On a match, the proposer is added
+  /// to `request`. Returns the proposal's deadline if the proposal is now fully
+  /// committed and has not expired.
   std::optional<std::int64_t> committed(std::uint64_t number,
                                         apply_order& request, std::uint32_t at);
 
-  /// True if `number` belongs to this node, but this process has not sent it
-  /// and it is not from an earlier boot. This means that the data directory was
-  /// replaced with an old copy.
+  /// Detects that the data directory was replaced with an old copy. True if the
+  /// proposal `number` carries this node's id, but is higher than any number
+  /// that this process or an earlier known start of the node can have sent.
   bool usurped_by(std::uint64_t number) const;
 
   bool has_unsent() const {
@@ -98,8 +101,9 @@ public:
     return bytes_;
   }
 
-  /// Returns the state that, together with the proposals, determines the future
-  /// behaviour. The exhaustive search in the tests uses it to recognise states.
+  /// Returns the fields that, together with the queued proposals, determine the
+  /// future behaviour. Tests that explore all possible states use them to
+  /// recognise a state they have seen.
   auto state() const {
     return std::tie(last_.boot, last_.count, committed_, taken_, sent_,
                     furthest_, expired_, stalled_, route_.term, route_.epoch);
@@ -118,9 +122,10 @@ private:
   // The number of expired proposals. They are at the front of `items_`.
   std::size_t expired_ = 0;
   std::size_t bytes_ = 0;
-  // The counts of the last record that is committed, that is in the leader's
-  // log, that was sent in the current attempt, and that was ever sent. Each
-  // value is less than or equal to the next.
+  // How far the queued records have got. Each value is the counter of the last
+  // record in one stage: committed (`committed_`), appended by the leader
+  // (`taken_`), sent in the current attempt (`sent_`), and ever sent
+  // (`furthest_`). Each value is less than or equal to the next.
   std::uint64_t committed_ = 0, taken_ = 0, sent_ = 0, furthest_ = 0;
   proposal_number last_;
   route route_;
@@ -128,9 +133,10 @@ private:
   unsigned stalled_ = 0;
 };
 
-/// Filters the proposals that a leader has received. `appended` holds the last
-/// number of each node in the log. Removes duplicates and out-of-order records
-/// from `records`, and advances `appended` for the remaining ones.
+/// Removes duplicate and out-of-order proposals from `records` before a leader
+/// appends them. Each node numbers its proposals, and `appended` holds the last
+/// number that the log has from each node. The function advances `appended` for
+/// the records that remain.
 void keep_next(proposal_marks& appended, std::vector<byte_span>& records);
 
 } // namespace jindou::cluster

@@ -32,10 +32,11 @@ void proposal_router::restore(const restored_group& from) {
 errc proposal_router::add(const propose_ptr& what) {
   if (what->group >= groups_.size())
     return errc::not_leader;
-  // A new bootstrap node that still waits for a majority accepts only the
-  // writes of its own startup. These are the slot table in group 0, and the
-  // start position of webhooks in other groups. The next leader must find that
-  // position before any message.
+  // A node that creates a new cluster and still waits for a majority accepts
+  // only the writes of its own startup. In group 0, that is the table that
+  // assigns hash slots to groups. In other groups, it is the log position at
+  // which webhook delivery starts. The next leader must find that position
+  // before any message.
   if (roster_.options.needs_witnesses && what->group != 0
       && record::peek(*what->block).op
            != static_cast<std::uint8_t>(command::op::control_put))
@@ -135,7 +136,9 @@ void proposal_router::route() {
   if (entries_ == 0)
     return;
   const auto& all = roster_.replicas.all();
-  ++turn_; // Rotate the first group, so that none starves when space is short.
+  // Start with a different group each time, so that none starves when only a
+  // few proposals can be sent.
+  ++turn_;
   for (std::size_t i = 0; i < all.size(); ++i)
     route(*all[(turn_ + i) % all.size()]);
 }
@@ -192,9 +195,10 @@ bool proposal_router::append(hosted_replica& to,
   return true;
 }
 
-/// Returns the last proposal number of each node in the log of the ready leader
-/// `x`. In a new term, it starts from the committed numbers. This is correct
-/// because all entries of earlier terms are committed when a leader is ready.
+/// Returns, for each node, the number of its last proposal in the log of the
+/// leader `x`. The leader uses these numbers to drop duplicates. In a new term,
+/// they start from the committed numbers. This is correct because a leader
+/// accepts proposals only after all entries of earlier terms are committed.
 proposal_marks& proposal_router::appended(const hosted_replica& x) {
   auto& of = groups_[x.group()];
   if (std::exchange(of.led, x.core.term()) != x.core.term()) {

@@ -17,8 +17,8 @@ class proposal_router {
 public:
   explicit proposal_router(roster& all);
 
-  /// Initialises a group with the proposal numbers and message ids from the
-  /// store.
+  /// Restores what a group needs after a restart to avoid duplicates: the last
+  /// committed proposal number of each node, and the highest message id.
   void restore(const restored_group& from);
 
   /// Adds a well-formed proposal to the queue of its group.
@@ -31,8 +31,8 @@ public:
     received_.emplace_back(&from, std::move(body));
   }
 
-  /// Updates the proposal queue of a group from the last heartbeat of its ready
-  /// leader.
+  /// Reads from the leader's last heartbeat which of this node's proposals for
+  /// the group of `x` have arrived, so that lost ones are sent again.
   void heard(const hosted_replica& x, const peer_node& leader);
 
   /// Appends the proposals received from peers. Then sends the local proposals
@@ -50,8 +50,9 @@ public:
 
   void tick();
 
-  /// Returns the number of the last proposal of `node` in the log of `x`, which
-  /// must be a ready leader.
+  /// Returns the number with which the leader `x` acknowledges proposals from
+  /// `node`: the last one that it has appended to its log. `x` must already
+  /// accept proposals in its term.
   std::uint64_t taken(const hosted_replica& x, node_id node);
 
   /// Returns the number of records in the proposal queue of `group`.
@@ -66,12 +67,14 @@ private:
   struct of_group {
     proposal_line line;
     proposal_marks committed = {};
-    // The last proposal number of each node in the log. It is valid only while
-    // this node leads the group in the term `led`.
+    // For each node, the number of its last proposal in the log, used to drop
+    // duplicates. It is valid only while this node leads the group in the term
+    // `led`.
     proposal_marks appended = {};
     raft::term_t led = 0;
     message_id last_id = 0; // The highest id of a committed message.
-    // This group's share of `entries_` and `bytes_`.
+    // The number and size of this group's queued records, as last added to the
+    // totals `entries_` and `bytes_`.
     std::size_t entries = 0, bytes = 0;
   };
 

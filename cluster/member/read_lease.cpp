@@ -8,8 +8,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// The maximum number of grants that wait for their commit index to be applied.
-/// This many regular heartbeats arrive during one lease.
+/// The maximum number of received read leases that are not valid yet, because
+/// this node must first apply more entries. Each heartbeat can carry a lease,
+/// and this many regular heartbeats arrive during one lease.
 constexpr std::size_t pending_grants_max = 8;
 
 } // namespace
@@ -81,8 +82,8 @@ std::uint8_t read_lease::expired_members(std::int64_t now) const {
 // -- all members --------------------------------------------------------------
 
 void read_lease::take(const grant& x, raft::term_t term, std::int64_t sent) {
-  // Ignore grants from an earlier term. Before a restart, this node may have
-  // reported a higher applied index than the leader of that term knows about.
+  // Ignore a lease from the leader of an earlier term. Before a restart, this
+  // node may have reported a higher applied index than that leader knows about.
   JINDOU_MUTANT_POINT("trust-of-old-term", term = x.term);
   if (x.term < term)
     return;

@@ -19,8 +19,8 @@ constexpr std::int64_t long_ago = INT64_MIN / 2;
 /// differ by 10 % between nodes.
 /// Units: ms.
 struct read_lease_times {
-  /// The duration of a read lease. It must end before the vote delay of the
-  /// followers, which is 950 ms.
+  /// How long a read lease lasts. It must be shorter than the 950 ms for which
+  /// followers refuse to vote after hearing from a leader.
   std::int64_t duration = 750;
   /// How long a leader waits after it last granted a lease to a member, before
   /// it considers that lease expired. It must be longer than a lease.
@@ -30,8 +30,8 @@ struct read_lease_times {
   std::int64_t lag = 1'000;
 };
 
-/// A read lease that a ready leader grants in response to a follower's
-/// heartbeat.
+/// A read lease: the leader's permission for a follower to use cached data for
+/// a short time. The leader grants it in response to the follower's heartbeat.
 struct grant {
   raft::term_t term = 0;
   /// The lease becomes valid when the follower has applied this index.
@@ -39,23 +39,26 @@ struct grant {
   /// The lease ends this long after the follower sent its heartbeat. 0 means
   /// that no lease is granted.
   std::int64_t ms = 0;
-  /// A bit mask of the members whose leases have expired. They get no new lease
-  /// before they have applied `commit`, so changes need not wait for them.
+  /// A bit mask of the members whose read leases have expired. A write normally
+  /// waits until every member has applied it, but need not wait for these. They
+  /// get no new lease before they have applied `commit`.
   std::uint8_t excused = 0;
-  /// The index that is visible on all nodes, as far as the leader knows.
-  /// Members that have no link to each other depend on this value.
+  /// The log index up to which changes are visible on all nodes, as far as the
+  /// leader knows. Members that are not connected to each other can learn this
+  /// only from the leader.
   raft::log_index visible_index = 0;
 };
 
-/// The read lease of one Raft group. It tracks until when this node may use its
-/// cached views, and up to which log index changes are visible on all nodes.
-/// See docs/adr/0008-read-lease.md.
+/// The read lease of one Raft group. It tracks until when this node may use
+/// cached data without asking the leader, and up to which log index changes are
+/// visible on all nodes. See docs/adr/0008-read-lease.md.
 ///
 /// The leader's lease starts at the send time of its last heartbeat that a
-/// majority has confirmed. It grants the remaining time to its followers. At
-/// least one voter of the next leader confirmed that heartbeat before it voted.
-/// All leases from earlier terms have therefore ended `silence` ms after an
-/// election. This makes it safe for a lease to outlast its term.
+/// majority has confirmed. The leader grants the remaining time to its
+/// followers. At least one voter of the next leader confirmed that heartbeat
+/// before it voted. All leases from earlier terms have therefore ended
+/// `silence` ms after an election. This makes it safe for a lease to outlast
+/// its term.
 class read_lease {
 public:
   read_lease(std::size_t members, member_place self,
@@ -75,19 +78,21 @@ public:
   /// before that time, except through a leadership transfer.
   std::int64_t leader_lease_end() const;
 
-  /// Extends the read lease of a ready leader. Changes up to `commit` also stop
-  /// waiting for members whose leases have expired.
+  /// Extends this node's read lease while it is the leader. Also lets the
+  /// entries up to `commit` count as visible on all nodes without waiting for
+  /// members whose leases have expired.
   void renew(raft::log_index commit, std::int64_t now);
 
-  /// Returns the lease that a ready leader grants to member `to`, whose last
-  /// heartbeat arrived at or before the time `heard`.
+  /// Returns the read lease that this leader grants to member `to`. The last
+  /// heartbeat of that member arrived at or before the time `heard`.
   grant give(member_place to, raft::log_index commit, std::int64_t heard,
              std::int64_t now);
 
   // -- all members ------------------------------------------------------------
 
-  /// Handles the leader's grant for the heartbeat that this node sent at time
-  /// `sent`. `term` is this node's current term.
+  /// Accepts the read lease `x`, which the leader granted in response to the
+  /// heartbeat that this node sent at time `sent`. `term` is this node's
+  /// current term.
   void take(const grant& x, raft::term_t term, std::int64_t sent);
 
   /// Records that member `who` has applied `index`. `who` can be this node or a
@@ -99,12 +104,12 @@ public:
     return until_;
   }
 
-  /// Returns the index up to which changes are visible on all nodes. No member
-  /// uses an older view, now or later.
+  /// Returns the log index up to which changes are visible on all nodes. No
+  /// member reads older state, now or later.
   raft::log_index visible_index() const;
 
-  /// Returns the state that determines the future behaviour. The exhaustive
-  /// search in the tests uses it to recognise states.
+  /// Returns the fields that determine the future behaviour. Tests that explore
+  /// all possible states use them to recognise a state they have seen.
   auto state() const {
     return std::tie(members_, pending_, until_, term_);
   }
@@ -131,8 +136,8 @@ private:
   /// Returns a bit mask of the peers whose leases have certainly expired.
   std::uint8_t expired_members(std::int64_t now) const;
 
-  /// Stops changes up to `index` from waiting for the members in the bit mask
-  /// `who`.
+  /// Lets the entries up to `index` count as visible on the members in the bit
+  /// mask `who`, so that writes do not wait for these members to apply them.
   void excuse(std::uint8_t who, raft::log_index index);
 
   read_lease_times times_;

@@ -46,8 +46,9 @@ public:
     return ready_;
   }
 
-  /// True if the node serves clients without `group`, because the group is
-  /// quarantined or has had no leader for longer than the request timeout.
+  /// True if the node no longer waits for Raft group `group` and serves clients
+  /// without it. This happens if the group is quarantined, or has had no leader
+  /// for longer than the request timeout.
   bool given_up(group_id group) const;
 
   /// Returns a text that explains why the node is not ready. It is empty if the

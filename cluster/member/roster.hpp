@@ -20,8 +20,8 @@ struct peer_node {
   member_place place = 0;
   peer_stream stream;
   heartbeat_exchange heartbeats = {};
-  /// The last heartbeat received from the peer. It always has one row per
-  /// group.
+  /// The last heartbeat received from the peer. Its `rows` always has one
+  /// element for each Raft group.
   heartbeat last = {};
   /// The peer's replica id for each group, from its last handshake. 0 means
   /// that the peer has no valid replica of the group.
@@ -40,8 +40,8 @@ struct roster {
   peer_node* peer_of(node_id node);
   peer_node* peer_of(const hosted_replica& x, raft::replica_id id);
 
-  /// Returns the peer whose last heartbeat says that it is the ready leader of
-  /// the group of `x`, or null.
+  /// Returns the peer that leads the group of `x` and accepts proposals,
+  /// according to its last heartbeat. Returns null if there is no such peer.
   peer_node* ready_leader(const hosted_replica& x);
 
   /// Returns the id of the node that leads the group of `x`, or 0 if no leader
@@ -78,10 +78,10 @@ struct roster {
   member_options options;
   member_place place = 0;
   std::vector<peer_node> peers;
-  /// The time of the current or last flush.
+  /// The current time, as passed to the latest `member::begin_flush`.
   moment now;
-  /// The current heartbeat round: the number that the next heartbeats will
-  /// carry. It increases with every flush.
+  /// The number that the next heartbeats to all peers will carry. Every call of
+  /// `member::end_flush` increases it.
   std::uint64_t round;
   raft_snapshot::totals total;
 };
@@ -92,8 +92,8 @@ inline bool votes(const hosted_replica& x, raft::replica_id id) {
   return x.core.shared().quorum().is_voter(id);
 }
 
-/// True if `x` is a learner, which means that it still waits for the bootstrap
-/// entry.
+/// True if `x` is a learner (a replica that is not a voter yet). It becomes a
+/// voter through the bootstrap entry, the log entry that lists all members.
 inline bool is_learner(const hosted_replica& x) {
   return !votes(x, x.core.shared().id());
 }

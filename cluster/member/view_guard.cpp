@@ -49,15 +49,17 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
     return;
   auto& of = groups_[x.group()];
   auto now = roster_.now.steady;
-  // A sole voter grants no leases. Its learners accept no clients, so they need
-  // no lease and changes do not wait for them.
+  // While the leader is the only voter, it grants no read leases. The other
+  // members accept no clients yet, so they need no lease and writes do not wait
+  // for them.
   auto alone = x.core.shared().sole_voter();
   JINDOU_MUTANT_POINT("never-founds", alone = false);
   row.has_leader_lease = alone || now < of.read_lease.leader_lease_end();
   if (alone)
     return;
-  // A peer with a quarantined replica gets no lease, because changes would wait
-  // for it without need.
+  // A peer whose replica is quarantined gets no read lease. Writes wait for
+  // every lease holder to apply them, and would wait for this peer without
+  // need.
   auto takes_part = to.last.rows[x.group()].raft.term != 0;
   auto given
     = of.read_lease.give(to.place, row.raft.commit,
@@ -126,8 +128,9 @@ void view_guard::lead(const hosted_replica& x, raft::log_index commit) {
   of.read_lease.renew(commit, now);
   auto has_leader_lease
     = x.core.shared().sole_voter() || now < of.read_lease.leader_lease_end();
-  // Notify the peers immediately. Their proposals wait for a ready leader, and
-  // their read barriers wait for a leader that holds a lease.
+  // Tell the peers immediately when this leader starts to accept proposals or
+  // gains its lease. Their queued proposals wait for the first event, and their
+  // read barriers wait for the second.
   if (!of.leads || (has_leader_lease && !of.has_leader_lease))
     for (auto& p : roster_.peers)
       p.heartbeats.ask();
@@ -171,8 +174,8 @@ void view_guard::advance_barriers(const hosted_replica& x) {
       p.heartbeats.ask_for_report();
   if (!barriers_.asks(x.group(), roster_.round))
     return;
-  // Ask the leader for its commit index now. If there is no ready leader, a
-  // later regular heartbeat gets the index.
+  // Ask the leader for its commit index now. If no leader accepts requests yet,
+  // a later regular heartbeat gets the index.
   if (auto leader = roster_.ready_leader(x); leader != nullptr)
     leader->heartbeats.ask();
 }

@@ -11,27 +11,33 @@
 
 namespace jindou::cluster {
 
-/// Prevents a member from reading outdated state. It publishes the read lease
-/// of each group and completes read barriers. Both use the same exchange: this
-/// node sends a heartbeat, and the leader echoes it in its own heartbeat.
+/// Prevents this node from reading outdated state, in two ways. A read lease
+/// allows the node to use cached data of a Raft group for a short time. A read
+/// barrier delays a read until the node has caught up with the leader. Both use
+/// the same exchange: this node sends a heartbeat, and the leader confirms it
+/// in its own heartbeat.
 class view_guard {
 public:
   view_guard(roster& all, readiness& ready);
 
-  /// Stores a read barrier until the next call of `settle`.
+  /// Queues a read barrier, which is a request to wait until this node has
+  /// caught up with the leaders. The next call of `settle` starts it.
   void await(const barrier& what) {
     asked_.push_back(what);
   }
 
-  /// Updates leases and barriers from the peer's last heartbeat. The Raft cores
-  /// must have processed that heartbeat first.
+  /// Updates the read leases and the waiting read barriers from the peer's last
+  /// heartbeat. The local Raft replicas must have processed that heartbeat
+  /// first.
   void heard(const peer_node& from);
 
-  /// Updates the leases and barriers of the groups that received input. Call
-  /// this before the messages of the current flush are sent.
+  /// Publishes the current read leases and responds to the read barriers that
+  /// have finished, for the groups that received input. Call this before the
+  /// pending messages are sent to the peers.
   void settle();
 
-  /// Fills in the read lease fields of a heartbeat row for peer `to`.
+  /// Writes the read lease that this node grants to peer `to` into `row`, the
+  /// part of an outgoing heartbeat for the group of `x`.
   /// Shape: the caller has already filled in `row.ready` and `row.raft`.
   void fill(const hosted_replica& x, const peer_node& to, group_row& row);
 
@@ -47,17 +53,20 @@ private:
   struct of_group {
     cluster::read_lease read_lease;
     barrier_queue::progress progress = {};
-    // The lease end last published in `cache_validity`.
+    // The end time of the read lease, as last published to other threads
+    // through `cache_validity`.
     std::int64_t until = long_ago;
-    bool leads = false; // The leader flag last published in `cache_validity`.
+    // True if this node leads the group, as last published to other threads
+    // through `cache_validity`.
+    bool leads = false;
     bool has_leader_lease = false;
   };
 
   /// A peer's request for a heartbeat as soon as this node has applied certain
   /// indexes.
   struct report {
-    // The index to wait for in each group. Groups are removed from the end as
-    // they reach their index.
+    // The log index that this node must apply in each group before it sends the
+    // heartbeat. Groups are removed from the end as they reach their index.
     std::vector<raft::log_index> owed;
     bool asked = false;
   };

@@ -25,8 +25,9 @@ struct core_limits {
   std::size_t window_appends_max = 64;
 };
 
-/// The timeouts of a Raft core. Agreement on the log does not depend on them.
-/// The read lease of a leader depends on `promise`.
+/// The timeouts of one Raft replica. Agreement on the log does not depend on
+/// them. Only the safety of read leases depends on one of them, the vote delay
+/// `promise`.
 /// Units: ticks of 50 ms.
 struct timeouts {
   /// The vote delay. After a message from a leader, or after its own start, a

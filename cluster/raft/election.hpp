@@ -10,12 +10,13 @@
 
 namespace jindou::raft {
 
-/// Tracks the vote delay and the election timeout of a replica. The timer keeps
-/// running when the role or the term changes.
+/// Tracks two timers of a replica: the election timeout, and the vote delay,
+/// during which the replica refuses to vote because it has recently heard from
+/// a leader. Both keep running when the role or the term changes.
 class election_timer {
 public:
-  /// Starts with a full vote delay, because the replica may have confirmed a
-  /// leader just before a crash.
+  /// A new replica refuses to vote for a full vote delay, because it may have
+  /// confirmed a leader's heartbeat just before a crash.
   explicit election_timer(const config& cfg);
 
   void tick();
@@ -35,8 +36,9 @@ public:
     return timeout_left_ == 0;
   }
 
-  /// Returns the state for the exhaustive search (see `core::state`). The
-  /// random generator is left out, because the search uses fixed timeouts.
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`). The random generator is left out, because these
+  /// tests use fixed timeouts.
   auto state() const {
     return std::tie(promise_left_, timeout_left_);
   }
@@ -66,7 +68,8 @@ public:
   /// replica also enters the next term and votes for itself.
   candidate(replica& self, ballot kind);
 
-  /// Counts a `voted` or `pre_voted` response if it grants the current request.
+  /// Counts the response `x` to a vote or pre-vote request, if `x` grants the
+  /// vote that this candidate currently asks for.
   void count(const replica& self, const message& x);
 
   /// True if a majority has granted the request and the candidate's own term
@@ -77,7 +80,8 @@ public:
     return pre_voting_;
   }
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(pre_voting_, granted_);
   }
@@ -92,8 +96,8 @@ private:
 void answer_pre_vote(replica& self, const message& x);
 
 /// Replies to a vote request of the current term. Returns true if the vote was
-/// granted. Learners also vote, because the candidate may have a bootstrap
-/// entry that already makes them voters.
+/// granted. Learners also vote, because the candidate's log may already have
+/// the entry that makes them voters.
 bool answer_vote(replica& self, const message& x);
 
 } // namespace jindou::raft

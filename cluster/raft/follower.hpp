@@ -11,10 +11,10 @@ namespace jindou::raft {
 /// follower object and its state last for at most one term.
 class follower {
 public:
-  /// Returns false for an append that no correct leader would send. Such an
-  /// append overwrites entries that the same leader has confirmed, makes terms
-  /// decrease along the log, removes the bootstrap entry, or adds a second or
-  /// invalid bootstrap entry.
+  /// Validates an append message. Returns false if no correct leader would send
+  /// it: it overwrites entries that the same leader has confirmed, makes terms
+  /// decrease along the log, or removes the bootstrap entry (the entry that
+  /// lists the voters). A second or invalid bootstrap entry is also rejected.
   bool can_take(const replica& self, const message& x) const;
 
   /// Handles an append from the leader of the current term and replies to it.
@@ -28,7 +28,8 @@ public:
   /// to match the leader's log.
   log_index match(const replica& self) const;
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(verified_);
   }

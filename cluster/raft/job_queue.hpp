@@ -19,15 +19,17 @@ public:
     // nop
   }
 
-  /// Adds a term and vote, or an entry, to the open job. Returns the number of
-  /// that job.
+  /// Adds a term and vote, or a log entry, to the batch of disk writes that is
+  /// being collected (the open job). Returns the number of that job.
   std::uint64_t write(hard_state hs);
   std::uint64_t write(const entry& x);
 
-  /// Makes the open job remove all entries with an index of `from` or higher.
+  /// Adds a log truncation to the batch of disk writes that is being collected.
+  /// It removes all entries with an index of `from` or higher.
   void truncate(log_index from);
 
-  /// Closes the open job and returns it. Returns nothing if no job is open.
+  /// Returns the disk writes collected since the last call, as one job. Returns
+  /// nothing if there are none.
   std::optional<log_job> take();
 
   /// Records that `job` and all earlier jobs are durable.
@@ -56,7 +58,8 @@ public:
     return open_bytes_;
   }
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(open_, taken_job_, persisted_job_, watched_job_,
                     watched_ticks_);

@@ -13,9 +13,10 @@ namespace jindou::raft {
 
 namespace {
 
-/// Appends an entry that the leader creates itself: a no-op or the bootstrap
-/// entry. It gets the log time of the previous entry, so that a briefly wrong
-/// clock cannot affect the times of later entries.
+/// Appends an entry that the leader creates itself: a no-op, or the bootstrap
+/// entry, which lists the voters. The entry gets the timestamp of the previous
+/// entry, so that a briefly wrong clock cannot affect the timestamps of later
+/// entries.
 void append_own(replica& self, entry_kind kind, byte_span body) {
   record::head h;
   h.group = self.cfg().group;
@@ -31,9 +32,10 @@ void append_own(replica& self, entry_kind kind, byte_span body) {
 }
 
 /// Returns the last index that may be sent to peers. Normally entries are sent
-/// while the leader is still writing them. The bootstrap entry must be durable
-/// first. Otherwise the learners could use it to elect a leader, while the
-/// bootstrap node loses it in a crash and continues as the sole voter.
+/// while the leader is still writing them. The bootstrap entry, which turns the
+/// learners into voters, must be durable first. Otherwise the learners could
+/// use it to elect a leader, while this node loses it in a crash and continues
+/// as the only voter.
 log_index last_to_send(const replica& self) {
   JINDOU_MUTANT_POINT("founding-leaves-early", return self.log().last());
   return self.bootstrap_at() != 0 ? self.bootstrap_at() - 1 : self.log().last();
@@ -64,8 +66,9 @@ void send_append(replica& self, replica_id id, progress& to, term_t before,
   self.send(std::move(x));
 }
 
-/// True if all entries after index `match` are in memory and fit into one send
-/// window.
+/// True if a peer that has the log up to index `match` has nearly caught up:
+/// all later entries are in memory and can be sent without waiting for an
+/// acknowledgement.
 bool near_the_end(const replica& self, log_index match) {
   std::size_t bytes = 0;
   for (auto i = match + 1; i <= self.log().last(); ++i) {
@@ -91,8 +94,9 @@ bool leader::tick(const replica& self) {
     x.silent_ticks = std::min(x.silent_ticks + 1, ticks.quorum);
   if (transfer_ && ++transfer_->ticks >= ticks.transfer) {
     if (transfer_->timeout_now_sent)
-      // Step down. The target may still receive `timeout_now`, and its election
-      // would ignore the vote delay.
+      // The leadership transfer has timed out, so step down. The target may
+      // still receive `timeout_now`, and could then win an election at once,
+      // without the usual delay that protects this leader's lease.
       return false;
     transfer_.reset();
   }

@@ -19,13 +19,15 @@ namespace jindou::raft {
 /// learners into voters.
 enum class bootstrap_result : std::uint8_t {
   begun,
-  /// This replica is not a ready leader and the sole voter, or its log already
-  /// has the bootstrap entry.
+  /// This replica cannot append the entry that turns the learners into voters.
+  /// It is not both the only voter and a leader that accepts proposals, or its
+  /// log already has that entry.
   not_bootstrap_node,
   /// The member list is not sorted by id, has a duplicate id, or does not have
   /// the bootstrap node as a voter.
   wrong_list,
-  /// A learner has not responded yet, or lags by more than one send window.
+  /// A learner has not responded yet, or lacks more entries than the leader may
+  /// send without an acknowledgement.
   learner_behind,
 };
 

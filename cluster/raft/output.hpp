@@ -25,7 +25,9 @@ struct event {
     lost,  ///< This replica is no longer the leader.
     /// This replica has started to follow the leader in `view::leader`.
     leader_known,
-    members, ///< The bootstrap entry has taken effect on this replica.
+    /// The log entry that turns the learners into voters has taken effect on
+    /// this replica.
+    members,
   };
   event::what what = event::what::leading;
   term_t term = 0;

@@ -59,7 +59,8 @@ public:
   /// Treats all unacknowledged appends as lost and starts probing.
   void probe();
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(match_, next_, sent_commit_, probing_, lags_, window_);
   }

@@ -10,8 +10,8 @@
 namespace jindou::raft {
 
 /// The membership that one replica currently uses, with functions that compute
-/// majorities. The member list of a learner is empty until it has the bootstrap
-/// entry.
+/// majorities. The member list of a learner is empty until it has the log entry
+/// that lists the voters (the bootstrap entry).
 class quorum {
 public:
   explicit quorum(membership members) : all_(std::move(members.all)) {
@@ -52,7 +52,8 @@ public:
     return res;
   }
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(all_);
   }

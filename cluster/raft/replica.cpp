@@ -52,9 +52,10 @@ void replica::adopt(hard_state hs) {
     return;
   JINDOU_MUTANT_POINT("vote-cleared", hs_.vote = 0);
   JINDOU_ASSERT(hs.term > hs_.term || (hs.term == hs_.term && hs_.vote == 0));
-  // A new term drops the messages that wait for the disk. The next leader may
-  // remove entries from the open job. The job would then finish without them,
-  // and a waiting message would wrongly acknowledge them as durable.
+  // A new term drops the messages that wait for a disk write. The next leader
+  // may truncate entries that are not written yet. The write would then finish
+  // without them, and a waiting message would wrongly acknowledge them as
+  // durable.
   if (hs.term > hs_.term)
     held_.clear();
   hs_ = hs;
@@ -75,7 +76,8 @@ void replica::append(entry x, std::uint64_t log_time) {
 
 void replica::truncate(log_index from) {
   JINDOU_ASSERT(from > commit_);
-  // Every leader has the bootstrap entry, so it is never truncated.
+  // The entry that lists the voters (the bootstrap entry) is never truncated,
+  // because every leader has it.
   for (auto i = from; i <= log_.last(); ++i)
     JINDOU_ASSERT(log_.at(i).kind != entry_kind::membership);
   jobs_.truncate(from);
@@ -100,8 +102,9 @@ void replica::send_when_durable(message x, log_index index) {
                       job = x.kind == message::what::vote ? 0 : job);
   if (job <= jobs_.persisted())
     return send(std::move(x));
-  // Keep only one waiting message per job, kind and receiver. The list then
-  // stays small even if the disk hangs for a long time.
+  // Keep only one waiting message for each combination of disk write, message
+  // type and receiver. The list then stays small even if the disk hangs for a
+  // long time.
   auto same = std::find_if(held_.begin(), held_.end(), [&](const auto& y) {
     return y.first == job && y.second.kind == x.kind && y.second.to == x.to;
   });
@@ -114,9 +117,10 @@ void replica::send_when_durable(message x, log_index index) {
 void replica::persisted(std::uint64_t job) {
   jobs_.finished(job);
   log_.finished(job);
-  // The bootstrap entry takes effect when it is durable, not when it is
-  // appended. Otherwise two learners could commit entries while the bootstrap
-  // node crashes, loses the entry and restarts as the sole voter.
+  // The bootstrap entry, which turns the learners into voters, takes effect
+  // when it is durable and not when it is appended. Otherwise two learners
+  // could commit entries while the first leader crashes, loses the entry and
+  // restarts as the only voter.
   if (bootstrap_ && bootstrap_->at <= log_.durable()) {
     JINDOU_MUTANT_POINT("counted-before-founded",
                         commit_to(sole_voter() ? log_.durable() : 0));

@@ -20,6 +20,7 @@ namespace jindou::raft {
 /// changes that they depend on are durable.
 class replica {
 public:
+  /// Restores a replica from the state that was loaded from disk.
   /// Shape: `tail` holds the entries after `from.applied`, in order.
   replica(const config& cfg, const restored& from, std::vector<entry> tail);
 
@@ -28,7 +29,8 @@ public:
   /// Enters a higher term, or records the vote for the current term.
   void adopt(hard_state hs);
 
-  /// Appends the next entry. `log_time` is the log time in its record header.
+  /// Appends the next entry to the log. `log_time` is the timestamp that the
+  /// leader wrote into the entry's header.
   void append(entry x, std::uint64_t log_time);
 
   /// Removes all entries with an index of `from` or higher. None of them may be
@@ -102,7 +104,7 @@ public:
     return applied_;
   }
 
-  /// Returns the log time of the newest entry.
+  /// Returns the timestamp that the leader gave to the newest log entry.
   std::uint64_t log_time() const {
     return log_time_;
   }
@@ -119,13 +121,15 @@ public:
     return quorum_.agrees([this](replica_id x) { return x == id(); });
   }
 
-  /// Returns the index of the bootstrap entry while it is appended but not yet
-  /// durable on this replica. Otherwise returns 0.
+  /// Returns the index of the entry that lists the voters (the bootstrap entry)
+  /// while it is appended but not yet durable on this replica. Otherwise
+  /// returns 0.
   log_index bootstrap_at() const {
     return bootstrap_ ? bootstrap_->at : 0;
   }
 
-  /// Returns the state for the exhaustive search (see `core::state`).
+  /// Returns the fields by which tests that explore all states recognise a
+  /// state (see `core::state`).
   auto state() const {
     return std::tie(hs_, hs_job_, log_, jobs_, quorum_, bootstrap_, commit_,
                     apply_requested_, log_time_, held_);
@@ -136,7 +140,8 @@ private:
 
   config config_;
   hard_state hs_;
-  std::uint64_t hs_job_ = 0; // The job that writes the current term and vote.
+  // The number of the disk write that stores the current term and vote.
+  std::uint64_t hs_job_ = 0;
   raft::quorum quorum_;
   std::optional<membership> bootstrap_;
   raft::log log_;
@@ -146,8 +151,8 @@ private:
     apply_requested_; // The last index that `take` has returned for applying.
   log_index applied_;
   std::uint64_t log_time_;
-  // The messages that wait for the disk, each with the job that must finish
-  // first.
+  // The outgoing messages that wait for the disk, each with the number of the
+  // disk write that must finish first.
   std::vector<std::pair<std::uint64_t, message>> held_;
   output out_;
 };

@@ -21,8 +21,9 @@ link_pushes(cluster::link::transport_port& peers,
             const actors::online_users& online, metrics_ptr stats);
 
 /// Loads the system accounts from this node's applied state, and keeps them up
-/// to date as the applier applies changes. This needs no leader. If their group
-/// cannot be read, it logs a warning and the node starts without them.
+/// to date as the applier applies changes. Loading needs no Raft leader. If the
+/// Raft group that stores the accounts cannot be read, the function logs a
+/// warning and the node starts without them.
 /// Errors: a timeout of the store.
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,

@@ -46,7 +46,8 @@ protected:
   metrics_ptr stats_ = std::make_shared<metrics>();
   actors::traces_ptr traces_
     = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
-  // Raises the alerts. Null until the store is open.
+  // Raises the alerts that warn the operator of problems. Null until the store
+  // is open.
   std::shared_ptr<actors::inspection::watch> watch_;
   /// Access to the peer transport. Null on a single node.
   std::shared_ptr<cluster::link::transport_port> peers_
@@ -78,8 +79,8 @@ protected:
   sweeper_actor sweeper_;
 
 private:
-  /// The derived class adds the services that call out of the node, such as
-  /// webhooks.
+  /// Lets the derived class add to `x` the services that call external systems,
+  /// such as webhooks.
   virtual void complete(actors::user_services& x) = 0;
   virtual void complete(actors::channel_services& x) = 0;
 
@@ -87,9 +88,10 @@ private:
   actors::channel_services channel_services_of();
 };
 
-/// Returns a function that runs a read barrier on the groups from `first` to
-/// `end` - 1. It lists the groups explicitly, so that the barrier also waits
-/// for a group that has no leader. The function is empty on a single node.
+/// Returns a function that runs a read barrier, which waits until this node has
+/// applied all committed entries of the Raft groups `first` to `end` - 1. The
+/// groups are listed explicitly, so that the barrier also waits for a group
+/// that has no leader. The function is empty on a single node.
 std::function<void(bool wait_until_visible, reply_ptr<void>)>
 barrier_on(const slot_map& slots, group_id first, std::size_t end);
 

@@ -78,8 +78,9 @@ private:
   caf::io::basp::instance basp_;
   basp_reader reader_;
   caf::node_id other_;
-  /// Frames that wait for the end of the BASP handshake. In practice, this is
-  /// the handshake frame of the peer transport.
+  /// Outgoing frames that are buffered until CAF's own handshake (BASP) is
+  /// complete. In practice, this is only the first frame, in which this node
+  /// introduces itself.
   std::vector<std::string> early_;
 };
 

@@ -26,9 +26,10 @@ struct network_options {
   std::function<void(const handshake&)> on_peer_accepted;
   /// Returns the TLS context for a new connection, or null to use no TLS.
   std::function<std::shared_ptr<SSL_CTX>()> tls;
-  /// Both callbacks must terminate the process. `rolled_back` is called if this
-  /// node is the bootstrap node and its data directory was rolled back. `fatal`
-  /// is called if the transport actor has thrown an exception.
+  /// Callbacks for fatal errors. Both must terminate the process. `rolled_back`
+  /// is called if this node created the cluster and its data directory has
+  /// since been replaced with an older copy. `fatal` is called if the transport
+  /// actor has thrown an exception.
   std::function<void(const std::string&)> rolled_back, fatal;
 };
 
@@ -47,8 +48,8 @@ public:
   /// Waits for running connection attempts, including their DNS lookups.
   ~network();
 
-  /// Sends the pending batches and closes all links. No receiver is called
-  /// after this function returns.
+  /// Sends the pending messages and closes all connections to other nodes. No
+  /// receive callback is called after this function returns.
   void close();
 
 private:

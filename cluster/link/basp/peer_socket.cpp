@@ -11,8 +11,9 @@ namespace {
 /// each read.
 constexpr std::size_t socket_read_bytes = 32 << 10;
 
-/// The maximum number of unwritten bytes of a socket. It is larger than all
-/// that flow control allows, so only the control lane can exceed it.
+/// The maximum number of bytes that may wait to be written to one socket. The
+/// limit is larger than all that flow control allows. Only control messages
+/// such as heartbeats can exceed it, because they bypass flow control.
 constexpr std::size_t backlog_bytes_max = 32 << 20;
 
 } // namespace

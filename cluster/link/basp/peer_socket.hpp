@@ -11,9 +11,9 @@
 
 namespace jindou::cluster::link {
 
-/// One connection of the transport actor. It runs BASP, inside TLS if that is
-/// enabled, on a socket that CAF owns. The object lives until CAF reports that
-/// the socket is closed.
+/// One TCP connection to another node. It runs CAF's network protocol (BASP),
+/// inside TLS if that is enabled, on a socket that CAF owns. The object lives
+/// until CAF reports that the socket is closed.
 class peer_socket {
 public:
   /// `dialled` is the node that this node connected to, or 0 for an accepted
@@ -47,7 +47,8 @@ public:
   const caf::io::connection_handle handle;
   const node_id dialled_node;
   const std::string ip;
-  /// True if the handshake has succeeded and the connection is now a link.
+  /// True if the handshake between the two nodes has succeeded, so that the
+  /// connection can carry cluster traffic.
   bool linked = false;
 
 private:

@@ -151,8 +151,8 @@ void transport_actor::on_dialled(node_id node, int fd,
   }
   targets_[node].busy = false;
   transport_->unreachable(node, why_not);
-  // Do not log the first failures. Nodes that are started together become ready
-  // in any order.
+  // Do not log the first failed connection attempts. They are normal when nodes
+  // start together, because the peer may not be listening yet.
   if (targets_[node].failures > slow_dial_ticks)
     log_.unreachable(node, why_not);
 }

@@ -26,8 +26,9 @@ public:
 
   using broker::enqueue;
 
-  /// Intercepts the frames that BASP delivers, so that they bypass the mailbox.
-  /// A message in the mailbox would not show on which connection it arrived.
+  /// Handles frames from other nodes as soon as CAF has decoded them, so that
+  /// they bypass the mailbox. A message in the mailbox would not show on which
+  /// connection it arrived.
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* eu) override;
 
   caf::behavior make_behavior() override;
