@@ -58,10 +58,16 @@ alone() {
     --extra-arg=-Wshadow "$1"
 }
 
+# The checksum of a source and its header. It ignores lines that hold only a
+# comment, so that rewording one needs no new check.
+sum_of() {
+  sed '/NOLINT/b; \|^ *//|d' .clang-tidy "${1%.*}".[ch]pp | git hash-object --stdin
+}
+
 # Runs check $1 on file $3, unless list $2 says that it is good as it is.
 check_once() {
   local sum
-  sum=$(cat .clang-tidy "${3%.*}".[ch]pp | git hash-object --stdin)
+  sum=$(sum_of "$3")
   if ! grep -qxF "$sum" "$2"; then
     if [ "$(date +%s)" -ge "$deadline" ]; then
       echo "$3: no time left; run make lint and commit $2" && return 1
@@ -87,7 +93,7 @@ lint_cpp() {
   deadline=$(($(date +%s) + seconds))
   lines=$(sed 's/.*/{"name":"&"}/' "$1" | paste -sd, | sed 's/.*/[&]/')
   export deadline lines
-  export -f with_jemalloc tidy alone check_once
+  export -f with_jemalloc tidy alone sum_of check_once
   cmake --preset lint >/dev/null || return 1
   sources_of "$1" | check_all tidy "$noted"
 }
