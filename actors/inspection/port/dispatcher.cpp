@@ -130,8 +130,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   if (!words)
     return refuse(outcome::usage, words.error());
   if (words->empty())
-    return refuse(outcome::usage,
-                  "no command was given. Run `help` to list the commands.");
+    return refuse(outcome::usage, "no command given. `help` lists them.");
   auto* found = commands_.find(words->front());
   if (found == nullptr)
     return refuse(outcome::usage, unknown(words->front()));

@@ -1,5 +1,6 @@
 #include "apps/node/replicas/replica_options.hpp"
 
+#include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "cluster/slot_table.hpp"
 #include "storage/log/log_writer.hpp"
