@@ -3,8 +3,10 @@
 #include "storage/error.hpp"
 #include "storage/schema/tables.hpp"
 
+#include <chrono>
 #include <concepts>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>

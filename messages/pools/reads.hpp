@@ -3,6 +3,7 @@
 #include "messages/basics/reply.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/log/store.hpp"
+#include "messages/pools/channel.hpp"
 #include "messages/pools/history.hpp"
 #include "messages/pools/views.hpp"
 

@@ -1,4 +1,5 @@
 #include "actors/recording/hold.hpp"
+#include "messages/pools/lease.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/trace_queries/message_trace.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/log/command.hpp"

@@ -122,7 +122,7 @@ TEST_F(message_trace_test, never_remembers_a_payload) {
   accept(7, "n7", 2'001);
   push(2'001, {{5}});
   std::string memory;
-  to.look().for_each([&](const trace& x) {
+  to.look().for_each([&](const actors::trace& x) {
     memory.append(reinterpret_cast<const char*>(x.words.data()),
                   x.words.size_bytes());
   });
@@ -133,8 +133,8 @@ TEST_F(message_trace_test, never_remembers_a_payload) {
 TEST_F(message_trace_test, truncates_long_names) {
   std::string name(1'000, 'x');
   read(1, name, name);
-  EXPECT_EQ(only().client_msg_no.size(), traced_name_bytes);
-  EXPECT_EQ(only().channel.id, std::string(traced_name_bytes, 'x'));
+  EXPECT_EQ(only().client_msg_no.size(), actors::traced_name_bytes);
+  EXPECT_EQ(only().channel.id, std::string(actors::traced_name_bytes, 'x'));
 }
 
 } // namespace
