@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/basics/bytes.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
