@@ -19,9 +19,11 @@ set(decoders
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
-    actors/http/api/conversations/conversation_list.cpp actors/http/api/messages/history_page.cpp
+    actors/http/api/conversations/conversation_list.cpp
+    actors/http/api/messages/history_page.cpp
     actors/http/api/json/json_body.cpp
-    actors/http/api/json/message_json.cpp actors/http/api/conversations/newest_conversations.cpp
+    actors/http/api/json/message_json.cpp
+    actors/http/api/conversations/newest_conversations.cpp
     actors/http/api/json/json_text.cpp
     actors/http/api/node/connection_list.cpp
     actors/http/api/streams/event_requests.cpp
@@ -55,11 +57,14 @@ list(APPEND decoders
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
      messages/wire/jsonrpc_scanner.cpp)
 list(APPEND decoders
-     storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp storage/state/formats/block.cpp
+     storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp
+     storage/state/formats/block.cpp
      storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
-     storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp messages/log/retention.cpp
+     storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp
+     messages/log/retention.cpp
      storage/state/formats/erasure_row.cpp
-     storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp storage/state/checkpoints/journal.cpp
+     storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
+     storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/log/duplicate_window.cpp storage/repair/repair_record.cpp
      storage/error.cpp storage/schema/replica_rows.cpp storage/start/start_report.cpp)
