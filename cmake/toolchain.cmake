@@ -33,7 +33,7 @@ else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate
 endif()
 
-# The compiler takes about a tenth less time with jemalloc and huge pages.
+# The compiler takes 5 to 10 % less time with jemalloc and huge pages.
 find_library(JINDOU_COMPILER_ALLOCATOR jemalloc)
 set(launcher env)
 if(JINDOU_COMPILER_ALLOCATOR)
