@@ -37,8 +37,8 @@ struct bounds {
   /// senders learn of the block late. By then, all proposals of the node and
   /// the appends of all its Raft groups can be on their way to the transport.
   std::size_t queue_bytes_max = 96 << 20;
-  /// Senders are told to pause on a lane (stream within a connection) if the
-  /// peer processes none of the bytes sent on it for this many ticks.
+  /// If the peer processes none of the bytes on a lane (a stream within a
+  /// connection) for this many ticks, the transport asks its senders to pause.
   std::uint32_t stall_ticks = 8;
   /// A connection is closed if nothing arrives on it for this many ticks.
   std::uint32_t silence_ticks = 12;
