@@ -44,7 +44,9 @@ protected:
 } // namespace
 
 TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
-  test::edit(options.config)->gateway.outbox_bytes_max = 1 << 20;
+  // The limit is above the size of the kernel's socket buffers. Otherwise one
+  // write could take the whole outbox, and no frame would be left to drop.
+  test::edit(options.config)->gateway.outbox_bytes_max = 32 << 20;
   options.close_grace = 10s; // the client reads on in time
   start();
   test_client client{server->tcp_address()};
