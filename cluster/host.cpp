@@ -218,6 +218,14 @@ void host::hand_over(reply_ptr<void> done) {
   replicas_->out().outcomes.push_back({std::move(done), errc::none});
 }
 
+void host::change(const member_request&, reply_ptr<std::string> done) {
+  done->answer(errc::unsupported);
+}
+
+void host::learn(const member_list_ptr&) {
+  // nop
+}
+
 void host::link(const peer::link_state& state) {
   if (member_)
     member_->link(state);

@@ -5,6 +5,7 @@
 #include "cluster/raft/core.hpp"
 #include "messages/basics/id_generator.hpp"
 #include "messages/log/store.hpp"
+#include "messages/peers/member_request.hpp"
 #include "messages/peers/peer.hpp"
 #include "messages/raft/raft_host.hpp"
 #include "messages/raft/raft_snapshot.hpp"
@@ -76,6 +77,10 @@ public:
   /// Errors: `unavailable` if nobody can take one, at the latest after 2 s.
   void hand_over(reply_ptr<void> done);
 
+  /// Changes the member list. `done` gets "" or the reason for a rejection.
+  /// Errors: `unknown` after `limits::request_deadline`.
+  void change(const member_request& what, reply_ptr<std::string> done);
+
   /// Refuses every proposal that comes from now on.
   void close();
 
@@ -85,6 +90,9 @@ public:
   // -- inputs from the HUB ----------------------------------------------------
 
   void link(const peer::link_state& state);
+
+  /// Takes a committed member list from a peer's handshake.
+  void learn(const member_list_ptr& list);
 
   /// Takes any bytes. Keeps the credit until the entries in them are durable.
   void receive(const peer::batch& what);

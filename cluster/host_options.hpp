@@ -5,6 +5,7 @@
 #include "messages/limits.hpp"
 #include "messages/log/duplicate_window.hpp"
 #include "messages/log/store.hpp"
+#include "messages/peers/member_list.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <chrono>
@@ -57,11 +58,6 @@ struct host_limits {
   /// one to the log.
   std::optional<duplicate_window> window;
 };
-
-/// The position of a member in the member list. The list is the same on all
-/// nodes.
-using member_place = std::uint8_t;
-constexpr std::size_t members_max = 5;
 
 /// The identity of this node and the configuration of its cluster.
 struct member_options {

@@ -28,6 +28,16 @@ void host_port::hand_over(reply_ptr<void> done) {
   post([answer = std::move(done)](host& to) { to.hand_over(answer); });
 }
 
+void host_port::change(member_request what, reply_ptr<std::string> done) {
+  post([asked = std::move(what), answer = std::move(done)](host& to) {
+    to.change(asked, answer);
+  });
+}
+
+void host_port::learn(member_list_ptr list) {
+  post([newer = std::move(list)](host& to) { to.learn(newer); });
+}
+
 std::shared_ptr<const raft_snapshot> host_port::snapshot() const {
   std::lock_guard guard{mutex_};
   if (snapshot_)

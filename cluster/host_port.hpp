@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/peers/member_request.hpp"
 #include "messages/peers/peer.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
@@ -40,6 +41,10 @@ public:
   void await(std::shared_ptr<barrier> what);
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
+
+  void change(member_request what, reply_ptr<std::string> done);
+
+  void learn(member_list_ptr list);
 
   /// Returns the status of the host, which is never null. It is at most a few
   /// ticks old, and is updated on every change of leaders or members. It has no

@@ -5,6 +5,7 @@
 #include "cluster/host_log.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/actors.hpp"
+#include "messages/log/snapshot.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -60,6 +61,14 @@ struct raft_host_options {
   peer::sender send;
   /// The clock of `cluster.cache_validity`.
   std::function<std::int64_t()> steady = boot_clock_ms;
+  snapshot_port snapshots;
+  /// Returns the value of `cluster.snapshot-rate`.
+  std::function<std::uint64_t()> snapshot_rate = [] { return 0; };
+  /// Called once if this node replaces a member and must start again with a
+  /// boot number above the given one.
+  std::function<void(std::uint64_t)> restart_above = [](std::uint64_t) {};
+  /// Called once when the cluster has removed this node.
+  std::function<void()> removed = [] {};
   /// Has the store note that a replica differs from those of the others.
   std::function<void(group_id)> diverged = [](group_id) {};
 };

@@ -47,8 +47,10 @@ using flush_result_ptr = std::shared_ptr<const flush_result>;
 namespace storage {
 struct cut_work; // what the applier hands the log writer; see storage/
 struct read_entries;
+struct snapshot_work; // one step of sending or receiving a snapshot
 } // namespace storage
 using read_entries_ptr = std::shared_ptr<const storage::read_entries>;
+using snapshot_work_ptr = std::shared_ptr<storage::snapshot_work>;
 using cut_work_ptr = std::shared_ptr<const storage::cut_work>;
 
 /// Any actor that proposes commands. `raft_host.hpp` declares the same alias,
@@ -102,6 +104,8 @@ using log_writer_actor = caf::typed_actor<
   caf::reacts_to<quarantine_row_ptr>,
   // Lists or drops such events.
   caf::reacts_to<quarantine_order_ptr>,
+  // Stores, installs or discards a snapshot from another node.
+  caf::reacts_to<snapshot_work_ptr>,
   // INTERNAL: flushes what has been collected.
   caf::reacts_to<atom::flush>>
   // Conforms to the STATUS protocol.
@@ -122,6 +126,8 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<look_up_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
+  // Switches a group to the replica that the log writer has installed.
+  caf::reacts_to<snapshot_work_ptr>,
   // INTERNAL: looks which replica is due for a cut or a fold.
   caf::reacts_to<atom::tick>>
   // Conforms to the STATUS protocol and is a `read_port`.
@@ -137,6 +143,11 @@ using reader_actor = caf::typed_actor<
   caf::reacts_to<search_own_ptr>>
   // Conforms to the STATUS protocol.
   ::extend_with<status_actor>;
+
+/// Reads snapshots for other nodes. Detached, on cluster members only.
+using snapshot_reader_actor = caf::typed_actor<
+  // Reads one chunk, or ends a transfer.
+  caf::reacts_to<snapshot_work_ptr>>;
 
 /// All sessions of one uid; its mailbox is the ordered queue of that user.
 using user_actor = caf::typed_actor<
@@ -240,6 +251,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::applied_to)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::log_order_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::flush_result_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::cut_work_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::snapshot_work_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::quarantine_row_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::quarantine_order_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_user_ptr)

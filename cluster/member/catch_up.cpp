@@ -83,7 +83,7 @@ void catch_up::deliver() {
 }
 
 void catch_up::read() {
-  std::array<std::size_t, members_max> under_way{};
+  std::array<std::size_t, cluster_members_max> under_way{};
   // Start waiting reads, up to the limit per peer. They come last in the list,
   // so the reads that are already running are counted first.
   for (auto& x : requests_) {

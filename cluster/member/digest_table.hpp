@@ -35,12 +35,12 @@ public:
   finding note(member_place who, raft::log_index index, std::uint64_t digest);
 
 private:
-  using digests = std::array<std::optional<std::uint64_t>, members_max>;
+  using digests = std::array<std::optional<std::uint64_t>, cluster_members_max>;
 
   std::size_t members_;
   member_place self_;
   std::map<raft::log_index, digests> marks_;
-  std::array<bool, members_max> named_{};
+  std::array<bool, cluster_members_max> named_{};
 };
 
 } // namespace jindou::cluster

@@ -196,7 +196,7 @@ void lead_placement::place(hosted_replica& x) {
   contender self{.hears = roster_.hears(),
                  .willing = !unfit_ && !declines(x),
                  .wished = of.wish.node == roster_.options.self};
-  std::array<contender, members_max> others;
+  std::array<contender, cluster_members_max> others;
   for (std::size_t i = 0; i < roster_.peers.size(); ++i)
     others[i] = contender_of(x, roster_.peers[i]);
   auto heir = choose_successor(self, others, leaving_ != 0 || stuck);

@@ -86,7 +86,7 @@ private:
   roster& roster_;
   const catch_up& catch_up_;
   std::vector<of_group> groups_;
-  std::array<steadiness, members_max> steady_;
+  std::array<steadiness, cluster_members_max> steady_;
   std::vector<request> requests_;
   std::uint64_t ticks_ = 0;
   // The number of the first heartbeat that tells the peers that this node is

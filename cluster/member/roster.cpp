@@ -9,7 +9,7 @@ namespace jindou::cluster {
 
 roster::roster(replica_set& own, member_options given)
     : replicas(own), options(std::move(given)), round(options.boot << 44 | 1) {
-  JINDOU_ASSERT(options.cache_validity && size() <= members_max);
+  JINDOU_ASSERT(options.cache_validity && size() <= cluster_members_max);
   for (std::size_t n = 0; n < size(); ++n) {
     auto i = static_cast<member_place>(n);
     if (options.members[i] == options.self) {

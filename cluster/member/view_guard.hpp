@@ -83,7 +83,7 @@ private:
   std::vector<of_group> groups_;
   std::vector<barrier> asked_;
   barrier_queue barriers_;
-  std::array<report, members_max> reports_;
+  std::array<report, cluster_members_max> reports_;
 };
 
 } // namespace jindou::cluster

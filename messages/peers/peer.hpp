@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 /// The types that the services of a node exchange with the peer transport. The
@@ -23,8 +24,16 @@ constexpr std::size_t lane_count = 4;
 
 /// The components that exchange records. A record is delivered to the same
 /// service on the other node. The numeric values are part of the wire protocol.
-enum class service : std::uint8_t { link, raft, presence, push, shell, repair };
-constexpr std::size_t service_count = 6;
+enum class service : std::uint8_t {
+  link,
+  raft,
+  presence,
+  push,
+  shell,
+  repair,
+  secrets
+};
+constexpr std::size_t service_count = 7;
 
 struct record {
   /// The record type. Each service defines its own values and skips records of
@@ -67,6 +76,11 @@ struct link_state {
   /// on their way to the transport. If a service keeps sending, the queue
   /// overflows and the connection is closed.
   std::array<bool, lane_count> open = {};
+  /// The UUID of the peer's data directory.
+  std::string data_uuid = {};
+  /// True if the peer's program supports the newest feature level. It is false
+  /// for release 0.2.0.
+  bool upgraded = false;
 };
 
 /// Passes batches to the peer transport. It can be called from any thread and

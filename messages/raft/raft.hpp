@@ -5,6 +5,7 @@
 #include "messages/log/duplicate_window.hpp"
 #include "messages/log/proposal_marks.hpp"
 #include "messages/log/record.hpp"
+#include "messages/raft/feature_level.hpp"
 
 #include <cstdint>
 #include <vector>
@@ -78,6 +79,8 @@ struct restored {
   duplicate_window window = {};
   /// The highest id that a leader has given to a stored message; 0: unknown.
   message_id last_id = 0;
+  /// The feature level as of `applied`.
+  feature_level level = first_feature_level;
 };
 
 } // namespace jindou::raft

@@ -17,6 +17,7 @@
 namespace jindou {
 
 struct applied_batch;
+struct member_list;
 using applied_ptr = std::shared_ptr<const applied_batch>;
 
 /// Anybody who proposes commands; listed in messages/actors.hpp too.
@@ -84,6 +85,8 @@ struct applied_to {
   /// order; index 0: it had none.
   raft::log_index digest_index = 0;
   std::uint64_t digest = 0;
+  /// The last member list that these entries have stored, or null.
+  std::shared_ptr<const member_list> members = {};
 };
 
 /// Replicas compare their digests once in so many entries.
@@ -98,7 +101,8 @@ struct stored_entries {
 
 /// Asks the APPLIER for entry `first`, and as many more up to `last` as fit
 /// into `bytes`.
-/// Errors: `corrupt` if `first` is damaged, `not_found` if it is not kept.
+/// Errors: `corrupt` if `first` is damaged, `not_found` if it is not kept or
+///         the log cannot be replayed from there. The peer needs a snapshot.
 struct fetch_entries {
   group_id group = 0;
   raft::log_index first = 0, last = 0;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/peers/member_list.hpp"
 #include "messages/raft/raft.hpp"
 
 #include <cstdint>
@@ -24,6 +25,8 @@ struct raft_snapshot {
     raft::log_index applied = 0;
     /// The time since the peer's last heartbeat, or -1 if none has arrived.
     std::int64_t age_ms = -1;
+    /// True if the peer responds and its replica is up to date.
+    bool current = false;
   };
 
   struct group {
@@ -37,14 +40,57 @@ struct raft_snapshot {
     node_id leader = 0;
     bool has_read_lease = false;
     /// The members of the Raft group, as this replica knows them. The list is
-    /// empty on a learner. On the node that starts a new cluster, it has only
-    /// that node until the cluster is formed.
+    /// empty on a replica that has not received a membership yet.
     std::vector<raft::member> members;
     raft::log_index last = 0, commit = 0, applied = 0;
     /// The number of records that this node has proposed and that are not yet
     /// committed.
     std::uint64_t waiting = 0;
     std::vector<peer> peers;
+    /// The feature level that this replica has applied.
+    feature_level level = first_feature_level;
+    /// The log index of `members`, and that of the newest membership that this
+    /// replica has applied.
+    raft::log_index members_at = 0, applied_members_at = 0;
+
+    /// Returns the nodes that are voters in `members`.
+    std::vector<node_id> voters() const;
+
+    /// True if the replica on `node` works and is up to date. `node` can be
+    /// this node.
+    bool is_current(node_id node) const;
+  };
+
+  /// The progress of the snapshots that one node is receiving.
+  struct copy {
+    /// The number of groups that still need a snapshot.
+    std::uint32_t groups_left = 0;
+    /// An estimate, which includes the groups that have not started yet.
+    std::uint64_t bytes_left = 0;
+    /// Units: bytes per second.
+    std::uint64_t rate = 0;
+    /// What keeps the snapshots from making progress, or "".
+    std::string blocked = {};
+
+    bool operator==(const copy&) const = default;
+  };
+
+  /// The status of one member of the cluster, which can be this node.
+  struct member {
+    /// Its entry in the member list, or in `cluster.members` if there is no
+    /// list.
+    listed_member listed;
+    /// True for this node, and for a peer that responds to heartbeats.
+    bool alive = false;
+    /// True if its program supports the newest feature level. For a peer that
+    /// is not linked, the value is that of the last link.
+    bool upgraded = false;
+    /// The number of groups in which its current data directory is a voter.
+    std::uint32_t votes_in = 0;
+    raft_snapshot::copy copy = {};
+    /// What the addition, replacement or removal of the member is waiting for.
+    /// It is empty if nothing blocks it.
+    std::string blocked = {};
   };
 
   /// Counters for all groups together, since the start of the node.
@@ -59,11 +105,22 @@ struct raft_snapshot {
     /// The number of invalid records received from peers.
     std::uint64_t records_refused = 0;
     std::uint64_t digests_differing = 0;
+    /// The number of snapshots that this node has installed, and the size of
+    /// the snapshot chunks that it has sent and received.
+    std::uint64_t snapshots_installed = 0;
+    std::uint64_t snapshot_bytes_sent = 0, snapshot_bytes_received = 0;
   };
 
   /// The groups, sorted by id. Groups that were already quarantined when the
   /// node started are left out.
   std::vector<group> groups;
+  /// The number of Raft groups, including those that `groups` leaves out.
+  std::size_t group_count = 0;
+  /// The committed member list. It is null on a single node, and in a cluster
+  /// whose upgrade is not finalized.
+  member_list_ptr list;
+  /// All members, including this node. It is empty on a single node.
+  std::vector<member> members;
   totals total;
   /// True if this node's wall clock is more than an hour ahead of the clocks of
   /// a majority of the members.

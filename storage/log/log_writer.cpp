@@ -19,6 +19,7 @@ log_writer(log_writer_actor::stateful_pointer<log_writer_state> self,
     [self](const cut_work_ptr& x) { self->state.on_work(x); },
     [self](const quarantine_row_ptr& x) { self->state.on_quarantine(x); },
     [self](const quarantine_order_ptr& x) { self->state.on_order(*x); },
+    [](const snapshot_work_ptr&) {},
     [self](atom::flush) { self->state.on_flush(); },
     [self](atom::status) { return self->state.on_status(); },
   };

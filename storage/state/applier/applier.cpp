@@ -43,6 +43,7 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
     [this](const look_up_ptr& x) { reads_.on_look_up(*x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
+    [](const snapshot_work_ptr&) {},
     [this](atom::tick) { on_tick(); },
     [this](atom::status) { return on_status(); },
   };

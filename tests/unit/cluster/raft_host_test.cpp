@@ -45,6 +45,7 @@ void execute(surroundings& world) {
 log_writer_actor::behavior_type writer(log_writer_actor::pointer,
                                        surroundings_ptr world) {
   return {
+    [](const snapshot_work_ptr&) {},
     [world](const log_order_ptr& x) {
       world->orders.push_back(x);
       if (!world->hold)
@@ -74,6 +75,7 @@ void apply(applier_actor::pointer self, surroundings& world,
 applier_actor::behavior_type applier(applier_actor::pointer self,
                                      surroundings_ptr world) {
   return {
+    [](const snapshot_work_ptr&) {},
     [=](const apply_order_ptr& x) { apply(self, *world, *x); },
     [](const cut_work_ptr&) {},
     [](const fetch_user_ptr&) {},

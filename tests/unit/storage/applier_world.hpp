@@ -182,6 +182,7 @@ private:
   static log_writer_actor::behavior_type writer_part(log_writer_actor::pointer,
                                                      applier_world* world) {
     return {
+      [](const snapshot_work_ptr&) {},
       [](const log_order_ptr&) {},
       [world](const cut_work_ptr& x) {
         world->works.push_back(x);

@@ -30,6 +30,7 @@ raft_host_actor::behavior_type fake_host(raft_host_actor::pointer, heard* to) {
 
 applier_actor::behavior_type fake_applier(applier_actor::pointer, heard* to) {
   return {
+    [](const snapshot_work_ptr&) {},
     [](const apply_order_ptr&) {},
     [to](const cut_work_ptr& x) { to->works.push_back(x); },
     [](const fetch_user_ptr&) {},
