@@ -164,7 +164,7 @@ void wait_for_end(const sigset_t& set, node& running,
                   const configs::options& chosen, const reload_fun& on_hangup) {
   using clock = std::chrono::steady_clock;
   auto interval = service::watchdog_interval();
-  auto alone = peer::member_ids(chosen.cluster.members).empty();
+  auto alone = peer::configured_ids(chosen).empty();
   service::member_state state{clock::now()};
   if (alone)
     service::ready("takes traffic");

@@ -1,5 +1,8 @@
 #include "messages/peers/peer_address.hpp"
 
+#include "messages/options.hpp"
+#include "messages/peers/member_list.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cctype>
@@ -72,6 +75,18 @@ std::string fault_beside(const address& x, const std::vector<address>& others) {
   return {};
 }
 
+/// True if the peer port of a node at `self` would use TLS, or would be
+/// reachable only from this machine.
+bool is_protected(const address& self, const option_sections::cluster& x) {
+  if (!x.tls_cert_file.empty() || !x.tls_key_file.empty()
+      || !x.tls_ca_file.empty())
+    return !x.tls_cert_file.empty() && !x.tls_key_file.empty()
+           && !x.tls_ca_file.empty();
+  auto listener = parse_member("1@" + x.listen_addr);
+  return is_loopback(self)
+         && (x.listen_addr.empty() || (listener && is_loopback(*listener)));
+}
+
 } // namespace
 
 result<std::vector<address>, std::string> parse_members(std::string_view text) {
@@ -88,18 +103,34 @@ result<std::vector<address>, std::string> parse_members(std::string_view text) {
       return fault;
     res.push_back(*std::move(x));
   }
-  if (res.size() == 2 || res.size() == 4 || res.size() > 5)
-    return "must list 1, 3 or 5 nodes, not " + std::to_string(res.size());
+  if (res.size() > cluster_members_max)
+    return "must list at most " + std::to_string(cluster_members_max)
+           + " nodes, not " + std::to_string(res.size());
   return res;
 }
 
 std::vector<node_id> member_ids(std::string_view text) {
   auto all = parse_members(text);
-  if (!all || all->size() < 2)
+  if (!all)
     return {};
   std::vector<node_id> res(all->size());
   std::ranges::transform(*all, res.begin(), &address::node);
   return res;
+}
+
+std::vector<address> configured_members(const option_values& x) {
+  auto all = parse_members(x.cluster.members);
+  if (!all
+      || (all->size() == 1
+          && (x.cluster.id.empty() || !is_protected(all->front(), x.cluster))))
+    return {};
+  return *std::move(all);
+}
+
+std::vector<node_id> configured_ids(const option_values& x) {
+  if (configured_members(x).empty())
+    return {};
+  return member_ids(x.cluster.members);
 }
 
 bool is_loopback(const address& x) {

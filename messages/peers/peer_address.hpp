@@ -8,6 +8,10 @@
 #include <string_view>
 #include <vector>
 
+namespace jindou {
+struct option_values;
+} // namespace jindou
+
 namespace jindou::peer {
 
 /// One entry of `cluster.members`: a node id and the address at which its peers
@@ -23,15 +27,23 @@ struct address {
 
 /// Parses a member list such as `1@10.0.0.1:5400, 2@[fd00::2]:5400,
 /// 3@im3.example:5400`.
-/// Shape: the result has 0, 1, 3 or 5 entries, in the order of the text.
+/// Shape: the result has at most 7 entries, in the order of the text.
 /// Errors: a description of the problem, worded to follow the name of the
 /// option.
 result<std::vector<address>, std::string> parse_members(std::string_view text);
 
-/// Returns the node ids of a member list, with the bootstrap node first. The
-/// result is empty if the list is invalid or has fewer than two entries (a
-/// single node).
+/// Returns the node ids of a member list, in the order of the text. The result
+/// is empty if the list is invalid.
 std::vector<node_id> member_ids(std::string_view text);
+
+/// Returns the entries of `cluster.members` if the node runs as a cluster
+/// member, or nothing if it is a single node without a peer port. A list of one
+/// entry counts only with a `cluster.id`, and only if the options meet the TLS
+/// requirements of a cluster. Release 0.2.0 did not check those for one entry.
+std::vector<address> configured_members(const option_values& x);
+
+/// Returns the node ids of `configured_members`.
+std::vector<node_id> configured_ids(const option_values& x);
 
 /// True if `x` is a loopback address, so traffic to it stays on this machine.
 bool is_loopback(const address& x);

@@ -3,12 +3,14 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
+#include "storage/log.hpp"
 #include "storage/log/file_watch.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/log/tail_runs.hpp"
 #include "storage/log/wal_checkpoint_plan.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/data_folder.hpp"
+#include "storage/start/first_rows.hpp"
 
 #include <algorithm>
 #include <map>
@@ -78,6 +80,9 @@ struct log_store::inner {
   result<void> drop_suffix(writable& to, raft::log_index from);
   result<void> append(writable& to, const raft::entry& x);
   result<void> write_event(const event_to_keep& x);
+  /// Migrates the store to the newest format in the open transaction.
+  result<void> upgrade();
+  result<void> keep_member_list(byte_span list);
 
   position clean_pos_with(const state_change& cut) const;
   writable& replica_of(group_id group);
@@ -98,6 +103,9 @@ struct log_store::inner {
   position next_before = 1;
   std::int64_t next_event = 1;
   byte_vector scratch;
+  /// The committed store format, and whether the open transaction raises it.
+  std::int64_t format = schema::version;
+  bool upgrading = false;
 };
 
 // -- life ---------------------------------------------------------------------
@@ -140,6 +148,7 @@ result<log_store> log_store::open(const store_options& options,
 
 void log_store::inner::take_over(const start_report& report) {
   next = report.next_position;
+  format = report.format;
   for (auto& x : report.replicas) {
     if (!x.healthy())
       continue;
@@ -238,6 +247,9 @@ result<void> log_store::inner::write_job(const log_job& job,
     if (auto done = vote.bind(job.vote->term, job.vote->vote, to.rep).run();
         !done)
       return done;
+  if (job.member_list.size() != 0)
+    if (auto done = keep_member_list(job.member_list.span()); !done)
+      return done;
   if (job.cut_from)
     if (auto done = drop_suffix(to, *job.cut_from); !done)
       return done;
@@ -266,6 +278,9 @@ result<void> log_store::inner::append(writable& to, const raft::entry& x) {
   JINDOU_ASSERT(record::has_head(record));
   JINDOU_ASSERT(x.index == to.runs.last() + 1);
   JINDOU_ASSERT(record::peek(record).index == x.index);
+  if (x.kind == record::kind::feature_level)
+    if (auto done = upgrade(); !done)
+      return done;
   // The rep is ours alone, the shared record is everybody's: a copy gets it.
   scratch.assign(record.begin(), record.end());
   record::stamp_rep(scratch, to.rep);
@@ -286,6 +301,16 @@ result<void> log_store::inner::write_event(const event_to_keep& x) {
   auto oldest = next_event - std::int64_t{limits::quarantine_rows_max};
   ++next_event;
   return forget.bind(oldest).run();
+}
+
+result<void> log_store::inner::upgrade() {
+  upgrading = format < schema::version;
+  return upgrading ? schema::migrate_online(db) : result<void>{};
+}
+
+result<void> log_store::inner::keep_member_list(byte_span list) {
+  auto done = upgrade();
+  return done ? rows.put(member_list_row(list)) : done;
 }
 
 // -- bookkeeping --------------------------------------------------------------
@@ -315,12 +340,18 @@ void log_store::inner::committed(const write_batch& batch) {
     x.runs.commit();
   if (batch.cut != nullptr)
     replica_of(batch.cut->group).runs.forget_to(batch.cut->applied);
+  if (std::exchange(upgrading, false))
+    log().warn("[store-upgraded] upgraded the store to format {} from format "
+               "{}. Earlier versions cannot read the new format, so a "
+               "downgrade needs a backup from before the upgrade.",
+               schema::version, std::exchange(format, schema::version));
 }
 
 void log_store::inner::rolled_back() {
   for (auto& [group, x] : replicas)
     x.runs.rollback();
   next = next_before;
+  upgrading = false;
 }
 
 // -- faults -------------------------------------------------------------------

@@ -29,6 +29,9 @@ constexpr std::array all_migrations{
   // Which messages have expired; `count_tombstones` fills that in.
   // Rows of the log that wait to be erased.
   migration{5, 19},
+  // Feature level 2: member lists and snapshots. This step runs while the node
+  // serves requests, so it must be quick.
+  migration{6, 19},
 };
 
 static_assert(std::ssize(all_migrations) == version);
@@ -143,9 +146,9 @@ result<std::int64_t> check(connection& db) {
   return *found;
 }
 
-result<void> migrate(connection& db, std::int64_t from) {
+result<void> migrate(connection& db, std::int64_t from, std::int64_t to) {
   for (auto& step : all_migrations) {
-    if (step.from < from)
+    if (step.from < from || step.from >= to)
       continue;
     std::string sql;
     for (std::size_t i = 0; i < table_count; ++i)
@@ -154,7 +157,14 @@ result<void> migrate(connection& db, std::int64_t from) {
       return done;
   }
   return db.run("PRAGMA application_id=" + std::to_string(application_id)
-                + ";PRAGMA user_version=" + std::to_string(version));
+                + ";PRAGMA user_version=" + std::to_string(to));
+}
+
+result<void> migrate_online(connection& db) {
+  auto found = db.number("PRAGMA user_version");
+  if (!found)
+    return found.error();
+  return *found < version ? migrate(db, *found) : result<void>{};
 }
 
 const shape& shape_of(table t) {

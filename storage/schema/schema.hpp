@@ -13,8 +13,15 @@ namespace jindou::storage::schema {
 /// "jdou": says that a file is ours. Written to disk, never change.
 constexpr std::int64_t application_id = 0x6a646f75;
 
-/// What this program writes; earlier programs must not open the file.
-constexpr std::int64_t version = 6;
+/// The newest store format, which new stores have. Earlier releases must not
+/// open such a store.
+constexpr std::int64_t version = 7;
+
+/// The format of release 0.2.0. A start migrates an old store only this far, so
+/// that a downgrade is possible until the feature level is raised. Therefore a
+/// table, column or command of a later format must not be used by a group at
+/// the first feature level.
+constexpr std::int64_t first_level_version = 6;
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {
@@ -31,9 +38,15 @@ std::span<const migration> migrations();
 /// Errors: `fault::foreign`, `fault::newer_schema`.
 result<std::int64_t> check(connection& db);
 
-/// Runs the migrations from `from` on inside the caller's transaction and sets
-/// the version.
-result<void> migrate(connection& db, std::int64_t from);
+/// Migrates a store from the format `from` to the format `to`, inside the
+/// caller's transaction.
+result<void> migrate(connection& db, std::int64_t from,
+                     std::int64_t to = version);
+
+/// Migrates the store of a running node to the newest format, inside the
+/// caller's transaction. Does nothing if it has that format. The format is read
+/// from the store, so the call can be repeated after a rollback.
+result<void> migrate_online(connection& db);
 
 /// A column as SQL declares it; `since` as in `column`.
 struct typed_column {

@@ -36,4 +36,9 @@ row_put bootstrap_uuid_row(std::string_view data_uuid) {
   return {table::store_meta, {"founder_uuid", std::string{data_uuid}}};
 }
 
+row_put member_list_row(byte_span list) {
+  return {table::store_meta,
+          {member_list_row_name, byte_vector{list.begin(), list.end()}}};
+}
+
 } // namespace jindou::storage

@@ -10,8 +10,8 @@ namespace jindou::storage {
 /// The identity that new replicas get.
 struct replica_origin {
   node_id node = 0;
-  /// True for a learner. A learner's member list is empty until it receives one
-  /// in the log of the bootstrap node.
+  /// True if the replica starts without a membership. It receives one in the
+  /// log or in a snapshot.
   bool learner = false;
   /// This offset is added to the id of each replica. See `replica_offset_of`.
   raft::replica_id offset = 0;
@@ -23,7 +23,7 @@ struct replica_origin {
 raft::replica_id replica_offset_of(std::string_view data_uuid);
 
 /// Gives a replica a new id and clears its vote. The replica becomes the only
-/// member of its group. A learner gets an empty member list instead.
+/// member of its group. A learner gets an empty membership instead.
 void name_replica(replica_start& x, const replica_origin& as);
 
 /// Returns a new replica without log entries. Every node starts at index 1 and
@@ -33,5 +33,12 @@ replica_start first_replica(group_id group, const replica_origin& as);
 /// Returns the metadata row that records the UUID of the data directory of the
 /// bootstrap node, which is the node that started the cluster.
 row_put bootstrap_uuid_row(std::string_view data_uuid);
+
+/// The name of the metadata row that `member_list_row` returns.
+constexpr const char* member_list_row_name = "member_list";
+
+/// Returns the metadata row that keeps an encoded member list for the next
+/// start. The caller must also call `schema::migrate_online`.
+row_put member_list_row(byte_span list);
 
 } // namespace jindou::storage

@@ -22,30 +22,31 @@ std::string nodes_in_words(const std::vector<node_id>& nodes) {
   return res;
 }
 
-std::string misfit_of_voters(const std::vector<node_id>& voters, node_id self,
-                             const std::vector<node_id>& listed) {
-  auto is_bootstrap_node = listed.empty() || listed.front() == self;
-  auto me = "node " + std::to_string(self);
-  if (voters.size() == 1)
-    return is_bootstrap_node
-             ? ""
-             : "this data directory has started its own cluster. List " + me
-                 + " first in cluster.members, or use an empty data directory";
+std::string misfit_of_replica(const replica_start& x, const start_report& found,
+                              const std::vector<node_id>& listed) {
+  auto members = x.members();
+  if (members.all.size() == 1 && members.all.front().node == found.node_id)
+    return "";
   if (listed.empty())
     return "this data directory belongs to a cluster member, so you must set "
            "cluster.members. To continue without the other members, restore a "
            "backup with --alone";
+  // With a member list, the option only says where to find the other nodes.
+  if (found.members)
+    return "";
+  auto voters = voting_nodes(members);
   if (voters.empty())
-    return is_bootstrap_node
+    return x.last() > 1 && listed.front() == found.node_id
              ? "this data directory was set up to join another bootstrap "
-               "node. Do not list "
-                 + me + " first in cluster.members"
+               "node. Do not list node "
+                 + std::to_string(found.node_id) + " first in cluster.members"
              : "";
   if (std::ranges::is_permutation(voters, listed))
     return "";
   return "this cluster was bootstrapped with " + nodes_in_words(voters)
          + ", but cluster.members lists " + nodes_in_words(listed)
-         + ". The members of a cluster cannot be changed";
+         + ". To change the members, start with the old list, and run "
+           "`upgrade finalize` and then the `member` commands in jindou-shell";
 }
 
 } // namespace
@@ -55,9 +56,7 @@ std::string misfit_of(const start_report& found,
   for (const auto& x : found.replicas) {
     if (!x.healthy())
       continue;
-    auto why
-      = misfit_of_voters(voting_nodes(x.members()), found.node_id, listed);
-    if (!why.empty())
+    if (auto why = misfit_of_replica(x, found, listed); !why.empty())
       return why;
   }
   constexpr auto boot_max = proposal_number::of(UINT64_MAX).boot;
@@ -69,6 +68,9 @@ std::string misfit_of(const start_report& found,
 
 std::uint64_t next_boot(const start_report& found) {
   auto res = found.boot_id;
+  if (const auto* self
+      = found.members ? found.members->find(found.node_id) : nullptr)
+    res = std::max(res, self->boot_above);
   for (const auto& x : found.replicas) {
     res = std::max(res, x.cut.marks.of(found.node_id).boot);
     for (const auto& t : x.tail) {

@@ -3,6 +3,8 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/raft/membership.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
 
 raft::membership replica_start::members() const {
@@ -28,6 +30,8 @@ raft::restored restored_of(const replica_start& x) {
   res.last_id = x.cut.last_id;
   res.marks = x.cut.marks;
   res.window = x.cut.window;
+  // Rows of earlier versions can contain level 0.
+  res.level = std::max(x.cut.feature_level, first_feature_level);
   res.applied = x.cut.applied;
   res.last = x.cut.applied;
   res.log_time = x.cut.log_time;

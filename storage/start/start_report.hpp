@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/store.hpp"
+#include "messages/peers/member_list.hpp"
 #include "messages/raft/raft.hpp"
 #include "storage/schema/replica_rows.hpp"
 #include "storage/schema/tables.hpp"
@@ -63,6 +64,10 @@ struct replica_start {
 struct start_report {
   std::vector<replica_start> replicas;
   bool created = false;
+  /// The store format after the start. See `schema::version`.
+  std::int64_t format = 0;
+  /// The newest member list in the store, or null.
+  member_list_ptr members;
   /// The reserve of disk space exists.
   bool reserved = false;
   std::uint64_t boot_id = 0;

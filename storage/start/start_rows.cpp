@@ -2,6 +2,7 @@
 
 #include "storage/schema/columns.hpp"
 #include "storage/start/damage_list.hpp"
+#include "storage/start/first_rows.hpp"
 #include "storage/start/start_check.hpp"
 
 #include <algorithm>
@@ -156,6 +157,18 @@ result<void> read_cuts(connection& db, start_report& report) {
     row.reset();
   }
   return {};
+}
+
+result<void> read_member_list(connection& db, start_report& report) {
+  statement rows{db, "SELECT value FROM store_meta WHERE name = ?1 UNION ALL "
+                     "SELECT value FROM control WHERE name = ?2 AND rep IN "
+                     "(SELECT rep FROM replica WHERE grp = 0)"};
+  rows.bind(std::string_view{member_list_row_name}, member_list::name);
+  return rows.each([&] {
+    if (auto x = decode_member_list(rows.blob(0));
+        supersedes(x, report.members))
+      report.members = std::move(x);
+  });
 }
 
 } // namespace jindou::storage

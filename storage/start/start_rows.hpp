@@ -14,4 +14,8 @@ result<void> read_replicas(connection& db, start_report& report);
 /// Reads the last cut of every replica that is healthy until then.
 result<void> read_cuts(connection& db, start_report& report);
 
+/// Reads the member list from the metadata and from the state of group 0, and
+/// keeps the newer one. A value that cannot be decoded is ignored.
+result<void> read_member_list(connection& db, start_report& report);
+
 } // namespace jindou::storage

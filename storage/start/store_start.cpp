@@ -60,8 +60,10 @@ result<void> make_store(connection& db, const store_options& x) {
   if (!rows)
     return rows.error();
   replica_origin as{x.config->node.id};
-  if (auto all = peer::member_ids(x.config->cluster.members); !all.empty())
-    as = {as.node, all.front() != as.node, replica_offset_of(*uuid)};
+  // The first node starts blank too. If it were the sole voter, it would start
+  // a second cluster after it has lost its data directory.
+  if (peer::configured_members(*x.config).size() > 1)
+    as = {as.node, true, replica_offset_of(*uuid)};
   for (group_id group = 0; group <= x.config->cluster.groups; ++group) {
     auto first = first_replica(group, as);
     rows->push_back(put_of(first.row));
@@ -94,7 +96,8 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
-  if (auto done = schema::migrate(db, found); !done)
+  auto to = found == 0 ? schema::version : schema::first_level_version;
+  if (auto done = schema::migrate(db, found, to); !done)
     return done;
   start_report owner; // the store of another node keeps its format
   if (auto done = found == 0 ? make_store(db, x) : check_identity(db, x, owner);
@@ -108,7 +111,7 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
     log().warn("[store-upgraded] upgraded the store to format {} from format "
                "{}. No copy was made. Earlier versions cannot read the new "
                "format, so a downgrade needs a backup from before the upgrade.",
-               schema::version, found);
+               to, found);
   return done;
 }
 
@@ -219,7 +222,7 @@ result<void> count_boot(connection& db, start_report& report) {
 }
 
 result<void> check_members(const store_options& x, const start_report& found) {
-  auto why = misfit_of(found, peer::member_ids(x.config->cluster.members));
+  auto why = misfit_of(found, peer::configured_ids(*x.config));
   if (x.any_owner || why.empty())
     return {};
   return error{fault::membership, 0, 0, std::move(why)};
@@ -293,7 +296,7 @@ result<connection> open_store(const std::string& path, const store_options& x,
   if (auto done = empty_log(*db); !done)
     return done.error();
   report.created = *found == 0;
-  if (*found < schema::version)
+  if (*found < schema::first_level_version)
     if (auto done = bring_up_to_date(*db, *found, x); !done)
       return done.error();
   return db;
@@ -304,7 +307,13 @@ result<void> read_store(connection& db, const store_options& x,
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
+  auto format = schema::check(db);
+  if (!format)
+    return format.error();
+  report.format = *format;
   if (auto done = check_identity(db, x, report); !done)
+    return done;
+  if (auto done = read_member_list(db, report); !done)
     return done;
   if (auto done = read_replicas(db, report); !done)
     return done;

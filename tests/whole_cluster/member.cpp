@@ -127,7 +127,7 @@ void member::start_transport(timeline& time, const member_options& options) {
   self.process = time.below(UINT64_MAX);
   cluster::link::transport_options x;
   x.self = id;
-  x.members = peer::member_ids(options.config.cluster.members);
+  x.members = peer::configured_ids(options.config);
   x.make_handshake = [self, host](node_id to) {
     return up_to_date(self, *host->snapshot(), to);
   };

@@ -86,7 +86,7 @@ void spread(shell_command& x, const node_parts& of) {
   x.options.push_back({"node", option::type::number, 1, 1'023,
                        "Query only the cluster member with this id"});
   x.run = [here = std::move(x.run), self = of.node, relay = of.relay,
-           members = peer::member_ids(of.config->cluster.members)](
+           members = peer::configured_ids(*of.config)](
             const request& asked, const reply_ptr<table>& answer) {
     auto one = static_cast<node_id>(asked.number("node", relay ? 0 : self));
     if (one == self)

@@ -271,7 +271,7 @@ int restore_from(const configs::options& chosen) {
     return true;
   };
   storage::restore_target to{chosen.node.id, chosen.cluster.id,
-                             peer::member_ids(chosen.cluster.members),
+                             peer::configured_ids(chosen),
                              chosen.maintenance.alone};
   auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
   line.end();

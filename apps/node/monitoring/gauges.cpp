@@ -154,7 +154,7 @@ void node::impl::add_gauges() {
   backup_scheduler_->add_gauges(*stats_);
   certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
-  auto others = peer::member_ids(config_->cluster.members);
+  auto others = peer::configured_ids(*config_);
   if (std::erase(others, replicas_->node()) != 0)
     add_member_gauges(*stats_, replicas_->host(), peers_, others);
   add_store_gauges(*stats_, replicas_.get());

@@ -178,7 +178,7 @@ void local_replicas::introduce(caf::actor_system& system,
   condition_->follow(hosting, peers_ != nullptr);
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_,
-                 peer::member_ids(config->cluster.members));
+                 peer::configured_ids(*config));
   host_ = spawn_detached(system, cluster::raft_host, std::move(hosting));
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);

@@ -171,7 +171,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
   x.version = configs::version;
   x.own_id = replicas_->node();
-  x.members = peer::member_ids(config_->cluster.members);
+  x.members = peer::configured_ids(*config_);
   x.manager_token = token_;
   x.tokens = tokens_;
   x.addresses = addresses();

@@ -51,7 +51,7 @@ protected:
   std::shared_ptr<actors::inspection::watch> watch_;
   /// Access to the peer transport. Null on a single node.
   std::shared_ptr<cluster::link::transport_port> peers_
-    = peer::member_ids(config_->cluster.members).empty()
+    = peer::configured_ids(*config_).empty()
         ? nullptr
         : std::make_shared<cluster::link::transport_port>();
   std::shared_ptr<actors::change_router> change_router_
