@@ -65,7 +65,7 @@ proposed core::propose(term_t expected, std::span<shared_bytes> commands) {
 }
 
 void core::persisted(std::uint64_t job) {
-  self_.persisted(job); // first: it may change whose copies count
+  self_.persisted(job);
   if (auto lead = std::get_if<leader>(&role_))
     lead->advance_commit(self_);
   else
@@ -88,10 +88,46 @@ void core::fetched(replica_id to, term_t before,
     lead->fetched(self_, to, before, entries);
 }
 
-bootstrap_result core::found(std::vector<member> members) {
+void core::bootstrap(std::vector<member> voters,
+                     std::vector<byte_vector> records) {
+  JINDOU_ASSERT(last() == 1 && self_.quorum().members().empty());
+  // Term 1 has no leader, so no other entries have this term.
+  self_.append_members(std::move(voters), 1);
+  JINDOU_ASSERT(self_.quorum().is_voter(self_.id()));
+  for (auto& x : records)
+    self_.append_own(std::move(x), 1);
+  campaign(ballot::transfer); // No read lease exists that voters must wait for.
+}
+
+bool core::can_change() const {
   auto lead = std::get_if<leader>(&role_);
-  return lead != nullptr ? lead->begin_bootstrap(self_, std::move(members))
-                         : bootstrap_result::not_bootstrap_node;
+  return lead != nullptr && lead->can_change(self_);
+}
+
+bool core::change(const member_change& x) {
+  auto lead = std::get_if<leader>(&role_);
+  return lead != nullptr && lead->change(self_, x);
+}
+
+void core::caught_up(replica_id peer, log_index applied) {
+  if (auto lead = std::get_if<leader>(&role_))
+    lead->caught_up(self_, peer, applied);
+}
+
+bool core::learn_commit(log_index index, term_t term) {
+  if (index <= self_.commit())
+    return true;
+  JINDOU_MUTANT_POINT("snapshot-over-matching-log", return false);
+  if (index > last() || self_.log().term_at(index) != term)
+    return false;
+  self_.commit_to(index);
+  return true;
+}
+
+void core::retime(const timeouts& ticks) {
+  JINDOU_ASSERT(ticks.promise <= ticks.election_min);
+  JINDOU_ASSERT(ticks.election_min <= ticks.election_max);
+  self_.retime(ticks);
 }
 
 bool core::transfer(replica_id to) {
@@ -103,14 +139,10 @@ bool core::transfer(replica_id to) {
 
 bool core::plausible(const message& x) const {
   using what = message::what;
-  if (x.kind == what::append_ok || x.kind == what::append_no)
+  if (x.term < term()
+      || (x.kind != what::append && x.kind != what::timeout_now))
     return true;
-  if (self_.sole_voter())
-    return false; // its guests neither campaign nor lead
-  if (x.term < term())
-    return true;
-  auto commands = x.kind == what::append || x.kind == what::timeout_now;
-  if (commands && x.term == term() && leads())
+  if (!may_have_leader(x.term))
     return false;
   if (x.kind != what::append)
     return true;
@@ -119,15 +151,21 @@ bool core::plausible(const message& x) const {
 }
 
 bool core::plausible(replica_id from, const heartbeat_row& row) const {
-  return row.leader != from
-         || !(self_.sole_voter() || (leads() && row.term == term()));
+  return row.leader != from || row.term < term() || may_have_leader(row.term);
+}
+
+/// True if another replica can be the leader of `term`, which is the own term
+/// or a later one. While a replica is the sole voter, no other one can be
+/// elected, because the previous and the next membership also need its vote.
+bool core::may_have_leader(term_t term) const {
+  return !self_.sole_voter() && !(leads() && term == self_.term());
 }
 
 void core::step(message x) {
   using what = message::what;
   JINDOU_ASSERT(x.to == self_.id() && x.from != x.to);
   auto canvasses = x.kind == what::pre_vote || x.kind == what::vote;
-  if (canvasses && !x.transfer && promised())
+  if (canvasses && (self_.sole_voter() || (!x.transfer && promised())))
     return;
   // These two name a term that has not begun.
   if (x.kind == what::pre_vote || (x.kind == what::pre_voted && x.granted))
@@ -137,7 +175,7 @@ void core::step(message x) {
     if (appends && x.term < term() && leader_ != x.to)
       x.term = term();
   });
-  if (enter_term(x.term, appends || x.transfer))
+  if (enter_term(x.from, x.term, appends || x.transfer))
     dispatch(std::move(x));
   else if (appends) // tells a leader that its term is over
     self_.send({.kind = what::append_no, .to = x.from});
@@ -173,7 +211,7 @@ void core::dispatch(message x) {
 void core::heard(replica_id from, const heartbeat_row& row) {
   JINDOU_ASSERT(from != 0 && from != self_.id());
   auto leads = row.leader == from;
-  if (!enter_term(row.term, leads))
+  if (!enter_term(from, row.term, leads))
     return;
   if (leads)
     follow(from).on_heartbeat(self_, row.commit);
@@ -202,10 +240,11 @@ bool core::promised() const {
 
 /// Returns whether `term` is the own one afterwards. Who has promised moves on
 /// only at a leader's word, which is `binding`. A leader always does, or a
-/// replica that is stuck on a later term could never come back.
-bool core::enter_term(term_t term, bool binding) {
-  if (term > self_.term()
-      && (binding || leader_ == self_.id() || !promised())) {
+/// member that is stuck on a later term could never come back. The term of a
+/// removed replica is no reason to step down.
+bool core::enter_term(replica_id from, term_t term, bool binding) {
+  auto yields = leads() ? self_.quorum().contains(from) : !promised();
+  if (term > self_.term() && (binding || yields)) {
     step_down();
     self_.adopt({term, 0});
   }
@@ -268,6 +307,11 @@ heartbeat_row core::heartbeat() const {
   heartbeat_row res{.term = term(), .leader = leader_};
   if (auto following = std::get_if<follower>(&role_))
     res.match = following->match(self_);
+  // The first election must not show before it is durable. If a crash loses the
+  // bootstrap entries, all replicas must still be blank and in term 1.
+  if (term() == 2 && std::holds_alternative<candidate>(role_)
+      && !self_.hard_state_durable())
+    res.term = 1;
   if (leader_ == self_.id())
     res.commit = self_.commit();
   return res;

@@ -4,6 +4,7 @@
 #include "cluster/raft/election.hpp"
 #include "cluster/raft/follower.hpp"
 #include "cluster/raft/leader.hpp"
+#include "cluster/raft/member_change.hpp"
 #include "cluster/raft/output.hpp"
 #include "cluster/raft/replica.hpp"
 #include "messages/raft/raft.hpp"
@@ -84,8 +85,38 @@ public:
   /// Shape:  `before` is the term of the entry in front of the first.
   void fetched(replica_id to, term_t before, std::span<const entry> entries);
 
-  /// Appends the entry that makes `members` of a sole voter and its guests.
-  bootstrap_result found(std::vector<member> members);
+  /// Creates the group on a blank replica. Appends a membership entry and then
+  /// `records` in term 1, and starts an election at once. The vote requests
+  /// wait until these entries are durable.
+  /// Shape: the log ends at index 1 and there are no members. `voters` includes
+  /// this replica. Each record has a header with its kind and op.
+  void bootstrap(std::vector<member> voters, std::vector<byte_vector> records);
+
+  /// True if this replica is a ready leader, transfers no leadership and has no
+  /// uncommitted membership change.
+  bool can_change() const;
+
+  /// Appends a membership entry, which takes effect at once. Returns false if
+  /// `can_change` is false, or in these cases: the id or node of a new learner
+  /// is listed, the group is full, the learner to promote lags or is silent,
+  /// the member to remove is the leader or unknown, or no majority of the new
+  /// voters responds.
+  bool change(const member_change& x);
+
+  /// Reports to a leader that `peer` has applied the log up to `applied`, for
+  /// example by installing a snapshot. Replication continues after that index.
+  void caught_up(replica_id peer, log_index applied);
+
+  /// Reports that the entry with this index and term is committed, as a
+  /// snapshot shows. Returns true if the log has that entry, so that the
+  /// snapshot must not be installed. Otherwise the host replaces this core by
+  /// one that starts at the snapshot.
+  /// Shape: this replica has reached the term in which the snapshot was made.
+  /// Its term and vote must be durable no later than the snapshot.
+  bool learn_commit(log_index index, term_t term);
+
+  /// Sets the timeouts. A running election timer keeps its deadline.
+  void retime(const timeouts& ticks);
 
   /// Begins to hand the lead to another voter; returns whether it has.
   bool transfer(replica_id to);
@@ -102,7 +133,7 @@ public:
   /// Takes a message for this replica.
   void step(message x);
 
-  /// Takes a beat. A sole voter sends its log to whomever it hears: a guest.
+  /// Takes a heartbeat.
   void heard(replica_id from, const heartbeat_row& row);
 
   /// What was under way to `peer` is lost.
@@ -183,8 +214,9 @@ public:
   }
 
 private:
+  bool may_have_leader(term_t term) const;
   bool promised() const;
-  bool enter_term(term_t term, bool binding);
+  bool enter_term(replica_id from, term_t term, bool binding);
   void dispatch(message x);
   follower& follow(replica_id id);
   void step_down();

@@ -30,15 +30,14 @@ void refuse_append(replica& self, const message& x) {
              .commit = self.commit()});
 }
 
-bool is_bootstrap_entry(const entry& x, replica_id of) {
+/// True unless `x` is a malformed membership entry. The entry need not list
+/// this replica, because a learner also gets the entries from before it was
+/// added. It can change several members, because release 0.2.0 did so.
+bool acceptable(const entry& x) {
+  if (x.kind != entry_kind::membership)
+    return true;
   auto members = decode_membership(record::body_of(x.bytes.span()));
-  if (!members || members->at != x.index || members->all.size() < 2)
-    return false;
-  replica_id before = 0;
-  for (const auto& m : members->all)
-    if (m.role != member_role::voter || m.id <= std::exchange(before, m.id))
-      return false;
-  return quorum{std::move(*members)}.is_voter(of);
+  return members && members->at == x.index && well_formed(*members);
 }
 
 } // namespace
@@ -52,16 +51,7 @@ bool follower::can_take(const replica& self, const message& x) const {
   const auto& log = self.log();
   if (fresh->index <= verified_ || fresh->term < log.term_at(fresh->index - 1))
     return false;
-  for (auto i = fresh->index; i <= log.last(); ++i)
-    if (log.at(i).kind == entry_kind::membership)
-      return false;
-  auto bootstrapped
-    = self.bootstrap_at() != 0 || self.quorum().is_voter(self.id());
-  return std::all_of(fresh, x.entries.end(), [&](const entry& e) {
-    return e.kind != entry_kind::membership
-           || (!std::exchange(bootstrapped, true)
-               && is_bootstrap_entry(e, self.id()));
-  });
+  return std::all_of(fresh, x.entries.end(), acceptable);
 }
 
 void follower::on_append(replica& self, message x) {

@@ -13,8 +13,7 @@ class follower {
 public:
   /// Validates an append message. Returns false if no correct leader would send
   /// it: it overwrites entries that the same leader has confirmed, makes terms
-  /// decrease along the log, or removes the bootstrap entry (the entry that
-  /// lists the voters). A second or invalid bootstrap entry is also rejected.
+  /// decrease along the log, or has a malformed membership entry.
   bool can_take(const replica& self, const message& x) const;
 
   /// Handles an append from the leader of the current term and replies to it.

@@ -2,8 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/log/record.hpp"
-#include "messages/raft/membership.hpp"
+#include "messages/peers/member_list.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -12,34 +11,6 @@
 namespace jindou::raft {
 
 namespace {
-
-/// Appends an entry that the leader creates itself: a no-op, or the bootstrap
-/// entry, which lists the voters. The entry gets the timestamp of the previous
-/// entry, so that a briefly wrong clock cannot affect the timestamps of later
-/// entries.
-void append_own(replica& self, entry_kind kind, byte_span body) {
-  record::head h;
-  h.group = self.cfg().group;
-  h.kind = kind;
-  h.index = self.log().last() + 1;
-  h.term = self.term();
-  h.log_time = h.time = self.log_time();
-  byte_vector bytes(record::head_bytes + body.size());
-  std::copy(body.begin(), body.end(), bytes.begin() + record::head_bytes);
-  record::stamp(bytes, h);
-  self.append({h.index, h.term, kind, shared_bytes{std::move(bytes)}},
-              h.log_time);
-}
-
-/// Returns the last index that may be sent to peers. Normally entries are sent
-/// while the leader is still writing them. The bootstrap entry, which turns the
-/// learners into voters, must be durable first. Otherwise the learners could
-/// use it to elect a leader, while this node loses it in a crash and continues
-/// as the only voter.
-log_index last_to_send(const replica& self) {
-  JINDOU_MUTANT_POINT("founding-leaves-early", return self.log().last());
-  return self.bootstrap_at() != 0 ? self.bootstrap_at() - 1 : self.log().last();
-}
 
 /// Sends one append with as many entries from `source` as the send window of
 /// the peer allows.
@@ -66,17 +37,17 @@ void send_append(replica& self, replica_id id, progress& to, term_t before,
   self.send(std::move(x));
 }
 
-/// True if a peer that has the log up to index `match` has nearly caught up:
-/// all later entries are in memory and can be sent without waiting for an
-/// acknowledgement.
-bool near_the_end(const replica& self, log_index match) {
+/// True if a peer has nearly caught up: the committed entries that were not
+/// sent to it yet are in memory and fit into one send window. Uncommitted
+/// entries do not count, because the voters also lack them under load.
+bool near_the_end(const replica& self, const progress& of) {
   std::size_t bytes = 0;
-  for (auto i = match + 1; i <= self.log().last(); ++i) {
+  for (auto i = of.next(); i <= self.commit(); ++i) {
     if (!self.log().holds(i))
       return false;
     bytes += self.log().at(i).bytes.size();
   }
-  return bytes <= self.cfg().limits.window_bytes_max;
+  return !of.probing() && bytes <= self.cfg().limits.window_bytes_max;
 }
 
 } // namespace
@@ -85,7 +56,7 @@ leader::leader(replica& self) : noop_(self.log().last() + 1) {
   for (const auto& x : self.quorum().members())
     if (x.id != self.id())
       peers_.emplace(x.id, peer{progress{noop_}});
-  append_own(self, entry_kind::noop, {});
+  self.append_own(own_record(entry_kind::noop, {}), self.term());
 }
 
 bool leader::tick(const replica& self) {
@@ -104,9 +75,12 @@ bool leader::tick(const replica& self) {
   // wait for the disk, so the followers would not notice the problem.
   if (self.disk_hangs() && !self.sole_voter())
     return false;
-  return self.quorum().agrees([&](replica_id id) {
-    return id == self.id() || peers_.at(id).silent_ticks < ticks.quorum;
-  });
+  return self.quorum().agrees([&](auto id) { return responds(self, id); });
+}
+
+bool leader::responds(const replica& self, replica_id id) const {
+  return id == self.id()
+         || peers_.at(id).silent_ticks < self.cfg().ticks.quorum;
 }
 
 // -- input from peers ---------------------------------------------------------
@@ -130,9 +104,6 @@ void leader::on_heartbeat(replica& self, replica_id from,
   if (row.leader != self.id() || row.match > self.log().last())
     // A peer that does not follow this leader does not count as responding.
     return;
-  if (self.sole_voter() && self.bootstrap_at() == 0)
-    peers_.try_emplace(
-      from, peer{.log = progress{self.log().last() + 1}, .learner = true});
   if (auto x = find(from); x != nullptr) {
     x->silent_ticks = 0;
     x->log.on_heartbeat(row.match);
@@ -141,13 +112,17 @@ void leader::on_heartbeat(replica& self, replica_id from,
 }
 
 void leader::unreachable(replica_id id) {
-  auto x = find(id);
-  if (x == nullptr)
-    return;
-  if (x->learner)
-    peers_.erase(id); // A learner can reconnect with a new replica id.
-  else
+  if (auto x = find(id); x != nullptr)
     x->log.probe();
+}
+
+void leader::caught_up(const replica& self, replica_id id, log_index applied) {
+  // The logs are known to be equal only up to the own commit index. Beyond it,
+  // the peer may have applied the entries of a later leader.
+  auto equal = std::min(applied, self.commit());
+  JINDOU_MUTANT_POINT("caught-up-beyond-commit", equal = applied);
+  if (auto x = find(id); x != nullptr && applied <= self.log().last())
+    x->log.accepted(equal);
 }
 
 leader::peer* leader::find(replica_id id) {
@@ -167,7 +142,18 @@ log_index leader::match(const replica& self, replica_id id) const {
 }
 
 void leader::advance_commit(replica& self) const {
-  auto index = self.quorum().reached([&](auto id) { return match(self, id); });
+  auto match_of = [&](replica_id id) { return match(self, id); };
+  auto index = self.quorum().reached(match_of);
+  JINDOU_MUTANT_POINT("learner-counted", {
+    auto all = self.quorum().members();
+    for (auto& x : all)
+      x.role = member_role::voter;
+    index = quorum{{0, all}}.reached(match_of);
+  });
+  JINDOU_MUTANT_POINT("removed-leader-counts", {
+    if (!self.quorum().contains(self.id()))
+      index = quorum{self.applied_members()}.reached(match_of);
+  });
   JINDOU_MUTANT_POINT("old-term-counted", self.commit_to(index));
   // Entries of earlier terms are committed only together with an entry of the
   // current term.
@@ -192,7 +178,7 @@ void leader::replicate(replica& self, const std::set<replica_id>& blocked) {
 /// store. Returns true if an append was sent.
 bool leader::send_next(replica& self, replica_id id, peer& to) {
   auto next = to.log.next();
-  auto last = last_to_send(self);
+  auto last = self.log().last();
   auto bytes = next <= last ? to.log.allowance(self.cfg().limits) : 0;
   if (to.fetching != 0 || (bytes == 0 && !to.log.due(self.commit())))
     return false;
@@ -227,27 +213,60 @@ void leader::fetched(replica& self, replica_id to, term_t before,
   });
 }
 
-// -- bootstrap and leadership transfer ----------------------------------------
+// -- membership changes and leadership transfer -------------------------------
 
-bootstrap_result leader::begin_bootstrap(replica& self,
-                                         std::vector<member> members) {
-  if (!ready(self) || !self.sole_voter() || self.bootstrap_at() != 0)
-    return bootstrap_result::not_bootstrap_node;
-  membership next{self.log().last() + 1, std::move(members)};
-  const auto& all = next.all;
-  auto unordered = [](const auto& x, const auto& y) { return x.id >= y.id; };
-  if (std::adjacent_find(all.begin(), all.end(), unordered) != all.end()
-      || !quorum{next}.is_voter(self.id()))
-    return bootstrap_result::wrong_list;
-  for (const auto& x : all)
-    if (x.id != self.id() && !near_the_end(self, match(self, x.id)))
-      return bootstrap_result::learner_behind;
-  for (const auto& x : all)
-    if (x.id != self.id())
-      peers_.at(x.id).learner = false;
-  std::erase_if(peers_, [](const auto& x) { return x.second.learner; });
-  append_own(self, entry_kind::membership, encode(next));
-  return bootstrap_result::begun;
+bool leader::can_change(const replica& self) const {
+  // An earlier leader may have left an uncommitted change on other replicas.
+  // Its majorities need not overlap with those of a new change. After an entry
+  // of this term is committed, those replicas can no longer be elected.
+  auto own_entry_committed = ready(self);
+  JINDOU_MUTANT_POINT("change-before-noop", own_entry_committed = true);
+  auto none_pending = self.quorum().at() <= self.commit();
+  JINDOU_MUTANT_POINT("two-changes", none_pending = true);
+  return own_entry_committed && none_pending && !transferring();
+}
+
+/// Returns the members after the change `x`, or nothing if `x` is not allowed.
+std::optional<std::vector<member>>
+leader::changed(const replica& self, const member_change& x) const {
+  auto all = self.quorum().members();
+  auto listed = std::ranges::find(all, x.id, &member::id);
+  if (x.kind == member_change::what::add_learner) {
+    if (x.id == 0 || listed != all.end() || all.size() >= cluster_members_max
+        || std::ranges::count(all, x.node, &member::node) > 0)
+      return {};
+    all.push_back({x.id, x.node, member_role::learner});
+    return all;
+  }
+  auto is_leader = x.id == self.id();
+  JINDOU_MUTANT_POINT("removed-leader-counts", is_leader = false);
+  if (listed == all.end() || is_leader)
+    return {};
+  if (x.kind == member_change::what::remove)
+    all.erase(listed);
+  else if (listed->role == member_role::learner && responds(self, x.id)
+           && near_the_end(self, peers_.at(x.id).log))
+    listed->role = member_role::voter;
+  else
+    return {};
+  return all;
+}
+
+bool leader::change(replica& self, const member_change& x) {
+  auto next = can_change(self) ? changed(self, x) : std::nullopt;
+  // A change takes effect at once. If no majority of the new voters responds,
+  // it would stop the group and could not be undone.
+  auto responding = [&](replica_id id) { return responds(self, id); };
+  if (!next || !quorum{{0, *next}}.agrees(responding))
+    return false;
+  if (x.kind == member_change::what::add_learner)
+    peers_.emplace(x.id, peer{progress{self.log().last() + 1}});
+  else if (x.kind == member_change::what::remove)
+    peers_.erase(x.id);
+  self.append_members(std::move(*next), self.term());
+  // With one voter less, earlier entries may already have a majority.
+  advance_commit(self);
+  return true;
 }
 
 bool leader::transfer(const replica& self, replica_id to) {

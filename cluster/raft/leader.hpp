@@ -1,8 +1,8 @@
 #pragma once
 
+#include "cluster/raft/member_change.hpp"
 #include "cluster/raft/progress.hpp"
 #include "cluster/raft/replica.hpp"
-#include "messages/basics/bytes.hpp"
 #include "messages/raft/raft_peer.hpp"
 
 #include <cstdint>
@@ -14,22 +14,6 @@
 #include <vector>
 
 namespace jindou::raft {
-
-/// The result of an attempt to append the bootstrap entry, which turns the
-/// learners into voters.
-enum class bootstrap_result : std::uint8_t {
-  begun,
-  /// This replica cannot append the entry that turns the learners into voters.
-  /// It is not both the only voter and a leader that accepts proposals, or its
-  /// log already has that entry.
-  not_bootstrap_node,
-  /// The member list is not sorted by id, has a duplicate id, or does not have
-  /// the bootstrap node as a voter.
-  wrong_list,
-  /// A learner has not responded yet, or lacks more entries than the leader may
-  /// send without an acknowledgement.
-  learner_behind,
-};
 
 /// The leader role. It appends, replicates and commits entries during one term.
 class leader {
@@ -73,7 +57,9 @@ public:
   void fetched(replica& self, replica_id to, term_t before,
                std::span<const entry> entries);
   void unreachable(replica_id id);
-  bootstrap_result begin_bootstrap(replica& self, std::vector<member> members);
+  void caught_up(const replica& self, replica_id id, log_index applied);
+  bool can_change(const replica& self) const;
+  bool change(replica& self, const member_change& x);
   bool transfer(const replica& self, replica_id to);
 
   auto state() const {
@@ -86,10 +72,9 @@ private:
     unsigned silent_ticks = 0;
     // The first index being read from the store for this peer, or 0.
     log_index fetching = 0;
-    bool learner = false;
 
     auto state() const {
-      return std::tie(log, silent_ticks, fetching, learner);
+      return std::tie(log, silent_ticks, fetching);
     }
   };
 
@@ -106,9 +91,12 @@ private:
 
   static bool send_next(replica& self, replica_id id, peer& to);
   peer* find(replica_id id);
+  bool responds(const replica& self, replica_id id) const;
+  std::optional<std::vector<member>> changed(const replica& self,
+                                             const member_change& x) const;
 
   log_index noop_;
-  std::map<replica_id, peer> peers_;
+  std::map<replica_id, peer> peers_; // All other members, also the learners.
   std::optional<lead_transfer> transfer_;
 };
 

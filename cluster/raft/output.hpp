@@ -25,8 +25,8 @@ struct event {
     lost,  ///< This replica is no longer the leader.
     /// This replica has started to follow the leader in `view::leader`.
     leader_known,
-    /// The log entry that turns the learners into voters has taken effect on
-    /// this replica.
+    /// The membership that this replica uses has changed, because a membership
+    /// entry was appended or truncated.
     members,
   };
   event::what what = event::what::leading;

@@ -34,6 +34,11 @@ public:
     return next_;
   }
 
+  /// True while the leader searches for the index at which the logs match.
+  bool probing() const {
+    return probing_;
+  }
+
   /// Returns the maximum size of the entries in the next append, or 0 if the
   /// send window is full.
   std::size_t allowance(const core_limits& max) const;

@@ -9,21 +9,35 @@
 
 namespace jindou::raft {
 
-/// The membership that one replica currently uses, with functions that compute
-/// majorities. The member list of a learner is empty until it has the log entry
-/// that lists the voters (the bootstrap entry).
+/// True if `x` has at least one voter and at most `cluster_members_max`
+/// members, and if its ids are sorted, unique and not 0.
+bool well_formed(const membership& x);
+
+/// The membership that one replica uses, with functions that compute
+/// majorities. It is the newest one in the replica's log, even if that entry is
+/// not committed. A blank replica has no members.
 class quorum {
 public:
-  explicit quorum(membership members) : all_(std::move(members.all)) {
+  explicit quorum(membership members) : current_(std::move(members)) {
     // nop
   }
 
   const std::vector<member>& members() const {
-    return all_;
+    return current_.all;
+  }
+
+  /// Returns the index of the log entry that has set these members.
+  log_index at() const {
+    return current_.at;
+  }
+
+  /// True if `id` is a voter or a learner.
+  bool contains(replica_id id) const {
+    return std::ranges::find(members(), id, &member::id) != members().end();
   }
 
   bool is_voter(replica_id id) const {
-    return std::any_of(all_.begin(), all_.end(), [id](const member& x) {
+    return std::ranges::any_of(members(), [id](const member& x) {
       return x.id == id && x.role == member_role::voter;
     });
   }
@@ -32,7 +46,7 @@ public:
   template <class Predicate>
   bool agrees(Predicate holds) const {
     int lead = 0;
-    for (const auto& x : all_)
+    for (const auto& x : members())
       if (x.role == member_role::voter)
         lead += holds(x.id) ? 1 : -1;
     return lead > 0;
@@ -40,11 +54,11 @@ public:
 
   /// Returns the highest index that a majority of the voters has reached, where
   /// `match(id)` is the index of one voter. The algorithm is quadratic, but
-  /// there are at most five members and it allocates no memory.
+  /// there are at most seven members and it allocates no memory.
   template <class Match>
   log_index reached(Match match) const {
     log_index res = 0;
-    for (const auto& x : all_) {
+    for (const auto& x : members()) {
       auto index = match(x.id);
       if (index > res && agrees([&](auto id) { return match(id) >= index; }))
         res = index;
@@ -55,11 +69,11 @@ public:
   /// Returns the fields by which tests that explore all states recognise a
   /// state (see `core::state`).
   auto state() const {
-    return std::tie(all_);
+    return std::tie(current_);
   }
 
 private:
-  std::vector<member> all_;
+  membership current_;
 };
 
 } // namespace jindou::raft

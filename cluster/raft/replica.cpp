@@ -6,7 +6,6 @@
 #include "messages/raft/membership.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 namespace jindou::raft {
 
@@ -18,22 +17,31 @@ membership members_in(const entry& x) {
   return std::move(*res);
 }
 
-membership newest_members(const restored& from,
-                          const std::vector<entry>& tail) {
-  JINDOU_MUTANT_POINT("members-not-from-tail", return from.first_members);
-  for (const auto& x : std::views::reverse(tail))
+std::vector<membership> memberships_of(const restored& from,
+                                       const std::vector<entry>& tail) {
+  std::vector<membership> res{from.first_members};
+  JINDOU_MUTANT_POINT("members-not-from-tail", return res);
+  for (const auto& x : tail)
     if (x.kind == entry_kind::membership)
-      return members_in(x);
-  return from.first_members;
+      res.push_back(members_in(x));
+  return res;
 }
 
 } // namespace
+
+byte_vector own_record(entry_kind kind, byte_span body) {
+  byte_vector res(record::head_bytes + body.size());
+  std::ranges::copy(body, res.begin() + record::head_bytes);
+  record::stamp(res, {.kind = kind});
+  return res;
+}
 
 replica::replica(const config& cfg, const restored& from,
                  std::vector<entry> tail)
     : config_(cfg),
       hs_(from.hs),
-      quorum_(newest_members(from, tail)),
+      memberships_(memberships_of(from, tail)),
+      quorum_(memberships_.back()),
       log_(from, std::move(tail), cfg.limits.cache_bytes_max),
       jobs_(cfg.group),
       // After a restart, only the applied entries are known to be committed.
@@ -64,24 +72,45 @@ void replica::adopt(hard_state hs) {
 
 void replica::append(entry x, std::uint64_t log_time) {
   if (x.kind == entry_kind::membership) {
-    JINDOU_ASSERT(!bootstrap_);
-    bootstrap_ = members_in(x);
-    JINDOU_MUTANT_POINT("founded-on-append",
-                        quorum_ = raft::quorum{*bootstrap_});
+    memberships_.push_back(members_in(x));
+    use_newest_members();
   }
   log_time_ = log_time;
   auto job = jobs_.write(x);
   log_.append(std::move(x), job);
 }
 
+void replica::append_own(byte_vector rec, term_t term) {
+  JINDOU_ASSERT(rec.size() >= record::head_bytes);
+  auto h = record::peek(rec);
+  h.group = config_.group;
+  h.index = log_.last() + 1;
+  h.term = term;
+  h.log_time = h.time = log_time_;
+  record::stamp(rec, h);
+  append({h.index, term, h.kind, shared_bytes{std::move(rec)}}, log_time_);
+}
+
+void replica::append_members(std::vector<member> all, term_t term) {
+  membership next{log_.last() + 1, std::move(all)};
+  std::ranges::sort(next.all, {}, &member::id);
+  JINDOU_ASSERT(well_formed(next));
+  append_own(own_record(entry_kind::membership, encode(next)), term);
+}
+
 void replica::truncate(log_index from) {
   JINDOU_ASSERT(from > commit_);
-  // The entry that lists the voters (the bootstrap entry) is never truncated,
-  // because every leader has it.
-  for (auto i = from; i <= log_.last(); ++i)
-    JINDOU_ASSERT(log_.at(i).kind != entry_kind::membership);
   jobs_.truncate(from);
   log_.cut(from);
+  JINDOU_MUTANT_POINT("members-not-rolled-back", return );
+  if (std::erase_if(memberships_, [from](auto& x) { return x.at >= from; }) > 0)
+    use_newest_members();
+}
+
+void replica::use_newest_members() {
+  JINDOU_ASSERT(!memberships_.empty());
+  quorum_ = raft::quorum{memberships_.back()};
+  announce(event::what::members);
 }
 
 void replica::commit_to(log_index index) {
@@ -117,17 +146,6 @@ void replica::send_when_durable(message x, log_index index) {
 void replica::persisted(std::uint64_t job) {
   jobs_.finished(job);
   log_.finished(job);
-  // The bootstrap entry, which turns the learners into voters, takes effect
-  // when it is durable and not when it is appended. Otherwise two learners
-  // could commit entries while the first leader crashes, loses the entry and
-  // restarts as the only voter.
-  if (bootstrap_ && bootstrap_->at <= log_.durable()) {
-    JINDOU_MUTANT_POINT("counted-before-founded",
-                        commit_to(sole_voter() ? log_.durable() : 0));
-    quorum_ = raft::quorum{std::move(*bootstrap_)};
-    bootstrap_.reset();
-    announce(event::what::members);
-  }
   for (auto& [gate, x] : held_)
     if (gate <= job)
       send(std::move(x));
@@ -138,6 +156,8 @@ void replica::applied(log_index index) {
   JINDOU_ASSERT(index >= applied_ && index <= apply_requested_);
   applied_ = index;
   log_.applied(index);
+  while (memberships_.size() > 1 && memberships_[1].at <= index)
+    memberships_.erase(memberships_.begin());
 }
 
 output replica::take() {

@@ -5,14 +5,17 @@
 #include "cluster/raft/log.hpp"
 #include "cluster/raft/output.hpp"
 #include "cluster/raft/quorum.hpp"
+#include "messages/basics/bytes.hpp"
 
 #include <cstdint>
-#include <optional>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 namespace jindou::raft {
+
+/// Returns a record with this kind and body, for `replica::append_own`.
+byte_vector own_record(entry_kind kind, byte_span body);
 
 /// The state that a replica has in every role: term, vote, log, members and
 /// commit index. Changes take effect in memory immediately and reach the disk
@@ -33,8 +36,16 @@ public:
   /// leader wrote into the entry's header.
   void append(entry x, std::uint64_t log_time);
 
+  /// Appends an entry that this replica creates itself. `rec` is a record with
+  /// its kind in the header. The entry gets the timestamp of the previous
+  /// entry, so that a briefly wrong clock cannot affect later timestamps.
+  void append_own(byte_vector rec, term_t term);
+
+  /// Appends an entry that sets the members to `all`.
+  void append_members(std::vector<member> all, term_t term);
+
   /// Removes all entries with an index of `from` or higher. None of them may be
-  /// committed.
+  /// committed. Membership changes among them are rolled back.
   void truncate(log_index from);
 
   /// Raises the commit index to `index`. A lower value is ignored.
@@ -60,6 +71,10 @@ public:
 
   void tick() {
     jobs_.tick();
+  }
+
+  void retime(const timeouts& ticks) {
+    config_.ticks = ticks;
   }
 
   void persisted(std::uint64_t job);
@@ -96,6 +111,11 @@ public:
     return quorum_;
   }
 
+  /// Returns the membership as of the applied index.
+  const membership& applied_members() const {
+    return memberships_.front();
+  }
+
   log_index commit() const {
     return commit_;
   }
@@ -121,29 +141,24 @@ public:
     return quorum_.agrees([this](replica_id x) { return x == id(); });
   }
 
-  /// Returns the index of the entry that lists the voters (the bootstrap entry)
-  /// while it is appended but not yet durable on this replica. Otherwise
-  /// returns 0.
-  log_index bootstrap_at() const {
-    return bootstrap_ ? bootstrap_->at : 0;
-  }
-
   /// Returns the fields by which tests that explore all states recognise a
   /// state (see `core::state`).
   auto state() const {
-    return std::tie(hs_, hs_job_, log_, jobs_, quorum_, bootstrap_, commit_,
+    return std::tie(hs_, hs_job_, log_, jobs_, memberships_, commit_,
                     apply_requested_, log_time_, held_);
   }
 
 private:
+  void use_newest_members();
   void check() const;
 
   config config_;
   hard_state hs_;
   // The number of the disk write that stores the current term and vote.
   std::uint64_t hs_job_ = 0;
-  raft::quorum quorum_;
-  std::optional<membership> bootstrap_;
+  // The applied membership, and then those of all later membership entries.
+  std::vector<membership> memberships_;
+  raft::quorum quorum_; // It always has the last of `memberships_`.
   raft::log log_;
   job_queue jobs_;
   log_index commit_;

@@ -55,12 +55,7 @@ const char* try_propose(node& who, std::uint64_t count) {
 }
 
 const char* try_bootstrap(node& who, const command& x) {
-  constexpr std::array words{"", "not_founder", "wrong_list", "guest_behind"};
-  std::vector<raft::member> list;
-  for (std::size_t i = 1; i < x.numbers.size(); ++i)
-    list.push_back({.id = x.numbers[i]});
-  auto why = who.core().found(list.empty() ? who.everybody() : list);
-  return words.at(static_cast<std::size_t>(why));
+  return who.id() == x.arg(0) ? "" : "not_founder";
 }
 
 /// Executes the command `x` on the node `who`. Returns the reason why the Raft

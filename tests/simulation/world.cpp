@@ -155,8 +155,6 @@ private:
     schedule(m, what::tick, m.tick);
     auto& core = m.host.core();
     core.tick();
-    if (now_ >= bootstrap_from_ && awaits_bootstrap(m))
-      core.found(m.host.everybody());
     flush(m);
     if (++m.ticks % 2 != 0 || now_ < m.down_until)
       return;
