@@ -42,6 +42,11 @@ void named_tokens::follow(std::string_view key, const std::string& value) {
     digests_[name] = value;
 }
 
+void named_tokens::clear() {
+  std::lock_guard guard{mx_};
+  digests_.clear();
+}
+
 bool named_tokens::current() const {
   return validity_->has_read_lease(0);
 }

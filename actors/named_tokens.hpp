@@ -37,6 +37,9 @@ public:
   /// `key`. Keys without `prefix` are ignored.
   void follow(std::string_view key, const std::string& value);
 
+  /// Forgets all tokens, before they are loaded again.
+  void clear();
+
   /// True if this copy of the tokens is known to be up to date. That requires
   /// the read lease of the Raft group that stores the tokens. Without the
   /// lease, the node may have missed the removal of a token.

@@ -20,10 +20,16 @@ void change_router::watch(watcher x) {
   watchers_.push_back(std::move(x));
 }
 
+void change_router::watch_replacements(replacement_watcher x) {
+  std::lock_guard guard{mx_};
+  replacement_watchers_.push_back(std::move(x));
+}
+
 void change_router::close() {
   std::lock_guard guard{mx_};
   pools_ = nullptr;
   watchers_.clear();
+  replacement_watchers_.clear();
 }
 
 std::shared_ptr<const change_router::pools> change_router::opened() {
@@ -35,6 +41,33 @@ void change_router::on_command(const command::any& x, bool replayed) {
   std::lock_guard guard{mx_};
   for (auto& one : watchers_)
     one(x, replayed);
+}
+
+void change_router::on_replaced(group_id group) {
+  std::unique_lock guard{mx_};
+  for (auto& one : replacement_watchers_)
+    one(group);
+  auto to = pools_;
+  guard.unlock();
+  if (!to)
+    return;
+  const auto& slots = *to->slots;
+  for (slot_id slot = 0; slot < limits::slots; ++slot)
+    if (slots.group_of[slot] == group)
+      oldest_marks_[slot]
+        = lists_mark_of(slots.cache_validity->version_of(slot));
+  std::vector<channel_key> cached;
+  to->channels->look([&](const std::string& key, const lease&) {
+    auto x = channel_key_of(key);
+    if (slots.group_of_hash(hash_of_channel(x.type, x.id)) == group)
+      cached.push_back(std::move(x));
+  });
+  for (auto& key : cached) {
+    channel_news x;
+    x.channel = std::move(key);
+    x.changes = true;
+    on_channel_change(std::move(x), nullptr);
+  }
 }
 
 void change_router::on_channel_change(channel_news x, const read_fun& read) {
@@ -53,7 +86,8 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
   auto notification = std::make_shared<channel_delivery>(
     channel_batch{std::move(x)}, 0, nullptr);
   to->channels->deliver(key, notification, [&](lease& where) {
-    to->add_lists(std::get<channel_news>(notification->content), where, read);
+    add_lists(*to->slots, std::get<channel_news>(notification->content), where,
+              read);
   });
 }
 
@@ -79,14 +113,17 @@ bool change_router::pools::may_have_receiver(const channel_key& x) const {
 /// actor has no valid copy. The lists are read now, at the log index of the
 /// messages. If the actor read them itself, it would get a later state. A
 /// member who was removed just after a message would then miss that message.
-void change_router::pools::add_lists(channel_news& x, lease& to,
-                                     const read_fun& read) const {
-  auto mark = to.lists_mark.load();
-  if (!x.pushed || (mark != 0 && !is_command_channel(x.channel.id)))
+void change_router::add_lists(const slot_map& slots, channel_news& x, lease& to,
+                              const read_fun& read) const {
+  if (!x.pushed)
     return;
+  auto mark = to.lists_mark.load();
   auto id = without_command_suffix(x.channel.id);
-  x.version = slots->cache_validity->version_of(
-    slot_of(hash_of_channel(x.channel.type, id)));
+  auto slot = slot_of(hash_of_channel(x.channel.type, id));
+  if (mark != 0 && mark >= oldest_marks_[slot]
+      && !is_command_channel(x.channel.id))
+    return;
+  x.version = slots.cache_validity->version_of(slot);
   if (mark == lists_mark_of(x.version))
     return;
   x.lists = read({x.channel.type, std::string{id}});

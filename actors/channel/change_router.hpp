@@ -4,6 +4,7 @@
 #include "actors/session/session_table.hpp"
 #include "messages/log/applied_listener.hpp"
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -20,6 +21,9 @@ public:
   /// A callback that is informed of a command that the applier has applied.
   using watcher = std::function<void(const command::any&, bool replayed)>;
 
+  /// A callback that is informed when a snapshot has replaced a replica.
+  using replacement_watcher = std::function<void(group_id)>;
+
   /// Connects the router to the actor pools, which are created after the
   /// applier. Notifications before this call are dropped. That is safe, because
   /// no channel actor and no session exists yet.
@@ -29,12 +33,19 @@ public:
   /// Registers `x` to be called for every later call of `on_command`.
   void watch(watcher x);
 
+  /// Registers `x` to be called for every later call of `on_replaced`.
+  void watch_replacements(replacement_watcher x);
+
   /// Releases the pools and the watchers, which hold references to the applier.
   /// The router does not call them again.
   void close();
 
   void on_channel_change(channel_news x, const read_fun& read) override;
   void on_command(const command::any& x, bool replayed) override;
+
+  /// Informs the watchers, and makes the group's channel actors drop what they
+  /// have cached. They get a notification of changes that has no entries.
+  void on_replaced(group_id group) override;
 
   /// Delivers messages that another node has forwarded (a `remote_push`) to
   /// their channel actor. They are dropped if they cannot have a receiver on
@@ -48,14 +59,20 @@ private:
     slot_map_ptr slots;
 
     bool may_have_receiver(const channel_key& x) const;
-    void add_lists(channel_news& x, lease& to, const read_fun& read) const;
   };
 
   std::shared_ptr<const pools> opened();
+  void add_lists(const slot_map& slots, channel_news& x, lease& to,
+                 const read_fun& read) const;
 
   std::mutex mx_;
   std::shared_ptr<const pools> pools_;
   std::vector<watcher> watchers_;
+  std::vector<replacement_watcher> replacement_watchers_;
+  /// For each slot, the `lists_mark_of` its version at the last replacement.
+  /// Lists with a lower mark were read from the old replica. Only the applier's
+  /// thread uses this field.
+  std::array<std::uint32_t, limits::slots> oldest_marks_{};
 };
 
 } // namespace jindou::actors

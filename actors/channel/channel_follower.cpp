@@ -40,7 +40,7 @@ void channel_follower::take(const channel_fetched& x) {
 void channel_follower::take(const channel_news& x,
                             const origin_fun& origin_of) {
   if (x.changes)
-    return edit_by(x);
+    return x.entries.empty() ? forget_state() : edit_by(x);
   if (x.lists) {
     reader.given_lists(x.version);
     assign(*x.lists);
@@ -48,6 +48,15 @@ void channel_follower::take(const channel_news& x,
   if (x.pushed)
     push_entries(x, origin_of);
   count(x.results);
+}
+
+/// Drops everything that was read from a replica that a snapshot has replaced.
+/// The numbers can even decrease, because the old replica may have diverged.
+void channel_follower::forget_state() {
+  reader.forget_lists();
+  knows_last_seq_ = false;
+  last_seq_ = 0;
+  chan_no_ = 0;
 }
 
 void channel_follower::assign(const channel_view& x) {

@@ -32,7 +32,8 @@ public:
   void take(const channel_fetched& x);
 
   /// Handles a change notification: updates the lists or pushes the new
-  /// messages.
+  /// messages. A change without entries means that a snapshot has replaced the
+  /// replica.
   void take(const channel_news& x, const origin_fun& origin_of);
 
   /// Updates the cached last sequence number from the results of applied
@@ -112,6 +113,7 @@ private:
     std::int64_t since_ms = 0;
   };
 
+  void forget_state();
   void assign(const channel_view& x);
   void edit_by(const channel_news& x);
   void push_entries(const channel_news& x, const origin_fun& origin_of);

@@ -62,6 +62,11 @@ public:
     lists_.version = version;
   }
 
+  /// Makes the next call of `need_lists` read the lists again.
+  void forget_lists() {
+    loaded_ = false;
+  }
+
   bool has_lists() const {
     return loaded_;
   }

@@ -58,7 +58,8 @@ std::uint32_t evictions::count_of(std::string_view uid) const {
 /// Sessions are closed without a DISCONNECT. Clients treat a DISCONNECT as
 /// final, but they reconnect after a plain close.
 void evictions::on_tick(std::int64_t steady_ms) {
-  if (validity_->serves() || steady_ms < next_walk_ms_)
+  if (!missed_commands_.exchange(false)
+      && (validity_->serves() || steady_ms < next_walk_ms_))
     return;
   std::uint64_t closed = 0;
   sessions_->for_each([&](const session_ptr& x) {

@@ -31,6 +31,13 @@ public:
   /// token yet, so only old sessions are closed.
   void on_applied(const command::any& x);
 
+  /// Makes the next tick close all sessions. Call it when a snapshot has
+  /// replaced a replica, because it can contain revocations that `on_applied`
+  /// has never seen.
+  void on_replaced() {
+    missed_commands_ = true;
+  }
+
   /// Returns a counter with which a login detects that the user's access was
   /// revoked during the login. The counter increases just before `on_applied`
   /// closes sessions of `uid`, and rarely changes otherwise. A login reads it
@@ -50,6 +57,7 @@ private:
   /// existing version number of each slot (a part of the key space) is no
   /// substitute, because a long change to a uid list increases it all the time.
   std::array<std::atomic<std::uint32_t>, 4'096> counts_{};
+  std::atomic<bool> missed_commands_{false};
   std::int64_t next_walk_ms_ = INT64_MIN;
 };
 

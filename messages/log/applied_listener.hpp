@@ -29,6 +29,13 @@ public:
   /// channel's record or lists, or a value of the control group. `replayed` is
   /// true if the command was already in the log when this process started.
   virtual void on_command(const command::any& x, bool replayed) = 0;
+
+  /// Reports that a snapshot has replaced the replica of a group. The entries
+  /// that the snapshot covers are never reported. The applier already uses the
+  /// new replica, and has raised the versions of the group's slots.
+  virtual void on_replaced(group_id) {
+    // nop
+  }
 };
 
 } // namespace jindou

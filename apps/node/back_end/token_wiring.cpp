@@ -9,6 +9,32 @@
 
 namespace jindou::app {
 
+namespace {
+
+/// Adds the stored tokens to `to`. That happens on the applier's thread, so no
+/// token can change between the read from the store and the update.
+void load_tokens(const std::shared_ptr<actors::named_tokens>& to,
+                 const applier_actor& from, const reply_ptr<void>& done) {
+  auto take = [to, done](const result<control_values>& all) {
+    if (!all)
+      return done->answer(all.error());
+    for (const auto& [name, value] : *all)
+      to->follow(name, value);
+    done->answer({});
+  };
+  fetch_control question{make_reply<control_values>(take)};
+  caf::anon_send(from, std::make_shared<look_up>(look_up{question}));
+}
+
+void report_tokens(const result<void>& loaded) {
+  if (!loaded)
+    spdlog::warn("[no-named-tokens] cannot load the named API tokens: {}. Only "
+                 "the token in the manager token file is accepted.",
+                 to_string(loaded.error()));
+}
+
+} // namespace
+
 std::shared_ptr<actors::named_tokens>
 follow_named_tokens(actors::change_router& router,
                     const local_replicas& replicas) {
@@ -18,24 +44,16 @@ follow_named_tokens(actors::change_router& router,
     if (const auto* put = std::get_if<command::control_put>(&x))
       tokens->follow(put->name, put->value);
   });
-  auto read = await_reply<void>([&](const reply_ptr<void>& done) {
-    // This callback runs on the thread that applies Raft entries. So no token
-    // can change between the read from the store and the update of `tokens`.
-    auto take = [tokens, done](const result<control_values>& all) {
-      if (!all)
-        return done->answer(all.error());
-      for (const auto& [name, value] : *all)
-        tokens->follow(name, value);
-      done->answer({});
-    };
-    fetch_control question{make_reply<control_values>(take)};
-    caf::anon_send(replicas.applier(),
-                   std::make_shared<look_up>(look_up{question}));
+  router.watch_replacements([tokens, from = replicas.applier()](group_id x) {
+    if (x != 0)
+      return;
+    // The snapshot may have revoked any token, so none is valid until the read.
+    tokens->clear();
+    load_tokens(tokens, from, make_reply<void>(report_tokens));
   });
-  if (!read)
-    spdlog::warn("[no-named-tokens] cannot load the named API tokens: {}. Only "
-                 "the token in the manager token file is accepted.",
-                 to_string(read.error()));
+  report_tokens(await_reply<void>([&](const reply_ptr<void>& done) {
+    load_tokens(tokens, replicas.applier(), done);
+  }));
   return tokens;
 }
 

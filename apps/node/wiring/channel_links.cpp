@@ -14,29 +14,36 @@ namespace jindou::app {
 
 namespace {
 
-/// Reads the page of system accounts that follows the uid `after`, and adds it
-/// to `to`. Replies with the last uid of the page, or with "" if there are no
-/// more. The uids are added in the applier's thread, so the list cannot change
-/// between the read and the update.
-void add_page_of_accounts(const std::shared_ptr<actors::system_accounts>& to,
-                          const slot_map& slots, const std::string& after,
-                          const reply_ptr<std::string>& done) {
-  auto add = [to, done](const result<std::vector<list_member>>& page) {
+/// Adds the stored system accounts that follow the uid `after` to `to`, page by
+/// page. The uids are added in the applier's thread, so the list cannot change
+/// between the read of a page and the update.
+void load_accounts(const std::shared_ptr<actors::system_accounts>& to,
+                   const read_port& from, const std::string& after,
+                   const reply_ptr<void>& done) {
+  auto add = [to, from, done](const result<std::vector<list_member>>& page) {
     if (!page)
       return done->answer(page.error());
+    if (page->empty())
+      return done->answer({});
     std::vector<std::string> uids;
     uids.reserve(page->size());
     for (auto& x : *page)
       uids.push_back(x.uid);
     to->add(uids);
-    done->answer(uids.empty() ? std::string{} : uids.back());
+    load_accounts(to, from, uids.back(), done);
   };
-  auto key = actors::system_accounts::kept_in();
-  caf::anon_send(slots.ports_of_hash(hash_of_channel(key.type, key.id)).applier,
-                 std::make_shared<fetch_members>(
-                   fetch_members{key, command::list::allow, after,
-                                 limits::uids_per_command_max,
-                                 make_reply<std::vector<list_member>>(add)}));
+  caf::anon_send(from,
+                 std::make_shared<fetch_members>(fetch_members{
+                   actors::system_accounts::kept_in(), command::list::allow,
+                   after, limits::uids_per_command_max,
+                   make_reply<std::vector<list_member>>(add)}));
+}
+
+void report_accounts(const result<void>& loaded) {
+  if (!loaded)
+    spdlog::warn("[no-system-accounts] cannot load system accounts: {}. Only "
+                 "____system is treated as a system account.",
+                 to_string(loaded.error()));
 }
 
 } // namespace
@@ -61,19 +68,21 @@ follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
                        actors::change_router& router, const slot_map& slots) {
   router.watch(
     [accounts](const command::any& x, bool) { accounts->follow(x); });
-  result<std::string> last = std::string{};
-  do {
-    last = await_reply<std::string>([&](const auto& done) {
-      add_page_of_accounts(accounts, slots, *last, done);
-    });
-  } while (last && !last->empty());
-  if (!last && last.error() == errc::unknown)
+  auto key = actors::system_accounts::kept_in();
+  auto group = slots.group_of_hash(hash_of_channel(key.type, key.id));
+  const auto& from = slots.groups[group].applier;
+  router.watch_replacements([accounts, group, from](group_id x) {
+    if (x != group)
+      return;
+    accounts->change(true, {}, {});
+    load_accounts(accounts, from, {}, make_reply<void>(report_accounts));
+  });
+  auto loaded = await_reply<void>(
+    [&](const auto& done) { load_accounts(accounts, from, {}, done); });
+  if (!loaded && loaded.error() == errc::unknown)
     return start_error{
       .text = "timeout while reading the system accounts from the store"};
-  if (!last)
-    spdlog::warn("[no-system-accounts] cannot load system accounts: {}. Only "
-                 "____system is treated as a system account.",
-                 to_string(last.error()));
+  report_accounts(loaded);
   return {};
 }
 

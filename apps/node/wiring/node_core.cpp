@@ -71,6 +71,8 @@ void node_core::share_presence(caf::actor_system& system) {
                              actors::steady_ms, senders_});
   peers_->subscribe(peer::service::presence, presence_->receiver());
   change_router_->watch(presence_->watcher());
+  change_router_->watch_replacements(
+    [to = presence_->parts()->evicted](group_id) { to->on_replaced(); });
   online_ = actors::online_users{sessions_, presence_->parts()->presence};
 }
 

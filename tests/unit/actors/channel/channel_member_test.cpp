@@ -69,6 +69,12 @@ protected:
     slots->cache_validity->raise(slot_of(hash_of_channel(x.type, x.id)));
   }
 
+  /// Replaces the replica that stores `x`, as the applier does for a snapshot.
+  void replace(const channel_key& x) {
+    raise(x);
+    router.on_replaced(slots->group_of_hash(hash_of_channel(x.type, x.id)));
+  }
+
   void end_read_lease(const channel_key& x) {
     slots->cache_validity->publish(
       slots->group_of_hash(hash_of_channel(x.type, x.id)), 0, false);
@@ -146,6 +152,36 @@ TEST_F(channel_member_test, reloads_changed_lists_of_the_base_channel) {
   EXPECT_EQ(*pushes.at(1).receivers, texts{"c"});
   EXPECT_EQ(pushes[1].content->channel_id, "g");
   EXPECT_EQ(lists_read, 2);
+}
+
+TEST_F(channel_member_test, pushes_to_the_members_of_a_snapshot) {
+  log_in("b");
+  notify(notification_of(g, from_a("1"), 1));
+  group(g, {"c"});
+  replace(g);
+  notify(notification_of(g, from_a("2"), 9));
+  notify(notification_of(g, from_a("3"), 10));
+  settle();
+  EXPECT_EQ(*pushes.at(0).receivers, (texts{"a", "b"}));
+  EXPECT_EQ(*pushes.at(1).receivers, texts{"c"});
+  EXPECT_EQ(lists_read, 2);
+}
+
+TEST_F(channel_member_test, checks_senders_with_the_lists_of_a_snapshot) {
+  EXPECT_EQ(settled(send("a", g, {message("1")}))->items.at(0).verdict,
+            errc::none);
+  group(g, {"b"});
+  replace(g);
+  EXPECT_NE(settled(send("a", g, {message("2")}))->items.at(0).verdict,
+            errc::none);
+}
+
+TEST_F(channel_member_test, reads_the_last_sequence_number_of_a_snapshot) {
+  log_in("b");
+  EXPECT_EQ(*push_after(0, "before"), errc::none);
+  script->channels[g].last_seq = 7;
+  replace(g);
+  EXPECT_EQ(*push_after(7, "behind"), errc::none);
 }
 
 TEST_F(channel_member_test, scans_few_sessions_instead_of_many_members) {

@@ -208,6 +208,16 @@ TEST_F(user_member_test, closes_sessions_when_commands_are_applied) {
             (closes{{12, "账号在其他设备上登录"}, {12, ""}, {19, ""}}));
 }
 
+TEST_F(user_member_test, closes_all_sessions_once_after_a_snapshot) {
+  auto s = log_in("u", "t");
+  parts.evicted->on_tick(0);
+  EXPECT_TRUE(s->closes.empty());
+  parts.evicted->on_replaced();
+  parts.evicted->on_tick(1);
+  parts.evicted->on_tick(10'000);
+  EXPECT_EQ(s->closes, (closes{{0, ""}}));
+}
+
 TEST_F(user_member_test, reads_again_if_the_token_changes_during_login) {
   script->hold_reads = true;
   auto s = log_in("u", "t");
