@@ -42,6 +42,9 @@ struct bounds {
   std::uint32_t stall_ticks = 8;
   /// A connection is closed if nothing arrives on it for this many ticks.
   std::uint32_t silence_ticks = 12;
+  /// A new process of a peer replaces the link to its predecessor if that link
+  /// has been silent for this many ticks, which is two heartbeats.
+  std::uint32_t takeover_ticks = 4;
 };
 
 } // namespace jindou::cluster::link

@@ -18,8 +18,10 @@ namespace jindou::cluster::link {
 
 /// The type of a frame. The numeric values are part of the wire protocol. Each
 /// side first sends `handshake`. It then sends either `refuse` with a reason as
-/// text, or any number of `records` frames.
-enum class frame_kind : std::uint8_t { handshake = 1, refuse, records };
+/// text, or any number of `records` frames. Since protocol 2, a node that
+/// closes a link because of a new member list first sends that list in a `list`
+/// frame.
+enum class frame_kind : std::uint8_t { handshake = 1, refuse, records, list };
 
 struct frame {
   frame_kind kind = frame_kind::records;

@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/peers/member_list.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
@@ -11,29 +12,39 @@
 
 namespace jindou::cluster::link {
 
-/// The version of the protocol between nodes. It covers the messages of all
-/// services.
-constexpr std::uint16_t protocol = 1;
+/// The versions of the protocol between nodes. They cover the messages of all
+/// services. Release 0.2.0 has only the first one.
+constexpr std::uint16_t first_protocol = 1;
+constexpr std::uint16_t newest_protocol = 2;
 
 /// The first message on every connection. It describes the sending node, so
 /// that the peer can decide whether to accept the link.
 struct handshake {
+  /// The role of the sender's replica in its own newest membership. The values
+  /// are part of the wire protocol.
+  enum class role : std::uint8_t { none, learner, voter };
+
   struct group {
     std::uint64_t replica = 0;
     /// The replica id that the receiving node has as a voter of this group,
     /// according to the sender. It is 0 if the sender knows no such voter.
     std::uint64_t yours = 0;
     /// The number of voters in the group's current membership. It is 0 on a
-    /// learner, and 1 on the bootstrap node until the bootstrap is complete.
+    /// replica that has not received a membership yet.
     std::uint8_t voters = 0;
     /// `last` is the last index of the sender's log. `your_applied` is the
     /// applied index that the peer last reported to the sender.
     std::uint64_t last = 0, your_applied = 0;
-
-    bool operator==(const group&) const = default;
+    /// The fields from here on exist since protocol 2.
+    handshake::role role = handshake::role::none;
+    /// The log index of the sender's newest membership, and that of the newest
+    /// membership that it has applied.
+    std::uint64_t members_at = 0, applied_members_at = 0;
   };
 
-  std::uint16_t protocol_min = protocol, protocol_max = protocol;
+  /// A node stops offering the first protocol when it has data that release
+  /// 0.2.0 would misread: a member list, or a store of format 7.
+  std::uint16_t protocol_min = first_protocol, protocol_max = newest_protocol;
   node_id node = 0;
   /// The id of the node that the sender expects at the other end.
   node_id to = 0;
@@ -49,7 +60,7 @@ struct handshake {
   /// same data directory.
   std::uint64_t process = 0;
   /// The node ids in the order of `cluster.members`. The first one is the
-  /// bootstrap node.
+  /// bootstrap node. They are ignored if one of the two nodes has a `list`.
   std::vector<node_id> members;
   /// True if the sender's log cannot be replayed from the first entry, so a new
   /// member must start from a copy of its data.
@@ -58,16 +69,28 @@ struct handshake {
   bool blank = false;
   /// The state of each Raft group, indexed by group id.
   std::vector<group> groups;
+  /// The newest member list that the sender knows, or null. It exists since
+  /// protocol 2.
+  member_list_ptr list;
 
-  bool operator==(const handshake&) const = default;
+  /// True if the sender's program is newer than release 0.2.0.
+  bool upgraded() const {
+    return protocol_max >= newest_protocol;
+  }
 };
+
+bool have_common_protocol(const handshake& a, const handshake& b);
+
+/// Returns `other` if it supersedes `known`, and otherwise `known`.
+member_list_ptr newer_list(const member_list_ptr& known,
+                           const member_list_ptr& other);
 
 /// Returns the name of a node for messages, such as "node 3".
 std::string name_of(node_id node);
 
 /// Returns the handshake to send to node `to`: a copy of `x` with the current
-/// state of each Raft group, taken from `now`. The states of quarantined groups
-/// are not updated.
+/// member list and the state of each Raft group, taken from `now`. The states
+/// of quarantined groups are not updated.
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to);
 
 byte_vector encode(const handshake& x);
@@ -76,25 +99,5 @@ byte_vector encode(const handshake& x);
 /// has no protocol version in common with this node, only the version range and
 /// `node` are decoded.
 std::optional<handshake> decode_handshake(byte_span bytes);
-
-/// Returns the reason why the two nodes must not be linked, or "" if they may
-/// be. Both nodes compute the same text.
-std::string objection(const handshake& a, const handshake& b);
-
-/// Compares the new handshake `fresh` with `former`, the last accepted
-/// handshake with the same node id. Returns the reason to reject `fresh`, or
-/// "". This detects duplicate node ids and data directories that were copied or
-/// rolled back.
-/// Shape: `objection` has already accepted `own` and `fresh`.
-std::string objection_to_successor(const handshake& own,
-                                   const handshake& former,
-                                   const handshake& fresh,
-                                   bool former_is_linked);
-
-/// Detects that this node created the cluster, but now runs on an older copy of
-/// its data directory. True if `own` is the bootstrap node and considers itself
-/// the only voter of a group, while `other` knows that the group has several
-/// voters. Any write that this node acknowledged would then be lost.
-bool is_rolled_back(const handshake& own, const handshake& other);
 
 } // namespace jindou::cluster::link

@@ -1,12 +1,10 @@
 #include "cluster/link/peer_transport.hpp"
 
 #include "cluster/link/frame.hpp"
-#include "cluster/link/inbound.hpp"
-#include "cluster/link/outbound.hpp"
+#include "cluster/link/linked_member.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 namespace jindou::cluster::link {
@@ -15,32 +13,9 @@ namespace jindou::cluster::link {
 /// is truncated.
 constexpr std::size_t reason_bytes_max = 400;
 
-/// The state of another member. It is kept across reconnections.
-struct peer_transport::member {
-  member(node_id node, const transport_options& options)
-      : in(options.bounds, options.wake) {
-    state.node = shown.node = node;
-  }
-
-  /// The link state that was last reported to the services.
-  peer::link_state state;
-  peer::link_status shown;
-  /// The last handshake that was accepted from this member.
-  std::optional<handshake> last_handshake;
-  inbound in;
-  /// The fields from here on are valid only from an accepted handshake until
-  /// its connection closes.
-  std::optional<outbound> out;
-  connection on = 0;
-  std::uint32_t ticks_since_frame = 0;
-  bool overrun = false;
-};
-
 peer_transport::peer_transport(transport_options options)
     : options_(std::move(options)) {
-  for (auto node : options_.members)
-    if (node != options_.self)
-      members_.push_back(std::make_unique<member>(node, options_));
+  refresh();
 }
 
 peer_transport::~peer_transport() = default;
@@ -55,6 +30,7 @@ peer_transport::member* peer_transport::find(node_id node) const {
 // -- connections --------------------------------------------------------------
 
 void peer_transport::dialled(connection on, node_id node) {
+  refresh();
   streams_[on] = {.node = node, .dialled = true};
   options_.write(
     on, encode_frame(frame_kind::handshake, encode(handshake_for(node))));
@@ -79,10 +55,15 @@ void peer_transport::received(connection on, const shared_bytes& frame) {
   if (!x)
     return refuse(on, "a frame is damaged");
   if (x->kind == frame_kind::refuse)
-    return closed(on,
-                  visible(as_text(x->body.span()).substr(0, reason_bytes_max)));
-  if (x->kind == frame_kind::handshake && from.of == nullptr)
+    return rejected(
+      on, visible(as_text(x->body.span()).substr(0, reason_bytes_max)));
+  if (x->kind == frame_kind::handshake && from.of == nullptr
+      && !from.unanswered)
     return on_handshake(on, from, x->body.span());
+  if (x->kind == frame_kind::list && from.of != nullptr) {
+    const auto list = decode_member_list(x->body.span());
+    return list ? learn(list) : refuse(on, "a member list is malformed");
+  }
   if (x->kind != frame_kind::records || from.of == nullptr)
     return refuse(on, "a frame is out of turn");
   from.of->shown.bytes_in += frame.size();
@@ -91,10 +72,19 @@ void peer_transport::received(connection on, const shared_bytes& frame) {
 
 void peer_transport::refuse(connection on, const std::string& why) {
   options_.write(on, encode_frame(frame_kind::refuse, as_bytes(why)));
-  closed(on, why);
+  rejected(on, why);
 }
 
 void peer_transport::closed(connection on, const std::string& why) {
+  end(on, why, notice::kind::failed);
+}
+
+void peer_transport::rejected(connection on, const std::string& why) {
+  end(on, why, notice::kind::refused);
+}
+
+void peer_transport::end(connection on, const std::string& why,
+                         notice::kind unless_up) {
   auto ended = streams_.extract(on);
   if (ended.empty())
     return;
@@ -105,61 +95,10 @@ void peer_transport::closed(connection on, const std::string& why) {
     of->out.reset();
   unreachable(node, why);
   refused_ += was_up ? 0 : 1;
-  options_.note(
-    {was_up ? notice::kind::down : notice::kind::refused, node, on, why});
+  options_.note({was_up ? notice::kind::down : unless_up, node, on, why});
   options_.close(on);
   if (was_up)
     notify_receivers(*of);
-}
-
-// -- the handshake ------------------------------------------------------------
-
-handshake peer_transport::handshake_for(node_id node) const {
-  auto x = options_.make_handshake(node);
-  x.node = options_.self;
-  x.to = node;
-  x.members = options_.members;
-  return x;
-}
-
-void peer_transport::on_handshake(connection on, stream& from, byte_span body) {
-  auto other = decode_handshake(body);
-  if (!other)
-    return refuse(on, "a greeting is malformed");
-  auto node = from.node = from.dialled ? from.node : other->node;
-  auto own = handshake_for(node);
-  // Reply with a handshake even if the peer will be rejected. The node that
-  // created the cluster needs the reply to detect that it runs on an old copy
-  // of its data directory.
-  if (!from.dialled)
-    options_.write(on, encode_frame(frame_kind::handshake, encode(own)));
-  auto* of = find(node);
-  auto why = objection(own, *other);
-  if (of == nullptr)
-    return refuse(on, why.empty() ? name_of(node) + " is no member" : why);
-  if (why.empty() && of->last_handshake)
-    why
-      = objection_to_successor(own, *of->last_handshake, *other, of->state.up);
-  if (why.empty())
-    return accept(on, *of, *std::move(other));
-  refuse(on, why);
-  if (is_rolled_back(own, *other))
-    options_.note({notice::kind::rolled_back, node, on, why});
-}
-
-/// Accepts the handshake of a member. The first data frame confirms this to the
-/// peer, and tells the peer how many bytes it may send.
-void peer_transport::accept(connection on, member& x, handshake other) {
-  if (x.out)
-    closed(x.on, "it has dialled anew");
-  options_.on_peer_accepted(other);
-  streams_[on].of = &x;
-  x.last_handshake = std::move(other);
-  x.on = on;
-  x.overrun = false;
-  x.in.restart();
-  x.out.emplace(options_.bounds);
-  write_records(x);
 }
 
 void peer_transport::come_up(member& x) {
@@ -169,6 +108,8 @@ void peer_transport::come_up(member& x) {
   x.state.replicas.resize(x.last_handshake->groups.size());
   std::ranges::transform(x.last_handshake->groups, x.state.replicas.begin(),
                          &handshake::group::replica);
+  x.state.data_uuid = x.last_handshake->data_uuid;
+  x.state.upgraded = x.last_handshake->upgraded();
   x.shown.why.clear();
   ++x.shown.links;
   options_.note({notice::kind::up, x.state.node, x.on});
@@ -250,6 +191,8 @@ void peer_transport::flush() {
 }
 
 void peer_transport::tick() {
+  refresh();
+  std::vector<connection> waiting;
   for (auto at = streams_.begin(); at != streams_.end();) {
     auto& [on, x] = *at++;
     if (x.of != nullptr) {
@@ -257,9 +200,14 @@ void peer_transport::tick() {
       ++x.of->ticks_since_frame;
     }
     if (++x.silent_ticks > options_.bounds.silence_ticks)
-      closed(on,
-             x.of != nullptr ? "it has fallen silent" : "it does not greet");
+      closed(on, x.of != nullptr ? "it has fallen silent"
+                                 : "it has sent no handshake");
+    else if (x.unanswered)
+      waiting.push_back(on);
   }
+  // An answer can close other connections, but none that is waiting.
+  for (auto on : waiting)
+    answer(on, streams_.at(on));
 }
 
 peer::transport_status peer_transport::status() const {

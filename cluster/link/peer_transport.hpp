@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,9 +23,11 @@ using connection = std::uint64_t;
 /// Reports that a link came up, went down or was rejected, so that the event
 /// can be logged.
 struct notice {
-  /// `rolled_back` means that this node created the cluster, but now runs on an
-  /// older copy of its data directory. The process must then terminate.
-  enum class kind : std::uint8_t { up, down, refused, rolled_back };
+  /// `refused` means that one of the two nodes has rejected the other. `failed`
+  /// means that a connection ended for another reason before its link was up.
+  /// `rolled_back` means that this node runs on an older copy of its data
+  /// directory, in which it is the only voter. The process must then terminate.
+  enum class kind : std::uint8_t { up, down, refused, failed, rolled_back };
   notice::kind what = kind::up;
   /// The id of the peer, or 0 if the peer has not identified itself.
   node_id node = 0;
@@ -34,9 +37,12 @@ struct notice {
 
 struct transport_options {
   node_id self = 0;
+  /// The ids in `cluster.members`. They are the members until a member list is
+  /// known.
   std::vector<node_id> members;
   /// Returns the current handshake of this node for the given peer. The
-  /// transport fills in the node ids and the member list.
+  /// transport fills in the node ids. It also calls this function with node 0,
+  /// at its start and at each tick, to get the current member list.
   std::function<handshake(node_id)> make_handshake;
   /// The callbacks that get incoming data, one set for each service (such as
   /// Raft or push). Data for a service without callbacks is dropped.
@@ -51,6 +57,10 @@ struct transport_options {
   /// data from that peer is delivered.
   std::function<void(const handshake&)> on_peer_accepted
     = [](const handshake&) {};
+  /// Called when a peer has sent a newer member list, before the links change
+  /// because of it. It must not call back into the transport.
+  std::function<void(const member_list_ptr&)> on_list
+    = [](const member_list_ptr&) {};
   /// Asks the owner to call `flush` soon, so that a peer learns that it may
   /// send more data. It is called on the thread of a service that has processed
   /// many received bytes. If the callback does nothing, the peer learns this at
@@ -64,7 +74,9 @@ struct transport_options {
 /// credit-based flow control. It uses no socket, clock or thread. The caller
 /// passes in any number of inputs and then calls `flush`. Receivers may call
 /// `send` from their callbacks. Of two nodes, the one with the higher id opens
-/// the connection.
+/// the connection. A connection in the other direction is a probe: the nodes
+/// exchange handshakes, and with them member lists and rejections, and close
+/// it.
 class peer_transport {
 public:
   explicit peer_transport(transport_options options);
@@ -80,7 +92,11 @@ public:
   /// Reports a new incoming connection. The peer is not known yet.
   void accepted(connection on);
   void received(connection on, const shared_bytes& frame);
+  /// Reports that a connection has ended or timed out.
   void closed(connection on, const std::string& why);
+  /// Reports that the network layer has rejected the peer, or was rejected by
+  /// it, for example because of a certificate.
+  void rejected(connection on, const std::string& why);
 
   void send(std::vector<peer::batch> batches);
 
@@ -91,6 +107,17 @@ public:
   void flush();
 
   peer::transport_status status() const;
+
+  /// Returns the newest member list that this node knows, or null.
+  const member_list_ptr& list() const {
+    return list_;
+  }
+
+  /// True if this node may dial higher ids. Release 0.2.0 would take such a
+  /// probe for a link, so this is false while this node accepts that release.
+  bool may_probe() const {
+    return protocol_min_ > first_protocol;
+  }
 
 private:
   struct member;
@@ -105,12 +132,23 @@ private:
     /// The member that this connection belongs to. Null until this node has
     /// accepted the peer's handshake.
     member* of = nullptr;
+    /// The peer's handshake, until this node has answered it.
+    std::optional<handshake> unanswered = {};
   };
 
   member* find(node_id node) const;
   void refuse(connection on, const std::string& why);
+  void end(connection on, const std::string& why, notice::kind unless_up);
+  void refresh();
+  void learn(const member_list_ptr& list);
+  void apply_list();
+  void dismiss(member& x, const std::string& why);
   handshake handshake_for(node_id node) const;
   void on_handshake(connection on, stream& from, byte_span body);
+  std::optional<std::string> judge(const stream& from,
+                                   const handshake& own) const;
+  bool is_probe(const stream& x) const;
+  void answer(connection on, stream& from);
   void accept(connection on, member& x, handshake other);
   void come_up(member& x);
   void notify_receivers(member& x) const;
@@ -121,6 +159,8 @@ private:
   transport_options options_;
   std::map<connection, stream> streams_;
   std::vector<std::unique_ptr<member>> members_;
+  member_list_ptr list_;
+  std::uint16_t protocol_min_ = 0;
   std::uint64_t epochs_ = 0;
   std::uint64_t refused_ = 0;
   bool sent_ = false;

@@ -31,11 +31,11 @@ void check_codecs(byte_span bytes) {
   if (auto x = decode_frame(body))
     require(encode_frame(x->kind, x->body.span()) == as_text(bytes));
   if (auto x = decode_handshake(bytes))
-    require(decode_handshake(encode(*x)) == x);
+    require(encode(decode_handshake(encode(*x)).value()) == encode(*x));
 }
 
 void run(byte_span input) {
-  auto [which, body] = choose(input, 8);
+  auto [which, body] = choose(input, 10);
   check_codecs(body);
   auto up = false;
   std::vector<peer::batch> kept;
@@ -58,19 +58,29 @@ void run(byte_span input) {
   it.accepted(2);
   it.received(
     1, share(encode_frame(frame_kind::handshake, encode(handshake_of(2)))));
-  auto bytes = share(encode_frame(static_cast<frame_kind>(which % 4), body));
+  auto bytes = share(encode_frame(static_cast<frame_kind>(which % 5), body));
   for (int i = 0; i < 2; ++i) {
-    it.received(1 + which / 4, bytes);
+    it.received(1 + which / 5, bytes);
     it.tick();
     it.flush();
   }
-  for (std::size_t i = 1; i < peer::lane_count; ++i)
-    require(it.status().links[0].held[i] < 50 + 100 + piece_head_bytes);
+  const auto links = it.status().links;
+  require(links.size() <= cluster_members_max);
+  for (const auto& link : links)
+    for (std::size_t i = 1; i < peer::lane_count; ++i)
+      require(link.held[i] < 50 + 100 + piece_head_bytes);
 }
 
 inputs seeds() {
-  inputs res{chosen(5, encode(handshake_of(2))),
-             chosen(5, encode(handshake_of(1))), chosen(2, as_bytes("why"))};
+  const member_list list{
+    2, name_of(1), {{{1, "a", 1}, 0}, {{3, "c", 1}, 1, member_state::awaited}}};
+  auto listed = handshake_of(3);
+  listed.to = 1;
+  listed.groups = {{}, {}};
+  listed.list = std::make_shared<const member_list>(list);
+  inputs res{chosen(6, encode(handshake_of(2))),
+             chosen(6, encode(handshake_of(1))), chosen(6, encode(listed)),
+             chosen(4, encode(list)), chosen(2, as_bytes("why"))};
   std::vector<piece> some{
     {peer::service::raft, {1, peer::lane::control, share("beat")}},
     {peer::service::push, {2, peer::lane::request, share("")}},

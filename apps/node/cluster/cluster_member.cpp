@@ -30,7 +30,7 @@ peer::address peer_listener(const option_values& x,
 }
 
 void end_rolled_back(const std::string& why) {
-  spdlog::critical("[founder-rolled-back] bootstrap node is exiting, because "
+  spdlog::critical("[founder-rolled-back] this node is exiting, because "
                    "its data directory was lost or rolled back. The other "
                    "members continue without it: {}",
                    why);
@@ -38,7 +38,9 @@ void end_rolled_back(const std::string& why) {
 }
 
 bool votes_alone(const raft_snapshot::group& x) {
-  return x.members.size() == 1;
+  auto votes = [](const auto& m) { return m.role == raft::member_role::voter; };
+  return std::ranges::count_if(x.members, votes) == 1
+         && std::ranges::find_if(x.members, votes)->id == x.replica;
 }
 
 } // namespace
@@ -57,13 +59,18 @@ result<void, start_error> cluster_member::open() {
   if (auto ok = read_certificates(); !ok)
     return ok;
   cluster::link::network_options x;
-  // This cannot fail, because the option was validated when it was loaded.
-  x.members = *peer::parse_members(config_->cluster.members);
+  x.members = peer::configured_members(*config_);
   x.listener = peer_listener(*config_, x.members);
   x.port = peers_;
   x.make_handshake = [this](node_id to) { return handshake_for(to); };
   x.on_peer_accepted = [this](const cluster::link::handshake& other) {
     on_peer_accepted(other);
+  };
+  x.on_list = [host = replicas_.host()](const member_list_ptr& list) {
+    host->learn(list);
+  };
+  x.on_listen_delay = [this](const std::string& why) {
+    listen_delay_ = std::make_shared<const std::string>(why);
   };
   x.tls = [this] { return tls_.load(); };
   x.rolled_back = end_rolled_back;
@@ -79,12 +86,11 @@ result<void, start_error> cluster_member::open() {
   return {};
 }
 
-/// Guards against starting the first node of a cluster (the bootstrap node)
-/// with a data directory from before the cluster was formed. Such a node would
-/// acknowledge messages without the other members, and only a handshake with
-/// one of them can reveal that. So if this node is the only voter of a Raft
-/// group, the function waits up to 1.5 seconds for a link. Running members
-/// reconnect once per second.
+/// Guards against starting a node with a data directory from before the cluster
+/// grew. Such a node would acknowledge messages without the other members, and
+/// only a handshake with one of them can reveal that. So if this node is the
+/// only voter of a Raft group, the function waits up to 1.5 seconds for a link.
+/// Running members reconnect once per second.
 void cluster_member::wait_for_first_link() const {
   if (std::ranges::none_of(replicas_.host()->snapshot()->groups, votes_alone))
     return;
@@ -117,9 +123,11 @@ cluster::link::handshake cluster_member::handshake_for(node_id to) const {
 /// the first member (the bootstrap node), unless it is already stored. Any
 /// other member stores the UUID before it gets the first log entry from that
 /// node. The bootstrap node stores it when a majority of the members has
-/// accepted its handshake.
+/// accepted its handshake. A member list makes this unnecessary, because it
+/// names the directory of every member.
 void cluster_member::on_peer_accepted(const cluster::link::handshake& other) {
-  if (!self_.founder_uuid.empty())
+  if (!self_.founder_uuid.empty() || other.list || other.members.empty()
+      || self_.list || replicas_.host()->snapshot()->list)
     return;
   accepted_by_.insert(other.node);
   auto bootstrap_node = other.members.front();
@@ -134,6 +142,9 @@ void cluster_member::on_peer_accepted(const cluster::link::handshake& other) {
 }
 
 std::string cluster_member::with_reasons(std::string text) const {
+  if (const auto why = listen_delay_.load(); why && !why->empty())
+    text += fmt::format("{}the cluster port is not open yet: {}",
+                        text.empty() ? "" : "; ", *why);
   for (auto& x : peers_->status().links)
     if (!x.up)
       text += fmt::format("{}no link to node {}: {}", text.empty() ? "" : "; ",

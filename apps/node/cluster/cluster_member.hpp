@@ -27,8 +27,9 @@ public:
   /// Loads or reloads the cluster's TLS certificates. Only new links use them.
   result<void, start_error> read_certificates();
 
-  /// Returns `text`, followed by the reason for each link that is down. Any
-  /// thread may call it.
+  /// Returns `text`, followed by the reason why the cluster port is not open
+  /// yet, if so, and by the reason for each link that is down. Any thread may
+  /// call it.
   std::string with_reasons(std::string text) const;
 
   /// Transfers the leadership of this node's groups to other members. Blocks
@@ -52,6 +53,9 @@ private:
   cluster::link::handshake self_;
   std::set<node_id> accepted_by_;
   std::atomic<actors::tls_context_ptr> tls_;
+  /// The reason why the cluster port is not open yet. It is null or empty if it
+  /// is open.
+  std::atomic<std::shared_ptr<const std::string>> listen_delay_;
   std::unique_ptr<cluster::link::network> network_;
 };
 

@@ -1,6 +1,7 @@
 #include "apps/node/cluster/member_wiring.hpp"
 
 #include "storage/cut_work.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/start/first_rows.hpp"
 
 #include <caf/send.hpp>
@@ -62,6 +63,9 @@ handshake handshake_of(const storage::start_report& found) {
   res.data_uuid = found.data_uuid;
   res.founder_uuid = found.founder_uuid;
   res.boot = found.boot_id;
+  res.list = found.members;
+  if (found.format > storage::schema::first_level_version)
+    res.protocol_min = cluster::link::newest_protocol;
   res.groups.resize(found.replicas.size());
   for (auto& x : found.replicas) {
     // Start with the maximum value as the last log index. A replica that is out

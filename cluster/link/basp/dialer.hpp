@@ -10,13 +10,20 @@
 /// actor that all connection attempts share, and do not report why they failed.
 namespace jindou::cluster::link {
 
+struct socket_error {
+  /// Names the address and the cause.
+  std::string text;
+  /// True if the host name does not resolve, or if its address is not assigned
+  /// to this machine. Both are normal for a while after a container has
+  /// started.
+  bool address_missing = false;
+};
+
 /// Connects to `to` and returns the socket. Tries each IP address of the host
 /// for at most one second.
-/// Errors: a message that names the address and the cause.
-result<int, std::string> dial(const peer::address& to);
+result<int, socket_error> dial(const peer::address& to);
 
 /// Returns a socket that listens on `at`.
-/// Errors: a message that names the address and the cause.
-result<int, std::string> listen_at(const peer::address& at);
+result<int, socket_error> listen_at(const peer::address& at);
 
 } // namespace jindou::cluster::link

@@ -20,6 +20,9 @@ void link_log::note(const notice& x, const std::string& ip) {
     log().warn("[link-down] lost the connection to node {}: {}. If that node "
                "was not stopped, check it and the network.",
                x.node, x.why);
+  } else if (x.what == notice::kind::failed) {
+    log().debug("a connection with {} ended before its link was up: {}", ip,
+                x.why);
   } else if (should_log(x.node, ip + x.why)) {
     log().warn("[link-refused] cannot establish a link with {} at {}: {}",
                x.node == 0 ? "an unidentified peer" : name_of(x.node), ip,
@@ -31,8 +34,18 @@ void link_log::unreachable(node_id node, const std::string& why) {
   if (should_log(node, why))
     log().warn("[link-unreachable] cannot connect to node {}: {}. This node "
                "keeps trying. Check that the other node is running and that "
-               "cluster.members has its address.",
+               "its address is correct.",
                node, why);
+}
+
+void link_log::waits_for_address(const std::string& why) {
+  if (why.empty())
+    log().info("[peer-port-open] the cluster port is open now");
+  else if (logged_.insert(why).second)
+    log().warn("[peer-port-waits] the cluster port is not open yet: {}. This "
+               "node keeps trying. If that lasts, check the node's own entry "
+               "in cluster.members, or set cluster.listen-addr.",
+               why);
 }
 
 void link_log::tick() {

@@ -16,6 +16,9 @@ class link_log {
 public:
   void note(const notice& x, const std::string& ip);
   void unreachable(node_id node, const std::string& why);
+  /// Logs that this node cannot listen yet. An empty `why` means that it now
+  /// can.
+  void waits_for_address(const std::string& why);
   void tick();
 
 private:

@@ -8,7 +8,7 @@
 #include <caf/io/middleman.hpp>
 #include <caf/scoped_actor.hpp>
 
-#include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace jindou::cluster::link {
@@ -30,14 +30,23 @@ public:
     // compares cluster ids instead, so that both nodes can report a mismatch.
     set("middleman.app-identifiers", std::vector<std::string>{"jindou/link"});
     load<caf::io::middleman>();
-    // CAF derives the id of an actor system from the machine, the process id,
-    // and the number of ids that the process has generated. All three can be
-    // equal in two containers, and CAF would then reject the connection. Each
-    // member therefore generates a different number of unused ids first.
-    auto own
-      = std::ranges::find(x.members, x.listener.node, &peer::address::node);
-    for (auto n = own - x.members.begin(); n > 0; --n)
-      caf::node_id::default_data::local(*this);
+    choose_system_id(x.listener.node);
+  }
+
+private:
+  /// CAF derives the id of an actor system from the machine, the process id,
+  /// and a one-byte count of the ids that the process has generated. All three
+  /// can be equal in two containers, and CAF would then reject the connection.
+  /// So this function generates unused ids until the count depends on the node
+  /// id. Counts below 16 are left to release 0.2.0, which uses the position in
+  /// `cluster.members`.
+  void choose_system_id(node_id node) const {
+    using id_data = caf::node_id::default_data;
+    for (int i = 0; i <= UINT8_MAX; ++i) {
+      const auto id = id_data::local(*this);
+      if (static_cast<const id_data&>(*id).host_id().back() == 15 + node % 240)
+        return;
+    }
   }
 };
 
@@ -54,9 +63,12 @@ struct network::inner {
 result<std::unique_ptr<network>, std::string>
 network::open(network_options options) {
   auto listener = listen_at(options.listener);
+  if (!listener && !listener.error().address_missing)
+    return listener.error().text;
   if (!listener)
-    return listener.error();
-  return std::unique_ptr<network>{new network{std::move(options), *listener}};
+    options.on_listen_delay(listener.error().text);
+  return std::unique_ptr<network>{
+    new network{std::move(options), listener ? *listener : -1}};
 }
 
 network::network(network_options options, int listener)

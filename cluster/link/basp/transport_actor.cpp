@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <unistd.h>
 #include <utility>
 
 namespace jindou::cluster::link {
@@ -21,18 +22,15 @@ namespace {
 /// connections therefore cannot lock out a member.
 constexpr std::size_t peer_sockets_max = 32;
 
-/// The first `quick_dials` attempts to connect to a member are made at every
-/// tick, which covers a normal restart. Later attempts are made every
-/// `slow_dial_ticks` ticks (once a second).
-constexpr std::uint32_t quick_dials = 60;
-constexpr std::uint32_t slow_dial_ticks = 4;
+/// The ticks between two attempts to listen.
+constexpr std::uint32_t listen_retry_ticks = 4;
 
 /// An actor that makes one connection attempt on its own thread, sends the
 /// result to `asker`, and exits.
 void dialer(const peer::address& to, const caf::actor& asker) {
   auto fd = dial(to);
   caf::anon_send(asker, to.node, fd ? *fd : -1,
-                 fd ? std::string{} : fd.error());
+                 fd ? std::string{} : fd.error().text);
 }
 
 std::string exception_text(const std::exception_ptr& thrown) {
@@ -45,9 +43,27 @@ std::string exception_text(const std::exception_ptr& thrown) {
 
 } // namespace
 
+/// The result of an attempt to listen. It owns the socket, so that the port is
+/// released even if the transport actor exits during the attempt.
+struct transport_actor::listen_attempt {
+  listen_attempt() = default;
+  listen_attempt(const listen_attempt&) = delete;
+
+  ~listen_attempt() {
+    if (fd >= 0)
+      ::close(fd);
+  }
+
+  int fd = -1;
+  socket_error error;
+};
+
 transport_actor::transport_actor(caf::actor_config& config,
                                  network_options options, int listener)
-    : broker(config), options_(std::move(options)), listener_(listener) {
+    : broker(config),
+      options_(std::move(options)),
+      listener_(listener),
+      dials_(options_.listener.node, options_.members) {
   // nop
 }
 
@@ -62,6 +78,7 @@ caf::behavior transport_actor::make_behavior() {
     [this](const caf::io::new_data_msg& x) { on_bytes(x); },
     [this](caf::flush_atom) { end_turn(); },
     [this](caf::tick_atom) { on_tick(); },
+    [this](caf::open_atom) { on_listen_attempt(); },
     [this](const caf::io::data_transferred_msg& x) {
       socket_of(x.handle)->second.on_written(x.remaining);
     },
@@ -76,13 +93,12 @@ caf::behavior transport_actor::make_behavior() {
 void transport_actor::start() {
   transport_options x;
   x.self = options_.listener.node;
-  for (auto& member : options_.members) {
+  x.members.reserve(options_.members.size());
+  for (const auto& member : options_.members)
     x.members.push_back(member.node);
-    if (member.node < x.self)
-      targets_[member.node].address = member;
-  }
   x.make_handshake = options_.make_handshake;
   x.on_peer_accepted = options_.on_peer_accepted;
+  x.on_list = options_.on_list;
   x.write = [this](connection on, std::string frame) {
     sockets_.at(on).send(std::move(frame));
   };
@@ -94,8 +110,32 @@ void transport_actor::start() {
   });
   transport_.emplace(std::move(x));
   system().registry().put(transport_name, caf::strong_actor_ptr{ctrl()});
-  add_doorman(listener_);
+  if (listener_ >= 0)
+    add_doorman(listener_);
   on_tick();
+}
+
+void transport_actor::try_to_listen() {
+  listen_attempt_ = std::make_shared<listen_attempt>();
+  system().spawn<caf::detached>(
+    [to = listen_attempt_, at = options_.listener, asker = caf::actor{this}] {
+      if (auto fd = listen_at(at))
+        to->fd = *fd;
+      else
+        to->error = fd.error();
+      caf::anon_send(asker, caf::open_atom::value);
+    });
+}
+
+void transport_actor::on_listen_attempt() {
+  const auto done = std::exchange(listen_attempt_, nullptr);
+  listener_ = std::exchange(done->fd, -1);
+  if (listener_ >= 0)
+    add_doorman(listener_);
+  else if (!done->error.address_missing)
+    return options_.fatal("cannot open the cluster port: " + done->error.text);
+  log_.waits_for_address(done->error.text);
+  options_.on_listen_delay(done->error.text);
 }
 
 void transport_actor::on_exit() {
@@ -137,7 +177,7 @@ void transport_actor::on_accepted(caf::io::connection_handle handle) {
   for (auto& [on, socket] : sockets_)
     if (left > peer_sockets_max && !socket.linked && socket.dialled_node == 0) {
       socket.close_now();
-      transport_->closed(on, "too many connections wait for their greeting");
+      transport_->rejected(on, "too many connections wait for their handshake");
       --left;
     }
   end_turn();
@@ -149,11 +189,9 @@ void transport_actor::on_dialled(node_id node, int fd,
     transport_->dialled(adopt(add_scribe(fd), node), node);
     return end_turn();
   }
-  targets_[node].busy = false;
+  dials_.ended(node);
   transport_->unreachable(node, why_not);
-  // Do not log the first failed connection attempts. They are normal when nodes
-  // start together, because the peer may not be listening yet.
-  if (targets_[node].failures > slow_dial_ticks)
+  if (dials_.keeps_failing(node))
     log_.unreachable(node, why_not);
 }
 
@@ -164,7 +202,7 @@ void transport_actor::on_bytes(const caf::io::new_data_msg& x) {
     transport_->received(on, share(std::move(bytes)));
   arrived_.clear();
   if (!fault.empty())
-    transport_->closed(on, fault);
+    transport_->rejected(on, fault);
   end_turn();
 }
 
@@ -173,7 +211,7 @@ void transport_actor::on_closed(caf::io::connection_handle handle) {
   at->second.close_now();
   transport_->closed(at->first, at->second.why_closed());
   if (at->second.dialled_node != 0)
-    targets_[at->second.dialled_node].busy = false;
+    dials_.ended(at->second.dialled_node);
   sockets_.erase(at);
 }
 
@@ -183,7 +221,10 @@ void transport_actor::on_notice(const notice& x) {
     return options_.rolled_back(x.why);
   socket.linked = x.what == notice::kind::up;
   if (socket.linked && socket.dialled_node != 0)
-    targets_[socket.dialled_node].failures = 0;
+    dials_.linked(socket.dialled_node);
+  if (x.what == notice::kind::failed
+      && dials_.keeps_failing(socket.dialled_node))
+    log_.unreachable(socket.dialled_node, x.why);
   log_.note(x, socket.ip);
   options_.port->publish(transport_->status());
 }
@@ -194,15 +235,13 @@ void transport_actor::on_tick() {
   log_.tick();
   for (auto& [on, socket] : sockets_)
     socket.tick();
-  auto all = ++ticks_ % slow_dial_ticks == 0;
-  for (auto& [node, x] : targets_)
-    if (!x.busy && (all || x.failures < quick_dials)) {
-      x.busy = true;
-      // Count the attempt as failed in advance. The count is reset when the
-      // link is up.
-      ++x.failures;
-      system().spawn<caf::detached>(dialer, x.address, caf::actor{this});
-    }
+  if (ticks_++ % listen_retry_ticks == 0 && listener_ < 0 && !listen_attempt_)
+    try_to_listen();
+  const auto linked = std::ranges::any_of(
+    sockets_, [](const auto& x) { return x.second.linked; });
+  for (const auto& to :
+       dials_.tick({transport_->list(), linked, transport_->may_probe()}))
+    system().spawn<caf::detached>(dialer, to, caf::actor{this});
   end_turn();
   options_.port->publish(transport_->status());
 }

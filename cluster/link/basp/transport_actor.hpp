@@ -3,11 +3,13 @@
 #include "cluster/link/basp/link_log.hpp"
 #include "cluster/link/basp/network.hpp"
 #include "cluster/link/basp/peer_socket.hpp"
+#include "cluster/link/dial_schedule.hpp"
 
 #include <caf/io/broker.hpp>
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,7 +22,8 @@ namespace jindou::cluster::link {
 /// it is received.
 class transport_actor : public caf::io::broker {
 public:
-  /// Takes ownership of the listening socket `listener`.
+  /// Takes ownership of the listening socket `listener`. If that is -1, the
+  /// actor tries to listen once a second.
   transport_actor(caf::actor_config& config, network_options options,
                   int listener);
 
@@ -35,17 +38,13 @@ public:
   void on_exit() override;
 
 private:
-  /// A member that this node connects to, because that member has a lower id.
-  struct target {
-    peer::address address;
-    /// True while a connection attempt is running or a connection exists.
-    bool busy = false;
-    std::uint32_t failures = 0;
-  };
+  struct listen_attempt;
 
   using socket_map = std::map<connection, peer_socket>;
 
   void start();
+  void try_to_listen();
+  void on_listen_attempt();
   void on_accepted(caf::io::connection_handle handle);
   void on_dialled(node_id node, int fd, const std::string& why_not);
   void on_bytes(const caf::io::new_data_msg& x);
@@ -60,7 +59,9 @@ private:
   int listener_;
   std::optional<peer_transport> transport_;
   socket_map sockets_;
-  std::map<node_id, target> targets_;
+  dial_schedule dials_;
+  /// The running attempt to listen, or null.
+  std::shared_ptr<listen_attempt> listen_attempt_;
   std::vector<std::string> arrived_;
   link_log log_;
   connection connections_ = 0;

@@ -50,6 +50,8 @@ protected:
                             x.port,
                             [](node_id) { return handshake{}; },
                             [](const handshake&) {},
+                            [](const member_list_ptr&) {},
+                            fail,
                             [] { return nullptr; },
                             fail,
                             fail});
@@ -83,7 +85,7 @@ TEST_F(network_test, carries_more_than_a_socket_or_a_window_holds_in_order) {
 
 TEST_F(network_test, dials_again_when_the_other_node_is_back) {
   ASSERT_TRUE(comes_true([this] { return b.state.up; }));
-  EXPECT_FALSE(listen_at(first));
+  EXPECT_FALSE(listen_at(first).error().address_missing);
   a.net = nullptr;
   ASSERT_TRUE(comes_true([this] { return !b.state.up; }));
   start(a, first);

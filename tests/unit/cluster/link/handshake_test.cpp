@@ -1,0 +1,104 @@
+#include "cluster/link/admission.hpp"
+#include "cluster/link/handshake.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::cluster::link {
+namespace {
+
+/// A handshake of release 0.2.0, without its leading protocol range.
+constexpr std::string_view released_fields
+  = "0200000001000000050000000000000009000000000000000465617374017501660001"
+    "030100000002000000030000000100031400000000000000"
+    "0a0000000000000028000000000000002700000000000000";
+
+byte_vector from_hex(const std::string& hex) {
+  byte_vector res(hex.size() / 2);
+  for (std::size_t i = 0; i < res.size(); ++i)
+    res[i] = static_cast<std::byte>(std::stoi(hex.substr(2 * i, 2), {}, 16));
+  return res;
+}
+
+/// Returns the handshake that `released_fields` encodes.
+handshake golden_handshake() {
+  handshake x;
+  x.node = 2;
+  x.to = 1;
+  x.boot = 5;
+  x.process = 9;
+  x.cluster_id = "east";
+  x.data_uuid = "u";
+  x.founder_uuid = "f";
+  x.blank = true;
+  x.members = {1, 2, 3};
+  x.groups = {{20, 10, 3, 40, 39}};
+  return x;
+}
+
+TEST(link_handshake, reads_the_handshake_of_release_0_2_0) {
+  const auto bytes = from_hex("01000100" + std::string{released_fields});
+  auto x = decode_handshake(bytes);
+  ASSERT_TRUE(x);
+  EXPECT_FALSE(x->upgraded() || x->list);
+  x->protocol_max = newest_protocol;
+  EXPECT_EQ(encode(*x), encode(golden_handshake()));
+}
+
+TEST(link_handshake, only_appends_to_the_handshake_of_release_0_2_0) {
+  auto x = golden_handshake();
+  x.groups[0].role = handshake::role::voter;
+  x.groups[0].members_at = 7;
+  x.groups[0].applied_members_at = 6;
+  EXPECT_EQ(encode(x), from_hex("01000200" + std::string{released_fields}
+                                + "00000207000000000000000600000000000000"));
+}
+
+TEST(link_handshake, carries_a_list_and_rejects_every_truncation) {
+  auto x = golden_handshake();
+  x.list = std::make_shared<const member_list>(
+    member_list{4, "f", {{{1, "host", 5400}}}});
+  auto bytes = encode(x);
+  for (std::size_t size = 0; size < bytes.size(); ++size)
+    EXPECT_FALSE(decode_handshake(byte_span{bytes}.first(size))) << size;
+  bytes.emplace_back();
+  EXPECT_EQ(*decode_handshake(bytes).value().list, *x.list);
+}
+
+TEST(link_handshake, counts_only_voters_and_follows_a_new_replica_id) {
+  raft_snapshot now;
+  auto& group = now.groups.emplace_back();
+  group.replica = 21;
+  group.members = {{11, 1, raft::member_role::learner},
+                   {21, 2, raft::member_role::learner},
+                   {30, 3}};
+  group.members_at = 7;
+  group.applied_members_at = 6;
+  handshake x;
+  x.groups = {{20}};
+  const auto said = up_to_date(x, now, 1).groups[0];
+  EXPECT_EQ(said.replica, 21u);
+  EXPECT_EQ(said.voters, 1);
+  EXPECT_EQ(said.yours, 0u);
+  EXPECT_EQ(said.role, handshake::role::learner);
+  EXPECT_EQ(said.members_at, 7u);
+  EXPECT_EQ(said.applied_members_at, 6u);
+  EXPECT_EQ(up_to_date(x, now, 3).groups[0].yours, 30u);
+  EXPECT_EQ(up_to_date(x, now, 1).protocol_min, first_protocol);
+  group.level = newest_feature_level;
+  EXPECT_EQ(up_to_date(x, now, 1).protocol_min, newest_protocol);
+}
+
+TEST(link_handshake, accepts_a_blank_bootstrap_node_but_not_its_second_disk) {
+  auto second = golden_handshake();
+  second.groups = {{20}};
+  auto first = second;
+  std::swap(first.node, first.to);
+  first.data_uuid = "f";
+  EXPECT_EQ(objection(first, second), "");
+  first.data_uuid = "g";
+  EXPECT_NE(objection(first, second).find("node 1 has lost its data"),
+            std::string::npos);
+}
+
+} // namespace
+} // namespace jindou::cluster::link
