@@ -2,6 +2,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/session/session_table.hpp"
@@ -54,6 +55,8 @@ struct node_parts {
   std::shared_ptr<user_directory> users;
   std::shared_ptr<channel_directory> channels;
   std::shared_ptr<session_table> sessions;
+  /// The sessions of this node and of all linked nodes.
+  online_users online;
   std::shared_ptr<pusher_pool> pushers;
   metrics_ptr stats;
   traces_ptr traces = no_traces();

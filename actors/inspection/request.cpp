@@ -137,6 +137,13 @@ result<std::vector<std::string>, std::string> words_of(std::string_view line) {
   return words;
 }
 
+std::string quoted_word(std::string_view word) {
+  std::string res = "\"";
+  for (auto c : word)
+    res += c == '"' ? R"("'"'")" : std::string(1, c);
+  return res + '"';
+}
+
 result<request, std::string> read_request(std::span<const std::string> words,
                                           std::span<const option> known) {
   request res;

@@ -59,6 +59,9 @@ struct request {
   /// The options on the command line, by name without the leading `--`.
   std::map<std::string, std::string, std::less<>> options;
   role as = role::look;
+  /// True if a cluster member sent the command, which then covers only this
+  /// node.
+  bool relayed = false;
   /// The name of the caller, as reported by the shell. It is not verified.
   std::string who;
   /// The deadline of the command. After this time, the shell gets a timeout
@@ -84,6 +87,9 @@ constexpr std::size_t rows_max = 1'000;
 /// Errors: a message for the operator if a quote is not closed or there are too
 /// many words.
 result<std::vector<std::string>, std::string> words_of(std::string_view line);
+
+/// Quotes `word`, so that `words_of` reads it as one unchanged word.
+std::string quoted_word(std::string_view word);
 
 /// Parses the words after the command name into `arguments`, `limit`, `sort`
 /// and `options`. `known` lists the options of the command.

@@ -15,7 +15,7 @@ import { promisify } from 'node:util';
 import { Client } from './support/client5.mjs';
 import { Cluster, freeAddresses } from './support/cluster.mjs';
 import { binFolder, eventually } from './support/node_process.mjs';
-import { ask } from './support/shell.mjs';
+import { ask, start, toNode } from './support/shell.mjs';
 
 function shell() {
   const [ann, bob] = ['ann', 'bob'].map((x) =>
@@ -60,6 +60,30 @@ function shell() {
     await assert.rejects(rows('top --sort nothing'), /no column/);
   });
 
+  test('shows, taps and kicks a user of another node', async () => {
+    await c.node(2).addUsers('ben');
+    const ben = new Client('ben', 'ben-token', { deviceFlag: 1 });
+    await ben.login(c.node(3).tcp);
+    const shown = await ask(c.node(2), 'show user:ben', 'look');
+    assert.deepEqual([shown.node, shown.rows[0].node], [3, 3]);
+    assert.equal((await ask(c.node(1), `show ${shown.rows[0].session}`)).user,
+      'ben');
+    assert.equal((await ask(c.node(2), 'queue user:ann --node 1')).node, 1);
+    await assert.rejects(rows('step user:ann'), /Node 1 has its own actor/);
+    for (const name of ['user:ben', 'channel:ann@ben/1']) {
+      const tap = start([...toNode(c.node(2)), '-o', 'csv', '-e',
+        `tap ${name} --for 20s`]);
+      await eventually(() => tap.out, 'the header');
+      await ann.send('hi', 'ben');
+      await eventually(() => /^3,.*,pushed,/m.test(tap.out), 'the push')
+        .finally(() => tap.child.kill());
+    }
+    await assert.rejects(ask(c.node(2), 'kick user:ben', 'look'), /operate/);
+    assert.deepEqual(await cells('kick user:ben', 'node', 'user'), ['3 ben']);
+    await eventually(() => ben.disconnect?.reason === 12, 'the DISCONNECT');
+    await c.node(2).says(/\[shell-operates\].*kick user:ben/);
+  });
+
   test('transfers leadership for the operate role, as metrics show', async () => {
     await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'),
       /needs operate\.secret, but the shell uses the read-only/);
@@ -82,6 +106,7 @@ function shell() {
     c.node(3).child.kill('SIGSTOP');
     const top = await cells('top --limit 1', 'node', 'state');
     assert.match(top[1], /^3 silent: no/);
+    assert.equal((await ask(c.node(2), 'show user:bob')).silent, '3');
     await c.kill(3);
     await ann.send('again', 'bob');
     await eventually(async () => (await rows('lag'))[2].unwritten > 0, 'lag');

@@ -1,5 +1,6 @@
 #include "actors/inspection/commands/live_names.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -46,6 +47,12 @@ std::vector<std::string> live_names(const node_parts& of,
   if (all.wants("user:"))
     of.users->for_each(
       [&](const std::string& uid, auto&) { all.offer("user:" + uid); });
+  if (all.wants("user:")) {
+    const std::string uid{begin.substr(begin.find(':') + 1)};
+    for (auto& x : of.online.page_of_others({uid, {}}, limit))
+      if (std::ranges::count(all.found, "user:" + x.uid) == 0)
+        all.offer("user:" + x.uid);
+  }
   if (all.wants("channel:"))
     of.channels->for_each([&](const std::string& key, auto&) {
       auto channel = channel_key_of(key);

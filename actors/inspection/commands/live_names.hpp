@@ -11,7 +11,7 @@ namespace jindou::actors::inspection {
 
 /// Returns at most `limit` names of users, channels and sessions in memory that
 /// start with `begin`. If `begin` has no colon yet, it returns only prefixes
-/// such as `user:`.
+/// such as `user:`. Users that are online on other nodes are included.
 std::vector<std::string> live_names(const node_parts& of,
                                     std::string_view begin, std::size_t limit);
 

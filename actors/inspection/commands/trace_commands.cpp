@@ -8,6 +8,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <atomic>
 #include <charconv>
 #include <optional>
 #include <utility>
@@ -79,20 +80,15 @@ void answer_why(const node_parts& of, const request& x,
 
 // -- tap ----------------------------------------------------------------------
 
-void show_tapped(const node_parts& of, const request& x, actor_name name,
-                 const reply_ptr<table>& answer) {
+/// In a cluster, `tap` follows this many of a channel's newest stored messages
+/// on the nodes where they were not sent.
+constexpr std::uint32_t tapped_stored_max = 200;
+
+void show_tapped(const node_parts& of, const request& x,
+                 const tap_question& what, const reply_ptr<table>& answer) {
   auto now = clock_pair::read();
-  auto time = x.time("for", 60s);
-  auto left = static_cast<std::size_t>(x.number("max", 500));
-  tap_question what{std::move(name), {}, 0, now.steady_us - settled_us};
-  auto after = x.number("after", 0);
-  what.after_us = after == 0 ? what.until_us : after;
-  if (auto* user = std::get_if<user_name>(&what.of)) {
-    std::vector<session_ptr> sessions;
-    of.sessions->append_sessions(user->uid, sessions);
-    for (auto& one : sessions)
-      what.open.push_back(one->id());
-  }
+  auto time = x.time("for", tap_time_default);
+  auto left = static_cast<std::size_t>(x.number("max", tap_events_default));
   tapped found{of.traces->look(), what};
   auto res = rows_of(found.all(), std::min(left, rows_max), now);
   left -= res.rows.size();
@@ -100,9 +96,56 @@ void show_tapped(const node_parts& of, const request& x, actor_name name,
   auto rest
     = std::chrono::duration_cast<std::chrono::milliseconds>(time - passed);
   if (left > 0 && rest > 0ms)
-    res.next = fmt::format("tap \"{}\" --for {}ms --max {} --after {}",
-                           x.arguments[0], rest.count(), left, what.until_us);
+    res.next = fmt::format("tap {} --for {}ms --max {} --after {}",
+                           quoted_word(x.arguments[0]), rest.count(), left,
+                           what.until_us);
   answer->answer(std::move(res));
+}
+
+/// A `tap` request that waits for the store.
+struct waiting_tap {
+  tap_question what;
+  std::atomic<bool> ready{false};
+};
+
+/// Polls for the response of the store, because reading the traces would block
+/// a thread of the store for too long.
+void show_when_ready(const node_parts& of, const request& x,
+                     const std::shared_ptr<waiting_tap>& tap,
+                     const reply_ptr<table>& answer) {
+  if (tap->ready)
+    show_tapped(of, x, tap->what, answer);
+  else if (std::chrono::steady_clock::now() < x.deadline)
+    x.later(2ms, [=] { show_when_ready(of, x, tap, answer); });
+}
+
+void collect_tapped(const node_parts& of, const request& x, actor_name name,
+                    const reply_ptr<table>& answer) {
+  auto until = clock_pair::read().steady_us - settled_us;
+  auto after = x.number("after", 0);
+  tap_question what{std::move(name), {}, after == 0 ? until : after, until};
+  auto* user = std::get_if<user_name>(&what.of);
+  if (user != nullptr) {
+    std::vector<session_ptr> sessions;
+    of.sessions->append_sessions(user->uid, sessions);
+    what.open.reserve(sessions.size());
+    for (auto& one : sessions)
+      what.open.push_back(one->id());
+  }
+  if (user != nullptr || !of.relay)
+    return show_tapped(of, x, what, answer);
+  auto tap = std::make_shared<waiting_tap>();
+  tap->what = std::move(what);
+  auto query = std::make_shared<history_request>();
+  query->range = {std::get<channel_key>(tap->what.of), 1, 0, tapped_stored_max};
+  query->answer = make_reply<history>([tap](const result<history>& found) {
+    if (found)
+      for (auto& one : found->messages)
+        tap->what.stored.push_back(one.body.message_id);
+    tap->ready = true;
+  });
+  of.fetch_history(std::move(query));
+  show_when_ready(of, x, tap, answer);
 }
 
 /// Runs `tap` after a delay of 250 ms. The shell polls for new events in a
@@ -113,7 +156,7 @@ void answer_tap(const node_parts& of, const request& x,
   if (!name)
     return answer->answer(ended(outcome::usage, name.error()));
   auto show
-    = [=, name = *std::move(name)] { show_tapped(of, x, name, answer); };
+    = [=, name = *std::move(name)] { collect_tapped(of, x, name, answer); };
   x.later ? x.later(250ms, show) : show();
 }
 
@@ -158,13 +201,16 @@ void add_trace_commands(registry& to, const node_parts& of) {
   tap.usage = any_actor;
   tap.arguments_min = tap.arguments_max = 1;
   tap.limit = rows_max;
-  tap.options
-    = {{"for", option::type::time, second_ns / 1'000, 600 * second_ns,
-        "Stop after this time (default: 60s)"},
-       {"max", option::type::number, 1, 100'000,
-        "Stop after this many events (default: 500)"},
-       {"after", option::type::number, 0, INT64_MAX,
-        "Continue from this position. The shell sets it automatically"}};
+  tap.options = {
+    {"for", option::type::time, second_ns / 1'000,
+     tap_time_max.count() * second_ns, "Stop after this time (default: 60s)"},
+    {"max", option::type::number, 1, 100'000,
+     "Stop after this many events (default: 500)"},
+    {"after", option::type::number, 0, INT64_MAX,
+     "Continue from this position. The shell sets it automatically"},
+    {"positions", option::type::text, 1, 8'000,
+     "Continue from these positions in a cluster. The shell sets it "
+     "automatically"}};
   to.add(std::move(tap));
 }
 

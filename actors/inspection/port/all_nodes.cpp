@@ -1,111 +1,135 @@
-// Runs one shell command on all cluster members and merges their responses.
+// Makes shell commands work for the whole cluster. A wrapper sends the command
+// to the members and merges their responses.
 
+#include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/cluster_commands.hpp"
-#include "actors/inspection/port/envelope.hpp"
-#include "actors/inspection/port/merged_table.hpp"
-#include "actors/inspection/port/shell_relay.hpp"
-#include "messages/peers/peer_address.hpp"
+#include "actors/inspection/port/merged_actor.hpp"
+#include "actors/inspection/port/merged_tap.hpp"
+#include "actors/inspection/port/survey.hpp"
+#include "actors/inspection/trace_queries/slow.hpp"
 
 #include <algorithm>
-#include <array>
+#include <initializer_list>
 #include <utility>
 
 namespace jindou::actors::inspection {
 
 namespace {
 
-using namespace std::chrono_literals;
+using answers = std::vector<node_answer>;
 
-/// Sends one shell command to several nodes and waits at most 2 s for their
-/// responses. The thread that executes shell commands polls for the responses,
-/// so that it does all the parsing and merging itself.
-class survey : public std::enable_shared_from_this<survey> {
-public:
-  survey(std::shared_ptr<shell_relay> relay, request asked,
-         reply_ptr<table> answer)
-      : relay_(std::move(relay)),
-        asked_(std::move(asked)),
-        answer_(std::move(answer)) {
-    // nop
-  }
+/// Runs a command on `nodes`, and responds with the merged result.
+using spread_fun
+  = void (*)(const node_parts&, const request&,
+             const std::vector<node_id>& nodes, const reply_ptr<table>&);
 
-  void begin(const std::vector<node_id>& nodes) {
-    open_.reserve(nodes.size());
-    for (auto node : nodes) {
-      auto line = asked_.line;
-      if (!asked_.options.contains("node"))
-        line += " --node " + std::to_string(node);
-      open_.emplace_back(node, relay_->ask(node, line));
-    }
-    asked_.later(2s, [self = shared_from_this()] { self->finish(); });
-    look();
-  }
+void spread_list(const node_parts& of, const request& asked,
+                 const std::vector<node_id>& nodes,
+                 const reply_ptr<table>& answer) {
+  auto lines = same_line(nodes, asked.line);
+  // Without `--node`, a member of release 0.2.0 would query all members too.
+  if (!asked.options.contains("node"))
+    for (auto& [node, line] : lines)
+      line += " --node " + std::to_string(node);
+  survey(of, asked.later, lines, [asked, answer](answers all) {
+    answer->answer(merged(std::move(all), asked));
+  });
+}
 
-private:
-  void look() {
-    if (std::ranges::all_of(
-          open_, [this](auto& x) { return relay_->is_answered(x.second); }))
-      return finish();
-    asked_.later(5ms, [self = shared_from_this()] { self->look(); });
-  }
+void spread_actor(const node_parts& of, const request& asked,
+                  const std::vector<node_id>& nodes,
+                  const reply_ptr<table>& answer) {
+  auto& name = asked.arguments[0];
+  // Release 0.2.0 rejects `--node` for these commands. The rows are sorted and
+  // limited after the merge.
+  auto line = asked.command + " " + quoted_word(name) + " --limit "
+              + std::to_string(rows_max);
+  if (auto head = asked.number("head", 0); head != 0)
+    line += " --head " + std::to_string(head);
+  // A session is on one node. An internal actor such as `log-writer` exists on
+  // every node, and its name means the one on this node.
+  auto lines = asked.options.contains("node") || read_actor_name(name)
+                 ? same_line(nodes, line)
+                 : node_lines{{node_of_session(of, name), line}};
+  survey(of, asked.later, lines, [self = of.node, answer](answers all) {
+    answer->answer(merged_actor(std::move(all), self));
+  });
+}
 
-  void finish() {
-    std::vector<node_answer> all;
-    all.reserve(open_.size());
-    for (auto [node, number] : std::exchange(open_, {})) {
-      auto x = decode_table(
-        relay_->take(number).value_or(encode_failure("no answer within 2 s")));
-      all.push_back(
-        {node, x ? *std::move(x) : ended(outcome::failed, x.error())});
-    }
-    if (!all.empty())
-      answer_->answer(merged(std::move(all), asked_));
-  }
+void spread_tap(const node_parts& of, const request& asked,
+                const std::vector<node_id>& nodes,
+                const reply_ptr<table>& answer) {
+  const merged_tap tap{asked, clock_pair::read().steady_us};
+  node_lines lines;
+  for (auto node : nodes)
+    lines[node] = tap.line_for(node);
+  survey(of, asked.later, lines, [tap, answer](answers all) {
+    answer->answer(tap.merge(std::move(all)));
+  });
+}
 
-  std::shared_ptr<shell_relay> relay_;
-  request asked_;
-  reply_ptr<table> answer_;
-  std::vector<std::pair<node_id, std::uint64_t>> open_;
-};
-
-reply_ptr<table> with_node_column(node_id node,
-                                  const reply_ptr<table>& answer) {
+reply_ptr<table> with_node(node_id node, const reply_ptr<table>& answer) {
   return make_reply<table>([node, answer](result<table> x) {
-    if (x && !x->facts.empty())
-      x->facts.push_back({"node", std::to_string(node), kind::number});
-    if (x && !x->columns.empty() && x->columns[0].name != "node") {
-      x->columns.insert(x->columns.begin(), {"node", kind::number});
-      for (auto& row : x->rows)
-        row.insert(row.begin(), std::to_string(node));
-    }
+    if (x)
+      add_node(*x, node);
     answer->answer(std::move(x));
   });
 }
 
-void spread(shell_command& x, const node_parts& of) {
+void spread(shell_command& x, const node_parts& of, spread_fun f) {
   x.options.push_back({"node", option::type::number, 1, 1'023,
                        "Query only the cluster member with this id"});
-  x.run = [here = std::move(x.run), self = of.node, relay = of.relay,
-           members = peer::configured_ids(*of.config)](
-            const request& asked, const reply_ptr<table>& answer) {
-    auto one = static_cast<node_id>(asked.number("node", relay ? 0 : self));
-    if (one == self)
-      return here(asked, relay ? with_node_column(self, answer) : answer);
+  x.run = [here = std::move(x.run), of, f](const request& asked,
+                                           const reply_ptr<table>& answer) {
+    auto one = static_cast<node_id>(asked.number("node", 0));
+    if (asked.relayed)
+      return here(asked, one == 0 ? answer : with_node(of.node, answer));
+    auto members = current_members(of);
     if (one != 0 && std::ranges::count(members, one) == 0)
       return answer->answer(ended(outcome::usage, "there is no such node"));
-    std::make_shared<survey>(relay, asked, answer)
-      ->begin(one == 0 ? members : std::vector{one});
+    if (!of.relay)
+      return here(asked, answer);
+    if (one == of.node && f == spread_list)
+      return here(asked, with_node(one, answer));
+    f(of, asked, one == 0 ? members : std::vector{one}, answer);
+  };
+}
+
+/// Wraps `hold`, `step` or `release`. Members run only read-only commands for
+/// each other, so the command changes only the actor on this node. Its result
+/// names the other nodes that have an actor of the same name.
+void name_other_actors(shell_command& x, const node_parts& of) {
+  x.run = [here = std::move(x.run), of](const request& asked,
+                                        const reply_ptr<table>& answer) {
+    // These commands reply on the calling thread, as `survey` requires.
+    here(asked, make_reply<table>([of, asked, answer](result<table> local) {
+           if (!local || local->end == outcome::usage)
+             return answer->answer(std::move(local));
+           auto line = "queue " + quoted_word(asked.arguments[0]) + " --head 1";
+           survey(of, asked.later, same_line(current_members(of), line),
+                  [self = of.node, local, answer](const answers& all) {
+                    answer->answer(with_other_actors(*local, all, self));
+                  });
+         }));
   };
 }
 
 } // namespace
 
 void spread_over_nodes(registry& all, const node_parts& of) {
-  constexpr std::array<std::string_view, 6> names{"nodes", "links", "ps",
-                                                  "top",   "slow",  "why"};
-  for (auto& x : all.all())
-    if (std::ranges::count(names, x.name) != 0)
-      spread(x, of);
+  for (auto& x : all.all()) {
+    auto is = [&x](std::initializer_list<std::string_view> names) {
+      return std::ranges::count(names, x.name) != 0;
+    };
+    if (is({"nodes", "links", "ps", "top", "slow", "why"}))
+      spread(x, of, spread_list);
+    else if (is({"show", "queue"}))
+      spread(x, of, spread_actor);
+    else if (is({"tap"}))
+      spread(x, of, spread_tap);
+    else if (is({"hold", "step", "release"}) && of.relay)
+      name_other_actors(x, of);
+  }
 }
 
 } // namespace jindou::actors::inspection

@@ -151,6 +151,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   if (!asked->options.contains("limit"))
     asked->limit = found->limit;
   asked->as = as;
+  asked->relayed = x.relayed;
   asked->who = x.who.substr(0, 100);
   asked->deadline = now.deadline;
   asked->later = now.later;

@@ -73,7 +73,8 @@ std::string encode(const question& x) {
                   {"secret", x.secret},
                   {"who", x.who},
                   {"line", x.line},
-                  {"complete", x.complete}});
+                  {"complete", x.complete},
+                  {"relayed", x.relayed}});
 }
 
 result<question, std::string> decode_question(std::string_view text) {
@@ -92,6 +93,7 @@ result<question, std::string> decode_question(std::string_view text) {
     x.at("who").get_to(res.who);
     x.at("line").get_to(res.line);
     res.complete = x.value("complete", false);
+    res.relayed = x.value("relayed", false);
     return res;
   } catch (const json::exception&) {
     return std::string{"the request is not a valid jindou-shell request"};

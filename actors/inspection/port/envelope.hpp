@@ -30,6 +30,8 @@ struct question {
   /// If true, the node returns completions for the last word of `line` and runs
   /// no command.
   bool complete = false;
+  /// See `request::relayed`.
+  bool relayed = false;
 };
 
 std::string encode(const question& x);

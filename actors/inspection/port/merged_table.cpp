@@ -54,10 +54,6 @@ void choose_order(request& x, const table& of) {
     x.sort = of.columns[1].name;
 }
 
-std::string reason_in(const table& x) {
-  return x.notes.empty() ? "no answer" : x.notes.front();
-}
-
 void add_silent_row(table& to, const node_answer& x) {
   if (to.columns.size() < 2) {
     to.rows.clear();
@@ -75,6 +71,20 @@ void add_silent_row(table& to, const node_answer& x) {
 
 } // namespace
 
+std::string reason_in(const table& x) {
+  return x.notes.empty() ? "no answer" : x.notes.front();
+}
+
+void add_node(table& to, node_id node) {
+  if (!to.facts.empty())
+    to.facts.push_back({"node", std::to_string(node), kind::number});
+  if (to.columns.empty() || to.columns[0].name == "node")
+    return;
+  to.columns.insert(to.columns.begin(), {"node", kind::number});
+  for (auto& row : to.rows)
+    row.insert(row.begin(), std::to_string(node));
+}
+
 table merged(std::vector<node_answer> all, request asked) {
   for (auto& x : all)
     if (x.said.end == outcome::usage)
@@ -87,7 +97,7 @@ table merged(std::vector<node_answer> all, request asked) {
   res.facts = best.said.facts;
   res.columns = best.said.columns;
   res.notes = best.said.notes;
-  for (auto& [node, x] : all) {
+  for (auto& [node, x, silent] : all) {
     if (!x.rows.empty() && x.columns.size() != res.columns.size())
       x = ended(outcome::failed, "answers with other columns");
     res.total += x.total;

@@ -25,7 +25,7 @@ std::uint64_t shell_relay::ask(node_id node, const std::string& line) {
   else if (links_.contains(node))
     send({node, links_[node].epoch, last_}, line_kind, line);
   else
-    x.answer = encode_failure("not linked");
+    x.answer = encode_failure(not_linked);
   return last_;
 }
 

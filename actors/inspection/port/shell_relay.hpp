@@ -28,6 +28,8 @@ public:
   /// The maximum size of one response. The same limit applies to the total size
   /// of the responses that wait for a congested link to another node.
   static constexpr std::size_t answer_bytes_max = 3 << 20;
+  /// The error message for a request to a node that has no link.
+  static constexpr const char* not_linked = "not linked";
 
   shell_relay(node_id self, peer::sender send);
 

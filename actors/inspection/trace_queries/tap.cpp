@@ -42,7 +42,9 @@ std::string connection(connection_id x) {
 } // namespace
 
 tapped::tapped(const trace_memory::view& from, const tap_question& what)
-    : what_(what), links_(what.open.begin(), what.open.end()) {
+    : what_(what),
+      ids_(what.stored.begin(), what.stored.end()),
+      links_(what.open.begin(), what.open.end()) {
   auto since = what.after_us - journey_us;
   from.for_each([this](const trace& x) { know(x); }, since);
   from.for_each([this](const trace& x) { know_ids(x); }, since);

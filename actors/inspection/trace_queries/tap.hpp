@@ -5,6 +5,7 @@
 #include "actors/inspection/trace_queries/slow.hpp"
 #include "actors/recording/traces.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <set>
@@ -12,6 +13,10 @@
 #include <vector>
 
 namespace jindou::actors::inspection {
+
+/// The default and the maximum of `tap --for`, and the default of `tap --max`.
+constexpr std::chrono::seconds tap_time_default{60}, tap_time_max{600};
+constexpr std::int64_t tap_events_default = 500;
 
 /// Specifies the user or channel that `tap` watches, and the time range.
 struct tap_question {
@@ -22,6 +27,9 @@ struct tap_question {
   /// `until_us` is inclusive.
   std::int64_t after_us = 0;
   std::int64_t until_us = 0;
+  /// Further messages of the channel. The traces connect a message with its
+  /// channel only on the node where it was sent.
+  std::vector<message_id> stored = {};
 };
 
 /// Collects the trace events of one user or channel in a time range, sorted by

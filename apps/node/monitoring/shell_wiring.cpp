@@ -79,6 +79,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.users = users_;
   x.channels = channels_;
   x.sessions = sessions_;
+  x.online = online_;
   x.pushers = pushers_;
   x.stats = stats_;
   x.traces = traces_;
@@ -146,11 +147,14 @@ void node::impl::answer_members(const inspection::dispatcher& commands,
                                 const std::string& secret) {
   if (!shells_)
     shells_ = *inspection::shell_port::open({}, commands);
-  shell_relay_->answer_by([this, secret](std::string line,
-                                         reply_ptr<std::string> answer) {
-    shells_->ask({.secret = secret, .who = "a member", .line = std::move(line)},
-                 std::move(answer));
-  });
+  shell_relay_->answer_by(
+    [this, secret](std::string line, reply_ptr<std::string> answer) {
+      shells_->ask({.secret = secret,
+                    .who = "a member",
+                    .line = std::move(line),
+                    .relayed = true},
+                   std::move(answer));
+    });
 }
 
 } // namespace jindou::app

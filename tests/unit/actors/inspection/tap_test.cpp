@@ -35,6 +35,16 @@ TEST_F(tap_test, follows_a_channel) {
                    "answered", "pushed", "acknowledged"}));
 }
 
+TEST_F(tap_test, follows_a_stored_message_that_was_sent_on_another_node) {
+  push(2'001, {{5}});
+  push(2'002, {{5}});
+  tap_question what{
+    channel_key{2, "g1"}, {}, before - 1, actors::steady_us(), {2'002}};
+  tapped found{to.look(), what};
+  ASSERT_EQ(found.all().size(), 1u);
+  EXPECT_EQ(found.all()[0].id, 2'002u);
+}
+
 TEST_F(tap_test, follows_what_a_user_sends_and_gets) {
   to.note(trace_event::opened, 5, "u2");
   accept(1, "n", 2'001);

@@ -1,0 +1,158 @@
+#include "actors/inspection/port/merged_actor.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+std::string fact_in(const table& x, std::string_view name) {
+  auto at = std::ranges::find(x.facts, name, &fact::name);
+  return at == x.facts.end() ? "" : at->text;
+}
+
+std::string cell_in(const table& x, const std::vector<std::string>& row,
+                    std::string_view name) {
+  auto at = std::ranges::find(x.columns, name, &column::name);
+  return at == x.columns.end()
+           ? ""
+           : row[static_cast<std::size_t>(at - x.columns.begin())];
+}
+
+bool has_failed(const node_answer& x) {
+  return x.said.end != outcome::ok;
+}
+
+/// Returns the length of the actor's queue from a response to `show` or
+/// `queue`, or -1 if the actor is not in memory.
+std::int64_t queue_length(const node_answer& x) {
+  auto text = fact_in(x.said, "queue");
+  if (text.empty())
+    text = fact_in(x.said, "events");
+  return text.empty() ? -1 : std::strtoll(text.c_str(), nullptr, 10);
+}
+
+bool is_in_memory(const node_answer& x) {
+  return queue_length(x) >= 0;
+}
+
+/// Returns the ids of the nodes that match, separated by commas.
+template <class F>
+std::string ids_where(const std::vector<node_answer>& all, F matches) {
+  std::string res;
+  for (auto& x : all)
+    if (matches(x))
+      res += (res.empty() ? "" : ",") + std::to_string(x.node);
+  return res;
+}
+
+/// Names the nodes that gave no result: in a fact for programs, and in notes
+/// for people.
+void add_silent_nodes(table& to, const std::vector<node_answer>& all) {
+  if (auto ids = ids_where(all, has_failed); !ids.empty())
+    to.facts.push_back({"silent", std::move(ids)});
+  for (auto& x : all)
+    if (has_failed(x))
+      to.notes.push_back(fmt::format("node {}{}: {}", x.node,
+                                     x.silent ? " is silent" : "",
+                                     reason_in(x.said)));
+}
+
+std::string other_actor(const node_answer& x) {
+  auto state = fact_in(x.said, "state");
+  return fmt::format("Node {0} also has this actor in memory ({1}{2} queued "
+                     "events). Add --node {0} to see it.",
+                     x.node, state.empty() ? "" : state + ", ",
+                     queue_length(x));
+}
+
+const node_answer* find_usage_error(const std::vector<node_answer>& all) {
+  auto at = std::ranges::find(all, outcome::usage,
+                              [](auto& x) { return x.said.end; });
+  return at == all.end() ? nullptr : &*at;
+}
+
+} // namespace
+
+table merged_actor(std::vector<node_answer> all, node_id self) {
+  if (const auto* wrong = find_usage_error(all))
+    return wrong->said;
+  for (auto& x : all)
+    add_node(x.said, x.node);
+  auto& best = *std::ranges::max_element(all, {}, [self](auto& x) {
+    return std::tuple{!has_failed(x), !x.said.rows.empty(), queue_length(x),
+                      x.node == self};
+  });
+  table res;
+  if (has_failed(best)) {
+    res.end = outcome::failed;
+    add_silent_nodes(res, all);
+    return res;
+  }
+  res.facts = best.said.facts;
+  res.columns = best.said.columns;
+  res.notes = best.said.notes;
+  for (auto& x : all) {
+    if (x.said.columns.size() == res.columns.size()) {
+      res.total += x.said.total;
+      std::ranges::move(x.said.rows, std::back_inserter(res.rows));
+    }
+    if (&x != &best && is_in_memory(x))
+      res.notes.push_back(other_actor(x));
+  }
+  if (auto ids = ids_where(all, is_in_memory); !ids.empty())
+    res.facts.push_back({"in_memory_on", std::move(ids)});
+  else if (all.size() > 1)
+    res.notes.emplace_back("No node that responded has this actor in memory.");
+  add_silent_nodes(res, all);
+  return res;
+}
+
+table with_other_actors(table local, const std::vector<node_answer>& all,
+                        node_id self) {
+  add_node(local, self);
+  if (local.end != outcome::ok)
+    local.notes = {fmt::format("node {}: {}", self, reason_in(local))};
+  if (auto ids = ids_where(all, is_in_memory); !ids.empty())
+    local.facts.push_back({"in_memory_on", std::move(ids)});
+  for (auto& x : all)
+    if (x.node != self && is_in_memory(x))
+      local.notes.push_back(fmt::format(
+        "Node {0} has its own actor of this name, which this command does not "
+        "affect. Connect the shell to node {0} to control it.",
+        x.node));
+  add_silent_nodes(local, all);
+  return local;
+}
+
+table kicked_sessions(const std::vector<node_answer>& all,
+                      const std::string& name) {
+  table res;
+  res.columns
+    = {{"node", kind::number}, {"session"}, {"user"}, {"device"}, {"address"}};
+  for (auto& x : all)
+    for (auto& row : x.said.rows) {
+      // `show` writes "session:7", but `kick` writes only the number.
+      auto session = cell_in(x.said, row, "session");
+      res.rows.push_back(
+        {std::to_string(x.node), session.substr(session.find(':') + 1),
+         fact_in(x.said, "user"), cell_in(x.said, row, "device"),
+         cell_in(x.said, row, "address")});
+    }
+  if (res.rows.empty())
+    res = ended(outcome::failed,
+                name + " is not connected to any node that responded");
+  else
+    res.notes.emplace_back(
+      "These sessions are being closed. The clients can log in again.");
+  add_silent_nodes(res, all);
+  return res;
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,89 @@
+#include "actors/inspection/port/survey.hpp"
+
+#include "actors/inspection/port/envelope.hpp"
+#include "actors/inspection/port/shell_relay.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The requests of one survey. The thread that executes shell commands polls
+/// for the responses, so that it does all the parsing and merging itself.
+struct open_survey : std::enable_shared_from_this<open_survey> {
+  void poll() {
+    if (std::ranges::all_of(
+          open, [this](auto& x) { return relay->is_answered(x.second); }))
+      return finish();
+    later(5ms, [self = shared_from_this()] { self->poll(); });
+  }
+
+  void finish() {
+    std::vector<node_answer> all;
+    all.reserve(open.size());
+    for (auto [node, number] : std::exchange(open, {})) {
+      auto text = relay->take(number);
+      auto silent = !text || *text == encode_failure(shell_relay::not_linked);
+      auto x
+        = decode_table(text.value_or(encode_failure("no answer within 2 s")));
+      all.push_back(
+        {node, x ? *std::move(x) : ended(outcome::failed, x.error()), silent});
+    }
+    if (auto f = std::exchange(done, nullptr))
+      f(std::move(all));
+  }
+
+  std::shared_ptr<shell_relay> relay;
+  later_fun later;
+  std::function<void(std::vector<node_answer>)> done;
+  std::map<node_id, std::uint64_t> open;
+};
+
+} // namespace
+
+void survey(const node_parts& of, const later_fun& later,
+            const node_lines& lines,
+            std::function<void(std::vector<node_answer>)> done) {
+  auto x = std::make_shared<open_survey>();
+  x->relay = of.relay;
+  x->later = later;
+  x->done = std::move(done);
+  for (auto& [node, line] : lines)
+    x->open[node] = of.relay->ask(node, line);
+  later(2s, [x] { x->finish(); });
+  x->poll();
+}
+
+std::vector<node_id> current_members(const node_parts& of) {
+  auto links = of.links().links;
+  std::vector<node_id> res{of.node};
+  res.reserve(links.size() + 1);
+  for (auto& x : links)
+    res.push_back(x.node);
+  return res;
+}
+
+node_id node_of_session(const node_parts& of, std::string_view name) {
+  constexpr std::string_view word = "session:";
+  online_device x;
+  if (name.starts_with(word))
+    std::from_chars(name.data() + word.size(), name.data() + name.size(),
+                    x.connection);
+  return std::ranges::count(current_members(of), x.node()) != 0 ? x.node()
+                                                                : of.node;
+}
+
+node_lines same_line(const std::vector<node_id>& nodes,
+                     const std::string& line) {
+  node_lines res;
+  for (auto node : nodes)
+    res[node] = line;
+  return res;
+}
+
+} // namespace jindou::actors::inspection
