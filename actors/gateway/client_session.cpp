@@ -2,6 +2,7 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/steady_ms.hpp"
+#include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ void client_session::arm_read() {
 
 void client_session::on_readable() {
   auto ending = phase_ >= phase::closing;
-  if (phase_ == phase::closed || (!loop_->reading() && !ending))
+  if (phase_ == phase::closed || ((dismissed_ || !loop_->reading()) && !ending))
     return;
   if (is_securing())
     return follow(handshake_->take({}));
@@ -145,7 +146,7 @@ void client_session::pump(bool my_turn) {
              && window_.wait_for(window / 2))
       return; // half of it opens at once, so that batches stay long
     else if (!more)
-      return arm_read();
+      return dismissed_ ? wind_up() : arm_read();
   }
 }
 
@@ -269,10 +270,16 @@ void client_session::leave(std::chrono::milliseconds linger) {
     loop_->watch(self());
 }
 
+void client_session::dismiss() {
+  dismissed_ = true;
+  handshake_ ? shut() : pump();
+}
+
 /// The client has ended, broke the protocol or its time is over: what it is
 /// owed for the frames before is still written.
 void client_session::wind_up() {
-  begin_close(loop_->options().close_grace, true);
+  begin_close(
+    dismissed_ ? limits::request_deadline : loop_->options().close_grace, true);
   if (phase_ != phase::closed && !window_.wait_for(0))
     end_now();
 }
@@ -300,8 +307,8 @@ void client_session::drop_backlog() {
 void client_session::finish() {
   if (link_.input.is_upgraded() && !std::exchange(said_close_, true)) {
     byte_vector out;
-    auto code = loop_->reading() ? websocket::close_normal
-                                 : websocket::close_going_away;
+    auto code = loop_->reading() && !dismissed_ ? websocket::close_normal
+                                                : websocket::close_going_away;
     websocket::append_close(code, out);
     return say(std::move(out)); // comes back here
   }

@@ -51,6 +51,14 @@ public:
   /// Looks at the time limits. False: it need not be watched any more.
   bool sweep(std::int64_t now_ms);
 
+  /// Stops reading, and closes the connection when all requests that were read
+  /// have their responses. It sends no DISCONNECT, so the client reconnects.
+  void dismiss();
+
+  bool is_ending() const {
+    return dismissed_ || phase_ >= phase::closing;
+  }
+
   /// Closes the socket at once.
   void shut();
 
@@ -116,6 +124,7 @@ private:
   bool bulk_ = false;         // sends all the time, or too fast
   bool in_line_ = false;      // waits for its turn among those
   bool leaving_ = false;      // open until the deadline only
+  bool dismissed_ = false;    // the node stops, and its wave has come
   bool heard_end_ = false;    // reads no more
   bool said_close_ = false;   // of WebSocket, which nothing may follow
 };

@@ -1,5 +1,6 @@
 #include "actors/gateway/gateway.hpp"
 
+#include "actors/gateway/close_waves.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/listener.hpp"
 #include "actors/log.hpp"
@@ -134,6 +135,20 @@ void gateway::stop_accepting() {
 void gateway::stop_reading() {
   for (auto& x : loops_)
     x->stop_reading();
+}
+
+void gateway::close_in_waves(std::chrono::milliseconds time,
+                             const std::function<bool()>& serves) {
+  auto next = std::chrono::steady_clock::now();
+  for (auto left = close_waves{connection_count(), time}.count();
+       left > 1 && serves(); --left) {
+    for (auto& x : loops_)
+      x->close_wave(left);
+    next += close_waves::pause;
+    state_->gate.wait_until_empty(next);
+  }
+  for (auto& x : loops_)
+    x->close_wave(1);
 }
 
 void gateway::close_all(wire::reason why, std::string_view text,

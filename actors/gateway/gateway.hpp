@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -48,6 +49,14 @@ public:
 
   /// Reads no more from any client; what they are owed is still written.
   void stop_reading();
+
+  /// Closes all sessions in waves (see `close_waves`) that take at most `time`,
+  /// and returns when the last wave has started. A session is served until its
+  /// wave, and then still gets the responses to all requests that were read.
+  /// `serves` is called before each wave. If it returns false, waiting is of no
+  /// use to the clients, so that wave is the last one.
+  void close_in_waves(std::chrono::milliseconds time,
+                      const std::function<bool()>& serves);
 
   /// Closes every session as `session::close` does.
   void close_all(wire::reason why, std::string_view text,

@@ -1,6 +1,7 @@
 #include "actors/gateway/io_loop.hpp"
 
 #include "actors/gateway/client_session.hpp"
+#include "actors/gateway/close_waves.hpp"
 #include "actors/log.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
@@ -97,11 +98,24 @@ void io_loop::adopt(socket_type socket, const asio::ip::tcp::endpoint& peer,
     x->index = sessions_.size();
     sessions_.push_back(x);
     x->start();
+    if (after_last_wave_)
+      x->dismiss();
   });
 }
 
 void io_loop::stop_reading() {
   asio::post(context_, [this] { reading_ = false; });
+}
+
+void io_loop::close_wave(std::size_t waves_left) {
+  asio::post(context_, [this, waves_left] {
+    after_last_wave_ = waves_left == 1;
+    auto wave = sessions_; // A copy, because closing a session removes it.
+    std::erase_if(wave, [](const auto& x) { return x->is_ending(); });
+    wave.resize(close_waves::share_of(wave.size(), waves_left));
+    for (auto& x : wave)
+      x->dismiss();
+  });
 }
 
 void io_loop::close_all(wire::reason why, std::string text,

@@ -120,6 +120,10 @@ public:
   /// Reads no more.
   void stop_reading();
 
+  /// Dismisses this thread's share of the sessions for the next wave of a
+  /// shutdown. `waves_left` includes that wave.
+  void close_wave(std::size_t waves_left);
+
   /// Closes all sessions as `session::close` does.
   void close_all(wire::reason why, std::string text,
                  std::chrono::milliseconds linger);
@@ -229,6 +233,7 @@ private:
   std::size_t cursor_ = 0; // next of `sessions_` to sweep
   log_limits<std::pair<std::string_view, errc>> complaints_{1'000};
   bool reading_ = true;
+  bool after_last_wave_ = false;
 
   std::mutex mx_;
   std::vector<session_ptr> dirty_;
