@@ -22,6 +22,9 @@ struct feed_services {
   /// Returns true if this node sends the webhooks for the messages of this Raft
   /// group. It does so while it leads the group and holds the read lease.
   std::function<bool(group_id)> leads;
+  /// Returns true while this node copies the history of a Raft group, because
+  /// it joins the cluster or rebuilds its replica.
+  std::function<bool(group_id)> copies = [](group_id) { return false; };
   std::function<void(log_page_request_ptr)> read_log;
   /// Stores a named value in a Raft group, which replicates it.
   std::function<void(group_id, std::string name, std::string value,

@@ -23,7 +23,8 @@ log_positions::log_positions(const feed_services& services, hook which,
                              const std::vector<log_cursor>& at_start)
     : services_(services), name_(position_name(which)), random_(services.node) {
   for (auto& x : at_start)
-    places_[x.group].begin = x.applied;
+    // A replica that cannot be read now is usable only after it is rebuilt.
+    places_[x.group] = {.begin = x.applied, .copied = x.applied == 0};
 }
 
 void log_positions::step(bool at_once) {
@@ -37,6 +38,10 @@ void log_positions::step(bool at_once) {
   for (auto& [group, x] : places_) {
     if (!services_.leads(group)) {
       x.is = place::role::follows;
+      if (services_.copies(group))
+        x.copied = true;
+      else if (x.copied)
+        unknown.push_back({.group = group, .wanted = false});
     } else if (x.is != place::role::reports) {
       x.is = place::role::asks;
       unknown.push_back({.group = group, .wanted = false});
@@ -57,27 +62,30 @@ void log_positions::load(std::vector<log_cursor> groups) {
     if (!page)
       return load_pause_.fail(services_.steady_ms(), save_interval_ms);
     for (auto& one : page->cursors)
-      take_over(one);
+      on_loaded(one);
   });
   loading_ = true;
   services_.read_log(std::move(x));
 }
 
-void log_positions::take_over(const log_cursor& x) {
+void log_positions::on_loaded(const log_cursor& x) {
   if (x.applied == 0)
     return load_pause_.fail(services_.steady_ms(), save_interval_ms);
   auto& to = places_.at(x.group);
+  if (std::exchange(to.copied, false))
+    to.begin = x.applied;
+  if (to.is == place::role::follows)
+    return;
   to.is = place::role::reports;
   to.applied = x.applied;
   to.stored = 0;
   std::from_chars(x.value.data(), x.value.data() + x.value.size(), to.stored);
   to.stored = std::min(to.stored, x.applied);
   to.passed = std::max(to.passed, to.stored);
-  // The webhook has no saved position, so it starts where the log ended at
-  // startup. If the log was empty then, the node has since replicated old
-  // messages. Skip those, and start at the applied index.
+  // Without a saved position, the applied index is no valid start. Messages
+  // can be acknowledged before the first leader has saved its position.
   if (to.passed == 0)
-    to.passed = to.begin > 1 ? to.begin : x.applied;
+    to.passed = to.begin;
   if (to.stored == 0)
     to.due = to.passed;
 }

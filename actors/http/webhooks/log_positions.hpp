@@ -25,7 +25,8 @@ public:
 
   /// `at_start` holds the end of each Raft group's log before this node
   /// accepted its first message. A webhook that has no saved progress starts
-  /// there.
+  /// there. If the node copies a group's history later, the webhook starts
+  /// behind that history instead.
   log_positions(const feed_services& services, hook which,
                 const std::vector<log_cursor>& at_start);
 
@@ -68,10 +69,12 @@ private:
     /// is needed while `stored` is less than `due`.
     record::log_index stored = 0, due = 0;
     bool saving = false;
+    /// True if `begin` must be read again, because the node has copied history.
+    bool copied = false;
   };
 
   void load(std::vector<log_cursor> groups);
-  void take_over(const log_cursor& x);
+  void on_loaded(const log_cursor& x);
   void save(group_id group, place& x);
 
   const feed_services& services_;

@@ -83,16 +83,30 @@ TEST_F(notify_feed_test, goes_on_where_the_last_leader_has_got_to) {
   EXPECT_EQ(delivered(), texts{"mine"});
 }
 
-TEST_F(notify_feed_test, skips_history_that_a_new_member_has_copied) {
+TEST_F(notify_feed_test, skips_only_the_history_that_a_new_member_has_copied) {
+  logs[1].entries.resize(1);
+  logs[1].led = false;
+  services.copies = [](group_id group) { return group == 1; };
+  start();
+  store(1, "copied");
+  services.copies = [](group_id) { return false; };
+  pass(100);
+  store(1, "new");
+  logs[1].led = true;
+  pass(500);
+  EXPECT_EQ(delivered(), texts{"new"});
+}
+
+TEST_F(notify_feed_test, reports_the_first_messages_of_a_new_cluster) {
   logs[1].entries.resize(1);
   logs[1].led = false;
   start();
-  store(1, "copied");
-  logs[1].led = true;
+  EXPECT_TRUE(tested->started());
+  store(1, "first");
   pass(100);
-  store(1, "new");
+  logs[1].led = true;
   pass(500);
-  EXPECT_EQ(delivered(), texts{"new"});
+  EXPECT_EQ(delivered(), texts{"first"});
 }
 
 TEST_F(notify_feed_test, applies_reloaded_limit_of_rejections) {
