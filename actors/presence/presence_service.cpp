@@ -69,7 +69,9 @@ void presence_service::on_link(const peer::link_state& x) {
     state_.link_down(x.node, options_.steady_ms());
   } else if (known == epochs_.end() || known->second != x.epoch) {
     epochs_[x.node] = x.epoch;
-    state_.link_up(x.node, x.boot);
+    // A node that returns with an empty data directory can repeat a boot
+    // number, but none of its former sessions exists.
+    state_.link_up(x.node, x.boot + hash64{}.add(x.data_uuid).value());
   }
   flush(std::move(guard));
 }

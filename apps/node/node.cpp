@@ -7,6 +7,7 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -103,11 +104,13 @@ result<void, start_error> node::impl::open_store() {
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
     });
-  token_file_ = config_->http.manager_token_file.empty()
-                  ? config_->node.data_dir + "/manager.token"
-                  : config_->http.manager_token_file;
+  if (peers_)
+    joining_
+      = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());
   if (config_->http.manager_token_on) {
-    auto token = secret_of({"manager token", token_file_});
+    auto file = secret_files_of(*config_).front();
+    token_file_ = file.path;
+    auto token = secret_of(file);
     if (!token)
       return token.error();
     token_ = *token;
@@ -117,9 +120,12 @@ result<void, start_error> node::impl::open_store() {
 
 result<void, start_error> node::impl::open_back_end() {
   proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
-  auto ok
-    = back_end_.open({config_, stats_, replicas_->slots(), replicas_->applier(),
-                      proposer_, online_, wall_clock_ms});
+  back_end::parts of{
+    config_,   stats_,  replicas_->slots(), replicas_->applier(),
+    proposer_, online_, wall_clock_ms,      nullptr};
+  if (peers_)
+    of.cluster = [host = replicas_->host()] { return host->snapshot(); };
+  auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);
   return ok;
@@ -168,6 +174,31 @@ void node::impl::announce() const {
                  replicas_->node(), x.start_ms);
 }
 
+std::string node::impl::ports() const {
+  return fmt::format("{} {} {} {} {} {} {}", gateway_->tcp_address(),
+                     gateway_->ws_address(), gateway_->tls_address(),
+                     gateway_->wss_address(), http_->api_port(),
+                     http_->monitor_port(), shells_ ? shells_->port() : 0);
+}
+
+node::request node::impl::poll() {
+  if (replicas_->requests().removed) {
+    spdlog::warn(
+      "[member-removed] node {} is no longer a member of the cluster "
+      "and exits. Disable its service and delete {}. To use this "
+      "machine again, run `member add` and start it with an empty "
+      "data directory.",
+      replicas_->node(), config_->node.data_dir);
+    requested_ = request::exit;
+  } else if (joining_ && joining_->prepare_restart()) {
+    spdlog::info(
+      "[member-restarts] node joins the cluster, and restarts inside "
+      "this process to use a new boot number and the cluster's secrets");
+    requested_ = request::restart;
+  }
+  return requested_;
+}
+
 void node::impl::reload(const configs::options& fresh) {
   for (auto& x : configs::changes(*config_, fresh)) {
     if (x.live)
@@ -200,34 +231,51 @@ void node::impl::reload(const configs::options& fresh) {
 
 // -- stop ---------------------------------------------------------------------
 
-void node::impl::wait_until_quiet(
+/// Returns false if requests were still in progress at `deadline`.
+bool node::impl::wait_until_quiet(
   std::chrono::steady_clock::time_point deadline) const {
-  while (
-    std::chrono::steady_clock::now() < deadline
-    && (users_->depth() > 0 || channels_->depth() > 0 || pushers_->depth() > 0))
+  while (users_->depth() > 0 || channels_->depth() > 0
+         || pushers_->depth() > 0) {
+    if (std::chrono::steady_clock::now() >= deadline)
+      return false;
     std::this_thread::sleep_for(5ms);
+  }
+  return true;
+}
+
+/// True if this node can serve its clients, and another member can take them.
+bool node::impl::serves_with_peers() const {
+  return member_ && replicas_->slots()->cache_validity->serves()
+         && std::ranges::any_of(peers_->status().links, &peer::link_status::up);
 }
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
-  if (gateway_) {
+  auto in_waves = gateway_ && serves_with_peers();
+  if (gateway_)
     gateway_->stop_accepting();
+  if (gateway_ && !in_waves)
     gateway_->stop_reading();
-  }
-  if (member_) {
+  // A node that joins or was removed leads no group.
+  if (member_ && requested_ == request::none) {
     back_end_.drain(deadline); // the next leaders go on from its positions
     member_->hand_over();
   }
+  if (in_waves) // The other half is for the last responses and for HTTP.
+    gateway_->close_in_waves(ms(deadline - std::chrono::steady_clock::now())
+                               / 2,
+                             [this] { return serves_with_peers(); });
   if (http_)
     http_->stop();
-  if (users_)
-    wait_until_quiet(deadline);
-  if (gateway_) {
+  auto quiet = !users_ || wait_until_quiet(deadline);
+  if (!gateway_)
+    return;
+  // After the waves, each session closes itself behind its last response.
+  if (!in_waves || !quiet)
     gateway_->close_all(wire::reason::unknown, {}, 0ms);
-    gateway_->join(2s);
-  }
+  gateway_->join(2s);
 }
 
 void node::impl::stop() {
@@ -290,6 +338,14 @@ void node::stop() {
 
 void node::announce() const {
   impl_->announce();
+}
+
+std::string node::ports() const {
+  return impl_->ports();
+}
+
+node::request node::poll() {
+  return impl_->poll();
 }
 
 std::string node::not_ready() const {

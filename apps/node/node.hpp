@@ -5,6 +5,7 @@
 #include "messages/basics/result.hpp"
 #include "messages/pools/user.hpp"
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -16,6 +17,15 @@ namespace jindou::app {
 /// reverse.
 class node {
 public:
+  /// What the program must do with a running node.
+  enum class request : std::uint8_t {
+    none,
+    /// Stop the node and start it again, because it joins a cluster.
+    restart,
+    /// Stop the node for good, because the cluster has removed it.
+    exit,
+  };
+
   /// Opens the data directory and starts everything.
   static result<std::unique_ptr<node>, start_error>
   start(const configs::options& chosen);
@@ -28,6 +38,13 @@ public:
 
   /// Prints where it is reached and how to send a first message.
   void announce() const;
+
+  /// Returns the ports of all listeners as text, to detect that they changed.
+  std::string ports() const;
+
+  /// Does the main thread's work for a cluster member. Call it periodically,
+  /// until it returns a request or `stop` is called.
+  request poll();
 
   /// Why it takes no traffic, or not all; empty: it does. Not after `stop`.
   std::string not_ready() const;

@@ -11,6 +11,7 @@
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/cluster/cluster_member.hpp"
+#include "apps/node/cluster/member_join.hpp"
 #include "apps/node/monitoring/certificate_ends.hpp"
 #include "apps/node/monitoring/scheduler_probe.hpp"
 #include "apps/node/node.hpp"
@@ -48,6 +49,8 @@ public:
   result<void, start_error> build();
   void stop();
   void announce() const;
+  std::string ports() const;
+  request poll();
   void reload(const configs::options& fresh);
   bool lives();
   std::string not_ready() const;
@@ -76,12 +79,14 @@ private:
   actors::http::node_functions node_functions_of();
   actors::http::http_options http_options_of();
   actors::http::route_addresses addresses() const;
+  std::vector<node_id> member_ids() const;
   void add_gauges();
   void add_known_gauges();
   void add_pool_gauges();
   void look_at_open_files();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
-  void wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
+  bool serves_with_peers() const;
+  bool wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
 
   configs::node_config caf_config_;
   std::chrono::steady_clock::time_point started_
@@ -96,13 +101,15 @@ private:
   std::shared_ptr<http_proposer> proposer_;
   back_end back_end_;
   std::unique_ptr<scheduler_probe> probe_;
-  /// Both null on a node alone.
+  /// These three are null on a single node.
+  std::unique_ptr<member_join> joining_;
   std::unique_ptr<cluster_member> member_;
   std::shared_ptr<actors::inspection::shell_relay> shell_relay_;
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
   std::unique_ptr<actors::inspection::shell_port> shells_;
   std::atomic<bool> stopping_{false};
+  request requested_ = request::none;
   bool stopped_ = false;
 };
 

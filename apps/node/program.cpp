@@ -21,7 +21,6 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <functional>
 #include <future>
 #include <optional>
 #include <sys/stat.h>
@@ -132,8 +131,6 @@ timespec timespec_of(std::chrono::nanoseconds x) {
   return {x.count() / second, x.count() % second};
 }
 
-using reload_fun = std::function<void()>;
-
 /// Reopens the log file, so that logging continues in a new file after log
 /// rotation.
 void reopen_log(const configs::options& chosen) {
@@ -155,33 +152,6 @@ void reload(int argc, char** argv, node& running) {
   spdlog::error("[node-reload-failed] reload failed, the previous "
                 "configuration is still in use: {}",
                 text);
-}
-
-/// Blocks until SIGTERM or SIGINT arrives, and calls `on_hangup` for each
-/// SIGHUP. While it waits, it sends the readiness status and watchdog
-/// notifications to systemd.
-void wait_for_end(const sigset_t& set, node& running,
-                  const configs::options& chosen, const reload_fun& on_hangup) {
-  using clock = std::chrono::steady_clock;
-  auto interval = service::watchdog_interval();
-  auto alone = peer::configured_ids(chosen).empty();
-  service::member_state state{clock::now()};
-  if (alone)
-    service::ready("takes traffic");
-  for (;;) {
-    auto pause = interval.value_or(std::chrono::hours{1});
-    if (!alone)
-      pause = std::min<decltype(pause)>(
-        pause, state.note(running.not_ready(), clock::now()));
-    auto limit = timespec_of(pause);
-    auto got = sigtimedwait(&set, nullptr, &limit);
-    if (got > 0 && got != SIGHUP)
-      return;
-    if (got == SIGHUP)
-      on_hangup();
-    if (interval)
-      service::alive_if(running.lives());
-  }
 }
 
 /// Starts a thread that lets SIGTERM and SIGINT end the process immediately,
@@ -235,6 +205,113 @@ std::optional<int> maintain(const configs::options& chosen) {
   return std::nullopt;
 }
 
+/// Runs a node until a signal or the cluster ends it. A node that joins a
+/// cluster is stopped and started again on the way.
+class node_runner {
+public:
+  node_runner(int argc, char** argv, const configs::options& chosen,
+              const sigset_t& signals)
+      : argc_(argc), argv_(argv), chosen_(chosen), signals_(signals) {
+    // nop
+  }
+
+  /// Returns the exit code.
+  int run() {
+    std::promise<void> over;
+    auto start_watch = watch_start(over.get_future());
+    auto started = start();
+    over.set_value();
+    start_watch.join();
+    if (!started)
+      return failed(started.error());
+    running_->announce();
+    for (auto& warning : option_warnings(chosen_))
+      spdlog::warn("[option-doubtful] {}", warning);
+    state_ = service::member_state{clock::now()};
+    while (wait() == node::request::restart)
+      if (auto done = restart(); !done)
+        return failed(done.error());
+    service::stopping();
+    watch_stop(chosen_.node.shutdown_time);
+    running_->stop();
+    return configs::exit_ok;
+  }
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  /// A join needs one restart, or two if the secrets arrive late.
+  static constexpr int restarts_max = 3;
+
+  result<void, start_error> start() {
+    auto started = node::start(chosen_);
+    if (!started)
+      return started.error();
+    running_ = *std::move(started);
+    return {};
+  }
+
+  /// Signals stay pending during the restart, and `wait` handles them.
+  result<void, start_error> restart() {
+    auto ports = running_->ports();
+    running_ = nullptr;
+    if (++restarts_ > restarts_max)
+      return start_error{.text = "cannot store a new boot number in "
+                                 + chosen_.node.data_dir
+                                 + ". Check that the disk has free space"};
+    if (auto done = start(); !done)
+      return done;
+    if (reloaded_)
+      reload(argc_, argv_, *running_);
+    if (running_->ports() != ports)
+      running_->announce();
+    return {};
+  }
+
+  int failed(const start_error& why) const {
+    spdlog::error("[start-failed] {}", explained(why.text, chosen_).text);
+    return why.code;
+  }
+
+  /// Blocks until SIGTERM or SIGINT arrives or the node has a request, and
+  /// reloads the configuration for each SIGHUP. While it waits, it sends the
+  /// readiness status and watchdog notifications to systemd.
+  node::request wait() {
+    auto interval = service::watchdog_interval();
+    auto alone = peer::configured_ids(chosen_).empty();
+    if (alone)
+      service::ready("takes traffic");
+    for (;;) {
+      auto pause = interval.value_or(std::chrono::hours{1});
+      if (!alone)
+        pause = std::min<decltype(pause)>(
+          pause, state_.note(running_->not_ready(), clock::now()));
+      auto limit = timespec_of(pause);
+      auto got = sigtimedwait(&signals_, nullptr, &limit);
+      if (got > 0 && got != SIGHUP)
+        return node::request::exit;
+      if (got == SIGHUP) {
+        reopen_log(chosen_);
+        reload(argc_, argv_, *running_);
+        reloaded_ = true;
+      }
+      if (interval)
+        service::alive_if(running_->lives());
+      if (auto x = running_->poll(); x != node::request::none)
+        return x;
+    }
+  }
+
+  int argc_;
+  char** argv_;
+  const configs::options& chosen_;
+  sigset_t signals_;
+  std::unique_ptr<node> running_;
+  service::member_state state_{clock::now()};
+  bool reloaded_ = false;
+  int restarts_ = 0;
+};
+
 } // namespace
 
 int run_program(int argc, char** argv) {
@@ -252,29 +329,9 @@ int run_program(int argc, char** argv) {
     std::fputs(configs::as_errors(text).c_str(), stderr);
     return configs::exit_config;
   }
-  std::promise<void> over;
-  auto start_watch = watch_start(over.get_future());
-  auto started = node::start(chosen);
-  over.set_value();
-  start_watch.join();
-  if (!started) {
-    spdlog::error("[start-failed] {}",
-                  explained(started.error().text, chosen).text);
-    configs::stop_logging();
-    return started.error().code;
-  }
-  (*started)->announce();
-  for (auto& warning : option_warnings(chosen))
-    spdlog::warn("[option-doubtful] {}", warning);
-  wait_for_end(signals, **started, chosen, [&] {
-    reopen_log(chosen);
-    reload(argc, argv, **started);
-  });
-  service::stopping();
-  watch_stop(chosen.node.shutdown_time);
-  (*started)->stop();
+  auto code = node_runner{argc, argv, chosen, signals}.run();
   configs::stop_logging();
-  return configs::exit_ok;
+  return code;
 }
 
 } // namespace jindou::app

@@ -156,7 +156,8 @@ void entry_repair::on_answer(const repair_record& x) {
     change.puts.push_back({table::log, {number(at->first), std::move(bytes)}});
     options_.write(std::move(change));
     row.fetched = true;
-  } else if (row.asked >= quick_questions
+  } else if (row.asked
+               >= std::max<std::uint64_t>(quick_questions, links_.size())
              && !std::exchange(row.reported, true)) {
     log().error(
       "[message-not-repaired] cannot repair log entry {} of group {} because "

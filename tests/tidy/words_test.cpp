@@ -142,6 +142,8 @@ const std::vector<exception> exceptions{
    "the thread of a backup orders copies from the log writer"},
   {"storage/start/damage_list.hpp", "std::mutex",
    "readers, the applier and metrics meet at it"},
+  {"apps/node/cluster/member_join.hpp", "std::mutex",
+   "the network thread receives secrets, and the main thread writes them"},
   {"apps/node/backup/backup_runner.hpp", "std::mutex",
    "the HTTP thread asks how far the thread of a backup is"},
   {"apps/node/commands/backup_commands.cpp", "sleep_for",

@@ -100,8 +100,8 @@ struct http_options : server_options {
   /// Of the program.
   std::string version;
   node_id own_id = 1;
-  /// Of its cluster; none: it is alone.
-  std::vector<node_id> members;
+  /// Returns the current members of the cluster. It is null on a single node.
+  std::function<std::vector<node_id>()> members;
   /// For each group that keeps channels, the hash of a key in it.
   std::vector<std::uint64_t> group_keys;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.

@@ -24,6 +24,19 @@ using webhooks::hook;
 /// must not keep the node from starting or stopping.
 constexpr std::chrono::seconds back_end_wait{2};
 
+/// True if the node `self` joins the cluster, or if its replica of `group` is
+/// no voter in a membership that it knows. A node of a new cluster is a voter
+/// in its first membership.
+bool copies_history(const raft_snapshot& x, node_id self, group_id group) {
+  const auto* listed = x.list ? x.list->find(self) : nullptr;
+  if (listed != nullptr && listed->state == member_state::joining)
+    return true;
+  auto own = std::ranges::find(x.groups, group, &raft_snapshot::group::id);
+  return own != x.groups.end() && !own->members.empty()
+         && std::ranges::count(own->members, raft::member{own->replica, self})
+              == 0;
+}
+
 webhooks::feed_services feed_services_of(const back_end::parts& of) {
   webhooks::feed_services x;
   x.config = of.config;
@@ -37,6 +50,10 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.leads = [known = of.slots->cache_validity](group_id group) {
     return known->leads(group) && known->has_read_lease(group);
   };
+  if (of.cluster)
+    x.copies = [status = of.cluster, self = x.node](group_id group) {
+      return copies_history(*status(), self, group);
+    };
   x.read_log = [to = of.applier](log_page_request_ptr what) {
     caf::anon_send(to, std::move(what));
   };
@@ -139,6 +156,12 @@ result<void, start_error> back_end::open(const parts& of) {
     veto_ = webhooks::make_veto(of.config, of.stats, services.post);
   reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
                                                    *positions, health_);
+  // A cluster member cannot save positions before it has links. It need not,
+  // because the reporter already knows where the logs ended.
+  if (of.cluster) {
+    reporter_->start(nullptr);
+    return {};
+  }
   auto started = await_reply<void>(
     [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
   // If no webhook is enabled, stop the webhook reporter again. It was started

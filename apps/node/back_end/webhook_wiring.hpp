@@ -6,6 +6,7 @@
 #include "actors/user/user_options.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "apps/node/wiring/proposer.hpp"
+#include "messages/raft/raft_snapshot.hpp"
 
 #include <chrono>
 #include <memory>
@@ -32,6 +33,8 @@ public:
     std::shared_ptr<http_proposer> proposer;
     actors::online_users online;
     std::function<std::int64_t()> now_ms;
+    /// Returns the status of the Raft host. It is null on a single node.
+    std::function<std::shared_ptr<const raft_snapshot>()> cluster;
   };
 
   back_end();

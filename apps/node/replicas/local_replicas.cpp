@@ -172,6 +172,8 @@ void local_replicas::introduce(caf::actor_system& system,
   hosting.writer = writer_;
   hosting.appliers.assign(report_->replicas.size(), applier_);
   hosting.ids = ids_;
+  hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };
+  hosting.removed = [to = requests_] { to->removed = true; };
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
   host_port_ = hosting.port;

@@ -18,6 +18,7 @@
 
 #include <caf/actor_system.hpp>
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -28,6 +29,13 @@
 #include <vector>
 
 namespace jindou::app {
+
+/// What the Raft host asks of the process. The main thread polls it.
+struct host_requests {
+  /// If it is not 0, the node must start again with a higher boot number.
+  std::atomic<std::uint64_t> restart_above{0};
+  std::atomic<bool> removed{false};
+};
 
 /// The replicas of this node: store, log writer, readers, applier
 /// and raft host, introduced to each other.
@@ -55,6 +63,10 @@ public:
   /// What the start found, as other members are told.
   const cluster::link::handshake& first_handshake() const {
     return first_handshake_;
+  }
+
+  const host_requests& requests() const {
+    return *requests_;
   }
 
   const slot_map_ptr& slots() const {
@@ -144,6 +156,7 @@ private:
   std::shared_ptr<cluster::link::transport_port> peers_;
   std::shared_ptr<applied_listener> listener_;
   std::shared_ptr<cluster::host_port> host_port_;
+  std::shared_ptr<host_requests> requests_ = std::make_shared<host_requests>();
   cluster::link::handshake first_handshake_;
   /// The store is new, and no guest.
   bool founds_ = false;

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <fcntl.h>
+#include <filesystem>
 #include <fstream>
 #include <sys/stat.h>
 #include <system_error>
@@ -16,8 +17,6 @@
 namespace jindou::app {
 
 namespace {
-
-constexpr std::size_t secret_bytes_max = 1'024;
 
 std::string about(const secret_file& x, const std::string& why) {
   return x.name + " " + x.path + ": " + why;
@@ -30,14 +29,6 @@ start_error system_fault(const secret_file& x) {
 
 start_error content_fault(const secret_file& x, const std::string& why) {
   return {78, about(x, why)};
-}
-
-/// Returns 24 random bytes as hex, or "" if the random number generator fails.
-std::string random_secret() {
-  std::array<unsigned char, 24> raw{};
-  if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
-    return {};
-  return hex_of(std::as_bytes(std::span{raw}));
 }
 
 /// Writes `text` to a file that only its owner can access, and flushes it to
@@ -55,7 +46,38 @@ bool write_file(const std::string& path, const std::string& text) {
   return whole;
 }
 
+/// Makes the name of a new file durable. Some file systems cannot do that, so a
+/// failure is ignored.
+void sync_folder_of(const std::string& path) {
+  auto folder = std::filesystem::path{path}.remove_filename() / ".";
+  auto fd = open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (fd < 0)
+    return;
+  fsync(fd);
+  close(fd);
+}
+
 } // namespace
+
+std::string random_secret() {
+  std::array<unsigned char, 24> raw{};
+  if (RAND_bytes(raw.data(), static_cast<int>(raw.size())) != 1)
+    return {};
+  return hex_of(std::as_bytes(std::span{raw}));
+}
+
+result<void, start_error> write_secret(const secret_file& x,
+                                       const std::string& text) {
+  auto draft = x.path + ".new";
+  if (write_file(draft, text + "\n")
+      && rename(draft.c_str(), x.path.c_str()) == 0) {
+    sync_folder_of(x.path);
+    return {};
+  }
+  auto fault = system_fault(x);
+  unlink(draft.c_str());
+  return fault;
+}
 
 result<std::string, start_error> read_secret(const secret_file& x) {
   errno = 0;
@@ -85,16 +107,9 @@ result<std::string, start_error> secret_of(const secret_file& x) {
   auto secret = random_secret();
   if (secret.empty())
     return start_error{1, about(x, "the random number generator failed")};
-  // Write a temporary file and rename it. After a power failure, the secret
-  // file is then either complete or missing.
-  auto draft = x.path + ".new";
-  auto made = write_file(draft, secret + "\n")
-              && rename(draft.c_str(), x.path.c_str()) == 0;
-  if (made)
-    return secret;
-  auto fault = system_fault(x);
-  unlink(draft.c_str());
-  return fault;
+  if (auto done = write_secret(x, secret); !done)
+    return done.error();
+  return secret;
 }
 
 } // namespace jindou::app

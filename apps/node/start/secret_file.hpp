@@ -3,9 +3,12 @@
 #include "apps/node/start/start_error.hpp"
 #include "messages/basics/result.hpp"
 
+#include <cstddef>
 #include <string>
 
 namespace jindou::app {
+
+constexpr std::size_t secret_bytes_max = 1'024;
 
 /// The location of a secret that the node keeps in a separate file.
 struct secret_file {
@@ -19,6 +22,14 @@ struct secret_file {
 /// Errors: exit code 78 if the content is invalid or other users can access the
 /// file, and exit code 1 if a system call fails.
 result<std::string, start_error> secret_of(const secret_file& x);
+
+/// Returns 24 random bytes as hex, or "" if the random number generator fails.
+std::string random_secret();
+
+/// Replaces the file with one that contains the line `text` and that only its
+/// owner can access. After a power failure, the file is the old or the new one.
+result<void, start_error> write_secret(const secret_file& x,
+                                       const std::string& text);
 
 /// Returns the secret from an existing file. It never creates the file.
 result<std::string, start_error> read_secret(const secret_file& x);

@@ -4,7 +4,6 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/told_address.hpp"
-#include "messages/peers/peer_address.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -156,6 +155,15 @@ actors::http::node_functions node::impl::node_functions_of() {
   return x;
 }
 
+std::vector<node_id> node::impl::member_ids() const {
+  auto status = replicas_->host()->snapshot();
+  std::vector<node_id> res;
+  res.reserve(status->members.size());
+  for (const auto& x : status->members)
+    res.push_back(x.listed.node());
+  return res;
+}
+
 actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
   x.config = config_;
@@ -171,7 +179,8 @@ actors::http::http_options node::impl::http_options_of() {
   x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
   x.version = configs::version;
   x.own_id = replicas_->node();
-  x.members = peer::configured_ids(*config_);
+  if (member_)
+    x.members = [this] { return member_ids(); };
   x.manager_token = token_;
   x.tokens = tokens_;
   x.addresses = addresses();
@@ -197,6 +206,7 @@ result<void, start_error> node::impl::open_links() {
   peers_->subscribe(peer::service::shell,
                     {[relay](const peer::link_state& x) { relay->on_link(x); },
                      [relay](const peer::batch& x) { relay->on_batch(x); }});
+  peers_->subscribe(peer::service::secrets, joining_->receiver());
   member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
   return member_->open();
 }

@@ -44,7 +44,7 @@ std::vector<read_mark> marks_in(std::string_view json) {
 
 waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
                                   std::vector<read_mark> marks) {
-  if (call.options.members.empty()) {
+  if (!call.options.members) {
     call.synced.remember(uid, std::move(marks));
     co_return result<void>{};
   }
@@ -59,7 +59,7 @@ waiting<result<void>> keep_synced(http_call& call, const std::string& uid,
 waiting<result<void>> acknowledge_synced(http_call& call,
                                          const std::string& uid) {
   auto marks = call.synced.take(uid);
-  auto alone = call.options.members.empty();
+  auto alone = !call.options.members;
   if (!alone) {
     auto note = co_await read_note(call, synced_note(uid));
     if (!note)

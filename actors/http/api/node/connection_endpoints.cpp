@@ -27,7 +27,8 @@ std::uint64_t unix_ms() {
 }
 
 bool is_known_node(const http_options& of, std::uint64_t id) {
-  return id == 0 || id == of.own_id || std::ranges::count(of.members, id) > 0;
+  return id == 0 || id == of.own_id
+         || (of.members && std::ranges::count(of.members(), id) > 0);
 }
 
 connection_list list_connections(const node_functions& node,

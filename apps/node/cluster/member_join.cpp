@@ -1,0 +1,98 @@
+#include "apps/node/cluster/member_join.hpp"
+
+#include "actors/steady_ms.hpp"
+#include "apps/node/cluster/member_wiring.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app {
+
+member_join::member_join(const option_values& config,
+                         const local_replicas& replicas, peer::sender send)
+    : replicas_(replicas),
+      host_(replicas.host()),
+      send_(std::move(send)),
+      secrets_(secret_files_of(config), config.node.data_dir),
+      transfer_({replicas.node(), replicas.lineage().data_uuid,
+                 secrets_.values(), !secrets_.generated().empty(),
+                 secrets_.due()}) {
+  // nop
+}
+
+peer::receiver member_join::receiver() {
+  auto run = [this](auto handler) {
+    return [this, handler](const auto& x) {
+      auto list = host_->snapshot()->list;
+      std::lock_guard guard{mx_};
+      (transfer_.*handler)(x, list.get());
+      if (auto out = transfer_.take(); !out.empty())
+        send_(std::move(out));
+    };
+  };
+  return {run(&secret_transfer::on_link), run(&secret_transfer::on_batch)};
+}
+
+secret_transfer::action member_join::next_action(bool must_restart) {
+  auto list = host_->snapshot()->list;
+  std::lock_guard guard{mx_};
+  auto res = transfer_.next(list.get(), must_restart, actors::steady_ms());
+  if (auto out = transfer_.take(); !out.empty())
+    send_(std::move(out));
+  return res;
+}
+
+bool member_join::prepare_restart() {
+  using enum secret_transfer::action;
+  const std::uint64_t above = replicas_.requests().restart_above;
+  for (;;) {
+    switch (next_action(above != 0)) {
+    case none:
+      return false;
+    case remember:
+      // After a failure, the node still fetches the secrets while it joins.
+      static_cast<void>(secrets_.mark_due());
+      break;
+    case keep:
+      secrets_.keep();
+      break;
+    case store:
+      store_secrets();
+      break;
+    case warn:
+      report_missing("no member has sent them");
+      break;
+    case restart:
+      // The log writer commits the row before it stops. The next start uses
+      // the number after the stored one.
+      auto boot = static_cast<std::int64_t>(std::max(above, replicas_.boot()));
+      keep_note(replicas_.writer(),
+                {storage::table::store_meta, {std::string{"boot_id"}, boot}});
+      return true;
+    }
+  }
+}
+
+void member_join::store_secrets() {
+  if (auto done = secrets_.replace(transfer_.received()); !done)
+    report_missing(done.error().text);
+  else if (!secrets_.generated().empty())
+    report_missing("the other member does not use all of them");
+  else
+    spdlog::info("[secrets-fetched] node has replaced the secrets that it had "
+                 "generated with those of another member");
+  // Another attempt would end in the same way, and restart the node again.
+  secrets_.keep();
+}
+
+void member_join::report_missing(const std::string& why) const {
+  if (auto files = secrets_.generated(); !files.empty())
+    spdlog::warn("[secrets-not-fetched] node has joined without the secrets of "
+                 "the cluster: {}. Copy these files from another member, and "
+                 "restart this node: {}",
+                 why, files);
+}
+
+} // namespace jindou::app

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "apps/node/cluster/member_secrets.hpp"
+#include "apps/node/cluster/secret_transfer.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
+
+#include <memory>
+#include <mutex>
+
+namespace jindou::app {
+
+/// Carries out what a node must do when it joins a running cluster: it fetches
+/// the cluster's secrets and raises its boot number. The class also sends this
+/// node's secrets to other nodes that join.
+class member_join {
+public:
+  /// Generates the missing secret files, so create it before they are read.
+  /// `replicas` must be alive during each call of `prepare_restart`.
+  member_join(const option_values& config, const local_replicas& replicas,
+              peer::sender send);
+
+  /// The peer transport must be closed before this object is destroyed.
+  peer::receiver receiver();
+
+  /// Does the work that is due. Returns true if the node must now be stopped
+  /// and started again. The main thread calls it periodically.
+  bool prepare_restart();
+
+private:
+  secret_transfer::action next_action(bool must_restart);
+  void store_secrets();
+  void report_missing(const std::string& why) const;
+
+  const local_replicas& replicas_;
+  std::shared_ptr<cluster::host_port> host_;
+  peer::sender send_;
+  member_secrets secrets_;
+  std::mutex mx_;
+  secret_transfer transfer_;
+};
+
+} // namespace jindou::app

@@ -1,0 +1,97 @@
+#include "apps/node/cluster/member_secrets.hpp"
+
+#include "messages/basics/hash.hpp"
+
+#include <fstream>
+#include <unistd.h>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+std::uint64_t hash_of_secret(const std::string& x) {
+  return hash64{}.add(x).value();
+}
+
+} // namespace
+
+secret_files secret_files_of(const option_values& x) {
+  auto token = x.http.manager_token_file.empty()
+                 ? x.node.data_dir + "/manager.token"
+                 : x.http.manager_token_file;
+  const auto& folder = x.inspection.secret_dir.empty()
+                         ? x.node.data_dir
+                         : x.inspection.secret_dir;
+  return {{{"manager token", x.http.manager_token_on ? token : ""},
+           {"shell secret", folder + "/look.secret"},
+           {"shell secret", folder + "/operate.secret"},
+           {"webhook secret", x.webhook.secret_file}}};
+}
+
+member_secrets::member_secrets(secret_files files, const std::string& data_dir)
+    : files_(std::move(files)),
+      record_{"record of secrets", data_dir + "/generated-secrets"} {
+  std::ifstream in{record_.path};
+  in >> due_;
+  for (auto& x : hashes_)
+    in >> x;
+  for (std::size_t i = 0; i < files_.size(); ++i) {
+    if (files_[i].path.empty())
+      continue;
+    if (access(files_[i].path.c_str(), F_OK) != 0) {
+      // Write the record first. After a crash, a generated file without a
+      // record would count as the operator's.
+      auto fresh = random_secret();
+      hashes_[i] = hash_of_secret(fresh);
+      if (fresh.empty() || !save() || !write_secret(files_[i], fresh))
+        continue;
+    }
+    if (auto value = read_secret(files_[i]))
+      values_[i] = *std::move(value);
+  }
+}
+
+/// Reads the file again, because the operator can replace it at any time.
+bool member_secrets::is_generated(std::size_t i) const {
+  auto value = read_secret(files_[i]);
+  return value && hash_of_secret(*value) == hashes_[i];
+}
+
+std::string member_secrets::generated() const {
+  std::string res;
+  for (std::size_t i = 0; i < files_.size(); ++i)
+    if (is_generated(i))
+      res += (res.empty() ? "" : ", ") + files_[i].path;
+  return res;
+}
+
+result<void, start_error> member_secrets::save() const {
+  std::string text = due_ ? "1" : "0";
+  for (auto x : hashes_)
+    text += " " + std::to_string(x);
+  return write_secret(record_, text);
+}
+
+result<void, start_error> member_secrets::mark_due() {
+  due_ = true;
+  return save();
+}
+
+result<void, start_error> member_secrets::replace(const secret_set& from) {
+  for (std::size_t i = 0; i < files_.size(); ++i) {
+    if (from[i].empty() || !is_generated(i))
+      continue;
+    if (auto done = write_secret(files_[i], from[i]); !done)
+      return done;
+    hashes_[i] = 0;
+  }
+  return {};
+}
+
+void member_secrets::keep() {
+  hashes_ = {};
+  unlink(record_.path.c_str());
+}
+
+} // namespace jindou::app

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "apps/node/cluster/secret_transfer.hpp"
+#include "apps/node/start/secret_file.hpp"
+#include "messages/options.hpp"
+
+#include <array>
+#include <cstdint>
+#include <string>
+
+namespace jindou::app {
+
+/// The files of a `secret_set`. The path of an unused secret is empty.
+using secret_files = std::array<secret_file, std::tuple_size_v<secret_set>>;
+
+secret_files secret_files_of(const option_values& x);
+
+/// The secret files of a cluster member. The class records which of them the
+/// node has generated itself, because only those may be replaced when it joins
+/// a cluster. The record is the file `generated-secrets` in the data directory.
+/// It holds hashes, so a file that the operator has replaced no longer counts.
+class member_secrets {
+public:
+  /// Generates the missing files, and reads all. A file that cannot be written
+  /// or read is left out. Its user reports that later.
+  member_secrets(secret_files files, const std::string& data_dir);
+
+  const secret_set& values() const {
+    return values_;
+  }
+
+  /// Returns the paths of the generated files, separated by commas.
+  std::string generated() const;
+
+  /// True if the node has joined a cluster, but still has generated secrets.
+  bool due() const {
+    return due_ && !generated().empty();
+  }
+
+  result<void, start_error> mark_due();
+
+  /// Overwrites each generated file for which `from` has a secret.
+  result<void, start_error> replace(const secret_set& from);
+
+  /// Keeps the current secrets for good, by removing the record.
+  void keep();
+
+private:
+  bool is_generated(std::size_t i) const;
+  result<void, start_error> save() const;
+
+  secret_files files_;
+  secret_file record_;
+  secret_set values_;
+  std::array<std::uint64_t, std::tuple_size_v<secret_set>> hashes_{};
+  bool due_ = false;
+};
+
+} // namespace jindou::app

@@ -1,0 +1,132 @@
+#include "apps/node/cluster/secret_transfer.hpp"
+
+#include "apps/node/start/secret_file.hpp"
+
+#include <string_view>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// The record types. A request has no body. A response has one line for each
+/// secret, and a receiver ignores further lines.
+constexpr std::uint8_t secrets_wanted = 1;
+constexpr std::uint8_t secrets_given = 2;
+
+shared_bytes encode_secrets(const secret_set& x) {
+  std::string text;
+  for (const auto& one : x)
+    text.append(one).append("\n");
+  auto bytes = as_bytes(text);
+  return shared_bytes{byte_vector{bytes.begin(), bytes.end()}};
+}
+
+/// Accepts only secrets that `read_secret` can read back.
+std::optional<secret_set> decode_secrets(std::string_view text) {
+  secret_set res;
+  for (auto& one : res) {
+    auto end = text.find('\n');
+    if (end > secret_bytes_max || (end > 0 && text[end - 1] <= ' '))
+      return std::nullopt;
+    one = text.substr(0, end);
+    text.remove_prefix(end + 1);
+  }
+  return res;
+}
+
+bool has_state(const member_list* list, node_id node, std::string_view uuid,
+               member_state state) {
+  const auto* x = list != nullptr ? list->find(node) : nullptr;
+  return x != nullptr && x->state == state && x->runs_on(uuid);
+}
+
+} // namespace
+
+secret_transfer::secret_transfer(options x) : options_(std::move(x)) {
+  // nop
+}
+
+bool secret_transfer::is_listed_as(member_state state,
+                                   const member_list* list) const {
+  return has_state(list, options_.self, options_.data_uuid, state);
+}
+
+void secret_transfer::on_link(const peer::link_state& x,
+                              const member_list* list) {
+  if (!x.up || !x.upgraded) {
+    links_.erase(x.node);
+    return;
+  }
+  auto& known = links_[x.node];
+  if (known.epoch == x.epoch)
+    return;
+  known = {x.epoch, x.data_uuid};
+  // Ask at once, even without a list. A node that was killed while it joined
+  // can be promoted within moments, and then gets no response any more.
+  if (options_.generated && !is_listed_as(member_state::active, list))
+    ask(x.node, known);
+}
+
+void secret_transfer::on_batch(const peer::batch& x, const member_list* list) {
+  auto from = links_.find(x.node);
+  if (from == links_.end() || from->second.epoch != x.epoch)
+    return;
+  auto wanted = false;
+  for (const auto& one : x.records)
+    if (one.kind == secrets_wanted)
+      wanted = true;
+    else if (one.kind == secrets_given && options_.generated && !received_)
+      received_ = decode_secrets(as_text(one.body.span()));
+  // A node that has joined without the cluster's secrets must not pass its own
+  // ones on.
+  if (wanted && !options_.due && is_listed_as(member_state::active, list)
+      && has_state(list, x.node, from->second.data_uuid, member_state::joining))
+    out_.push_back(
+      {x.node,
+       x.epoch,
+       peer::service::secrets,
+       {{secrets_given, peer::lane::control, encode_secrets(options_.own)}}});
+}
+
+secret_transfer::action secret_transfer::next(const member_list* list,
+                                              bool must_restart,
+                                              std::int64_t now_ms) {
+  if (!options_.generated)
+    return must_restart || received_ ? action::restart : action::none;
+  if (received_) {
+    options_.generated = false;
+    return action::store;
+  }
+  auto joins = must_restart || is_listed_as(member_state::joining, list);
+  if (!options_.due) {
+    options_.due = joins;
+    options_.generated = joins || !is_listed_as(member_state::active, list);
+    if (joins)
+      return action::remember;
+    return options_.generated ? action::none : action::keep;
+  }
+  if (!give_up_ms_)
+    give_up_ms_ = now_ms + patience_ms;
+  if (now_ms >= *give_up_ms_ && !std::exchange(warned_, true))
+    return action::warn;
+  if (warned_ && must_restart)
+    return action::restart;
+  if (joins)
+    for (const auto& [node, over] : links_)
+      ask(node, over);
+  return action::none;
+}
+
+void secret_transfer::ask(node_id node, const link& over) {
+  out_.push_back({node,
+                  over.epoch,
+                  peer::service::secrets,
+                  {{secrets_wanted, peer::lane::control, {}}}});
+}
+
+std::vector<peer::batch> secret_transfer::take() {
+  return std::exchange(out_, {});
+}
+
+} // namespace jindou::app

@@ -1,0 +1,150 @@
+#include "apps/node/cluster/member_secrets.hpp"
+#include "apps/node/cluster/secret_transfer.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+namespace jindou::app {
+namespace {
+
+using action = secret_transfer::action;
+
+/// Node 1 is an active member, and node 3 joins.
+class secret_transfer_test : public testing::Test {
+protected:
+  secret_transfer_test() {
+    list.all = {{{1, "a", 1}, 0, member_state::active, "one"},
+                {{3, "c", 1}, 1, member_state::joining, "three"}};
+  }
+
+  static peer::link_state link_to(node_id node, std::string uuid) {
+    return {.node = node,
+            .epoch = 7,
+            .up = true,
+            .data_uuid = std::move(uuid),
+            .upgraded = true};
+  }
+
+  void link(std::string uuid_of_joiner = "three") {
+    member.on_link(link_to(3, std::move(uuid_of_joiner)), &list);
+    joiner.on_link(link_to(1, "one"), nullptr);
+  }
+
+  /// Delivers the requests and their responses. Returns the number of the
+  /// responses.
+  std::size_t exchange() {
+    for (auto& x : joiner.take())
+      member.on_batch({3, x.epoch, x.service, x.records}, &list);
+    auto responses = member.take();
+    for (auto& x : responses)
+      joiner.on_batch({1, x.epoch, x.service, x.records}, &list);
+    return responses.size();
+  }
+
+  member_list list;
+  secret_set secrets{"token", "look", "operate", ""};
+  secret_transfer member{{1, "one", secrets}};
+  secret_transfer joiner{{3, "three", {"a", "b", "c", ""}, true}};
+};
+
+TEST_F(secret_transfer_test, restarts_only_after_it_has_stored_the_secrets) {
+  list.all[1].state = member_state::awaited;
+  link();
+  EXPECT_EQ(exchange(), 0U);
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  list.all[1].state = member_state::joining;
+  EXPECT_EQ(joiner.next(&list, true, 0), action::remember);
+  EXPECT_EQ(joiner.next(&list, true, 0), action::none);
+  EXPECT_EQ(exchange(), 1U);
+  ASSERT_EQ(joiner.next(&list, true, 1), action::store);
+  EXPECT_EQ(joiner.received(), secrets);
+  EXPECT_EQ(joiner.next(&list, true, 1), action::restart);
+}
+
+TEST_F(secret_transfer_test, fetches_after_a_kill_even_if_it_is_promoted_soon) {
+  link();
+  exchange();
+  list.all[1].state = member_state::active;
+  EXPECT_EQ(joiner.next(&list, false, 0), action::store);
+  EXPECT_EQ(joiner.next(&list, false, 0), action::restart);
+}
+
+TEST_F(secret_transfer_test, responds_only_to_the_directory_that_joins) {
+  link("another");
+  EXPECT_EQ(exchange(), 0U);
+}
+
+TEST_F(secret_transfer_test, does_not_respond_to_an_active_member) {
+  list.all[1].state = member_state::active;
+  link();
+  EXPECT_EQ(exchange(), 0U);
+}
+
+TEST_F(secret_transfer_test, does_not_pass_on_secrets_that_are_still_due) {
+  member = secret_transfer{{1, "one", secrets, true, true}};
+  link();
+  EXPECT_EQ(exchange(), 0U);
+}
+
+TEST_F(secret_transfer_test, sends_nothing_to_an_older_release) {
+  joiner.on_link({.node = 1, .epoch = 7, .up = true}, nullptr);
+  EXPECT_TRUE(joiner.take().empty());
+}
+
+TEST_F(secret_transfer_test, warns_and_restarts_if_no_member_responds) {
+  EXPECT_EQ(joiner.next(&list, true, 0), action::remember);
+  EXPECT_EQ(joiner.next(&list, true, 0), action::none);
+  EXPECT_EQ(joiner.next(&list, true, 9'999), action::none);
+  EXPECT_EQ(joiner.next(&list, true, 10'000), action::warn);
+  EXPECT_EQ(joiner.next(&list, true, 10'000), action::restart);
+}
+
+TEST_F(secret_transfer_test, keeps_its_secrets_only_after_a_bootstrap) {
+  list.all[1] = {{3, "c", 1}, 1, member_state::active, "predecessor"};
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  list.all[1].data_uuid = "three";
+  EXPECT_EQ(joiner.next(&list, false, 0), action::keep);
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  joiner = secret_transfer{{3, "three", secrets, true, true}};
+  EXPECT_EQ(joiner.next(&list, false, 0), action::none);
+  EXPECT_EQ(joiner.next(&list, false, 10'000), action::warn);
+}
+
+TEST_F(secret_transfer_test, ignores_secrets_that_it_could_not_read_back) {
+  for (const auto& text :
+       {std::string{"a\nb\nc\n"}, std::string{" \nb\nc\nd\n"},
+        std::string(1'025, 'a') + "\nb\nc\nd\n"}) {
+    link();
+    auto bytes = as_bytes(text);
+    shared_bytes body{byte_vector{bytes.begin(), bytes.end()}};
+    joiner.on_batch({1, 7, peer::service::secrets, {{2, {}, body}}}, &list);
+    EXPECT_EQ(joiner.next(nullptr, false, 0), action::none);
+  }
+}
+
+TEST(member_secrets_test, replaces_only_generated_files_after_a_restart) {
+  const test::temp_folder folder;
+  option_values config;
+  config.node.data_dir = folder.path();
+  config.webhook.secret_file = folder / "hook";
+  auto files = secret_files_of(config);
+  ASSERT_TRUE(write_secret(files[1], "given before"));
+  ASSERT_TRUE(member_secrets(files, folder.path()).mark_due());
+  member_secrets aut{files, folder.path()};
+  EXPECT_TRUE(aut.due());
+  ASSERT_TRUE(write_secret(files[2], "given later"));
+  EXPECT_EQ(aut.generated(), files[0].path + ", " + files[3].path);
+  ASSERT_TRUE(aut.replace({"token", "look", "operate", "hook"}));
+  const member_secrets after{files, folder.path()};
+  EXPECT_EQ(after.values(),
+            (secret_set{"token", "given before", "given later", "hook"}));
+  EXPECT_FALSE(after.due());
+  using std::filesystem::perms;
+  EXPECT_EQ(std::filesystem::status(files[0].path).permissions(),
+            perms::owner_read | perms::owner_write);
+}
+
+} // namespace
+} // namespace jindou::app
