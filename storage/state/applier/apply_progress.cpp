@@ -1,11 +1,22 @@
 #include "storage/state/applier/apply_progress.hpp"
 
 #include "messages/basics/mutant.hpp"
+#include "messages/log/record.hpp"
+#include "messages/peers/member_list.hpp"
 
 #include <memory>
 #include <utility>
 
 namespace jindou::storage {
+
+namespace {
+
+member_list_ptr list_in(const apply_item& x) {
+  auto rec = x.record.span();
+  return record::has_head(rec) ? member_list_in(rec) : nullptr;
+}
+
+} // namespace
 
 apply_progress::apply_progress(apply_order_ptr order, std::int64_t committed_us)
     : order_(std::move(order)),
@@ -15,6 +26,9 @@ apply_progress::apply_progress(apply_order_ptr order, std::int64_t committed_us)
 }
 
 void apply_progress::note(const command::applied& x, std::uint64_t digest) {
+  if (order_->group == 0 && x.error == errc::none)
+    if (auto list = list_in(order_->items[next()]))
+      reached_.members = std::move(list);
   results_.push_back(x);
   if (++reached_.index % digest_interval != 0)
     return;

@@ -2,8 +2,8 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/basics/little_endian.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -251,8 +251,8 @@ void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
   if (head.kind == record::kind::membership) {
     if (auto members = raft::decode_membership(body))
       mark.members = std::move(*members);
-  } else if (head.kind == record::kind::feature_level && body.size() == 4) {
-    mark.feature_level = load_le<std::uint32_t>(body.data());
+  } else if (auto level = level_in(rec)) {
+    mark.feature_level = std::max(mark.feature_level, *level);
   }
 }
 

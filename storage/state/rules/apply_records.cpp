@@ -1,5 +1,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/peers/member_list.hpp"
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -17,6 +19,24 @@ std::uint64_t& count_of(channel& x, command::list list) {
 
 std::uint64_t& reset_of(channel& x, command::list list) {
   return x.row.resets[static_cast<std::size_t>(list)];
+}
+
+/// True if the group changes its member list by compare-and-set. The level of
+/// the group decides, because release 0.2.0 stores any value.
+bool checks_list_version(const cut_row& mark) {
+  JINDOU_MUTANT_POINT("level-from-program", return true);
+  return mark.feature_level > first_feature_level;
+}
+
+/// True if `value` is a member list with the version after the stored one. A
+/// stored value that is not a list counts as version 0.
+result<bool> is_next_list(state& in, std::string_view value) {
+  auto stored = in.control(member_list::name);
+  if (!stored)
+    return stored.error();
+  auto before = *stored ? decode_member_list(as_bytes(**stored)) : nullptr;
+  auto next = decode_member_list(as_bytes(value));
+  return next && next->version == (before ? before->version : 0) + 1;
 }
 
 } // namespace
@@ -288,6 +308,13 @@ result<void> applying::on(const command::control_put& x) {
     state_.mark().window = *window; // a start needs it before any table
     JINDOU_MUTANT_POINT("window-from-options", return {});
     state_.ring().limit(*window);
+  }
+  if (x.name == member_list::name && checks_list_version(state_.mark())) {
+    auto follows = is_next_list(state_, x.value);
+    if (!follows)
+      return follows.error();
+    if (!*follows)
+      return refuse(errc::not_allowed);
   }
   state_.put_control(x.name, x.value);
   res_.changed = 1;

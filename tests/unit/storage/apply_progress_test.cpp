@@ -1,3 +1,4 @@
+#include "messages/peers/member_list.hpp"
 #include "storage/state/applier/apply_progress.hpp"
 
 #include <gtest/gtest.h>
@@ -29,6 +30,22 @@ TEST(apply_progress_test, reports_the_digest_at_the_last_full_interval) {
   EXPECT_EQ(x.digest_index, 2'048U);
   EXPECT_EQ(x.digest, 2'048U);
   EXPECT_EQ(applied_range(1'025, 2'047).reached().digest_index, 0U);
+}
+
+TEST(apply_progress_test, reports_the_last_member_list_that_group_0_stored) {
+  for (group_id group : {0U, 1U}) {
+    auto order = std::make_shared<apply_order>();
+    order->group = group;
+    order->first = 2;
+    for (std::uint64_t version : {1U, 2U, 9U})
+      order->items.push_back({shared_bytes{
+        record_of(member_list{version, "origin", {{{1, "a", 1}}}})}});
+    apply_progress progress{order};
+    for (auto error : {errc::none, errc::none, errc::not_allowed})
+      progress.note({.error = error}, 0);
+    const auto& list = progress.reached().members;
+    EXPECT_EQ(list ? list->version : 0, group == 0 ? 2U : 0U);
+  }
 }
 
 TEST(apply_progress_test, answers_a_proposal_with_its_last_part) {
