@@ -4,6 +4,16 @@
 
 namespace jindou::storage {
 
+namespace {
+
+/// True if nothing may be removed now. A member that is behind the trimmed part
+/// of the log needs a snapshot, and then all entries after that snapshot.
+bool waits_for_member(const stored_history& in, const retention_terms& by) {
+  return by.held_by_all == 0 || by.held_by_all < in.checkpoint().keep_from;
+}
+
+} // namespace
+
 result<void> group_retention::look(stored_history& in,
                                    const retention_terms& by, bool policies) {
   if (!in.open(group_))
@@ -21,7 +31,7 @@ result<void> group_retention::look(stored_history& in,
   auto wanted
     = std::max(checkpoint.hidden_at - (checkpoint.hidden_at > 0 ? 1 : 0),
                expiry_.wanted());
-  away_ = by.held_by_all == 0;
+  away_ = waits_for_member(in, by);
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {
@@ -45,7 +55,10 @@ result<retention_step> group_retention::step(stored_history& in,
   retention_step res;
   if (!in.open(group_))
     *this = group_retention{group_};
-  away_ = by.held_by_all == 0;
+  away_ = waits_for_member(in, by);
+  // A member that `look` has ignored may have returned since then.
+  if (!away_)
+    trim_to_ = std::min(trim_to_, by.held_by_all - 1);
   // The four retention tasks take turns, because each of them can take hours.
   turn_ = (turn_ + 1) % 4;
   if (turn_ == 0 && policies_.busy())

@@ -128,8 +128,10 @@ private:
     const auto& chosen = options_.config->retention;
     auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
     return {static_cast<std::uint64_t>(now),
-            options_.cluster ? held_by_all(*options_.cluster->snapshot(), id)
-                             : storage::index_max,
+            options_.cluster
+              ? held_by_all(*options_.cluster->snapshot(), id,
+                            chosen.member_wait, clock::now() - started_)
+              : storage::index_max,
             policy_of(*options_.config), chosen.expire_on};
   }
 
@@ -138,21 +140,50 @@ private:
   http_proposer proposer_;
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
+  clock::time_point started_ = clock::now();
   /// The time of the next check. The first check is delayed by one interval, so
   /// that it does not run while the groups are starting.
   clock::time_point next_look_ = clock::now() + look_interval();
 };
 
+/// Returns the status of `node` in `group`. A node without an entry has never
+/// been heard from.
+raft_snapshot::peer peer_in(const raft_snapshot::group& group, node_id node) {
+  auto at = std::ranges::find(group.peers, node, &raft_snapshot::peer::node);
+  return at != group.peers.end() ? *at : raft_snapshot::peer{node};
+}
+
+/// Returns the status of `node`, or null if it does not respond.
+const raft_snapshot::member* live_member(const raft_snapshot& cluster,
+                                         node_id node) {
+  for (const auto& x : cluster.members)
+    if (x.listed.node() == node && x.alive)
+      return &x;
+  return nullptr;
+}
+
 } // namespace
 
-raft::log_index held_by_all(const raft_snapshot& cluster, group_id group) {
+raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
+                            std::chrono::nanoseconds wait,
+                            std::chrono::nanoseconds uptime) {
   auto x = std::ranges::find(cluster.groups, group, &raft_snapshot::group::id);
-  if (x == cluster.groups.end() || x->members.size() < 2
-      || !cluster.missing.empty())
+  if (x == cluster.groups.end() || x->members.empty())
     return 0;
   auto res = x->applied;
-  for (const auto& other : x->peers)
+  for (const auto& member : x->members) {
+    if (member.id == x->replica)
+      continue;
+    auto other = peer_in(*x, member.node);
+    const auto* live = live_member(cluster, member.node);
+    auto absent_ms = other.age_ms < 0 ? whole_ms(uptime) : other.age_ms;
+    if (live == nullptr && x->level > first_feature_level
+        && absent_ms > whole_ms(wait))
+      continue;
+    if (live == nullptr || live->copy.groups_left > 0)
+      return 0;
     res = std::min({res, other.match, other.applied});
+  }
   return res;
 }
 

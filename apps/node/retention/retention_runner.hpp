@@ -12,6 +12,7 @@
 #include <caf/actor_addr.hpp>
 #include <caf/fwd.hpp>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <thread>
@@ -31,10 +32,14 @@ struct retention_options {
   std::function<void(const storage::error&)> fatal;
 };
 
-/// Returns the highest log index of `group` that all members have stored and
-/// applied. Returns 0 while a member is missing or the cluster is not
-/// bootstrapped.
-raft::log_index held_by_all(const raft_snapshot& cluster, group_id group);
+/// Returns the highest log index that all members of `group` have stored and
+/// applied. Returns 0 while one of them is absent or needs a snapshot. From
+/// feature level 2 on, a member that has been absent for longer than `wait` is
+/// ignored, because it can catch up from a snapshot. A member that this node
+/// has never heard from has been absent for `uptime`.
+raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
+                            std::chrono::nanoseconds wait,
+                            std::chrono::nanoseconds uptime);
 
 /// Starts the retention thread, which runs until it is asked to stop. The
 /// thread runs `storage::group_retention` for the groups that this node leads,

@@ -48,6 +48,8 @@ result<entry_places> locate_entries(replica_store& of, raft::log_index first,
   last = std::min(last, of.mark().applied);
   if (first < 2 || first <= of.mark().keep_from || first > last)
     return error{fault::not_found, 0, 0, "no such entry"};
+  if (first == 2 && of.mark().apply_schema == state_by_copy)
+    return error{fault::not_found, 0, 0, "the log does not rebuild the state"};
   last = std::min(last, first + located_entries_max - 1);
   entry_places res{of.group(), first};
   if (auto done = locate_term_before(of, res); !done)

@@ -7,9 +7,10 @@ namespace jindou::storage {
 
 /// Finds where the Raft log entries from index `first` on are stored in this
 /// node's store. The result ends at index `last` or earlier.
-/// Errors: `fault::not_found` if `first` is not applied or has no row, a
-/// corruption error if the index row that locates it is corrupt, and disk I/O
-/// errors.
+/// Errors: `fault::not_found` if `first` is not applied or was trimmed, or if
+/// it starts a log whose replay would not rebuild the state. The requester then
+/// needs a snapshot. Also a corruption error if the index row that locates
+/// `first` is corrupt, and disk I/O errors.
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
                                     raft::log_index last);
 

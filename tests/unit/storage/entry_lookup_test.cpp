@@ -56,6 +56,12 @@ TEST_F(entry_lookup_test, gives_what_is_applied_and_fits_but_at_least_one) {
     EXPECT_EQ(fetch(first, 300).error().what, fault::not_found);
 }
 
+TEST_F(entry_lookup_test, refuses_a_replay_that_would_not_rebuild_the_state) {
+  node.replica().mark().apply_schema = state_by_copy;
+  EXPECT_EQ(fetch(2, 9).error().what, fault::not_found);
+  EXPECT_TRUE(fetch(3, 9));
+}
+
 TEST_F(entry_lookup_test, stops_before_a_corrupt_row_and_reports_it) {
   node.damage(9);
   EXPECT_EQ(fetch(5, 20)->entries.size(), 5U);

@@ -299,6 +299,16 @@ TEST_F(retention_test, keeps_what_a_member_may_still_fetch) {
   EXPECT_EQ(node.replica().mark().apply_schema, state_by_copy);
 }
 
+TEST_F(retention_test, waits_for_a_member_behind_the_trimmed_log) {
+  fill(1, 10);
+  purge("a");
+  settle();
+  purge("b");
+  terms.held_by_all = node.replica().mark().keep_from - 1;
+  EXPECT_EQ(round(), 0);
+  EXPECT_TRUE(work.held());
+}
+
 TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
   fill(1, 10);
   run(command::control_put{"webhook x", "6"});
