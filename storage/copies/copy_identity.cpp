@@ -11,12 +11,19 @@ namespace jindou::storage {
 
 namespace {
 
-bool joins(const restore_target& x) {
+bool lists_another_node_first(const restore_target& x) {
   return !x.members.empty() && x.members.front() != x.node;
 }
 
-bool has_other_members(const replica_start& x) {
-  return x.healthy() && x.members().all.size() != 1;
+/// True if the copy becomes a learner of the node that made the backup.
+bool joins(const start_report& copy, const restore_target& to) {
+  return !to.alone && to.node != copy.node_id && lists_another_node_first(to);
+}
+
+bool has_other_members(const start_report& copy) {
+  return std::ranges::any_of(copy.replicas, [&](const replica_start& x) {
+    return x.healthy() && !x.members_are_only(copy.node_id);
+  });
 }
 
 /// True if the backup stores its limits for duplicate detection before any
@@ -56,7 +63,7 @@ std::string objection_to_joining(const start_report& copy,
 }
 
 std::string objection_to(const start_report& copy, const restore_target& to) {
-  if (to.alone && joins(to))
+  if (to.alone && lists_another_node_first(to))
     return "--alone creates a new cluster. Remove cluster.members, or list "
            "this node first in it";
   if (to.alone && to.cluster_id == copy.cluster_id)
@@ -64,30 +71,49 @@ std::string objection_to(const start_report& copy, const restore_target& to) {
            "new id";
   if (to.alone)
     return "";
-  if (std::ranges::any_of(copy.replicas, has_other_members))
+  if (has_other_members(copy))
     return "the backup is from a cluster member, and a restored copy cannot "
-           "replace a member. Use --alone to create a new single-node cluster "
-           "from it";
-  return joins(to) ? objection_to_joining(copy, to) : "";
+           "replace a member. To replace one, run `member replace` in "
+           "jindou-shell and start the node with an empty data directory. Use "
+           "--alone to create a new single-node cluster from the backup";
+  return joins(copy, to) ? objection_to_joining(copy, to) : "";
+}
+
+void replace_with_noop(const tail_entry& x, state_change& out) {
+  auto head = record::peek(x.entry.bytes.span());
+  head.kind = record::kind::noop;
+  head.op = 0;
+  byte_vector noop(record::head_bytes);
+  record::stamp(noop, head);
+  out.drops.push_back({table::log, {number(x.pos)}});
+  out.puts.push_back({table::log, {number(x.pos), std::move(noop)}});
 }
 
 /// Makes a restored replica forget the cluster that the backup came from, by
-/// hiding the log entry that added that cluster's members. If the saved state
-/// does not include the entry yet, the entry is replaced with a no-op.
-/// Otherwise new members must start from a copy of the store, so that they
-/// never read the entry in the log.
+/// hiding the log entries that changed its membership. If the saved state does
+/// not include an entry yet, the entry is replaced with a no-op. Otherwise new
+/// members must start from a snapshot, so that they never read the entry in the
+/// log.
 void leave_cluster(replica_start& x, state_change& out) {
   if (x.cut.members.at > x.row.first_index)
     x.cut.apply_schema = state_by_copy;
+  for (const auto& t : x.tail)
+    if (t.entry.kind == record::kind::membership)
+      replace_with_noop(t, out);
+}
+
+/// Removes the member list from the replica of group 0, so that the node can
+/// start a new list with version 1.
+void forget_member_list(replica_start& x, bool stored, state_change& out) {
+  out.drops.push_back(
+    {table::control, {number(x.row.rep), std::string{member_list::name}}});
+  if (stored)
+    x.cut.apply_schema = state_by_copy;
   for (const auto& t : x.tail) {
-    if (t.entry.kind != record::kind::membership)
+    if (!member_list_in(t.entry.bytes.span()))
       continue;
-    auto head = record::peek(t.entry.bytes.span());
-    head.kind = record::kind::noop;
-    byte_vector noop(record::head_bytes);
-    record::stamp(noop, head);
-    out.drops.push_back({table::log, {number(t.pos)}});
-    out.puts.push_back({table::log, {number(t.pos), std::move(noop)}});
+    replace_with_noop(t, out);
+    x.cut.apply_schema = state_by_copy;
   }
 }
 
@@ -112,7 +138,8 @@ result<state_change> new_identity(const start_report& copy,
                                   std::int64_t now_ms) {
   if (auto why = objection_to(copy, to); !why.empty())
     return error{fault::membership, 0, 0, std::move(why)};
-  replica_origin as{to.alone || joins(to) ? to.node : copy.node_id, joins(to),
+  auto learner = joins(copy, to);
+  replica_origin as{to.alone || learner ? to.node : copy.node_id, learner,
                     replica_offset_of(data_uuid)};
   state_change res;
   auto put = [&res](const char* name, value x) {
@@ -124,14 +151,20 @@ result<state_change> new_identity(const start_report& copy,
   res.puts.push_back(bootstrap_uuid_row(as.learner ? copy.data_uuid : ""));
   // A learner catches up with the bootstrap node, so its restore does not roll
   // back anything that clients have seen.
-  if (!as.learner)
+  if (!learner) {
     put("restored_at", now_ms);
+    res.drops.push_back({table::store_meta, {member_list_row_name}});
+  }
   if (to.alone)
     put("cluster_id", to.cluster_id.empty() ? data_uuid : to.cluster_id);
   for (auto x : copy.replicas) {
+    if (!learner && x.row.group == 0)
+      forget_member_list(x, copy.members != nullptr, res);
     if (!x.healthy())
-      continue; // A corrupt replica is left unchanged.
-    leave_cluster(x, res);
+      continue; // A corrupt replica keeps its rows.
+    // A learner must keep the log and the state of the node that it follows.
+    if (!learner)
+      leave_cluster(x, res);
     name_replica(x, as);
     res.puts.push_back(put_of(x.row));
     res.puts.push_back(put_of(x.cut));

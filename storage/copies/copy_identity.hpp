@@ -32,9 +32,9 @@ struct store_lineage {
 /// Shape: `read_identity` has filled `x`.
 store_lineage lineage_of(const start_report& x);
 
-/// Describes the node for which a backup is restored. If `members` lists
-/// another node as the bootstrap node, the restored node becomes a learner. It
-/// then receives the log entries that are newer than the backup.
+/// Describes the node for which a backup is restored. If the backup is from
+/// another node, which `members` lists first, the restored node becomes a
+/// learner. It then receives the log entries that are newer than the backup.
 struct restore_target {
   node_id node = 1;
   /// The option `cluster.id`. May be empty.

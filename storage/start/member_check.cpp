@@ -24,19 +24,19 @@ std::string nodes_in_words(const std::vector<node_id>& nodes) {
 
 std::string misfit_of_replica(const replica_start& x, const start_report& found,
                               const std::vector<node_id>& listed) {
-  auto members = x.members();
-  if (members.all.size() == 1 && members.all.front().node == found.node_id)
+  if (x.members_are_only(found.node_id))
     return "";
   if (listed.empty())
     return "this data directory belongs to a cluster member, so you must set "
            "cluster.members. To continue without the other members, restore a "
            "backup with --alone";
   // With a member list, the option only says where to find the other nodes.
-  if (found.members)
+  auto voters = voting_nodes(x.members());
+  if (found.members || voters == std::vector{found.node_id})
     return "";
-  auto voters = voting_nodes(members);
+  // Only a restored copy is tied to the node that made the backup.
   if (voters.empty())
-    return x.last() > 1 && listed.front() == found.node_id
+    return !found.origin_uuid.empty() && listed.front() == found.node_id
              ? "this data directory was set up to join another bootstrap "
                "node. Do not list node "
                  + std::to_string(found.node_id) + " first in cluster.members"

@@ -17,6 +17,11 @@ raft::membership replica_start::members() const {
   return res;
 }
 
+bool replica_start::members_are_only(node_id node) const {
+  auto all = members().all;
+  return all.size() == 1 && all.front().node == node;
+}
+
 raft::restored restored_of(const replica_start& x) {
   raft::restored res;
   res.group = x.row.group;

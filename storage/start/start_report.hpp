@@ -58,6 +58,9 @@ struct replica_start {
 
   /// Returns the newest members of cut and tail; a guest has none.
   raft::membership members() const;
+
+  /// True if the group has one member, and that member is on `node`.
+  bool members_are_only(node_id node) const;
 };
 
 /// What a start found and how long it took.

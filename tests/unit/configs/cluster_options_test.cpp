@@ -28,7 +28,36 @@ TEST(cluster_options_test, reads_names_and_addresses_in_their_order) {
 
 TEST(cluster_options_test, treats_a_list_of_one_as_a_single_node) {
   EXPECT_EQ(error_for_members("1@im1:5400", {}), "");
-  EXPECT_TRUE(peer::member_ids("1@im1:5400").empty());
+  EXPECT_EQ(error_for_members("1@im1:5400"), "");
+  EXPECT_EQ(peer::member_ids("1@im1:5400"), std::vector<node_id>{1});
+}
+
+TEST(cluster_options_test, opens_the_peer_port_for_one_entry_only_if_safe) {
+  option_values x;
+  auto is_member = [&x] { return !peer::configured_ids(x).empty(); };
+  x.cluster.members = "1@127.0.0.1:1";
+  EXPECT_FALSE(is_member());
+  x.cluster.id = "east";
+  EXPECT_TRUE(is_member());
+  x.cluster.listen_addr = "[::1]:1";
+  EXPECT_TRUE(is_member());
+  x.cluster.listen_addr = "0.0.0.0:1";
+  EXPECT_FALSE(is_member());
+  x.cluster.listen_addr = "";
+  x.cluster.members = "1@im1:1";
+  EXPECT_FALSE(is_member());
+  x.cluster.tls_cert_file = x.cluster.tls_key_file = "file";
+  EXPECT_FALSE(is_member());
+  x.cluster.tls_ca_file = "file";
+  EXPECT_TRUE(is_member());
+}
+
+TEST(cluster_options_test, accepts_up_to_seven_members) {
+  std::string list;
+  for (char id = '1'; id <= '8'; ++id) {
+    list += std::string{id} + "@127.0.0.1:" + id + ",";
+    EXPECT_EQ(error_for_members(list).empty(), id <= '7') << list;
+  }
 }
 
 TEST(cluster_options_test, rejects_malformed_entries) {
@@ -39,8 +68,7 @@ TEST(cluster_options_test, rejects_malformed_entries) {
 }
 
 TEST(cluster_options_test, says_what_is_wrong_with_a_list) {
-  for (auto [list, words] : {std::pair{"1@a:1,2@b:1", "1, 3 or 5 nodes, not 2"},
-                             {"1@a:1,2@b:1,2@c:1", "node 2 twice"},
+  for (auto [list, words] : {std::pair{"1@a:1,2@b:1,2@c:1", "node 2 twice"},
                              {"1@a:1,2@b:1,3@b:1", "b:1 twice"},
                              {"1@0.0.0.0:1", "cluster.listen-addr"},
                              {"4@a:1,2@b:1,3@c:1", "node.id is 1"}})

@@ -1,9 +1,7 @@
-#include "storage/copies/restore.hpp"
 #include "tests/unit/storage/member_store.hpp"
+#include "tests/unit/storage/restore_copy.hpp"
 
 #include <gtest/gtest.h>
-
-#include <filesystem>
 
 namespace jindou::storage {
 
@@ -14,7 +12,9 @@ using test::says;
 class member_start_test : public testing::Test {
 protected:
   void SetUp() override {
-    ASSERT_EQ(bootstrap_node.open(), "");
+    // The bootstrap node is a single node that starts to grow.
+    ASSERT_EQ(open_with(bootstrap_node, ""), "");
+    ASSERT_EQ(open_with(bootstrap_node, test::member_store::three), "");
   }
 
   static std::string open_with(test::member_store& x, const char* members) {
@@ -26,14 +26,7 @@ protected:
   /// text, or an empty string on success.
   std::string copy(const test::member_store& into,
                    const restore_target& to) const {
-    test::temp_folder backup;
-    auto go_on = [](auto, auto) { return true; };
-    bootstrap_node.sql("PRAGMA wal_checkpoint(TRUNCATE)");
-    std::filesystem::copy_file(bootstrap_node.tables.path,
-                               copy_store_path(backup.path()));
-    EXPECT_TRUE(seal_copy(backup.path(), 5, go_on));
-    auto done = restore(backup.path(), into.folder.path(), go_on, to);
-    return done ? "" : done.error().context;
+    return test::restore_copy(bootstrap_node, into, to);
   }
 
   static constexpr auto two_first = "2@127.0.0.1:2,1@127.0.0.1:1,3@127.0.0.1:3";
@@ -44,18 +37,28 @@ protected:
 
 } // namespace
 
-TEST_F(member_start_test, starts_all_but_the_first_node_as_learners) {
-  ASSERT_EQ(learner.open(), "");
-  EXPECT_EQ(restored_of(bootstrap_node.start()).first_members.all.size(), 1U);
-  EXPECT_TRUE(restored_of(learner.start()).first_members.all.empty());
-  EXPECT_EQ(bootstrap_node.start().cut.apply_schema, state_by_log);
+TEST_F(member_start_test, starts_blank_with_several_members) {
+  for (node_id node : {1U, 2U}) {
+    test::member_store x{node};
+    ASSERT_EQ(x.open(), "");
+    EXPECT_TRUE(restored_of(x.start()).first_members.all.empty());
+    EXPECT_EQ(x.start().cut.apply_schema, state_by_log);
+    EXPECT_EQ(open_with(x, two_first), "");
+    EXPECT_TRUE(says(open_with(x, ""), "set cluster.members"));
+  }
+}
+
+TEST_F(member_start_test, starts_as_the_sole_voter_with_one_member) {
+  test::member_store x{1, "1@127.0.0.1:1"};
+  ASSERT_EQ(x.open(), "");
+  EXPECT_TRUE(x.start().members_are_only(1));
 }
 
 TEST_F(member_start_test, comes_back_as_another_replica_after_a_lost_disk) {
-  test::member_store again{1};
+  test::member_store again{2};
+  ASSERT_EQ(learner.open(), "");
   ASSERT_EQ(again.open(), "");
-  EXPECT_NE(again.start().row.replica_id,
-            bootstrap_node.start().row.replica_id);
+  EXPECT_NE(again.start().row.replica_id, learner.start().row.replica_id);
 }
 
 TEST_F(member_start_test, remembers_the_members_after_a_restart) {
@@ -70,13 +73,21 @@ TEST_F(member_start_test, remembers_the_members_after_a_restart) {
   }
 }
 
-TEST_F(member_start_test, rejects_a_list_with_another_bootstrap_node) {
-  EXPECT_TRUE(says(open_with(bootstrap_node, two_first), "List node 1 first"));
-  ASSERT_EQ(learner.open(), "");
+TEST_F(member_start_test, lets_a_single_node_grow_in_any_order) {
+  bootstrap_node.run(bootstrap_node.message("1"));
+  EXPECT_EQ(open_with(bootstrap_node, two_first), "");
+  EXPECT_EQ(open_with(bootstrap_node, ""), "") << "nobody has joined it yet";
+  test::member_store same{1, two_first};
+  ASSERT_EQ(copy(same, {1, "c", {2, 1, 3}}), "");
+  ASSERT_EQ(same.open(), "");
+  EXPECT_TRUE(same.start().members_are_only(1));
+}
+
+TEST_F(member_start_test, rejects_a_restored_learner_that_is_listed_first) {
+  bootstrap_node.run(bootstrap_node.message("1"));
+  ASSERT_EQ(copy(learner, as_learner), "");
   EXPECT_TRUE(
     says(open_with(learner, two_first), "join another bootstrap node"));
-  EXPECT_TRUE(says(open_with(learner, ""), "set cluster.members"));
-  EXPECT_EQ(open_with(bootstrap_node, ""), "") << "nobody has joined it yet";
 }
 
 TEST_F(member_start_test, rejects_other_members_after_the_bootstrap) {
@@ -138,7 +149,7 @@ TEST_F(member_start_test, refuses_a_copy_that_could_not_follow_or_would_vote) {
     says(copy(learner, {2, "d", {1, 2, 3}, true}), "cluster.members"));
   bootstrap_node.run(bootstrap_node.bootstrap());
   EXPECT_TRUE(says(copy(learner, as_learner), "cannot replace a member"));
-  EXPECT_TRUE(says(copy(learner, {}), "cannot replace a member"));
+  EXPECT_TRUE(says(copy(learner, {}), "`member replace`"));
 }
 
 TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
@@ -161,8 +172,9 @@ TEST_F(member_start_test, makes_a_new_cluster_of_one_from_a_member) {
 }
 
 TEST_F(member_start_test, restores_the_backup_of_a_node_other_than_1) {
-  bootstrap_node.sql("UPDATE store_meta SET value = 2 WHERE name = 'node_id'");
-  ASSERT_EQ(copy(learner, {}), "");
+  test::member_store second{2, ""};
+  ASSERT_EQ(second.open(), "");
+  ASSERT_EQ(test::restore_copy(second, learner, {}), "");
   EXPECT_EQ(open_with(learner, ""), "");
 }
 

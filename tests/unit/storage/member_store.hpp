@@ -43,17 +43,18 @@ public:
   }
 
   const storage::replica_start& start() const {
-    return drv.start_of(1);
+    return drv.start_of(group_);
   }
 
   storage::replica_store& replica() {
-    return *state_->find(1);
+    return *state_->find(group_);
   }
 
   /// Writes a record to the log and applies it.
   command::applied run(const byte_vector& rec) {
     auto h = record::peek(rec);
-    log_job job{1, 0, {}, {}, {{h.index, h.term, h.kind, shared_bytes{rec}}}};
+    log_job job{
+      group_, 0, {}, {}, {{h.index, h.term, h.kind, shared_bytes{rec}}}};
     drv.vote(job);
     last_at = drv.flush({job})->results.at(0).placed.at(0).first;
     std::vector<slot_id> changed;
@@ -91,9 +92,10 @@ public:
   /// voters, including this node.
   byte_vector bootstrap() {
     auto me = drv.report.node_id;
+    auto id = start().row.replica_id;
     raft::membership all{
       make.head().index + 1,
-      {{1, me % 3 + 1}, {2, (me + 1) % 3 + 1}, {start().row.replica_id, me}}};
+      {{id, me}, {id + 1, me % 3 + 1}, {id + 2, (me + 1) % 3 + 1}}};
     return make.other(record::kind::membership, encode(all));
   }
 
@@ -105,6 +107,12 @@ public:
       EXPECT_TRUE(drv.store->flush({nullptr, &step, {}, {}}));
       replica().done(step.what);
     }
+  }
+
+  /// Makes the test lead another group than 1. Call it before `open`.
+  void use_group(group_id group) {
+    group_ = group;
+    make = entry_maker{group};
   }
 
   /// Selects the SQLite VFS. Call it before `open`.
@@ -128,6 +136,7 @@ public:
   position last_at = 0;
 
 private:
+  group_id group_ = 1;
   std::unique_ptr<storage::state_store> state_;
 };
 

@@ -89,7 +89,7 @@ TEST_P(migration_test, is_atomic_under_power_loss_at_any_point) {
   former_store whole{GetParam()};
   ASSERT_EQ(whole.version(), 3);
   ASSERT_TRUE(whole.open());
-  EXPECT_EQ(whole.version(), schema::version);
+  EXPECT_EQ(whole.version(), schema::first_level_version);
   EXPECT_GT(whole.report.unnoted_to, 0U);
   auto power_cuts = 0;
   for (std::uint64_t calls = 1;; ++calls) {
@@ -101,7 +101,7 @@ TEST_P(migration_test, is_atomic_under_power_loss_at_any_point) {
     x.disk.power_on();
     ++power_cuts;
     ASSERT_TRUE(x.open());
-    EXPECT_EQ(x.version(), schema::version);
+    EXPECT_EQ(x.version(), schema::first_level_version);
     expect_same(x.report, whole.report);
   }
   EXPECT_GT(power_cuts, 10);

@@ -111,7 +111,7 @@ TEST_F(schema_test, opens_the_golden_store_of_schema_1) {
   EXPECT_EQ(x.cut.applied, 2U);
   EXPECT_EQ(drv.tail(1), std::vector<std::string>{"second"});
   drv.store.reset();
-  EXPECT_EQ(number("PRAGMA user_version"), schema::version);
+  EXPECT_EQ(number("PRAGMA user_version"), schema::first_level_version);
 }
 
 TEST_F(schema_test, makes_the_tables_in_a_file_of_version_0) {

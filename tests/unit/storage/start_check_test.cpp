@@ -186,6 +186,7 @@ TEST_F(start_check_test, waited_for_a_replica_that_is_not_its_only_voter) {
     run("UPDATE cut SET members = " + members({self}) + " WHERE rep = 2");
   }
   idle.id = 8;
+  test::edit(drv.options.config)->cluster.members = "1@a:1,2@b:1";
   run("UPDATE cut SET members = " + members({self, idle}) + " WHERE rep = 2");
   drv.open();
   EXPECT_TRUE(drv.start_of(1).healthy()) << "learners do no harm";
