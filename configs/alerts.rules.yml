@@ -1,6 +1,9 @@
 # Prometheus alert rules for a jindou node. The node also evaluates the same rules
 # itself. Its log and the `alerts` command of jindou-shell use the same names.
 # docs/operate/monitoring.md says what to do about each alert.
+#
+# Rules about a momentary state use its median over a minute. `for` alone would never
+# fire for a state that comes and goes.
 groups:
   - name: jindou
     rules:
@@ -62,7 +65,7 @@ groups:
           summary: >-
             {{ $labels.instance }}: the daily backup failed, is suspect or is overdue
       - alert: JindouRetentionHeld
-        expr: jindou_retention_held_groups > 0
+        expr: quantile_over_time(0.5, jindou_retention_held_groups[1m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -75,21 +78,44 @@ groups:
           summary: >-
             {{ $labels.instance }}: corrupt messages: {{ $value }}. See the node's log.
       - alert: JindouMemberMissing
-        expr: jindou_cluster_incomplete > 0
+        expr: quantile_over_time(0.5, jindou_cluster_incomplete[1m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: >-
             {{ $labels.instance }}: a cluster member is missing. See /readyz.
+      - alert: JindouMemberUnstable
+        # The threshold is 3. `increase` extrapolates, so its result is not an integer.
+        expr: increase(jindou_member_outages_total[5m]) > 2.5
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: node {{ $labels.member }} stopped responding at
+            least 3 times in 5 minutes
+      - alert: JindouMemberJobStuck
+        expr: quantile_over_time(0.5, jindou_member_job_stuck[1m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the member change or rebuild of node
+            {{ $labels.member }} is stuck. Run `member list`.
+      - alert: JindouUpgradeNotFinalized
+        expr: jindou_upgrade_due > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the upgrade is not finalized. Run `upgrade status`.
       - alert: JindouGroupsLeaderless
-        expr: jindou_raft_groups_leaderless > 0
+        expr: quantile_over_time(0.5, jindou_raft_groups_leaderless[1m]) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: >-
             {{ $labels.instance }}: some Raft groups have no leader
       - alert: JindouNodeLagging
-        expr: jindou_raft_lag_entries > 100000
+        expr: quantile_over_time(0.5, jindou_raft_lag_entries[1m]) > 100000
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -102,7 +128,7 @@ groups:
           summary: >-
             {{ $labels.instance }}: replicas have reached different states
       - alert: JindouClockAhead
-        expr: jindou_clock_ahead > 0
+        expr: quantile_over_time(0.5, jindou_clock_ahead[1m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -10,6 +10,7 @@
 #include "messages/actors.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/peers/member_request.hpp"
 #include "messages/peers/peer_status.hpp"
 #include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
@@ -51,6 +52,8 @@ struct store_state {
 struct node_parts {
   std::string version;
   std::uint32_t node = 0;
+  /// The name of the cluster in the store. A single node has one too.
+  std::string cluster_id;
   std::chrono::steady_clock::time_point started;
   std::shared_ptr<user_directory> users;
   std::shared_ptr<channel_directory> channels;
@@ -83,6 +86,7 @@ struct node_parts {
   std::function<std::string()> not_ready;
   std::function<std::shared_ptr<const raft_snapshot>()> raft;
   std::function<void(group_id, node_id, reply_ptr<void>)> transfer;
+  std::function<void(member_request, reply_ptr<std::string>)> change;
   std::function<peer::transport_status()> links
     = [] { return peer::transport_status{}; };
   /// Forwards shell commands to the other cluster members. Null on a single

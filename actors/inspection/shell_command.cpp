@@ -4,6 +4,7 @@
 #include "actors/inspection/commands/cluster_commands.hpp"
 #include "actors/inspection/commands/hold_commands.hpp"
 #include "actors/inspection/commands/live_names.hpp"
+#include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
@@ -12,6 +13,29 @@
 #include <utility>
 
 namespace jindou::actors::inspection {
+
+std::vector<command_form> shell_command::all_forms() const {
+  if (forms.empty())
+    return {{usage, sentence, example}};
+  return forms;
+}
+
+bool shell_command::operates(const request& asked) const {
+  return needs == role::operate
+         || (!asked.arguments.empty()
+             && std::ranges::count(admin_arguments, asked.arguments[0]) > 0);
+}
+
+decltype(shell_command::complete)
+first_words_of(std::vector<command_form> forms) {
+  return [all = std::move(forms)](std::string_view begin, std::size_t) {
+    std::vector<std::string> res;
+    for (const auto& x : all)
+      if (x.first_word().starts_with(begin))
+        res.emplace_back(x.first_word());
+    return res;
+  };
+}
 
 void registry::add(shell_command x) {
   all_.push_back(std::move(x));
@@ -33,6 +57,8 @@ registry all_commands(const node_parts& of) {
   add_trace_commands(all, of);
   add_hold_commands(all, of);
   add_cluster_commands(all, of);
+  add_member_command(all, of);
+  add_upgrade_command(all, of);
   add_config_command(all, of);
   add_kick_command(all, of);
   add_quarantine_command(all, of);

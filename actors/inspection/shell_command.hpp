@@ -11,15 +11,25 @@
 
 namespace jindou::actors::inspection {
 
+/// One way to call a command, as `help` and the man page list it.
+struct command_form {
+  /// The syntax after the command name, such as `remove ID`.
+  std::string_view usage, sentence, example;
+
+  std::string_view first_word() const {
+    return usage.substr(0, usage.find(' '));
+  }
+};
+
 /// The definition of one shell command: its syntax, its help text and the
 /// function that runs it.
 struct shell_command {
   /// The command name. It is a single word, such as `top`.
   std::string_view name;
   role needs = role::look;
-  /// A first argument that requires `role::operate` although the command is
+  /// The first arguments that require `role::operate` although the command is
   /// otherwise read-only, such as `drop` in `quarantine drop`.
-  std::string_view admin_argument;
+  std::vector<std::string_view> admin_arguments;
   /// The syntax of the arguments, such as `user:ID|channel:ID/TYPE`. Empty if
   /// the command has no arguments.
   std::string_view usage;
@@ -27,6 +37,8 @@ struct shell_command {
   std::string_view sentence;
   /// A complete, valid command line, such as `top channel --limit 5`.
   std::string_view example;
+  /// The actions of a command that has several, such as `member add`.
+  std::vector<command_form> forms;
   std::size_t arguments_min = 0;
   std::size_t arguments_max = 0;
   std::vector<option> options;
@@ -46,7 +58,18 @@ struct shell_command {
   std::function<std::vector<std::string>(std::string_view begin,
                                          std::size_t limit)>
     complete;
+
+  /// Returns `forms`, or the only form of a command without actions.
+  std::vector<command_form> all_forms() const;
+
+  /// True if the command needs `role::operate` with these arguments.
+  bool operates(const request& asked) const;
 };
+
+/// Returns a function for `shell_command::complete` that offers the names of
+/// the actions in `forms`.
+decltype(shell_command::complete)
+first_words_of(std::vector<command_form> forms);
 
 /// The list of all shell commands, in the order in which `help` shows them.
 class registry {

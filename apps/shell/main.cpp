@@ -42,8 +42,10 @@ std::string examples() {
   std::string res
     = "Commands, each shown as an example (run `help COMMAND` for details):\n";
   auto known = jindou::actors::inspection::known_commands();
-  for (auto& x : known.all())
-    res += "  " + std::string{x.example}
+  for (auto& command : known.all())
+    for (auto& x : command.all_forms())
+      res
+        += "  " + std::string{x.example}
            + std::string(x.example.size() < 36 ? 36 - x.example.size() : 1, ' ')
            + std::string{x.sentence} + "\n";
   return res;
@@ -55,8 +57,8 @@ constexpr const char* footer
     "Every list accepts --limit ROWS and --sort COLUMN.\n"
     "Every command accepts --json, -o FORMAT and --watch INTERVAL.\n\n"
     "Exit codes: 0 success, 1 command failed, 2 wrong usage,\n"
-    "3 cannot connect, 4 secret or command rejected, 5 node unhealthy,\n"
-    "130 interrupted.\n";
+    "3 cannot connect, 4 secret or command rejected, 5 node unhealthy or\n"
+    "`member can-stop` says no, 130 interrupted.\n";
 
 void add_options(CLI::App& app, arguments& to) {
   app.add_option(

@@ -41,11 +41,12 @@ std::string man_page(const CLI::App& app, std::string_view notes) {
     append_item(res, x->get_name(), x->get_description());
   res += ".SH COMMANDS\n";
   auto known = actors::inspection::known_commands();
-  for (auto& x : known.all()) {
-    append_item(res, std::string{x.name} + " " + std::string{x.usage},
-                x.sentence);
-    res += ".br\nExample: " + plain(x.example) + "\n";
-  }
+  for (auto& command : known.all())
+    for (auto& x : command.all_forms()) {
+      append_item(res, std::string{command.name} + " " + std::string{x.usage},
+                  x.sentence);
+      res += ".br\nExample: " + plain(x.example) + "\n";
+    }
   res += ".SH NOTES\n.nf\n" + plain(notes) + ".fi\n";
   res += ".SH FILES\n";
   append_item(res, "operate.secret, look.secret",

@@ -3,6 +3,7 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace jindou {
 
@@ -153,13 +154,20 @@ void metrics::gauge(std::string name, std::string help, std::string labels,
 }
 
 std::vector<metrics::gauge_value> metrics::gauges() const {
-  std::unique_lock guard{mx_};
-  auto all = gauges_;
-  guard.unlock(); // some read all that lives
   std::vector<gauge_value> res;
-  for (auto& g : all)
-    res.push_back({g.name, g.help, g.labels, g.read()});
-  return res;
+  // Gauges are read without the lock, because some are slow and some register
+  // further gauges, which then belong to the same result.
+  for (std::size_t i = 0;; ++i) {
+    std::unique_lock guard{mx_};
+    if (i == gauges_.size())
+      return res;
+    auto x = gauges_[i];
+    guard.unlock();
+    // A gauge returns NaN while its subject does not exist.
+    if (auto value = x.read(); !std::isnan(value))
+      res.push_back(
+        {std::move(x.name), std::move(x.help), std::move(x.labels), value});
+  }
 }
 
 } // namespace jindou

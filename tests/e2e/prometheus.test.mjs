@@ -62,12 +62,15 @@ test('each alert rule fires in its intended situation', async () => {
 });
 
 test('rules and dashboard ask for metrics that exist', async (t) => {
-  // The dashboard uses link metrics, which only a cluster member has.
+  // Both files use metrics that only a cluster member has.
   const cluster = await Cluster.start();
   t.after(() => cluster.discard());
-  for (const [path, of] of [['alerts.rules.yml', node],
-    ['grafana.json', cluster.node(1)]]) {
-    const known = new Set((await page(of)).match(/^[a-z]\w*/gm));
+  const text = await eventually(async () => {
+    const now = await page(cluster.node(1));
+    return now.includes('jindou_member_outages_total') && now;
+  }, 'the first sample of the members');
+  const known = new Set(text.match(/^[a-z]\w*/gm));
+  for (const path of ['alerts.rules.yml', 'grafana.json']) {
     const asked = (await readFile(file(`../../configs/${path}`), 'utf8'))
       .match(/\bjindou_\w+/g);
     assert.ok(asked.length > 5);

@@ -19,9 +19,21 @@ std::int64_t delay_of(const alert& x) {
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouBackupMissing"
              || x.rule == "JindouReplicasDiffer"
+             || x.rule == "JindouMemberUnstable"
              || x.rule.starts_with("JindouWebhook")
            ? 0
            : alert_delay_ms;
+}
+
+/// An active alert about a momentary state ends after a pause of this length.
+constexpr std::int64_t pause_ms_max = 15'000;
+
+/// True if the rule of `x` checks a momentary state that can come and go. The
+/// other rules with a delay look at a whole minute, or at a lasting state.
+bool can_flap(const alert& x) {
+  return x.rule == "JindouMemberMissing" || x.rule == "JindouGroupsLeaderless"
+         || x.rule == "JindouNodeLagging" || x.rule == "JindouClockAhead"
+         || x.rule == "JindouRetentionHeld" || x.rule == "JindouMemberJobStuck";
 }
 
 std::string event_name(event_type x) {
@@ -122,30 +134,62 @@ std::vector<alert> broken_rules(const cluster_figures& x) {
     res.push_back({"JindouClockAhead", "cluster",
                    "the clock of this node is more than an hour ahead of the "
                    "other members"});
+  if (x.upgrade.due)
+    res.push_back(
+      {"JindouUpgradeNotFinalized", "cluster",
+       "all members that are alive are upgraded. " + x.upgrade.next});
+  return res;
+}
+
+std::vector<alert> broken_rules(const std::vector<member_health>& members) {
+  std::vector<alert> res;
+  for (const auto& x : members) {
+    auto name = fmt::format("node {}", x.node);
+    if (x.recent_outages >= 3)
+      res.push_back(
+        {"JindouMemberUnstable", name,
+         fmt::format("it stopped responding to this node {} times in the last "
+                     "5 minutes (threshold: 3)",
+                     x.recent_outages)});
+    if (!x.stuck.empty())
+      res.push_back({"JindouMemberJobStuck", name,
+                     "its member change or rebuild is stuck: " + x.stuck});
+  }
   return res;
 }
 
 alert_book::changes alert_book::note(std::vector<alert> broken,
                                      std::int64_t now_ms) {
   changes res;
+  auto passed_ms = std::max<std::int64_t>(now_ms - noted_ms_, 0);
+  noted_ms_ = now_ms;
   std::vector<entry> now;
   for (auto& x : broken) {
-    auto same = [&x](auto& e) {
+    auto known = std::ranges::find_if(all_, [&x](auto& e) {
       return e.what.rule == x.rule && e.what.what == x.what;
-    };
-    auto known = std::find_if(all_.begin(), all_.end(), same);
-    x.since_ms = known == all_.end() ? now_ms : known->what.since_ms;
-    auto was = known != all_.end() && known->active;
-    auto is = was || now_ms - x.since_ms >= delay_of(x);
-    if (is && !was)
-      res.begun.push_back(x);
-    if (known != all_.end())
+    });
+    x.since_ms = now_ms;
+    auto& e = now.emplace_back(entry{std::move(x)});
+    if (known != all_.end()) {
+      e.what.since_ms = known->what.since_ms;
+      e.active = known->active;
+      e.violated_ms = known->violated_ms + passed_ms;
       all_.erase(known);
-    now.push_back({std::move(x), is});
+    }
+    if (!e.active && e.violated_ms >= delay_of(e.what)) {
+      e.active = true;
+      res.begun.push_back(e.what);
+    }
+    if (e.active)
+      e.violated_ms = pause_ms_max;
   }
-  for (auto& x : all_)
-    if (x.active)
-      res.ended.push_back(std::move(x.what));
+  for (auto& e : all_) {
+    e.violated_ms -= passed_ms;
+    if (can_flap(e.what) && e.violated_ms > 0)
+      now.push_back(std::move(e));
+    else if (e.active)
+      res.ended.push_back(std::move(e.what));
+  }
   all_ = std::move(now);
   return res;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/member_trend.hpp"
 #include "actors/inspection/alerts/trend.hpp"
 
 #include <array>
@@ -72,8 +73,15 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
 /// Returns an alert for each rule about the cluster that is violated now.
 std::vector<alert> broken_rules(const cluster_figures& x);
 
+/// Returns an alert for each member that is unstable or whose job is stuck.
+std::vector<alert> broken_rules(const std::vector<member_health>& members);
+
 /// Tracks since when each rule has been violated. An alert becomes active when
 /// the violation has lasted for the delay of its rule.
+///
+/// A rule about a momentary state, such as a missing member, can be violated
+/// most of the time but never for long. For such a rule, a pause in the
+/// violation does not restart the delay. It only subtracts its own length.
 class alert_book {
 public:
   struct changes {
@@ -92,9 +100,12 @@ private:
   struct entry {
     alert what;
     bool active = false;
+    /// The time in violation, minus the pauses.
+    std::int64_t violated_ms = 0;
   };
 
   std::vector<entry> all_;
+  std::int64_t noted_ms_ = 0;
 };
 
 } // namespace jindou::actors::inspection

@@ -25,6 +25,8 @@ cluster_figures figures_of(const raft_snapshot& x) {
   res.total = x.total;
   res.clock_ahead = x.clock_ahead;
   res.missing = x.missing;
+  res.upgrade = upgrade_state_of(x);
+  res.members = x.members;
   for (auto& group : x.groups) {
     if (group.role == "aside")
       continue;

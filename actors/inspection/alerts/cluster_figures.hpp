@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/inspection/alerts/upgrade_state.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace jindou::actors::inspection {
 
@@ -29,6 +31,8 @@ struct cluster_figures {
   raft_snapshot::totals total;
   bool clock_ahead = false;
   std::string missing;
+  upgrade_state upgrade;
+  std::vector<raft_snapshot::member> members;
 };
 
 cluster_figures figures_of(const raft_snapshot& x);

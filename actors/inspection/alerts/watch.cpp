@@ -29,8 +29,12 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
                               trend_.usual_rate(pool::channel),
                               trend_.usual_rate(pool::pusher)},
                              lost_ ? lost_() : lost_messages{});
-  if (cluster_)
-    std::ranges::move(broken_rules(cluster_()), std::back_inserter(broken));
+  if (cluster_) {
+    auto cluster = cluster_();
+    now->members = member_trend_.add(cluster.members, steady_ns / 1'000'000);
+    std::ranges::move(broken_rules(cluster), std::back_inserter(broken));
+    std::ranges::move(broken_rules(now->members), std::back_inserter(broken));
+  }
   find_webhook_faults(broken, now->minute, webhooks());
   auto changes = book_.note(std::move(broken), wall_ms);
   for (auto& x : changes.begun)

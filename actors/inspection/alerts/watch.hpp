@@ -20,6 +20,7 @@ struct watch_report {
   tally moment;
   tally minute;
   pool_loads loads{};
+  std::vector<member_health> members;
   std::vector<alert> alerts;
 };
 
@@ -66,6 +67,7 @@ private:
   cluster_fun cluster_;
   std::function<std::vector<webhook_state>()> hooks_;
   trend trend_;
+  member_trend member_trend_;
   alert_book book_;
   std::int64_t next_ns_ = 0;
   std::atomic<std::shared_ptr<const watch_report>> last_{

@@ -46,12 +46,12 @@ table no_such_group() {
 
 table nodes_table(const node_parts& of, const request&) {
   std::string address;
-  if (auto all = peer::parse_members(of.config->cluster.members))
-    for (auto& x : *all)
-      if (x.node == of.node)
-        address = to_string(x);
+  auto cluster = of.raft();
+  for (auto& x : cluster->members)
+    if (x.listed.node() == of.node)
+      address = to_string(x.listed.address);
   auto why = of.not_ready();
-  auto sums = figures_of(*of.raft());
+  auto sums = figures_of(*cluster);
   table res;
   res.columns = {{"node", kind::number},
                  {"address"},
@@ -104,7 +104,7 @@ table group_table(const raft_snapshot::group& x, node_id self) {
   all.push_back({self, x.last, x.applied});
   std::ranges::sort(all, {}, &raft_snapshot::peer::node);
   for (auto& one : all) {
-    auto votes = std::ranges::count(x.members, one.node, &raft::member::node);
+    auto votes = std::ranges::count(x.voters(), one.node);
     std::string role = votes != 0 ? "follower" : "guest";
     if (one.node == self || one.node == x.leader)
       role = one.node == self ? x.role : "leader";
@@ -129,7 +129,7 @@ table raft_table(const node_parts& of, const request& asked) {
     res.rows.push_back({std::to_string(x.id), std::string{x.role},
                         x.has_read_lease ? "yes" : "no", leader_cell(x)});
     add_cells(
-      res, {x.term, x.members.size(), x.last, x.commit, x.applied, x.waiting});
+      res, {x.term, x.voters().size(), x.last, x.commit, x.applied, x.waiting});
   }
   return res;
 }
@@ -159,9 +159,10 @@ void transfer_lead(const node_parts& of, const request& asked,
   auto* group = group_named(*all, asked.arguments[0]);
   if (group == nullptr)
     return answer->answer(no_such_group());
-  auto to = std::ranges::find(group->members, asked.arguments[1],
-                              [](auto& x) { return std::to_string(x.node); });
-  if (to == group->members.end())
+  auto voters = group->voters();
+  auto to = std::ranges::find(voters, asked.arguments[1],
+                              [](node_id x) { return std::to_string(x); });
+  if (to == voters.end())
     return answer->answer(
       ended(outcome::usage, "that node is not a voter of this Raft group"));
   auto name = "node " + asked.arguments[1];
@@ -172,14 +173,14 @@ void transfer_lead(const node_parts& of, const request& asked,
         : ended(outcome::failed, name + " did not become" + lead
                                    + ". Run `lag` to see whether it lags."));
   };
-  if (group->members.size() == 1)
+  if (voters.size() == 1)
     return done({});
   auto links = of.links().links;
   if (std::ranges::any_of(links,
-                          [&](auto& x) { return x.node == to->node && !x.up; }))
+                          [&](auto& x) { return x.node == *to && !x.up; }))
     return answer->answer(
       ended(outcome::failed, name + " is not connected to this node"));
-  of.transfer(group->id, to->node, make_reply<void>(done));
+  of.transfer(group->id, *to, make_reply<void>(done));
 }
 
 } // namespace

@@ -4,8 +4,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-std::vector<std::string> row_of(const shell_command& x) {
-  std::string line{x.name};
+std::vector<std::string> row_of(std::string_view name, const command_form& x) {
+  std::string line{name};
   if (!x.usage.empty())
     line += " " + std::string{x.usage};
   return {std::move(line), std::string{x.sentence}, std::string{x.example}};
@@ -15,7 +15,8 @@ table about_all(const std::vector<shell_command>& all) {
   table res;
   res.columns = {{"command"}, {"does"}, {"example"}};
   for (auto& x : all)
-    res.rows.push_back(row_of(x));
+    for (auto& form : x.all_forms())
+      res.rows.push_back(row_of(x.name, form));
   res.notes.emplace_back("Run `help COMMAND` for details. Every list accepts "
                          "--limit ROWS and --sort COLUMN.");
   return res;
@@ -23,16 +24,22 @@ table about_all(const std::vector<shell_command>& all) {
 
 table about(const shell_command& x) {
   table res;
-  auto row = row_of(x);
+  auto row = row_of(x.name, {x.usage, x.sentence, x.example});
   res.facts = {{"usage", row[0]}, {"does", row[1]}, {"example", row[2]}};
+  std::string admin;
+  for (auto word : x.admin_arguments)
+    admin += (admin.empty() ? "`" : ", `") + std::string{word} + "`";
   if (x.needs == role::operate)
     res.facts.push_back({"needs", "operate.secret"});
-  else if (!x.admin_argument.empty())
-    res.facts.push_back(
-      {"needs", "operate.secret for `" + std::string{x.admin_argument} + "`"});
+  else if (!admin.empty())
+    res.facts.push_back({"needs", "operate.secret for " + admin});
   res.columns = {{"option"}, {"does"}};
   for (auto& o : x.options)
     res.rows.push_back({"--" + std::string{o.name}, std::string{o.sentence}});
+  for (auto& form : x.forms) {
+    row = row_of(x.name, form);
+    res.notes.push_back(row[0] + ": " + row[1] + ".");
+  }
   return res;
 }
 

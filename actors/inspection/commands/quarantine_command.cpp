@@ -81,7 +81,7 @@ void run(const node_parts& of, const request& r,
 void add_quarantine_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "quarantine";
-  x.admin_argument = "drop";
+  x.admin_arguments = {"drop"};
   x.usage = "ls|show NO|drop NO|drop all";
   x.sentence = "List, show or delete the events that were quarantined after "
                "two failures";

@@ -140,9 +140,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   auto count = asked->arguments.size();
   if (count < found->arguments_min || count > found->arguments_max)
     return refuse(outcome::usage, usage_of(*found));
-  auto operates = found->needs == role::operate
-                  || (!found->admin_argument.empty() && count > 0
-                      && asked->arguments.front() == found->admin_argument);
+  auto operates = found->operates(*asked);
   if (operates && as != role::operate)
     return refuse(outcome::refused, "this command needs operate.secret, but "
                                     "the shell uses the read-only look.secret");

@@ -6,6 +6,9 @@
 
 #include <algorithm>
 #include <functional>
+#include <limits>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -15,6 +18,10 @@ namespace {
 
 using actors::inspection::cluster_figures;
 using actors::inspection::figures_of;
+using actors::inspection::member_health;
+
+/// The value of a gauge whose subject does not exist. A scrape leaves it out.
+constexpr double absent = std::numeric_limits<double>::quiet_NaN();
 
 /// Registers several gauges that have the same labels and read their values
 /// from the same kind of snapshot.
@@ -22,23 +29,40 @@ template <class T>
 struct gauge_source {
   metrics& to;
   std::string labels;
-  std::function<T()> look;
+  std::function<std::optional<T>()> look;
 
   void add(const char* name, const char* help,
            std::function<std::uint64_t(const T&)> read, double unit = 1) const {
     to.gauge(name, help, labels, [of = look, f = std::move(read), unit] {
-      return unit * static_cast<double>(f(of()));
+      auto x = of();
+      return x ? unit * static_cast<double>(f(*x)) : absent;
     });
   }
 };
 
-/// Returns the element of `all` whose member `key` equals `wanted`, or a
-/// default-constructed element if there is none.
-template <class T>
-T element_of(const std::vector<T>& all, std::uint32_t T::*key,
-             std::uint32_t wanted) {
-  auto at = std::ranges::find(all, wanted, key);
-  return at == all.end() ? T{} : *at;
+/// Gives each element of a changing list its own gauges. The list is
+/// `std::invoke(list, source())`, and `key` identifies an element and is the
+/// value of `label`. Each scrape calls `add` for the elements that are new, and
+/// leaves out the gauges of those that are gone. Only one thread may scrape.
+template <class T, class Source, class List, class Key>
+void add_for_each(metrics& to, const char* label, Source source, List list,
+                  Key key, void (*add)(const gauge_source<T>&)) {
+  auto known = std::make_shared<std::set<std::uint32_t>>();
+  to.gauge("", "", "", [=, &to] {
+    auto now = source();
+    for (const auto& x : std::invoke(list, now)) {
+      auto id = std::invoke(key, x);
+      if (!known->insert(id).second)
+        continue;
+      add({to, fmt::format(R"({}="{}")", label, id), [=] {
+             auto later = source();
+             const auto& all = std::invoke(list, later);
+             auto at = std::ranges::find(all, id, key);
+             return at == all.end() ? std::nullopt : std::optional{*at};
+           }});
+    }
+    return absent;
+  });
 }
 
 void add_raft_totals(const gauge_source<raft_snapshot::totals>& x) {
@@ -74,6 +98,74 @@ void add_raft_totals(const gauge_source<raft_snapshot::totals>& x) {
         "digests at the same log index. Any value above 0 means that replicas "
         "have diverged.",
         &of::digests_differing);
+}
+
+void add_snapshot_totals(const gauge_source<raft_snapshot::totals>& x) {
+  using of = raft_snapshot::totals;
+  x.add("jindou_snapshots_installed_total",
+        "Number of snapshots of Raft groups that this node has installed.",
+        &of::snapshots_installed);
+  x.add("jindou_snapshot_sent_bytes_total",
+        "Bytes of snapshots that this node has sent to other members.",
+        &of::snapshot_bytes_sent);
+  x.add("jindou_snapshot_received_bytes_total",
+        "Bytes of snapshots that this node has received from other members.",
+        &of::snapshot_bytes_received);
+}
+
+void add_upgrade_gauges(const gauge_source<cluster_figures>& x) {
+  x.add("jindou_feature_level",
+        "Lowest feature level of the Raft groups on this node, or 0 if the "
+        "node has not joined any group yet.",
+        [](const cluster_figures& sums) { return sums.upgrade.level; });
+  x.add("jindou_upgrade_due",
+        "1 if all members that are alive are upgraded and the cluster waits "
+        "for the shell command upgrade finalize, otherwise 0.",
+        [](const cluster_figures& sums) { return sums.upgrade.due; });
+}
+
+void add_group_gauges(const gauge_source<raft_snapshot::group>& x) {
+  x.add("jindou_raft_term",
+        "Current Raft term of a group on this node. The label group is the "
+        "id of the Raft group.",
+        &raft_snapshot::group::term);
+  x.add("jindou_raft_leader",
+        "Node id of the leader of a Raft group, or 0 if this node knows no "
+        "leader. The label group is the id of the Raft group.",
+        &raft_snapshot::group::leader);
+}
+
+void add_member_counts(metrics& to,
+                       const std::shared_ptr<cluster::host_port>& host) {
+  using enum member_state;
+  for (auto state : {active, awaited, joining, leaving, lost})
+    to.gauge("jindou_cluster_members",
+             "Number of cluster members in a state. The label state is active, "
+             "awaited, joining, leaving or lost.",
+             fmt::format(R"(state="{}")", to_string(state)), [host, state] {
+               return static_cast<double>(std::ranges::count(
+                 host->snapshot()->members, state,
+                 [](const auto& x) { return x.listed.state; }));
+             });
+}
+
+void add_job_gauges(const gauge_source<raft_snapshot::member>& x) {
+  x.add("jindou_snapshot_left_bytes",
+        "Estimated bytes of snapshots that a member still has to receive. The "
+        "label member is its node id.",
+        [](const raft_snapshot::member& of) { return of.copy.bytes_left; });
+}
+
+void add_health_gauges(const gauge_source<member_health>& x) {
+  x.add("jindou_member_outages_total",
+        "Number of times that a member stopped responding to this node, which "
+        "checks every 5 seconds. The label member is its node id.",
+        &member_health::outages);
+  x.add("jindou_member_job_stuck",
+        "1 if the addition, replacement, removal or rebuild of a member is "
+        "blocked or has made no progress for a minute, otherwise 0. The label "
+        "member is its node id.",
+        [](const member_health& of) { return !of.stuck.empty(); });
 }
 
 void add_link_gauges(const gauge_source<peer::link_status>& x) {
@@ -118,9 +210,12 @@ void add_link_gauges(const gauge_source<peer::link_status>& x) {
 
 void add_raft_gauges(metrics& to,
                      const std::shared_ptr<cluster::host_port>& host) {
-  add_raft_totals({to, "", [host] { return host->snapshot()->total; }});
+  auto totals = [host] { return host->snapshot()->total; };
+  add_raft_totals({to, "", totals});
+  add_snapshot_totals({to, "", totals});
   using of = cluster_figures;
   gauge_source<of> x{to, "", [host] { return figures_of(*host->snapshot()); }};
+  add_upgrade_gauges(x);
   x.add("jindou_raft_groups_led", "Number of Raft groups that this node leads.",
         &of::led);
   x.add("jindou_raft_groups_leaderless",
@@ -151,29 +246,22 @@ void add_raft_gauges(metrics& to,
 void add_member_gauges(
   metrics& to, const std::shared_ptr<cluster::host_port>& host,
   const std::shared_ptr<cluster::link::transport_port>& peer_transport,
-  const std::vector<node_id>& others) {
-  using group = raft_snapshot::group;
-  auto first = host->snapshot();
-  for (auto& one : first->groups) {
-    auto look = [host, id = one.id] {
-      return element_of(host->snapshot()->groups, &group::id, id);
-    };
-    gauge_source<group> x{to, fmt::format(R"(group="{}")", one.id), look};
-    x.add("jindou_raft_term",
-          "Current Raft term of a group on this node. The label group is the "
-          "id of the Raft group.",
-          &group::term);
-    x.add("jindou_raft_leader",
-          "Node id of the leader of a Raft group, or 0 if this node knows no "
-          "leader. The label group is the id of the Raft group.",
-          &group::leader);
-  }
-  for (auto node : others)
-    add_link_gauges(
-      {to, fmt::format(R"(peer="{}")", node), [peer_transport, node] {
-         return element_of(peer_transport->status().links,
-                           &peer::link_status::node, node);
-       }});
+  const std::shared_ptr<const actors::inspection::watch>& watch) {
+  auto snapshot = [host] { return host->snapshot(); };
+  add_member_counts(to, host);
+  add_for_each(to, "group", snapshot, &raft_snapshot::groups,
+               &raft_snapshot::group::id, add_group_gauges);
+  add_for_each(
+    to, "member", snapshot, &raft_snapshot::members,
+    [](const raft_snapshot::member& x) { return x.listed.node(); },
+    add_job_gauges);
+  add_for_each(
+    to, "member", [watch] { return watch->last(); },
+    &actors::inspection::watch_report::members, &member_health::node,
+    add_health_gauges);
+  add_for_each(
+    to, "peer", [peer_transport] { return peer_transport->status(); },
+    &peer::transport_status::links, &peer::link_status::node, add_link_gauges);
   to.gauge(
     "jindou_links_refused_total",
     "Number of connections between cluster members that closed before they "

@@ -154,9 +154,8 @@ void node::impl::add_gauges() {
   backup_scheduler_->add_gauges(*stats_);
   certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
-  auto others = peer::configured_ids(*config_);
-  if (std::erase(others, replicas_->node()) != 0)
-    add_member_gauges(*stats_, replicas_->host(), peers_, others);
+  if (peers_)
+    add_member_gauges(*stats_, replicas_->host(), peers_, watch_);
   add_store_gauges(*stats_, replicas_.get());
   auto add = [this](const char* name, const char* help, const char* labels,
                     std::function<double()> read) {

@@ -50,6 +50,9 @@ void add_cluster_parts(
   to.transfer = [host](group_id group, node_id whom, reply_ptr<void> done) {
     host->transfer(group, whom, std::move(done));
   };
+  to.change = [host](member_request what, reply_ptr<std::string> done) {
+    host->change(std::move(what), std::move(done));
+  };
   if (peers)
     to.links = [peers] { return peers->status(); };
 }
@@ -75,6 +78,7 @@ inspection::node_parts node::impl::node_parts_of() {
   inspection::node_parts x;
   x.version = configs::version;
   x.node = replicas_->node();
+  x.cluster_id = replicas_->first_handshake().cluster_id;
   x.started = started_;
   x.users = users_;
   x.channels = channels_;

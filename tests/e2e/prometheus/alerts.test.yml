@@ -176,6 +176,50 @@ tests:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations: {summary: "n1: the clock is over an hour ahead of other members"}
 
+  - name: an unstable member, a stuck job and an upgrade that is not finalized
+    interval: 15s
+    input_series:
+      - series: jindou_cluster_incomplete{instance="n1"}
+        values: 1 1 0 1 1 1 0 1 1 1 0 1 1
+      - series: jindou_cluster_incomplete{instance="n2"}
+        values: 0 0 1 0 0 0 1 0 0 0 1 0 0
+      - series: jindou_member_outages_total{instance="n1",member="2"}
+        values: 0x8 1x4 2x7
+      - series: jindou_member_outages_total{instance="n1",member="3"}
+        values: 0x8 1x4 2x4 3x2
+      - series: jindou_member_job_stuck{instance="n1",member="2"}
+        values: 0x10
+      - series: jindou_member_job_stuck{instance="n1",member="3"}
+        values: 1x10
+      - series: jindou_upgrade_due{instance="n1"}
+        values: 1x10
+      - series: jindou_upgrade_due{instance="n2"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouMemberMissing
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: a cluster member is missing. See /readyz."}
+      - alertname: JindouMemberUnstable
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, member: "3"}
+            exp_annotations:
+              summary: "n1: node 3 stopped responding at least 3 times in 5 minutes"
+      - alertname: JindouMemberJobStuck
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, member: "3"}
+            exp_annotations:
+              summary: "n1: the member change or rebuild of node 3 is stuck. Run `member list`."
+      - alertname: JindouUpgradeNotFinalized
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the upgrade is not finalized. Run `upgrade status`."
+
   - name: a back end that lags and misses reports
     interval: 15s
     input_series:

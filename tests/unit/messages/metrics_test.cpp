@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cmath>
 #include <numeric>
 #include <thread>
 #include <vector>
@@ -70,6 +71,17 @@ TEST(metrics_test, counts_every_event_of_a_batch_with_its_whole_time) {
   EXPECT_EQ(aut.late(), 1u);
   EXPECT_TRUE(stats.handlers().empty());
   EXPECT_EQ(stats.events().size(), 1u);
+}
+
+TEST(metrics_test, includes_gauges_that_a_gauge_adds_and_leaves_out_nan) {
+  metrics stats;
+  stats.gauge("absent", "", "", [&stats] {
+    stats.gauge("new", "", "", [] { return 4.0; });
+    return std::nan("");
+  });
+  auto all = stats.gauges();
+  ASSERT_EQ(all.size(), 1u);
+  EXPECT_EQ(all[0].name, "new");
 }
 
 TEST(metrics_test, reads_a_gauge_without_holding_up_others) {

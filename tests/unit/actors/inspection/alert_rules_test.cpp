@@ -147,15 +147,17 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   EXPECT_TRUE(broken_rules(cluster).empty());
   ++cluster.own.unapplied;
   cluster.leaderless = cluster.total.digests_differing = 1;
-  cluster.clock_ahead = true;
+  cluster.clock_ahead = cluster.upgrade.due = true;
   cluster.missing = "node 3";
   for (auto& a : broken_rules(cluster))
+    ours.emplace(a.rule);
+  for (auto& a : broken_rules(std::vector{member_health{3, 3, 3, "blocked"}}))
     ours.emplace(a.rule);
   std::set<std::string> theirs;
   std::ifstream in{JINDOU_SOURCE_DIR "/configs/alerts.rules.yml"};
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 15u);
+  EXPECT_EQ(ours.size(), 18u);
   EXPECT_EQ(ours, theirs);
 }

@@ -1,0 +1,64 @@
+#include "actors/inspection/alerts/upgrade_state.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using member = raft_snapshot::member;
+
+feature_level lowest_level(const raft_snapshot& x) {
+  feature_level res = 0;
+  for (const auto& group : x.groups)
+    if (group.role != "aside" && !group.members.empty())
+      res = res == 0 ? group.level : std::min(res, group.level);
+  return res;
+}
+
+bool runs_old_program(const member& x) {
+  return x.alive && !x.upgraded;
+}
+
+/// Returns the next step for a cluster that has no member list.
+std::string step_before_finalizing(const std::vector<member>& all) {
+  if (auto old = std::ranges::find_if(all, runs_old_program); old != all.end())
+    return fmt::format("Upgrade node {0} when `member can-stop {0}` says yes",
+                       old->listed.node());
+  auto down = std::ranges::find(all, false, &member::alive);
+  if (down == all.end())
+    return "Run `upgrade finalize`, after which no node can go back to the "
+           "previous release";
+  auto res
+    = fmt::format("Start node {} with the new program", down->listed.node());
+  if (std::ranges::count(all, false, &member::alive) == 1 && all.size() > 2)
+    res += fmt::format(" and run `upgrade finalize`, or run `upgrade finalize "
+                       "--without {}` if its data is lost",
+                       down->listed.node());
+  return res;
+}
+
+} // namespace
+
+upgrade_state upgrade_state_of(const raft_snapshot& x) {
+  upgrade_state res{lowest_level(x)};
+  auto needs_list = x.members.size() > 1 && !x.list;
+  res.finalized = res.level >= newest_feature_level && !needs_list;
+  if (res.finalized) {
+    res.next = "There is nothing to do";
+  } else if (res.level == 0) {
+    res.next = "Wait until this node has joined the Raft groups";
+  } else if (!needs_list) {
+    res.next = "Wait, because finalizing is in progress";
+  } else {
+    res.next = step_before_finalizing(x.members);
+    auto alive = std::ranges::count(x.members, true, &member::alive);
+    res.due = 2 * alive > std::ssize(x.members)
+              && std::ranges::none_of(x.members, runs_old_program);
+  }
+  return res;
+}
+
+} // namespace jindou::actors::inspection
