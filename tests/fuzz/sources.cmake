@@ -46,7 +46,7 @@ list(APPEND decoders
 list(APPEND decoders
      actors/inspection/port/envelope.cpp cluster/link/basp/basp_reader.cpp
      cluster/link/frame.cpp cluster/link/handshake.cpp cluster/link/peer_transport.cpp
-     cluster/link/admission.cpp cluster/link/link_setup.cpp
+     cluster/link/admission.cpp cluster/link/link_setup.cpp messages/peers/member_list.cpp
      cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peers/peer_address.cpp)
 list(APPEND decoders
      messages/basics/channel_id.cpp messages/log/command.cpp messages/basics/errc.cpp

@@ -20,10 +20,8 @@ void link_log::note(const notice& x, const std::string& ip) {
     log().warn("[link-down] lost the connection to node {}: {}. If that node "
                "was not stopped, check it and the network.",
                x.node, x.why);
-  } else if (x.what == notice::kind::failed) {
-    log().debug("a connection with {} ended before its link was up: {}", ip,
-                x.why);
-  } else if (should_log(x.node, ip + x.why)) {
+  } else if (x.what == notice::kind::refused
+             && should_log(x.node, ip + x.why)) {
     log().warn("[link-refused] cannot establish a link with {} at {}: {}",
                x.node == 0 ? "an unidentified peer" : name_of(x.node), ip,
                x.why);

@@ -20,6 +20,8 @@ protected:
     std::shared_ptr<transport_port> port = std::make_shared<transport_port>();
     peer::link_state state;
     std::vector<int> kinds;
+    /// The list that the node has committed, and the last one from a peer.
+    member_list_ptr list, learned;
     std::unique_ptr<network> net;
   };
 
@@ -44,13 +46,24 @@ protected:
       changed.notify_all();
     };
     x.port->subscribe(peer::service::raft, {on_link, on_batch});
+    auto make_handshake = [this, &x](node_id) {
+      std::lock_guard guard{mutex};
+      handshake res;
+      res.list = x.list;
+      return res;
+    };
+    auto on_list = [this, &x](const member_list_ptr& list) {
+      std::lock_guard guard{mutex};
+      x.learned = list;
+      changed.notify_all();
+    };
     auto fail = [](const std::string& why) { FAIL() << why; };
     x.net = *network::open({at,
                             {first, second},
                             x.port,
-                            [](node_id) { return handshake{}; },
+                            make_handshake,
                             [](const handshake&) {},
-                            [](const member_list_ptr&) {},
+                            on_list,
                             fail,
                             [] { return nullptr; },
                             fail,
@@ -90,6 +103,15 @@ TEST_F(network_test, dials_again_when_the_other_node_is_back) {
   ASSERT_TRUE(comes_true([this] { return !b.state.up; }));
   start(a, first);
   EXPECT_TRUE(comes_true([this] { return b.state.up && b.state.epoch == 2; }));
+}
+
+TEST_F(network_test, sends_the_new_list_to_a_node_that_it_has_dropped) {
+  ASSERT_TRUE(comes_true([this] { return a.state.up && b.state.up; }));
+  {
+    std::lock_guard guard{mutex};
+    a.list = std::make_shared<const member_list>(member_list{2, "", {{first}}});
+  }
+  EXPECT_TRUE(comes_true([this] { return b.learned && !b.state.up; }));
 }
 
 } // namespace
