@@ -28,10 +28,10 @@ public:
     return group < groups_.size() && groups_[group];
   }
 
-  /// A damaged group stays so as long as the process lives.
-  void set_damaged(group_id group) {
+  /// A group stays damaged until a snapshot replaces its replica.
+  void set_damaged(group_id group, bool damaged = true) {
     if (group < groups_.size())
-      groups_[group] = true;
+      groups_[group] = damaged;
   }
 
 private:

@@ -4,16 +4,11 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
 #include "storage/log.hpp"
-#include "storage/log/file_watch.hpp"
-#include "storage/log/row_writer.hpp"
-#include "storage/log/tail_runs.hpp"
-#include "storage/log/wal_checkpoint_plan.hpp"
+#include "storage/log/log_store_inner.hpp"
 #include "storage/schema/columns.hpp"
-#include "storage/start/data_folder.hpp"
 #include "storage/start/first_rows.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace jindou::storage {
@@ -45,68 +40,7 @@ private:
 /// sends meanwhile waits for two of them at most.
 constexpr std::chrono::milliseconds flush_patience{40};
 
-/// A replica that takes entries.
-struct writable {
-  rep_t rep = 0;
-  tail_runs runs;
-  /// Damaged: no cut will ever cover its rows.
-  bool aside = false;
-};
-
 } // namespace
-
-struct log_store::inner {
-  inner(data_folder where, connection writer, const store_options& x)
-      : folder(std::move(where)),
-        db(std::move(writer)),
-        rows(db),
-        insert(db, "INSERT INTO log(pos, rec) VALUES(?, ?)"),
-        vote(db, "UPDATE replica SET term = ?, vote = ? WHERE rep = ?"),
-        clean(db, "UPDATE store_meta SET value = ? WHERE name = 'clean_pos'"),
-        forget(db, "DELETE FROM quarantine WHERE no <= ?"),
-        plan(static_cast<std::uint32_t>(x.config->storage.checkpoint_bytes
-                                        / 8'192),
-             x.long_log_pages) {
-    // nop
-  }
-
-  void take_over(const start_report& report);
-  result<void> read_quarantine();
-
-  result<void> write(const write_batch& batch, flush_report& out);
-  result<void> write_cut(const state_change& cut);
-  result<void> write_batch_of(const log_batch& batch, flush_report& out);
-  result<void> write_job(const log_job& job, flush_result& out);
-  result<void> drop_suffix(writable& to, raft::log_index from);
-  result<void> append(writable& to, const raft::entry& x);
-  result<void> write_event(const event_to_keep& x);
-  /// Migrates the store to the newest format in the open transaction.
-  result<void> upgrade();
-  result<void> keep_member_list(byte_span list);
-
-  position clean_pos_with(const state_change& cut) const;
-  writable& replica_of(group_id group);
-  void committed(const write_batch& batch);
-  void rolled_back();
-
-  data_folder folder;
-  connection db;
-  row_writer rows;
-  statement insert;
-  statement vote;
-  statement clean;
-  statement forget;
-  file_watch files;
-  wal_checkpoint_plan plan;
-  std::map<group_id, writable> replicas;
-  position next = 1;
-  position next_before = 1;
-  std::int64_t next_event = 1;
-  byte_vector scratch;
-  /// The committed store format, and whether the open transaction raises it.
-  std::int64_t format = schema::version;
-  bool upgrading = false;
-};
 
 // -- life ---------------------------------------------------------------------
 
@@ -152,7 +86,7 @@ void log_store::inner::take_over(const start_report& report) {
   for (auto& x : report.replicas) {
     if (!x.healthy())
       continue;
-    writable to{x.row.rep, tail_runs{x.cut.applied}};
+    writable_replica to{x.row.rep, tail_runs{x.cut.applied}};
     for (auto& t : x.tail)
       to.runs.append(t.pos);
     to.runs.commit();
@@ -203,10 +137,10 @@ result<flush_report> log_store::flush(const write_batch& batch) {
 
 result<void> log_store::inner::write(const write_batch& batch,
                                      flush_report& out) {
-  if (batch.cut != nullptr)
+  if (batch.cut != nullptr && !is_stale(*batch.cut))
     if (auto done = write_cut(*batch.cut); !done)
       return done;
-  if (batch.fold != nullptr)
+  if (batch.fold != nullptr && !is_stale(*batch.fold))
     if (auto done = rows.write(*batch.fold); !done)
       return done;
   for (auto x : batch.batches)
@@ -263,7 +197,8 @@ result<void> log_store::inner::write_job(const log_job& job,
   return {};
 }
 
-result<void> log_store::inner::drop_suffix(writable& to, raft::log_index from) {
+result<void> log_store::inner::drop_suffix(writable_replica& to,
+                                           raft::log_index from) {
   for (auto& x : to.runs.cut_from(from)) {
     row_drop_range gone{table::log, static_cast<std::int64_t>(x.first),
                         static_cast<std::int64_t>(x.last)};
@@ -273,7 +208,8 @@ result<void> log_store::inner::drop_suffix(writable& to, raft::log_index from) {
   return {};
 }
 
-result<void> log_store::inner::append(writable& to, const raft::entry& x) {
+result<void> log_store::inner::append(writable_replica& to,
+                                      const raft::entry& x) {
   auto record = x.bytes.span();
   JINDOU_ASSERT(record::has_head(record));
   JINDOU_ASSERT(x.index == to.runs.last() + 1);
@@ -315,7 +251,7 @@ result<void> log_store::inner::keep_member_list(byte_span list) {
 
 // -- bookkeeping --------------------------------------------------------------
 
-writable& log_store::inner::replica_of(group_id group) {
+writable_replica& log_store::inner::replica_of(group_id group) {
   auto i = replicas.find(group);
   JINDOU_ASSERT(i != replicas.end());
   return i->second;
@@ -338,7 +274,7 @@ position log_store::inner::clean_pos_with(const state_change& cut) const {
 void log_store::inner::committed(const write_batch& batch) {
   for (auto& [group, x] : replicas)
     x.runs.commit();
-  if (batch.cut != nullptr)
+  if (batch.cut != nullptr && !is_stale(*batch.cut))
     replica_of(batch.cut->group).runs.forget_to(batch.cut->applied);
   if (std::exchange(upgrading, false))
     log().warn("[store-upgraded] upgraded the store to format {} from format "

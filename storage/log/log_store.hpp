@@ -1,7 +1,9 @@
 #pragma once
 
+#include "messages/log/snapshot.hpp"
 #include "storage/error.hpp"
 #include "storage/log/quarantine_table.hpp"
+#include "storage/snapshots/installed_replica.hpp"
 #include "storage/start/start_report.hpp"
 #include "storage/start/store_start.hpp"
 #include "storage/state_change.hpp"
@@ -74,6 +76,32 @@ public:
   /// ones. What it still gets is written but never covered.
   /// Errors: as `flush`.
   result<void> set_aside(group_id group);
+
+  /// Stores one chunk of a snapshot beside the group's replica. Call this and
+  /// the following functions between flushes.
+  /// Errors: `is_damage` for invalid bytes, and otherwise as `flush`. All
+  /// chunks of the group are then discarded.
+  result<void> write_snapshot(const snapshot_write& x);
+
+  /// Replaces the group's replica with the complete snapshot. Later flushes
+  /// ignore the state checkpoints and compaction steps of the old replica.
+  /// Errors: as `write_snapshot`. The old replica then stays in place.
+  result<installed_replica> install_snapshot(const snapshot_install& x);
+
+  /// Discards the chunks of a group that were not installed.
+  void discard_snapshot(group_id group);
+
+  /// Deletes some rows of replaced replicas and discarded snapshots. Returns
+  /// false if none were left.
+  /// Shape: no `state_store` still uses a replaced replica.
+  /// Errors: as `flush`.
+  result<bool> delete_unused_rows();
+
+  /// True if there are rows for `delete_unused_rows`, or chunks of a snapshot.
+  bool has_unused_rows();
+
+  /// True if `x` is work for a replica that a snapshot has replaced.
+  bool is_stale(const state_change& x) const;
 
   /// What was set aside. Between flushes.
   quarantine_table quarantine();

@@ -19,7 +19,7 @@ log_writer(log_writer_actor::stateful_pointer<log_writer_state> self,
     [self](const cut_work_ptr& x) { self->state.on_work(x); },
     [self](const quarantine_row_ptr& x) { self->state.on_quarantine(x); },
     [self](const quarantine_order_ptr& x) { self->state.on_order(*x); },
-    [](const snapshot_work_ptr&) {},
+    [self](const snapshot_work_ptr& x) { self->state.on_snapshot(x); },
     [self](atom::flush) { self->state.on_flush(); },
     [self](atom::status) { return self->state.on_status(); },
   };
@@ -40,6 +40,8 @@ void log_writer_state::start(log_writer_options options) {
   auto& chosen = options_.config->storage;
   space_ = disk_space{{chosen.free_bytes_min, chosen.reserve_bytes}};
   probe();
+  if (options_.store->has_unused_rows())
+    delete_after({});
 }
 
 void log_writer_state::on_exit(const caf::error& reason) {
@@ -94,6 +96,8 @@ void log_writer_state::on_work(const cut_work_ptr& work) {
     folds_.push_back(work);
     break;
   case state_change::kind::aside:
+    if (options_.store->is_stale(*work))
+      return;
     options_.health->set_damaged(work->group); // from now on, come what may
     asides_.push_back({work, false});
     break;
@@ -116,6 +120,7 @@ void log_writer_state::on_flush() {
   set_aside();
   flush();
   copy();
+  delete_unused_rows();
 }
 
 void log_writer_state::flush() {

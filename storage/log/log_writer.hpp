@@ -54,6 +54,7 @@ public:
   void on_work(const cut_work_ptr& work);
   void on_quarantine(const quarantine_row_ptr& row);
   void on_order(const quarantine_order& order);
+  void on_snapshot(const snapshot_work_ptr& work);
   void on_flush();
   std::string on_status() const;
 
@@ -110,6 +111,11 @@ private:
   void show_space();
   void answer(const log_order& order, flush_result x);
   void fail(const error& why);
+  void write_chunk(const snapshot_work& x);
+  void install(const snapshot_work_ptr& x);
+  errc refusal_of(group_id group, const error& why);
+  void delete_unused_rows();
+  void delete_after(std::chrono::milliseconds pause);
 
   log_writer_actor::pointer self_;
   log_writer_options options_;
@@ -126,6 +132,11 @@ private:
   copy_order_ptr copy_order_;
   std::optional<page_copy> copy_;
   caf::actor_clock::time_point copy_at_{};
+  /// When the next rows of replaced replicas are deleted. It is empty while
+  /// there are none.
+  std::optional<caf::actor_clock::time_point> delete_at_;
+  /// The number of installed replicas that the applier does not use yet.
+  std::size_t switching_ = 0;
   disk_space space_{{}};
   bool awake_ = false;
   /// Why the last write was refused, while work waits for the next one.

@@ -48,7 +48,8 @@ result<bool> reader::sound(byte_span record) {
   if (!h)
     return false;
   auto i = groups_.find(h->rep);
-  if (i == groups_.end()) { // made after this connection was opened
+  // A snapshot may have been installed since the groups were read.
+  if (i == groups_.end() || i->second != h->group) {
     if (auto done = read_groups(); !done)
       return done.error();
     i = groups_.find(h->rep);

@@ -1,5 +1,6 @@
 #include "storage/offline/store_check.hpp"
 
+#include "storage/snapshots/unused_reps.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
@@ -39,13 +40,17 @@ private:
   static constexpr position chunk = 4'096;
 
   result<void> scan_log() {
+    auto unused = read_unused_reps(store_.db());
+    if (!unused)
+      return unused.error();
     statement rows{store_.db(), "SELECT pos, rec FROM log"};
     return rows.each([&] {
       auto pos = static_cast<position>(rows.integer(0));
       auto head = record::read(rows.blob(1));
       if (head && store_.replica_of(*head) != nullptr)
         whole_[pos / chunk].set(pos % chunk);
-      else if (!head && unnamed_.size() < damaged_rows_max)
+      else if (!head && unnamed_.size() < damaged_rows_max
+               && !is_unused_row(*unused, pos, rows.blob(1)))
         unnamed_.insert(pos);
     });
   }

@@ -98,6 +98,13 @@ std::vector<damaged_row> damage_list::removed(const row_drop_range& blocks) {
   return res;
 }
 
+void damage_list::replaced(const std::vector<damaged_row>& rows) {
+  ++removals_;
+  std::lock_guard guard{mutex_};
+  for (const auto& x : rows)
+    rows_.erase({x.in, x.key});
+}
+
 std::size_t damage_list::size() const {
   std::lock_guard guard{mutex_};
   return rows_.size();

@@ -74,6 +74,11 @@ public:
   /// listed.
   std::vector<damaged_row> removed(const row_drop_range& blocks);
 
+  /// Removes the rows of a replica that a snapshot has replaced. This counts as
+  /// a removal even if `rows` is empty, because that replica's rows are about
+  /// to be deleted.
+  void replaced(const std::vector<damaged_row>& rows);
+
   std::size_t size() const;
 
   /// Returns the description of the first corrupt row, or an empty string if

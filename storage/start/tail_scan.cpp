@@ -38,8 +38,8 @@ void add_entry(replica_start& to, position pos, const record::head& h,
 
 } // namespace
 
-tail_scan::tail_scan(std::vector<replica_start>& replicas)
-    : replicas_(replicas) {
+tail_scan::tail_scan(std::vector<replica_start>& replicas, unused_reps unused)
+    : replicas_(replicas), unused_(std::move(unused)) {
   for (std::size_t i = 0; i < replicas.size(); ++i)
     reps_[replicas[i].row.rep] = i;
 }
@@ -59,6 +59,8 @@ replica_start* tail_scan::by_group(group_id group) {
 }
 
 bool tail_scan::add(position pos, byte_span record) {
+  if (is_unused_row(unused_, pos, record))
+    return true;
   auto h = record::read(record);
   auto* owner = h ? by_rep(h->rep) : nullptr;
   if (owner == nullptr || owner->row.group != h->group)
@@ -215,7 +217,15 @@ result<void> read_former_tail(connection& db, tail_scan& scan,
 } // namespace
 
 result<void> read_tails(connection& db, start_report& report) {
-  tail_scan scan{report.replicas};
+  auto unused = read_unused_reps(db);
+  if (!unused)
+    return unused.error();
+  // A snapshot reserves a position for each entry, even if it has no row.
+  auto reserved = db.number("SELECT coalesce(max(value), 0) FROM store_meta "
+                            "WHERE name = 'reserved_to'");
+  if (!reserved)
+    return reserved.error();
+  tail_scan scan{report.replicas, *std::move(unused)};
   for (auto& x : report.replicas)
     if (x.looked_at_again && x.healthy())
       if (auto done = read_former_tail(db, scan, x, report); !done)
@@ -225,7 +235,8 @@ result<void> read_tails(connection& db, start_report& report) {
   auto last = scan_rows(db, rows, scan, report);
   if (!last)
     return last.error();
-  report.next_position = std::max(*last, report.clean_pos) + 1;
+  report.next_position
+    = std::max({*last, report.clean_pos, static_cast<position>(*reserved)}) + 1;
   return {};
 }
 

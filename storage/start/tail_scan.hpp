@@ -1,5 +1,6 @@
 #pragma once
 
+#include "storage/snapshots/unused_reps.hpp"
 #include "storage/sqlite.hpp"
 #include "storage/start/start_report.hpp"
 
@@ -12,7 +13,9 @@ namespace jindou::storage {
 /// quarantine: what the disk lost is never taken for a torn tail.
 class tail_scan {
 public:
-  explicit tail_scan(std::vector<replica_start>& replicas);
+  /// The rows of the reps in `unused` are skipped.
+  explicit tail_scan(std::vector<replica_start>& replicas,
+                     unused_reps unused = {});
 
   /// Takes one row. False: it is damaged.
   bool add(position pos, byte_span record);
@@ -25,6 +28,7 @@ private:
   replica_start* by_group(group_id group);
 
   std::vector<replica_start>& replicas_;
+  unused_reps unused_;
   std::map<rep_t, std::size_t> reps_;
 };
 

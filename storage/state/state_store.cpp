@@ -1,5 +1,7 @@
 #include "storage/state/state_store.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
 
 result<std::unique_ptr<state_store>>
@@ -21,16 +23,23 @@ state_store::state_store(connection db, const state_options& options,
     : db_(std::move(db)),
       damage_(options.damage),
       tables_(db_),
-      clean_(options.clean_bytes_max) {
-  replica_context shared{tables_, clean_, report.unnoted_to, damage_.get()};
-  for (auto& x : report.replicas) {
-    if (!x.healthy())
-      continue;
-    auto replica = std::make_unique<replica_store>(shared, x, options.dedupe,
-                                                   options.salt);
-    all_.push_back(replica.get());
-    replicas_.emplace(x.row.group, std::move(replica));
-  }
+      clean_(options.clean_bytes_max),
+      dedupe_(options.dedupe),
+      salt_(options.salt) {
+  for (auto& x : report.replicas)
+    if (x.healthy())
+      put(x);
+}
+
+std::size_t state_store::put(const replica_start& x) {
+  auto& owner = replicas_[x.row.group];
+  auto i = static_cast<std::size_t>(std::ranges::find(all_, owner.get())
+                                    - all_.begin());
+  owner = std::make_unique<replica_store>(
+    replica_context{tables_, clean_, damage_.get()}, x, dedupe_, salt_);
+  all_.resize(replicas_.size());
+  all_[i] = owner.get();
+  return i;
 }
 
 replica_store* state_store::find(group_id group) {

@@ -39,6 +39,10 @@ public:
   /// Returns the replica of a group; nullptr if there is none.
   replica_store* find(group_id group);
 
+  /// Adds a replica that is not loaded yet, or replaces that of its group.
+  /// Returns its index in `all`. The other replicas keep their indexes.
+  std::size_t put(const replica_start& x);
+
   const std::vector<replica_store*>& all() const {
     return all_;
   }
@@ -55,6 +59,8 @@ private:
   std::shared_ptr<damage_list> damage_;
   state_tables tables_;
   clean_channels clean_;
+  duplicate_window dedupe_;
+  std::uint64_t salt_;
   std::map<group_id, std::unique_ptr<replica_store>> replicas_;
   std::vector<replica_store*> all_;
 };

@@ -178,6 +178,17 @@ state_tables::last_of(rep_t rep, chan_t chan_no, std::string_view uid) {
   return one<last_sent>(last_of_.bind(chan_key(rep, chan_no), uid));
 }
 
+result<position> state_tables::unnoted_to(rep_t rep) {
+  // A replica that came in a snapshot has its own value.
+  statement row{*db_,
+                "SELECT value FROM store_meta WHERE name IN ('unnoted_to', "
+                "'unnoted_to ' || ?1) ORDER BY name DESC"};
+  auto there = row.bind(rep).step();
+  if (!there)
+    return there.error();
+  return static_cast<position>(*there ? row.integer(0) : 0);
+}
+
 // -- single messages ----------------------------------------------------------
 
 result<std::vector<stream_state>>

@@ -57,6 +57,10 @@ public:
   result<std::optional<last_sent>> last_of(rep_t rep, chan_t chan_no,
                                            std::string_view uid);
 
+  /// Returns the position up to which the replica's messages were written
+  /// before the store began to record their senders.
+  result<position> unnoted_to(rep_t rep);
+
   /// Returns the streams of a message, by key.
   result<std::vector<stream_state>> streams(std::int64_t chan,
                                             std::string_view client_msg_no);

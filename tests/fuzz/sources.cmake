@@ -68,6 +68,7 @@ list(APPEND decoders
      storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
      messages/log/duplicate_window.cpp storage/repair/repair_record.cpp
+     storage/snapshots/unused_reps.cpp
      storage/error.cpp storage/schema/replica_rows.cpp storage/start/start_report.cpp)
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp

@@ -4,6 +4,7 @@
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
 #include "apps/node/replicas/replica_options.hpp"
+#include "apps/node/replicas/snapshot_wiring.hpp"
 #include "apps/node/retention/retention_runner.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start/start_deadline.hpp"
@@ -18,6 +19,7 @@
 #include "storage/log/log_writer.hpp"
 #include "storage/log/reader.hpp"
 #include "storage/log/reader_actor.hpp"
+#include "storage/snapshots/snapshot_actors.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/state/applier/applier.hpp"
 #include "storage/store_health.hpp"
@@ -45,6 +47,15 @@ errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
   auto done = await_reply<std::vector<command::applied>>(
     [&](auto answer) { proposer.propose_to(0, {*put}, std::move(answer)); });
   return done ? errc::none : done.error();
+}
+
+/// Returns a health record that names the replicas that are already corrupt.
+std::shared_ptr<storage::store_health>
+health_of(const storage::start_report& found) {
+  auto res = std::make_shared<storage::store_health>();
+  for (const auto& x : found.replicas)
+    res->set_damaged(x.row.group, !x.healthy());
+  return res;
 }
 
 } // namespace
@@ -78,7 +89,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.fatal = store_failed;
   writer.config = config;
   writer.probe = probe_interval;
-  x->health_ = writer.health;
+  x->health_ = writer.health = health_of(*report);
   auto copies = writer.copies;
   x->writer_ = spawn_detached(system, storage::log_writer, std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
@@ -106,6 +117,12 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
                      storage::reader_options{
                        std::make_shared<storage::reader>(*std::move(reader)),
                        stats, store_failed, damage_}));
+  }
+  if (peers_) {
+    auto spawned = spawn_snapshot_reader(system, store_options);
+    if (!spawned)
+      return store_fault(store_options.dir, spawned.error());
+    snapshot_reader_ = *std::move(spawned);
   }
   introduce(system, config, stats);
   if (auto done = start_upkeep(system, config, std::move(stats)); !done)
@@ -174,6 +191,9 @@ void local_replicas::introduce(caf::actor_system& system,
   hosting.ids = ids_;
   hosting.restart_above = [to = requests_](auto x) { to->restart_above = x; };
   hosting.removed = [to = requests_] { to->removed = true; };
+  if (snapshot_reader_)
+    hosting.snapshots
+      = storage::make_snapshot_port(snapshot_reader_, writer_, applier_);
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
   host_port_ = hosting.port;
@@ -239,6 +259,7 @@ void local_replicas::stop(caf::actor_system& system) {
   };
   end(repairer_);
   end(host_);
+  end(snapshot_reader_);
   end(applier_);
   for (auto& hdl : readers_)
     end(hdl);

@@ -164,6 +164,8 @@ private:
   raft_host_actor host_;
   applier_actor applier_;
   log_writer_actor writer_;
+  /// Null on a single node.
+  snapshot_reader_actor snapshot_reader_;
   std::unique_ptr<backup_runner> backups_;
   caf::actor repairer_;
   std::jthread retention_;

@@ -10,9 +10,10 @@ replica_health::replica_health(
   const storage::start_report& found,
   std::shared_ptr<const storage::store_health> store,
   std::shared_ptr<const storage::damage_list> damage)
-    : store_(std::move(store)), damage_(std::move(damage)) {
-  for (const auto& x : found.replicas)
-    known_groups_.push_back({x.row.group, x.healthy()});
+    : groups_(found.replicas.size()),
+      store_(std::move(store)),
+      damage_(std::move(damage)) {
+  // nop
 }
 
 void replica_health::follow(const cluster::raft_host_options& host,
@@ -41,9 +42,9 @@ std::string replica_health::broken() const {
 
 std::vector<group_id> replica_health::damaged_groups() const {
   std::vector<group_id> res;
-  for (auto& x : known_groups_)
-    if (!x.healthy || store_->damaged(x.group))
-      res.push_back(x.group);
+  for (group_id group = 0; group < groups_; ++group)
+    if (store_->damaged(group))
+      res.push_back(group);
   return res;
 }
 

@@ -17,7 +17,7 @@ namespace jindou::app {
 /// Probes, metrics, the shell and backups read it from their own threads.
 class replica_health {
 public:
-  /// Takes the replicas that the node found when it started.
+  /// `store` must already name the corrupt replicas of `found`.
   replica_health(const storage::start_report& found,
                  std::shared_ptr<const storage::store_health> store,
                  std::shared_ptr<const storage::damage_list> damage);
@@ -40,13 +40,7 @@ public:
   std::string damage() const;
 
 private:
-  struct known_group {
-    group_id group = 0;
-    // True if the replica was healthy when the node started.
-    bool healthy = true;
-  };
-
-  std::vector<known_group> known_groups_;
+  std::size_t groups_;
   std::shared_ptr<const storage::store_health> store_;
   std::shared_ptr<const storage::damage_list> damage_;
   std::shared_ptr<const cluster::host_status> status_;

@@ -2,6 +2,7 @@
 
 #include "messages/basics/assert.hpp"
 #include "storage/log.hpp"
+#include "storage/snapshots/snapshot_work.hpp"
 
 #include <caf/exit_reason.hpp>
 
@@ -43,7 +44,7 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
     [this](const look_up_ptr& x) { reads_.on_look_up(*x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
-    [](const snapshot_work_ptr&) {},
+    [this](const snapshot_work_ptr& x) { on_installed(x); },
     [this](atom::tick) { on_tick(); },
     [this](atom::status) { return on_status(); },
   };
@@ -62,8 +63,8 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
   options_.state.dedupe = window_of(*options_.config);
   replicas_.open();
   orders_.start();
-  options_.report.reset();
   cuts_.start();
+  options_.report.reset();
   return handlers();
 }
 
@@ -78,6 +79,26 @@ void applier_state::on_durable(const cut_work& work) {
     return;
   orders_.apply_queued(*i);
   cuts_.plan_tick();
+}
+
+void applier_state::on_installed(const snapshot_work_ptr& work) {
+  if (replicas_.dead())
+    return;
+  const auto& start = work->installed.start;
+  auto i = replicas_.put(start);
+  orders_.replaced(i);
+  cuts_.replaced(i);
+  if (options_.state.damage)
+    options_.state.damage->replaced(work->installed.forgotten);
+  for (std::size_t slot = 0; slot < limits::slots; ++slot)
+    if ((*options_.groups)[slot] == start.row.group)
+      options_.cache_validity->raise(static_cast<slot_id>(slot));
+  if (options_.listener)
+    options_.listener->on_replaced(start.row.group);
+  if (!replicas_.dead())
+    work->restored->answer(restored_of(start));
+  work->what = snapshot_work::step::switched;
+  self_->send(options_.writer, work);
 }
 
 void applier_state::on_exit(const caf::error& reason) {

@@ -26,6 +26,10 @@ private:
   applier_actor::behavior_type handlers();
   void on_tick();
   void on_durable(const cut_work& work);
+
+  /// Switches a group to the replica that the log writer has installed.
+  void on_installed(const snapshot_work_ptr& work);
+
   std::string on_status() const;
 
   /// Hands the writer a last cut of everything, then ends.

@@ -27,8 +27,10 @@ constexpr std::size_t journal_bytes_due = 8 << 20;
 
 void applier_checkpoints::start() {
   const auto& chosen = options_.config->storage;
-  checkpoints_ = cut_scheduler{replicas_.size(), chosen.cut_age};
-  compactions_ = fold_scheduler{replicas_.size(), chosen.fold_age};
+  // Snapshots can add the replicas that were corrupt at the start.
+  auto groups = options_.report->replicas.size();
+  checkpoints_ = cut_scheduler{groups, chosen.cut_age};
+  compactions_ = fold_scheduler{groups, chosen.fold_age};
   plan_tick();
 }
 
@@ -183,9 +185,22 @@ void applier_checkpoints::quarantine(std::size_t i) {
   forget(i);
   auto work = std::make_shared<cut_work>();
   work->what = state_change::kind::aside;
+  work->rep = replicas_[i].rep();
   work->group = replicas_[i].group();
   work->from = static_cast<applier_actor>(self_);
   self_->send(options_.writer, cut_work_ptr{std::move(work)});
+}
+
+void applier_checkpoints::replaced(std::size_t i) {
+  forget(i);
+  std::erase_if(under_way_, [this, i](const auto& x) {
+    if (x.second == i && x.first->what == state_change::kind::fold)
+      compaction_under_way_ = false;
+    return x.second == i;
+  });
+  if (replicas_.usable(i))
+    schedule_compaction(i);
+  plan_tick();
 }
 
 void applier_checkpoints::forget(std::size_t i) {

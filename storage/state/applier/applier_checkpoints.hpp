@@ -25,7 +25,8 @@ public:
   }
 
   /// Starts the scheduling.
-  /// Shape: `served_replicas::open` has been called.
+  /// Shape: `served_replicas::open` has been called, and
+  /// `applier_options::report` is still set.
   void start();
 
   /// Records that entries were applied to the replica `i`, so it needs a state
@@ -48,6 +49,10 @@ public:
 
   /// Asks the log writer to mark a corrupt replica as quarantined in the store.
   void quarantine(std::size_t i);
+
+  /// Must be called when a snapshot has added or replaced the replica `i`. It
+  /// forgets the work of the old replica and loads the new one.
+  void replaced(std::size_t i);
 
   /// Handles the log writer's confirmation that `work` is durable. Returns the
   /// index of the affected replica, or nothing if the work is unknown to this

@@ -159,6 +159,11 @@ void applier_requests::refuse_all(std::size_t i) {
   queues_[i] = {};
 }
 
+void applier_requests::replaced(std::size_t i) {
+  queues_.resize(replicas_.size());
+  refuse_all(i);
+}
+
 std::size_t applier_requests::waiting() const {
   std::size_t res = 0;
   for (const auto& x : queues_)

@@ -46,6 +46,9 @@ public:
   /// not know the results.
   void refuse_all(std::size_t i);
 
+  /// Must be called when a snapshot has added or replaced the replica `i`.
+  void replaced(std::size_t i);
+
   std::size_t waiting() const;
 
 private:

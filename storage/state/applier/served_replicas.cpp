@@ -23,6 +23,14 @@ void served_replicas::open() {
     by_group_.emplace((*this)[i].group(), i);
 }
 
+std::size_t served_replicas::put(const replica_start& x) {
+  auto i = store_->put(x);
+  by_group_.emplace(x.row.group, i);
+  broken_.resize(store_->all().size());
+  broken_[i] = false;
+  return i;
+}
+
 std::optional<std::size_t> served_replicas::find(group_id group) const {
   auto found = by_group_.find(group);
   if (found == by_group_.end())

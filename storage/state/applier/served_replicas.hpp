@@ -23,6 +23,10 @@ public:
   /// Opens the state of all healthy replicas. A failure stops the node.
   void open();
 
+  /// Adds the replica of a snapshot, or replaces that of its group. Returns its
+  /// index.
+  std::size_t put(const replica_start& x);
+
   std::size_t size() const {
     return broken_.size();
   }

@@ -131,7 +131,7 @@ result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
   if (x.unnoted)
     return *x.unnoted;
   message_seq low = 0;
-  auto high = shared_.unnoted_to == 0 ? low : x.head.last_seq;
+  auto high = unnoted_to_ == 0 ? low : x.head.last_seq;
   while (low < high) {
     // Start the binary search at sequence number 1, because most channels have
     // no message from the time before the store recorded senders.
@@ -139,7 +139,7 @@ result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
     auto at = locate(x, middle);
     if (!at)
       return at.error();
-    if (*at <= shared_.unnoted_to)
+    if (*at <= unnoted_to_)
       low = middle;
     else
       high = middle - 1;
@@ -175,7 +175,9 @@ result<position> channel_overlay::locate(channel& x, message_seq seq) {
 result<const position_block*> channel_overlay::block_of(channel& x,
                                                         message_seq seq) {
   auto& c = cached(x);
-  JINDOU_ASSERT(seq >= 1 && seq <= c.head.last_seq);
+  // The number can come from a row, and rows can come from another node.
+  if (seq == 0 || seq > c.head.last_seq)
+    return damaged("a row names a message that its channel does not have");
   auto no = static_cast<std::uint32_t>((seq - 1) / position_block::capacity);
   if (no == c.open_block_no())
     return &c.head.open;
@@ -268,6 +270,10 @@ void channel_overlay::done() {
 result<void> channel_overlay::load() {
   if (auto checked = check_channels(); !checked)
     return checked;
+  auto unnoted_to = shared_.tables.unnoted_to(mark_.rep);
+  if (!unnoted_to)
+    return unnoted_to.error();
+  unnoted_to_ = *unnoted_to;
   for (std::uint64_t cut_no = 0;;) {
     auto row = shared_.tables.journal_from(mark_.rep, cut_no);
     if (!row)

@@ -13,9 +13,6 @@ namespace jindou::storage {
 struct replica_context {
   state_tables& tables;
   clean_channels& clean;
-  /// Log rows up to this position were written before the store began to record
-  /// the senders of messages.
-  position unnoted_to;
   /// The list to which corrupt rows are reported. May be null.
   damage_list* damage;
 };
@@ -93,6 +90,8 @@ private:
 
   replica_context shared_;
   cut_row& mark_;
+  /// See `state_tables::unnoted_to`.
+  position unnoted_to_ = 0;
   channel_cache cache_;
   journal_compaction compaction_;
   // The channels whose rows the next state checkpoint must write.

@@ -46,7 +46,8 @@ protected:
     reopen();
     auto db = storage::connection::open({.path = folder / "store.db"});
     ASSERT_TRUE(db && db->run("DELETE FROM sender"));
-    driver.report.unnoted_to = to;
+    ASSERT_TRUE(db->run("REPLACE INTO store_meta VALUES('unnoted_to', "
+                        + std::to_string(to) + ")"));
     start();
   }
 

@@ -1,0 +1,114 @@
+#include "storage/snapshots/incoming_snapshot.hpp"
+
+#include "messages/basics/little_endian.hpp"
+#include "messages/log/record.hpp"
+#include "storage/state/state.hpp"
+#include "storage/varint.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+result<void> incoming_snapshot::add(const chunk_header& header,
+                                    byte_span body) {
+  if (complete_ || header.of != identity || header.cursor != cursor_)
+    return damaged("a chunk does not follow the previous one");
+  pending_.insert(pending_.end(), body.begin(), body.end());
+  std::span<std::byte> left = pending_;
+  while (left.size() >= item_header_bytes) {
+    auto size = item_header_bytes + load_le<std::uint32_t>(left.data() + 1);
+    if (size > item_bytes_max)
+      return damaged("a row is too large");
+    if (size > left.size())
+      break;
+    if (auto done = add_item(static_cast<table>(left[0]), left.first(size));
+        !done)
+      return done;
+    left = left.subspan(size);
+  }
+  pending_.erase(pending_.begin(), pending_.end() - std::ssize(left));
+  cursor_ = header.next;
+  complete_ = header.next == 0;
+  if (complete_ && (!pending_.empty() || state_crc_ != identity.state_crc))
+    return damaged("the snapshot is incomplete");
+  return {};
+}
+
+result<void> incoming_snapshot::add_item(table into,
+                                         std::span<std::byte> item) {
+  if (into == table::log)
+    return add_record(item.subspan(item_header_bytes));
+  auto all = replica_tables();
+  auto found = std::ranges::find(all, into, &replica_table::name);
+  // The positions in a row of `erasure` could name rows of other replicas.
+  if (found == all.end() || into == table::erasure)
+    return damaged("a row is not part of a replica");
+  state_crc_ = record::crc32c(item, state_crc_);
+  return add_row(*found, item.subspan(item_header_bytes));
+}
+
+result<void> incoming_snapshot::add_record(std::span<std::byte> bytes) {
+  auto head = record::read(bytes);
+  if (!head || head->group != identity.group || head->index <= last_index_
+      || head->index > identity.index)
+    return damaged("a log record is invalid");
+  last_index_ = head->index;
+  record::stamp_rep(bytes, rep);
+  return insert_into(table::log)
+    .bind(position_of(head->index), byte_span{bytes})
+    .run();
+}
+
+result<void> incoming_snapshot::add_row(const replica_table& into,
+                                        byte_span bytes) {
+  auto& insert = insert_into(into.name);
+  result<byte_vector> converted = byte_vector{};
+  std::size_t at = 0;
+  int i = 0;
+  for (const auto& column : schema::shape_of(into.name).columns) {
+    std::uint64_t x = 0;
+    auto integer = column.type == "INTEGER";
+    if (!read_varint(bytes, at, x) || (i == 0 && x >> into.shift != 0)
+        || (!integer && x > bytes.size() - at))
+      return damaged("a column is invalid");
+    auto content = bytes.subspan(at, integer ? 0 : x);
+    at += content.size();
+    if (i == 0) {
+      insert.bind_one(1, into.first_key(rep) | number(x));
+    } else if (integer) {
+      insert.bind_one(i + 1, column.name == "rep" ? rep : x);
+    } else if (column.type == "TEXT") {
+      insert.bind_one(i + 1, as_text(content));
+    } else if (i != into.converted) {
+      insert.bind_one(i + 1, content);
+    } else {
+      converted = with_positions(into.name, content);
+      if (!converted)
+        return converted.error();
+      insert.bind_one(i + 1, byte_span{*converted});
+    }
+    ++i;
+  }
+  return at == bytes.size() ? insert.run() : damaged("a row is too long");
+}
+
+result<byte_vector> incoming_snapshot::with_positions(table in,
+                                                      byte_span blob) const {
+  raft::log_index highest = 0;
+  auto res = convert_blob(in, blob, [this, &highest](raft::log_index x) {
+    highest = std::max(highest, x);
+    return position_of(x);
+  });
+  if (highest > identity.index)
+    return damaged("a row names an entry after the snapshot");
+  return res;
+}
+
+statement& incoming_snapshot::insert_into(table x) {
+  auto& res = inserts_[static_cast<std::size_t>(x)];
+  if (!res)
+    res.emplace(*db_, schema::insert_sql(x));
+  return *res;
+}
+
+} // namespace jindou::storage
