@@ -23,15 +23,14 @@ bool is_only_voter(const raft::membership& in, raft::replica_id self) {
   return among && voters == 1;
 }
 
-bool is_one_of_the_voters(const raft::membership& in, raft::replica_id self) {
-  auto me = std::ranges::find(in.all, self, &raft::member::id);
-  auto unsorted = std::ranges::adjacent_find(in.all, std::greater_equal{},
-                                             &raft::member::id);
-  return me != in.all.end() && me->role == raft::member_role::voter
-         && unsorted == in.all.end();
+bool has_rising_ids(const raft::membership& in) {
+  return std::ranges::adjacent_find(in.all, std::greater_equal{},
+                                    &raft::member::id)
+         == in.all.end();
 }
 
-/// A replica begins alone or as a guest; company comes by an entry of the log.
+/// A replica starts as the only voter or without a membership. A later
+/// membership, from the log or from a snapshot, need not include it.
 std::string wrong_members(const replica_start& x) {
   auto self = x.row.replica_id;
   auto what = ": replica " + text(self) + " is not the only voter";
@@ -41,12 +40,8 @@ std::string wrong_members(const replica_start& x) {
   const auto& now = x.cut.members;
   if (now.at > x.cut.applied)
     return "cut row: members of index " + text(now.at) + ", above the applied";
-  if (now.at > x.row.first_index)
-    return is_one_of_the_voters(now, self)
-             ? ""
-             : "cut row: replica " + text(self) + " is no voter";
-  if (guest)
-    return now.all.empty() ? "" : "cut row: a guest has members";
+  if (guest || now.at > x.row.first_index)
+    return has_rising_ids(now) ? "" : "cut row: the members are not in order";
   return is_only_voter(now, self) ? "" : "cut row" + what;
 }
 

@@ -69,8 +69,9 @@ TEST_F(member_start_test, remembers_the_members_after_a_restart) {
     ASSERT_EQ(x->open(), "");
     EXPECT_EQ(restored_of(x->start()).first_members.all.size(), 3U);
     x->sql("UPDATE replica SET replica_id = 9 WHERE grp = 1");
-    EXPECT_TRUE(says(x->open(), "replica 9 is no"));
   }
+  EXPECT_TRUE(says(bootstrap_node.open(), "replica 9 is not the only voter"));
+  EXPECT_EQ(learner.open(), "") << "a replica need not be a member yet";
 }
 
 TEST_F(member_start_test, lets_a_single_node_grow_in_any_order) {
