@@ -46,6 +46,10 @@ public:
     return drv.start_of(group_);
   }
 
+  storage::state_store& state() {
+    return *state_;
+  }
+
   storage::replica_store& replica() {
     return *state_->find(group_);
   }

@@ -1,0 +1,480 @@
+#include "messages/basics/little_endian.hpp"
+#include "storage/copies/restore.hpp"
+#include "storage/offline/store_check.hpp"
+#include "storage/snapshots/chunk.hpp"
+#include "storage/snapshots/spool.hpp"
+#include "tests/unit/storage/snapshots/snapshot_store.hpp"
+
+#include <filesystem>
+
+namespace jindou::storage {
+
+namespace {
+
+using test::chunk_list;
+using test::contents_of;
+using test::snapshot_store;
+
+class snapshot_test : public testing::Test {
+protected:
+  void SetUp() override {
+    source.found();
+    ASSERT_EQ(target.open(), "");
+  }
+
+  /// Returns a command that hides, removes or expires messages, or that trims
+  /// the log.
+  command::any retention(test::random_commands& random) {
+    auto& x = source.replica();
+    auto no = static_cast<chan_t>(1 + random.below(x.mark().next_chan));
+    auto* in = *x.channels().find(no);
+    if (in == nullptr || random.below(5) == 0)
+      return command::log_trim{x.mark().applied / 2};
+    auto seq = 1 + random.below(in->head.last_seq + 1);
+    if (random.below(3) == 0)
+      return command::messages_hide{in->row.key, std::uint32_t(1 + (seq / 2)),
+                                    ""};
+    if (random.below(2) == 0)
+      return command::messages_remove{no, in->row.hidden_to, {}};
+    return command::message_expire{no, seq, 1, 0, ""};
+  }
+
+  /// Applies random commands to the source and to `copies`.
+  void run_random(test::random_commands& random, int count,
+                  const std::vector<snapshot_store*>& copies = {}) {
+    for (int i = 0; i < count; ++i) {
+      auto rec = source.make(random.below(12) == 0  ? retention(random)
+                             : random.below(5) == 0 ? busy_channel(i)
+                                                    : random());
+      auto wanted = source.run(rec);
+      duplicates += wanted.duplicate && !copies.empty() ? 1 : 0;
+      for (auto* x : copies) {
+        auto found = x->run(rec);
+        ASSERT_EQ(found.seq, wanted.seq);
+        ASSERT_EQ(found.duplicate, wanted.duplicate);
+      }
+      if (random.below(60) == 0)
+        source.state_checkpoint();
+    }
+  }
+
+  static command::any busy_channel(int i) {
+    command::append_message x;
+    x.channel_id = x.from_uid = x.payload = "x";
+    x.client_msg_no
+      = std::string_view{"abcdefgh"}.substr(i % 16 < 8 ? i % 8U : 8U);
+    return x;
+  }
+
+  /// Leaves rows in the journal that a compaction has partly handled.
+  void interrupt_compaction() {
+    source.state_checkpoint();
+    auto& x = source.replica();
+    x.begin_fold();
+    auto step = x.next_fold_step();
+    ASSERT_TRUE(source.drv.store->flush({nullptr, &step, {}, {}}));
+    x.done(step.what);
+    ASSERT_TRUE(x.fold().active());
+  }
+
+  /// Gives the source 150 messages, and the target an old replica with 70.
+  void fill() {
+    source.add_messages(150);
+    source.compact();
+    add_old_replica(target);
+  }
+
+  static void add_old_replica(snapshot_store& to) {
+    to.add_messages(70);
+    to.compact();
+  }
+
+  void expect_old_or_new_after_power_failures(const std::string& files);
+
+  snapshot_store source{1};
+  snapshot_store target{2};
+  int duplicates = 0;
+};
+
+std::string why_not(const result<void>& x) {
+  return x ? "" : "error: " + x.error().context;
+}
+
+/// Returns a chunk with a valid checksum after `change` has edited it.
+template <class F>
+shared_bytes edited(const shared_bytes& chunk, F change) {
+  byte_vector bytes{chunk.span().begin(), chunk.span().end()};
+  auto header = *read_chunk_header(bytes);
+  change(header, bytes);
+  seal_chunk(bytes, header);
+  return shared_bytes{std::move(bytes)};
+}
+
+void copy_files(snapshot_store& from, const std::string& dir) {
+  from.sql("VACUUM INTO '" + dir + "/store.db'");
+  auto file = from.disk.open(dir + "/store.db", test::file_kind::main, false);
+  std::ofstream{dir + "/store.db", std::ios::binary} << as_text(file->now);
+}
+
+void snapshot_test::expect_old_or_new_after_power_failures(
+  const std::string& files) {
+  auto all = source.chunks(8'192);
+  auto wanted = contents_of(source);
+  std::map<bool, int> outcomes;
+  for (std::uint64_t calls = 1;; ++calls) {
+    SCOPED_TRACE(calls);
+    snapshot_store x{2, calls};
+    x.load_files(files);
+    ASSERT_EQ(x.open(), "");
+    auto old = contents_of(x);
+    x.disk.cut_after(calls);
+    auto installed = static_cast<bool>(x.install(all));
+    if (installed && x.clean() && !x.disk.off())
+      break;
+    x.close();
+    x.disk.power_on();
+    ASSERT_EQ(x.open(), "");
+    auto is_new = x.start().row.replica_id == snapshot_store::new_id;
+    ASSERT_TRUE(is_new || !installed);
+    ++outcomes[is_new];
+    ASSERT_EQ(why_not(x.clean()), "");
+    ASSERT_EQ(contents_of(x), is_new ? wanted : old);
+    ASSERT_EQ(x.stray_rows(), 0);
+  }
+  EXPECT_GT(outcomes[false], 10);
+  EXPECT_GT(outcomes[true], 10);
+}
+
+} // namespace
+
+TEST_F(snapshot_test, makes_a_copy_that_stays_equal_to_its_source) {
+  test::random_commands random{33};
+  // Entries of another group make the positions differ from the indexes.
+  for (int i = 0; i < 6; ++i) {
+    ASSERT_TRUE(source.drv.flush({source.drv.append(0, {"a", "b", "c"})}));
+    run_random(random, 150);
+    if (i == 3)
+      source.compact();
+  }
+  interrupt_compaction();
+  for (const auto& x : replica_tables())
+    EXPECT_GT(
+      source.number("SELECT count(*) FROM " + schema::shape_of(x.name).name), 0)
+      << schema::shape_of(x.name).name;
+  add_old_replica(target);
+  ASSERT_EQ(why_not(target.install(source.chunks(700))), "");
+  EXPECT_EQ(contents_of(target), contents_of(source));
+  EXPECT_LT(target.number("SELECT count(*) FROM log"), 70 + 900)
+    << "rows that wait for erasure are not sent";
+  ASSERT_EQ(why_not(target.clean()), "");
+  EXPECT_EQ(target.stray_rows(), 0);
+  run_random(random, 200, {&target});
+  target.state_checkpoint();
+  ASSERT_EQ(target.open(), "");
+  snapshot_store third{3};
+  ASSERT_EQ(third.open(), "");
+  ASSERT_EQ(why_not(third.install(target.chunks())), "");
+  run_random(random, 200, {&target, &third});
+  EXPECT_EQ(contents_of(target), contents_of(source));
+  EXPECT_EQ(contents_of(third), contents_of(source));
+  EXPECT_GT(duplicates, 5);
+}
+
+TEST_F(snapshot_test, keeps_identity_and_vote_over_a_restart) {
+  fill();
+  target.add_messages(3);
+  ASSERT_EQ(why_not(target.write(source.chunks())), "");
+  const shared_bytes list{byte_vector{std::byte{'m'}}};
+  auto done = target.drv.store->install_snapshot({1, 99, {5, 8}, list});
+  ASSERT_TRUE(done) << done.error().context;
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(target.start().row, done->start.row);
+  EXPECT_EQ(target.start().cut, done->start.cut);
+  EXPECT_EQ(target.start().row.replica_id, 99U);
+  EXPECT_EQ(target.start().row.hard_state, (raft::hard_state{5, 8}));
+  EXPECT_TRUE(target.start().tail.empty());
+  EXPECT_EQ(
+    target.number("SELECT count(*) FROM store_meta WHERE value = x'6d'"), 1);
+}
+
+TEST_F(snapshot_test, keeps_the_tails_of_other_groups) {
+  fill();
+  ASSERT_TRUE(target.drv.flush({target.drv.append(0, {"a"})}));
+  auto all = source.chunks();
+  ASSERT_EQ(why_not(target.install(all)), "");
+  ASSERT_EQ(why_not(target.write({all[0], all[1]})), "");
+  ASSERT_TRUE(target.drv.flush({target.drv.append(0, {"b"})}));
+  ASSERT_EQ(target.open(), "");
+  ASSERT_EQ(why_not(target.clean()), "");
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(target.drv.tail(0), (std::vector<std::string>{"a", "b"}));
+  EXPECT_EQ(target.stray_rows(), 0);
+}
+
+TEST_F(snapshot_test, copies_a_golden_store_of_format_3) {
+  snapshot_store old{1};
+  old.load_files(JINDOU_SOURCE_DIR "/tests/golden/data-v3/stopped");
+  ASSERT_EQ(old.open(), "");
+  snapshot_store copy{2};
+  test::edit(copy.drv.options.config)->cluster.groups
+    = static_cast<std::uint32_t>(old.drv.report.replicas.size() - 1);
+  ASSERT_EQ(copy.open(), "");
+  int unnoted = 0;
+  for (auto* x : old.state().all()) {
+    ASSERT_EQ(why_not(copy.write(old.chunks(4'096, x->group()), x->group())),
+              "");
+    auto done = copy.drv.store->install_snapshot({x->group(), 99, {}});
+    ASSERT_TRUE(done) << done.error().context;
+    auto& y = *copy.state().all()[copy.state().put(done->start)];
+    ASSERT_TRUE((x->loaded() || x->load()) && y.load());
+    EXPECT_EQ(test::replica_printer{y}.text(),
+              test::replica_printer{*x}.text());
+    if (auto* first = *y.channels().find(1))
+      unnoted += y.channels().last_of(*first, "x")->exact ? 0 : 1;
+  }
+  EXPECT_GT(unnoted, 0);
+}
+
+TEST_F(snapshot_test, leaves_the_old_or_the_new_replica_after_a_power_failure) {
+  fill();
+  const test::temp_folder files;
+  copy_files(target, files.path());
+  expect_old_or_new_after_power_failures(files.path());
+}
+
+TEST_F(snapshot_test, scenario_6_survives_power_failures_on_a_restored_store) {
+  fill();
+  const test::temp_folder backup, files;
+  // The backup has an installed replica and rows that are not deleted yet.
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  copy_files(target, backup.path());
+  auto go_on = [](auto, auto) { return true; };
+  ASSERT_TRUE(seal_copy(backup.path(), 5, go_on));
+  auto done = restore(backup.path(), files.path(), go_on, {.alone = true});
+  ASSERT_TRUE(done) << done.error().context;
+  source.add_messages(5);
+  source.state_checkpoint();
+  expect_old_or_new_after_power_failures(files.path());
+}
+
+TEST_F(snapshot_test, passes_the_offline_check_with_unused_rows) {
+  fill();
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  target.sql("UPDATE log SET rec = CAST(rec || 'x' AS BLOB) WHERE pos = 5");
+  const test::temp_folder files;
+  copy_files(target, files.path());
+  auto store = offline_store::open(files.path(), {},
+                                   [](const auto& x) { ADD_FAILURE() << x; });
+  ASSERT_TRUE(store);
+  EXPECT_EQ(check_store(**store)->messages, 150U);
+}
+
+TEST_F(snapshot_test, repeats_each_chunk_while_the_source_changes) {
+  fill();
+  auto wanted = source.chunks(900);
+  auto sender = source.sender();
+  snapshot_read x{1, 1, 0, 900};
+  for (const auto& chunk : wanted) {
+    EXPECT_LT(chunk.size(), 900U + 200U);
+    auto first = *sender->read(x);
+    source.add_messages(1);
+    source.compact();
+    EXPECT_EQ(as_text(first.bytes.span()), as_text(chunk.span()));
+    EXPECT_EQ(as_text(sender->read(x)->bytes.span()), as_text(chunk.span()));
+    EXPECT_EQ(first.index, 152U);
+    EXPECT_EQ(first.bytes_left == 0, first.next == 0);
+    x.cursor = first.next;
+  }
+  sender->close(1);
+  EXPECT_EQ(snapshot_errc(sender->read({1, 1, 5, 900}).error()),
+            errc::not_found);
+}
+
+TEST_F(snapshot_test, refuses_to_send_what_it_cannot) {
+  fill();
+  auto code = [](auto x) { return x ? errc::none : snapshot_errc(x.error()); };
+  auto sender = source.sender();
+  EXPECT_EQ(code(sender->read({0, 9, 0, 99})), errc::corrupt);
+  for (std::uint64_t i = 0; i < snapshot_sender::transfers_max; ++i)
+    ASSERT_TRUE(sender->read({i, 1, 0, 99}));
+  EXPECT_EQ(code(sender->read({99, 1, 0, 99})), errc::unavailable);
+  EXPECT_EQ(code(sender->read({1, 1, UINT64_MAX, 99})), errc::not_found);
+  EXPECT_EQ(code(target.sender()->read({1, 0, 0, 99})), errc::unavailable)
+    << "blank";
+  ASSERT_TRUE(source.drv.store->set_aside(1));
+  EXPECT_EQ(code(sender->read({1, 1, 0, 1 << 20})), errc::unavailable);
+  EXPECT_EQ(code(source.sender()->read({1, 1, 0, 99})), errc::corrupt);
+}
+
+TEST_F(snapshot_test, loses_no_more_than_the_source_has_lost) {
+  fill();
+  // These are the last entry, an entry in a corrupt block of the log, and that
+  // block.
+  source.damage(source.last_at);
+  source.damage(source.last_at - 50);
+  source.sql("UPDATE ix SET b = x'00' WHERE k = "
+             + std::to_string(log_ix_key(2, 1)));
+  ASSERT_EQ(source.open(), "");
+  // This tail keeps the clean position low.
+  ASSERT_TRUE(target.drv.flush({target.drv.append(0, {"a"})}));
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(contents_of(target), contents_of(source));
+  EXPECT_EQ(target.number("SELECT count(*) FROM log"), 71 + 149);
+  auto last = *target.replica().channels().locate(
+    **target.replica().channels().find(1), 150);
+  EXPECT_GT(target.drv.report.next_position, last);
+}
+
+TEST_F(snapshot_test, rejects_corrupt_missing_and_repeated_chunks) {
+  fill();
+  auto old = contents_of(target);
+  const auto all = source.chunks();
+  auto refuses = [&](const chunk_list& x) {
+    auto done = target.install(x);
+    return !done && is_damage(done.error());
+  };
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    auto at = static_cast<std::ptrdiff_t>(i);
+    auto bytes = all[i].span();
+    std::vector<chunk_list> wrong(4, all);
+    wrong[0].erase(wrong[0].begin() + at);
+    wrong[1].insert(wrong[1].begin() + at, all[i]);
+    wrong[2][i] = shared_bytes{byte_vector{bytes.begin(), bytes.end() - 1}};
+    wrong[3][i] = edited(all[i], [](auto&, auto& x) { x.pop_back(); });
+    for (const auto& x : wrong)
+      EXPECT_TRUE(refuses(x)) << i << ' ' << &x - wrong.data();
+  }
+  EXPECT_FALSE(target.write(all, 0)) << "another group";
+  ASSERT_EQ(why_not(target.clean()), "");
+  EXPECT_EQ(target.stray_rows(), 0);
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(contents_of(target), old);
+}
+
+TEST_F(snapshot_test, survives_each_changed_byte_behind_valid_checksums) {
+  source.add_messages(2);
+  source.compact();
+  source.add_messages(1);
+  source.state_checkpoint();
+  const auto whole = source.chunks(1 << 20).at(0);
+  auto log_start = chunk_header_bytes;
+  while (whole.span()[log_start] != std::byte{0})
+    log_start += item_header_bytes
+                 + load_le<std::uint32_t>(&whole.span()[log_start + 1]);
+  auto others = target.number("SELECT count(*) FROM cut");
+  int refused = 0;
+  for (auto i = chunk_header_bytes; i < whole.size(); ++i) {
+    auto done = target.install({edited(whole, [&](auto& header, auto& x) {
+      x[i] ^= std::byte{1} << (i % 8);
+      header.of.state_crc = record::crc32c(
+        byte_span{x}.first(log_start).subspan(chunk_header_bytes));
+    })});
+    ASSERT_TRUE(done || is_damage(done.error())) << done.error().context;
+    refused += done ? 0 : 1;
+  }
+  EXPECT_GT(refused, 300);
+  ASSERT_EQ(why_not(target.clean()), "");
+  EXPECT_EQ(target.stray_rows(), 0);
+  EXPECT_EQ(target.number("SELECT count(*) FROM cut"), others);
+}
+
+TEST_F(snapshot_test, keeps_the_old_replica_when_the_disk_is_full) {
+  fill();
+  auto all = source.chunks();
+  auto old = contents_of(target);
+  int failures = 0;
+  for (std::uint64_t spare = 0;; spare += 16'384, ++failures) {
+    target.disk.quota(target.disk.used() + spare);
+    auto done = target.install(all);
+    target.disk.quota({});
+    if (done)
+      break;
+    ASSERT_EQ(done.error().what, fault::full);
+    ASSERT_EQ(why_not(target.clean()), "");
+    ASSERT_EQ(target.stray_rows(), 0);
+    ASSERT_EQ(target.open(), "");
+    ASSERT_EQ(contents_of(target), old);
+  }
+  EXPECT_GT(failures, 3);
+  EXPECT_EQ(contents_of(target), contents_of(source));
+}
+
+TEST_F(snapshot_test, replaces_a_replica_that_a_start_has_quarantined) {
+  fill();
+  for (const auto* sql : {"UPDATE cut SET terms = x'00' WHERE rep = 2",
+                          "DELETE FROM cut WHERE rep = 2",
+                          "UPDATE replica SET grp = 77 WHERE rep = 2",
+                          "UPDATE replica SET rep = 77 WHERE rep = 2",
+                          "UPDATE replica SET rep = 9999 WHERE rep = 2"}) {
+    SCOPED_TRACE(sql);
+    snapshot_store x{2};
+    ASSERT_EQ(x.open(), "");
+    add_old_replica(x);
+    x.sql(sql);
+    ASSERT_NE(x.open(), "");
+    ASSERT_EQ(why_not(x.install(source.chunks())), "");
+    ASSERT_EQ(x.open(), "");
+    ASSERT_EQ(why_not(x.clean()), "");
+    EXPECT_EQ(contents_of(x), contents_of(source));
+    EXPECT_EQ(x.stray_rows(), 0);
+  }
+}
+
+TEST_F(snapshot_test, ignores_queued_work_and_damage_of_the_old_replica) {
+  fill();
+  target.sql("INSERT INTO store_meta VALUES('damaged log 5', 'a message')");
+  target.add_messages(200);
+  auto late = target.replica().seal();
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  EXPECT_EQ(target.installed.forgotten.size(), 1U);
+  ASSERT_EQ(why_not(target.clean()), "");
+  ASSERT_TRUE(target.drv.flush_cut(late));
+  EXPECT_EQ(target.stray_rows(), 0);
+  target.run(source.message("next"));
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(target.start().tail.size(), 1U);
+  EXPECT_TRUE(target.drv.report.damaged.empty());
+}
+
+TEST_F(snapshot_test, does_not_delete_a_snapshot_that_is_arriving) {
+  fill();
+  ASSERT_EQ(why_not(target.write(source.chunks())), "");
+  ASSERT_EQ(why_not(target.clean()), "");
+  EXPECT_GT(target.stray_rows(), 150);
+  target.drv.store->discard_snapshot(1);
+  ASSERT_EQ(why_not(target.clean()), "");
+  EXPECT_EQ(target.stray_rows(), 0);
+}
+
+TEST_F(snapshot_test, deletes_around_a_corrupt_page) {
+  fill();
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  auto page
+    = target.number("SELECT rootpage FROM sqlite_master WHERE name = 'moved'");
+  ASSERT_EQ(target.open(), "");
+  target.close();
+  auto file
+    = target.disk.open(target.tables.path, test::file_kind::main, false);
+  file->now.at(static_cast<std::size_t>(page - 1) * 8'192) = std::byte{0xff};
+  ASSERT_EQ(target.open(), "");
+  EXPECT_EQ(why_not(target.clean()), "");
+  EXPECT_TRUE(target.drv.store->has_unused_rows());
+  EXPECT_EQ(target.number("SELECT count(*) FROM channel"), 1);
+  EXPECT_EQ(target.number("SELECT count(*) FROM log"), 151);
+}
+
+TEST(spool_test, reads_across_its_file_and_its_buffer_and_leaves_no_file) {
+  const test::temp_folder dir;
+  spool x{dir.path()};
+  for (auto fill : {1, 2, 3})
+    ASSERT_TRUE(x.append(byte_vector(600'000, static_cast<std::byte>(fill))));
+  byte_vector found(600'002);
+  ASSERT_TRUE(x.read(599'999, found));
+  EXPECT_EQ(found.front(), std::byte{1});
+  EXPECT_EQ(std::ranges::count(found, std::byte{2}), 600'000);
+  EXPECT_EQ(found.back(), std::byte{3});
+  EXPECT_TRUE(std::filesystem::is_empty(dir.path()));
+}
+
+} // namespace jindou::storage
