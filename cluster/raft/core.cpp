@@ -312,6 +312,7 @@ heartbeat_row core::heartbeat() const {
   if (term() == 2 && std::holds_alternative<candidate>(role_)
       && !self_.hard_state_durable())
     res.term = 1;
+  JINDOU_MUTANT_POINT("bootstrap-shows-early", res.term = term());
   if (leader_ == self_.id())
     res.commit = self_.commit();
   return res;

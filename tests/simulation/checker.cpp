@@ -16,13 +16,24 @@ bool always(Map& seen, typename Map::key_type key, std::uint64_t value) {
   return seen.try_emplace(key, value).first->second == value;
 }
 
-bool majority_has(std::span<const node* const> voters, log_index index,
-                  std::uint64_t prefix) {
-  std::size_t copies = 0;
-  for (auto x : voters)
-    if (x->durable().prefix(index) == prefix)
-      ++copies;
-  return 2 * copies > voters.size();
+bool is_voter(const raft::member& x) {
+  return x.role == raft::member_role::voter;
+}
+
+bool majority_has(std::span<const node* const> all, const raft::membership& of,
+                  log_index index, std::uint64_t prefix) {
+  auto copies = std::ranges::count_if(of.all, [&](const raft::member& x) {
+    return is_voter(x) && all[x.node - 1]->stores(x.id, index, prefix);
+  });
+  return 2 * copies > std::ranges::count_if(of.all, is_voter);
+}
+
+/// Returns the number of voters of `x` that are no voters in `y`.
+std::ptrdiff_t voters_only_in(const raft::membership& x,
+                              const raft::membership& y) {
+  return std::ranges::count_if(x.all, [&](const raft::member& m) {
+    return is_voter(m) && std::ranges::count(y.all, m) == 0;
+  });
 }
 
 } // namespace
@@ -34,18 +45,48 @@ void checker::check(std::span<const node* const> all, const node& who,
   if (did.after.role == raft::role::leader)
     check_leader(who, did);
   check_commit(all, who, did);
-  const auto& bootstrap_disk = all.front()->durable();
-  if (who.id() != 1 && who.written().bootstrapped_by(did.after.last))
-    require(bootstrap_disk.bootstrapped_by(bootstrap_disk.last()),
-            "I9: the founder can act alone no more when others can act");
+  check_members(who, did);
   if (auto index = who.core().read_index(); index && *index < committed())
     require(commits_[*index].in_term > did.after.term,
             "I10: a read index covers all commits up to its term");
 }
 
+std::optional<raft::membership>
+checker::settled_members(std::span<const node* const> all) const {
+  auto index = committed();
+  for (auto x : all)
+    if (const auto& log = x->durable();
+        index > 1 && log.prefix(index) == commits_.back().prefix
+        && number_pair{log.at(index).term, index} >= newest_change_)
+      return log.members_at(index);
+  return {};
+}
+
+void checker::check_members(const node& who, const effects& did) {
+  const auto& log = who.written();
+  const auto& self = who.core().shared();
+  const auto& newest = log.members_at(log.last());
+  require(self.quorum().members() == newest.all
+            && self.quorum().at() == newest.at,
+          "I9: a replica uses the newest membership in its log");
+  require(self.applied_members() == log.members_at(did.after.applied),
+          "I9: the applied membership is that of the applied entries");
+  if (did.appended == 0 || newest.at < did.appended)
+    return;
+  newest_change_
+    = std::max(newest_change_, number_pair{log.at(newest.at).term, newest.at});
+  const auto& former = log.members_at(newest.at - 1);
+  require(former.at <= committed(), "I9: at most one change is uncommitted");
+  require(former.all.empty()
+            || voters_only_in(former, newest) + voters_only_in(newest, former)
+                 <= 1,
+          "I9: a change adds or removes at most one voter");
+}
+
 void checker::check_votes(const effects& did) {
-  for (const auto& [x, heartbeat] : did.send)
-    if (x.kind == raft::message::what::voted && x.granted)
+  for (const auto& sent : did.send)
+    if (const auto& x = sent.message;
+        x.kind == raft::message::what::voted && x.granted)
       require(always(votes_, {x.from, x.term}, x.to), "I8: one vote per term");
 }
 
@@ -81,8 +122,13 @@ void checker::check_commit(std::span<const node* const> all, const node& who,
   require(log.prefix(known) == commits_[known - 1].prefix,
           "I5: all commit the same entry at an index");
   for (auto i = known + 1; i <= index; ++i) {
-    auto voters = learners_ && !log.bootstrapped_by(i) ? all.first(1) : all;
-    require(majority_has(voters, i, log.prefix(i)),
+    // The leader may have changed the members between the commit and the flush.
+    auto held_by = [&](log_index at) {
+      return majority_has(all, log.members_at(at), i, log.prefix(i));
+    };
+    require(held_by(log.last())
+              || (did.before.role == raft::role::leader && i <= did.before.last
+                  && held_by(did.before.last)),
             "I7: what commits is on the disks of a quorum");
     commits_.push_back({log.prefix(i), did.after.term});
   }

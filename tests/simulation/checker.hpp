@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -17,10 +18,6 @@ namespace jindou::sim {
 /// as durable.
 class checker {
 public:
-  explicit checker(const setup& with) : learners_(with.learners) {
-    // nop
-  }
-
   /// Checks the Raft safety rules (I1 to I10 in README.md) after the node `who`
   /// has flushed its output. `all` holds every node, including `who`.
   void check(std::span<const node* const> all, const node& who,
@@ -30,6 +27,11 @@ public:
   log_index committed() const {
     return commits_.size();
   }
+
+  /// Returns the newest committed membership, or nothing if any node may still
+  /// have another one that can be committed.
+  std::optional<raft::membership>
+  settled_members(std::span<const node* const> all) const;
 
   auto state() const {
     return std::tie(leaders_, votes_, prefixes_, commits_);
@@ -48,17 +50,20 @@ private:
   void check_votes(const effects& did);
   void check_leader(const node& who, const effects& did);
   void check_log(const node& who, const effects& did);
+  void check_members(const node& who, const effects& did);
   void check_commit(std::span<const node* const> all, const node& who,
                     const effects& did);
 
   using number_pair = std::pair<std::uint64_t, std::uint64_t>;
 
-  bool learners_;
   std::map<term_t, replica_id> leaders_;
   // The candidate that got the vote, by (voter, term).
   std::map<number_pair, replica_id> votes_;
   // The hash of the log up to an entry, by the entry's (index, term).
   std::map<number_pair, std::uint64_t> prefixes_;
+  // The highest (term, index) of all membership entries. It follows from
+  // `prefixes_`, so it is not part of `state`.
+  number_pair newest_change_;
   std::vector<commit> commits_{commit{}};
 };
 

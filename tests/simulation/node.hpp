@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 namespace jindou::sim {
@@ -14,11 +15,19 @@ using raft::log_index;
 using raft::replica_id;
 using raft::term_t;
 
+/// Returns the node that runs a replica. The first replica of node 3 has the id
+/// 3. After each lost disk, the node gets the next of the ids 13, 23 and so on.
+constexpr node_id node_of(replica_id id) {
+  return static_cast<node_id>(id % 10);
+}
+
 /// The configuration of the simulated nodes. Node ids start at 1.
 struct setup {
   std::size_t nodes = 3;
-  /// If true, node 1 starts as the only voter and the others start as learners.
-  bool learners = false;
+  /// The nodes up to this one are the first voters. The others start blank.
+  std::size_t voters = 3;
+  /// If true, the first voters also start blank, and node 1 must bootstrap.
+  bool blank = false;
   /// The number of term ranges (consecutive entries with the same term) that
   /// the store remembers for applied entries.
   std::size_t term_runs = 64;
@@ -26,9 +35,15 @@ struct setup {
 };
 
 /// A simulated disk. It holds the Raft log, term and vote that the executed
-/// write jobs have produced. Entry 1 stands for the initial snapshot.
+/// write jobs have produced. Entry 1 stands for the initial snapshot. Trimmed
+/// entries and those that a snapshot replaces stay here for the checks.
 class disk {
 public:
+  /// Creates a disk whose membership at index 1 is `first`.
+  explicit disk(raft::membership first) : memberships_{std::move(first)} {
+    // nop
+  }
+
   void execute(const log_job& job);
 
   raft::hard_state hard_state() const {
@@ -48,11 +63,8 @@ public:
     return index <= last() ? prefixes_.at(index - 1) : 0;
   }
 
-  /// Returns true if the log has the bootstrap entry, which makes all nodes
-  /// voters, at or before `index`.
-  bool bootstrapped_by(log_index index) const {
-    return bootstrap_ != 0 && bootstrap_ <= index;
-  }
+  /// Returns the newest membership at or before `index`.
+  const raft::membership& members_at(log_index index) const;
 
   auto state() const {
     return std::tie(hs_, prefixes_.back());
@@ -62,17 +74,37 @@ private:
   raft::hard_state hs_{1, 0};
   std::vector<raft::entry> entries_{{1, 1, raft::entry_kind::noop, {}}};
   std::vector<std::uint64_t> prefixes_{1};
-  log_index bootstrap_ = 0;
+  std::vector<raft::membership> memberships_;
 };
 
-/// A Raft message or a heartbeat in the simulated network. For a heartbeat,
-/// `message` holds only the sender and the receiver.
+/// The applied state of a replica, which replaces the log up to `index`.
+struct snapshot {
+  log_index index = 0;
+  raft::membership members;
+  std::uint64_t digest = 0; ///< The hash of the applied entries.
+  disk log;                 ///< The sender's log up to `index`.
+
+  auto state() const {
+    return std::tie(index, members, digest);
+  }
+};
+
+/// A Raft message, a heartbeat, a snapshot or the response to a snapshot.
+/// Unless it is a Raft message, `message` holds only the sender, the receiver
+/// and, for a snapshot, the sender's term.
 struct packet {
   raft::message message;
   std::optional<raft::heartbeat_row> heartbeat{};
+  std::optional<sim::snapshot> snapshot{};
+  /// In the response to a snapshot, the applied index of the sender.
+  log_index applied = 0;
+
+  bool is_message() const {
+    return !heartbeat && !snapshot && applied == 0;
+  }
 
   auto state() const {
-    return std::tie(message, heartbeat);
+    return std::tie(message, heartbeat, snapshot, applied);
   }
 };
 
@@ -100,6 +132,24 @@ public:
   /// kept, which may be lower than before the crash.
   void restart(log_index applied);
 
+  /// Replaces the disk by an empty one. The node restarts with a new replica.
+  void lose_disk();
+
+  /// Appends the first membership and one command. Returns false unless the
+  /// replica is blank.
+  bool bootstrap();
+
+  /// Writes a state checkpoint and deletes all applied entries from the store.
+  void trim();
+
+  /// Sends a snapshot of the applied state with the next flush.
+  void send_snapshot(replica_id to);
+
+  /// Fails the reads that wait for the response to a snapshot from node `peer`,
+  /// or from any node if `peer` is 0. The Raft core then asks again.
+  void end_snapshot_wait(node_id peer = 0);
+
+  /// Handles a packet. A packet for an earlier replica of this node is dropped.
   void receive(packet x);
   raft::refused propose(std::size_t body_bytes);
 
@@ -111,7 +161,8 @@ public:
   void apply();
 
   /// Completes all pending reads of old entries from the store. If `readable`
-  /// is false, the reads return no entries.
+  /// is false, the reads return no entries. A read of trimmed entries sends a
+  /// snapshot instead, and waits for the response.
   void fetch(bool readable = true);
 
   /// Collects the output of the Raft core and queues the disk writes and reads
@@ -127,11 +178,26 @@ public:
     return {{.from = id(), .to = to}, core_.heartbeat()};
   }
 
-  /// Returns a member list in which every node is a voter.
-  std::vector<raft::member> everybody() const;
+  /// True if the replica `of` of this node has, or had when its disk was lost,
+  /// a durable log with this hash up to `index`.
+  bool stores(replica_id of, log_index index, std::uint64_t prefix) const;
 
   replica_id id() const {
     return setup_.core.self;
+  }
+
+  node_id number() const {
+    return node_of(id());
+  }
+
+  /// Returns the number of nodes in the simulation.
+  std::size_t nodes() const {
+    return setup_.nodes;
+  }
+
+  /// Returns the index of the installed snapshot, or 1.
+  log_index snapshot_index() const {
+    return base_;
   }
 
   raft::core& core() {
@@ -156,11 +222,6 @@ public:
     return jobs_.size();
   }
 
-  bool learner() const {
-    return setup_.learners && id() != 1
-           && !durable_.bootstrapped_by(durable_.last());
-  }
-
   bool applying() const {
     return apply_until_ > core_.applied_index();
   }
@@ -173,19 +234,30 @@ public:
   /// search.
   /// Shape: must be called after `settle`.
   auto state() const {
-    return std::tie(setup_.core.self, core_, durable_, jobs_, stored_applied_);
+    return std::tie(setup_.core.self, core_, durable_, jobs_, stored_applied_,
+                    base_, trimmed_, waiting_, lost_);
   }
 
 private:
   raft::core boot() const;
+  void reboot();
+  void install(const packet& x);
   void take(effects& into);
 
   setup setup_;
   disk durable_, written_;
+  std::vector<std::pair<replica_id, disk>> lost_;
+  // The index and the membership of the installed snapshot.
+  log_index base_ = 1;
+  raft::membership base_members_;
+  log_index trimmed_ = 1; // The store cannot read entries up to this index.
+  std::uint64_t digest_ = 1;
   log_index stored_applied_ = 1;
   log_index apply_until_ = 1;
   std::vector<log_job> jobs_;
   std::vector<raft::fetch_need> fetches_;
+  std::vector<replica_id> waiting_; // The peers that were sent a snapshot.
+  std::vector<packet> outbox_;
   raft::core core_;
   raft::view flushed_;
 };

@@ -1,5 +1,6 @@
 #include "tests/simulation/profile.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace jindou::sim {
@@ -7,7 +8,7 @@ namespace jindou::sim {
 namespace {
 
 constexpr unsigned partitions = isolation | split | broken_links;
-constexpr unsigned any_fault = (1U << fault_kinds) - 1;
+constexpr unsigned any_fault = (1U << fault_kinds) - 1 - lost_disk;
 
 constexpr std::array<profile, 10> profiles{{
   {"elections", partitions | pause},
@@ -24,8 +25,8 @@ constexpr std::array<profile, 10> profiles{{
 
 setup draw_group(dice& chance, bool hasty) {
   setup res;
-  res.nodes = chance.one_of({1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5});
-  res.learners = res.nodes > 1 && chance.percent(30);
+  res.nodes = res.voters = chance.one_of({1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5});
+  res.blank = chance.percent(30);
   res.term_runs = chance.one_of({1, 2, 64});
   res.core.seed = chance.between(0, 1U << 30);
   if (hasty)
@@ -50,6 +51,13 @@ profile draw_profile(dice& chance) {
     res.repetition = chance.between(0, 50);
     res.stragglers = chance.between(0, 20);
   }
+  if (chance.percent(40)) {
+    res.changes = chance.one_of({3, 10, 50});
+    res.group.nodes
+      = std::min<std::size_t>(res.group.voters + chance.between(0, 3), 7);
+    res.faults |= chance.percent(50) ? lost_disk : 0U;
+  }
+  res.trimming = chance.one_of({0, 0, 1, 10});
   res.batching = chance.one_of({0, 20, 80});
   res.delay = chance.one_of({2, 20, 100});
   res.job = chance.one_of({2, 30, 200});

@@ -51,9 +51,11 @@ enum fault : unsigned {
   disk_hang = 1U << 7,
   no_credit = 1U << 8,
   transfer = 1U << 9,
+  /// A node returns with an empty disk and a new replica id.
+  lost_disk = 1U << 10,
 };
 
-constexpr unsigned fault_kinds = 10;
+constexpr unsigned fault_kinds = 11;
 
 /// The parameters of one run, chosen at random from its seed. Times are upper
 /// limits, and probabilities are in percent.
@@ -65,13 +67,16 @@ struct profile {
   /// checks that the safety of Raft does not depend on timing.
   bool hasty = false;
   /// The probability of injecting a failure at a critical moment: right after a
-  /// vote, an election, a leader's first commit, a log truncation or the entry
-  /// that first makes all nodes voters.
+  /// vote, an election, a leader's first commit, a log truncation or a
+  /// membership change.
   std::uint64_t ambush = 0;
   std::uint64_t loss = 0, repetition = 0, stragglers = 0;
   /// The probability that a node handles more input before it flushes its
   /// output.
   std::uint64_t batching = 0;
+  /// The probabilities per tick that a leader tries a membership change, and
+  /// that a node trims its log.
+  std::uint64_t changes = 0, trimming = 0;
   millis delay = 2, job = 5, proposal_gap = 0, fault_gap = 0, outage = 0;
   setup group{};
 };

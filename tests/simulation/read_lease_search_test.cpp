@@ -19,7 +19,6 @@ namespace jindou::sim::read_leases {
 namespace {
 
 using cluster::long_ago;
-using cluster::member_place;
 
 enum verb { pass_time, heartbeat, deliver, elect, change, apply, restart };
 

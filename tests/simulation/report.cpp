@@ -64,6 +64,10 @@ std::string text_of(const packet& x) {
   if (x.heartbeat)
     out << "beat t" << x.heartbeat->term << " leader " << x.heartbeat->leader
         << " match " << x.heartbeat->match << " commit " << x.heartbeat->commit;
+  else if (x.snapshot)
+    out << "snapshot t" << x.message.term << " up to " << x.snapshot->index;
+  else if (x.applied != 0)
+    out << "applied " << x.applied;
   else
     print(out, x.message);
   return out.str();
@@ -83,13 +87,24 @@ std::string text_of(const node& x) {
     out << " (" << hidden << " more)";
   for (auto i = hidden + 1; i <= log.last(); ++i)
     out << ' ' << log.at(i).term
-        << (log.at(i).kind == raft::entry_kind::membership ? "F" : "");
+        << (log.at(i).kind == raft::entry_kind::membership ? "M" : "");
   out << " commit " << v.commit;
   if (v.durable != v.last)
     out << " durable " << v.durable;
   if (v.applied != v.commit)
     out << " applied " << v.applied;
+  if (x.snapshot_index() > 1)
+    out << " snapshot " << x.snapshot_index();
   return out.str();
+}
+
+std::string members_of(const node& x) {
+  auto res = std::to_string(x.id()) + " members";
+  for (const auto& m : x.core().shared().quorum().members())
+    res += m.role == raft::member_role::voter
+             ? ' ' + std::to_string(m.id)
+             : " (" + std::to_string(m.id) + ')';
+  return res;
 }
 
 } // namespace jindou::sim

@@ -40,4 +40,8 @@ std::string text_of(const packet& x);
 /// entries, and its commit, durable and applied indexes.
 std::string text_of(const node& x);
 
+/// Formats the membership that a node uses, such as `1 members 1 2 (3)`.
+/// Learners are in parentheses.
+std::string members_of(const node& x);
+
 } // namespace jindou::sim

@@ -24,9 +24,13 @@ void configure(setup& with, const command& x) {
   // Entries in scenarios have no body, so the header size is the entry size.
   auto bytes = x.arg(0) * record::head_bytes;
   if (x.verb == "group")
-    with = {.nodes = x.arg(0), .core = {.limits = {}, .ticks = untimed}};
-  else if (x.verb == "guests")
-    with.learners = true;
+    with = {.nodes = x.arg(0),
+            .voters = x.arg(0),
+            .core = {.limits = {}, .ticks = untimed}};
+  else if (x.verb == "voters")
+    with.voters = x.arg(0);
+  else if (x.verb == "blank")
+    with.blank = true;
   else if (x.verb == "timed")
     with.core.ticks = {};
   else if (x.verb == "runs")
@@ -54,8 +58,15 @@ const char* try_propose(node& who, std::uint64_t count) {
   return words.at(static_cast<std::size_t>(why));
 }
 
-const char* try_bootstrap(node& who, const command& x) {
-  return who.id() == x.arg(0) ? "" : "not_founder";
+const char* try_change(node& who, const command& x) {
+  using what = raft::member_change::what;
+  auto kind = x.verb == "promote" ? what::promote : what::remove;
+  if (x.verb == "add")
+    kind = what::add_learner;
+  auto possible = who.core().can_change();
+  if (who.core().change({kind, x.arg(1), node_of(x.arg(1))}))
+    return "";
+  return possible ? "not_allowed" : "not_now";
 }
 
 /// Executes the command `x` on the node `who`. Returns the reason why the Raft
@@ -63,8 +74,10 @@ const char* try_bootstrap(node& who, const command& x) {
 const char* give_input(node& who, const command& x) {
   if (x.verb == "propose")
     return try_propose(who, x.arg(1, 1));
-  if (x.verb == "found")
-    return try_bootstrap(who, x);
+  if (x.verb == "bootstrap")
+    return who.bootstrap() ? "" : "not_blank";
+  if (x.verb == "add" || x.verb == "promote" || x.verb == "remove")
+    return try_change(who, x);
   if (x.verb == "transfer")
     return who.core().transfer(x.arg(1)) ? "" : "no_transfer";
   if (x.verb == "tick" || x.verb == "campaign")
@@ -74,6 +87,12 @@ const char* give_input(node& who, const command& x) {
     who.persist();
   else if (x.verb == "restart")
     who.restart(x.arg(1, never));
+  else if (x.verb == "wipe")
+    who.lose_disk();
+  else if (x.verb == "trim")
+    who.trim();
+  else if (x.verb == "snapshot")
+    who.send_snapshot(x.arg(1));
   else if (x.verb == "credit")
     who.core().credit(x.arg(1), x.arg(2) != 0);
   else if (x.verb == "unreachable")
@@ -85,7 +104,7 @@ const char* give_input(node& who, const command& x) {
 
 bool names(const command& x, replica_id id) {
   return x.numbers.empty()
-         || std::count(x.numbers.begin(), x.numbers.end(), id) > 0;
+         || std::count(x.numbers.begin(), x.numbers.end(), node_of(id)) > 0;
 }
 
 class interpreter {
@@ -111,7 +130,6 @@ private:
     for (const auto& x : settings)
       configure(setup_, x);
     stage_ = {};
-    stage_.history = checker{setup_};
     events_.clear();
     for (replica_id id = 1; id <= setup_.nodes; ++id)
       stage_.nodes.push_back(make_node(id, {}));
@@ -150,6 +168,10 @@ private:
       for (const auto& who : stage_.nodes)
         if (names(x, who.id()))
           said_ += text_of(who) + '\n';
+    } else if (x.verb == "members") {
+      for (const auto& who : stage_.nodes)
+        if (names(x, who.id()))
+          said_ += members_of(who) + '\n';
     } else if (x.verb == "wire") {
       for (const auto& y : stage_.wire)
         said_ += text_of(y) + '\n';
@@ -159,6 +181,10 @@ private:
       require(stage_.nodes.at(x.arg(0) - 1).core().applied_index()
                 == stage_.history.committed(),
               "L3: a node catches up");
+    } else if (x.verb == "leased") {
+      require(stage_.nodes.at(x.arg(0) - 1).core().read_index()
+                == stage_.history.committed(),
+              "I10: under a lease a read index covers all commits");
     } else if (x.verb == "read") {
       auto index = stage_.nodes.at(x.arg(0) - 1).core().read_index();
       said_ += "read index " + (index ? std::to_string(*index) : "none") + '\n';
@@ -198,8 +224,8 @@ private:
     std::vector<packet> res;
     std::uint64_t nth = 0;
     for (const auto& y : std::exchange(stage_.wire, {})) {
-      auto named
-        = fits(0, y.message.from) && fits(1, y.message.to) && fits(2, ++nth);
+      auto named = fits(0, node_of(y.message.from))
+                   && fits(1, node_of(y.message.to)) && fits(2, ++nth);
       if (named)
         res.push_back(y);
       if (!named || x.verb == "repeat")
@@ -215,10 +241,10 @@ private:
   }
 
   void arrive(const packet& x, bool flush = true) {
-    auto& who = stage_.nodes.at(x.message.to - 1);
+    auto& who = stage_.nodes.at(node_of(x.message.to) - 1U);
     who.receive(x);
     if (flush)
-      note(who, who.settle(stage_.slow_disks[who.id()]));
+      note(who, who.settle(stage_.slow_disks[who.number()]));
   }
 
   void settle(const command& x) {
@@ -234,8 +260,7 @@ private:
       if (x.verb == "trace")
         said_ += text_of(next) + '\n';
       arrive(next);
-      if (x.verb == "elect"
-          && stage_.nodes[x.arg(0) - 1].core().inspect().leader == x.arg(0))
+      if (x.verb == "elect" && stage_.nodes[x.arg(0) - 1].core().leads())
         return;
     }
     violated("L5: without ticks the messages come to an end");
@@ -244,9 +269,9 @@ private:
   void pass_time(std::uint64_t ticks) {
     for (std::uint64_t n = 1; n <= ticks; ++n) {
       for (const auto& who : stage_.nodes) {
-        run(command{"tick " + std::to_string(who.id())});
+        run(command{"tick " + std::to_string(who.number())});
         if (n % 2 == 0)
-          run(command{"beat " + std::to_string(who.id())});
+          run(command{"beat " + std::to_string(who.number())});
       }
       settle(command{"settle"});
     }
@@ -290,9 +315,9 @@ effects perform(node& who, const command& x, bool slow_disk,
     said += "refused: " + refusal + '\n';
   auto res = who.settle(slow_disk);
   if (x.verb == "beat")
-    for (const auto& to : who.everybody())
-      if (to.id != who.id() && x.arg(1, to.id) == to.id)
-        res.send.push_back(who.heartbeat(to.id));
+    for (replica_id to = 1; to <= who.nodes(); ++to)
+      if (to != who.number() && x.arg(1, to) == to)
+        res.send.push_back(who.heartbeat(to));
   return res;
 }
 

@@ -38,11 +38,11 @@ struct stage {
   }
 
   static std::size_t link(replica_id from, replica_id to) {
-    return (from - 1) * nodes_max + to - 1;
+    return (node_of(from) - 1U) * nodes_max + node_of(to) - 1U;
   }
 
   std::vector<node> nodes;
-  checker history{setup{}};
+  checker history;
   std::vector<packet> wire; // The packets in flight, oldest first.
   std::bitset<nodes_max + 1> slow_disks;
   std::bitset<nodes_max * nodes_max> cut_links;

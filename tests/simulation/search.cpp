@@ -81,9 +81,9 @@ public:
       : start_(start), commands_(events), events_(events.size()) {
     require(events_ <= 32, "script: at most 32 events");
     for (const auto& x : start.nodes) {
-      next_.nodes.at(x.id() - 1) = nodes_.number_of(x);
-      if (start.slow_disks[x.id()])
-        commands_.emplace_back("persist " + std::to_string(x.id()));
+      next_.nodes.at(x.number() - 1U) = nodes_.number_of(x);
+      if (start.slow_disks[x.number()])
+        commands_.emplace_back("persist " + std::to_string(x.number()));
     }
     next_.history = histories_.number_of(start.history);
     for (const auto& x : start.wire)
@@ -142,7 +142,8 @@ private:
     step_.by = by;
     auto arrives = by >= commands_.size();
     auto place
-      = (arrives ? packet_of(by).message.to : commands_[by].arg(0)) - 1;
+      = (arrives ? node_of(packet_of(by).message.to) : commands_[by].arg(0))
+        - 1;
     const auto& got = outcome_of(x.nodes.at(place), by);
     if (got.becomes == x.nodes[place] && got.sends.empty())
       return; // The step has no effect, so it leads to no new state.
@@ -168,7 +169,7 @@ private:
     if (!fresh)
       return res;
     auto who = nodes_[number];
-    auto slow = start_.slow_disks[who.id()];
+    auto slow = start_.slow_disks[who.number()];
     if (by < commands_.size()) {
       std::string refusal;
       res.did = perform(who, commands_[by], slow, refusal);

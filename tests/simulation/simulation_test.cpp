@@ -38,10 +38,11 @@ TEST(world_test, agrees_and_recovers_under_every_seed) {
     sum.steps += got.steps;
     sum.elections += got.elections;
     sum.commits += got.commits;
+    sum.changes += got.changes;
   }
   std::cout << count << " seeds from " << first << ": " << sum.steps
             << " steps, " << sum.elections << " elections, " << sum.commits
-            << " commits\n";
+            << " commits, " << sum.changes << " membership changes\n";
   EXPECT_EQ(seen.missed(), "") << "too few seeds, or too gentle a world";
 }
 
@@ -69,8 +70,28 @@ TEST(scenario_test, acknowledges_only_what_is_on_disk) {
   expect_as_written("disk");
 }
 
-TEST(scenario_test, promotes_learners_to_voters) {
-  expect_as_written("founding");
+TEST(scenario_test, bootstraps_a_blank_group) {
+  expect_as_written("bootstrap");
+}
+
+TEST(scenario_test, changes_one_member_at_a_time) {
+  expect_as_written("membership");
+}
+
+TEST(scenario_test, installs_a_snapshot_only_if_the_log_lacks_it) {
+  expect_as_written("snapshot");
+}
+
+TEST(scenario_test, scenario_3_undoes_a_removal_by_a_minority) {
+  expect_as_written("scenario_3_removal_in_minority");
+}
+
+TEST(scenario_test, scenario_4_removes_a_leader_only_with_the_new_majority) {
+  expect_as_written("scenario_4_removal_of_leader");
+}
+
+TEST(scenario_test, scenario_8_loses_no_entry_to_a_late_snapshot) {
+  expect_as_written("scenario_8_late_snapshot");
 }
 
 TEST(scenario_test, transfers_leadership) {

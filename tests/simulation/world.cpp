@@ -1,5 +1,6 @@
 #include "tests/simulation/world.hpp"
 
+#include "tests/simulation/changes.hpp"
 #include "tests/simulation/checker.hpp"
 #include "tests/simulation/fingerprint.hpp"
 #include "tests/simulation/profile.hpp"
@@ -11,7 +12,9 @@
 #include <cstddef>
 #include <cstdio>
 #include <map>
+#include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -33,12 +36,13 @@ struct link_state {
   /// The term and send time of this node's last heartbeat to which the peer has
   /// responded.
   std::pair<term_t, millis> answered;
+  replica_id answered_by = 0;
 };
 
 struct occurrence {
   enum class what { tick, arrive, persist, apply, fetch, flush, propose };
   what kind = what::tick;
-  replica_id at = 0;
+  node_id at = 0;
   packet carries{};
   millis sent = 0;
   std::pair<term_t, millis> echo{};
@@ -54,7 +58,7 @@ struct machine {
   // For each kind of event (`occurrence`), true if one is already scheduled for
   // this node.
   std::array<bool, 7> scheduled{};
-  std::array<link_state, 6> to{};
+  std::array<link_state, 8> to{};
 };
 
 class world {
@@ -63,7 +67,6 @@ public:
       : seed_(seed),
         chance_(seed),
         profile_(draw_profile(chance_)),
-        history_(profile_.group),
         seen_(seen),
         verbose_(verbose) {
     machines_.reserve(profile_.group.nodes);
@@ -73,7 +76,7 @@ public:
       schedule(machines_.back(), what::tick, chance_.between(0, 50));
       schedule(machines_.back(), what::propose, 0);
     }
-    bootstrap_from_ = chance_.between(0, 15'000);
+    bootstrap_from_ = chance_.between(0, 5000);
   }
 
   run_summary run() {
@@ -97,7 +100,7 @@ private:
   /// Schedules an event of this kind for `m`, unless one is already scheduled.
   void schedule(machine& m, what kind, millis after) {
     if (!std::exchange(m.scheduled.at(static_cast<std::size_t>(kind)), true))
-      agenda_.emplace(now_ + after, occurrence{kind, m.host.id()});
+      agenda_.emplace(now_ + after, occurrence{kind, m.host.number()});
   }
 
   void pass(millis time) {
@@ -155,15 +158,43 @@ private:
     schedule(m, what::tick, m.tick);
     auto& core = m.host.core();
     core.tick();
+    administer(m);
     flush(m);
     if (++m.ticks % 2 != 0 || now_ < m.down_until)
       return;
-    for (replica_id id = 1; id <= machines_.size(); ++id) {
-      if (id == m.host.id())
+    if (m.ticks % 10 == 0)
+      m.host.end_snapshot_wait();
+    for (auto peer : nodes_) {
+      if (peer == &m.host)
         continue;
-      core.credit(id, now_ >= m.to.at(id).blocked_until);
-      transmit(m, m.host.heartbeat(id));
+      core.credit(peer->id(), now_ >= m.to.at(peer->number()).blocked_until);
+      transmit(m, m.host.heartbeat(peer->id()));
     }
+  }
+
+  /// Bootstraps the group, trims the log, sends a snapshot that no replica has
+  /// asked for, or changes the members.
+  void administer(machine& m) {
+    auto& core = m.host.core();
+    if (m.host.id() == 1 && now_ >= bootstrap_from_ && history_.committed() == 1
+        && m.host.bootstrap())
+      for (auto x : nodes_)
+        require(x == &m.host || x->core().term() == 1,
+                "I9: a bootstrap that is not durable has no effect");
+    if (chance_.percent(profile_.trimming))
+      m.host.trim();
+    if (!core.leads())
+      return;
+    if (chance_.percent(profile_.trimming))
+      if (const auto& to = anybody(); &to != &m)
+        m.host.send_snapshot(to.host.id());
+    std::optional<raft::member_change> next;
+    if (healed_)
+      next = repairing_change(nodes_, m.host);
+    else if (chance_.percent(profile_.changes))
+      next = random_change(nodes_, m.host, chance_);
+    if (next && core.change(*next))
+      ++summary_.changes;
   }
 
   void propose(machine& m) {
@@ -181,11 +212,11 @@ private:
     seen_.arrives(m.host, x.carries);
     if (const auto& row = x.carries.heartbeat) {
       auto from = x.carries.message.from;
-      auto& link = m.to.at(from);
+      auto& link = m.to.at(node_of(from));
       if (row->leader == from)
         link.heard = {row->term, x.sent};
-      else if (row->term == x.echo.first)
-        link.answered = std::max(link.answered, x.echo);
+      else if (row->term == x.echo.first && x.echo > link.answered)
+        std::tie(link.answered, link.answered_by) = std::pair{x.echo, from};
     }
     m.host.receive(std::move(x.carries));
   }
@@ -194,7 +225,7 @@ private:
     auto did = m.host.flush();
     if (verbose_
         && (!did.send.empty() || did.after.commit != did.before.commit))
-      say(text_of(m.host));
+      say(text_of(m.host) + ", " + members_of(m.host));
     history_.check(nodes_, m.host, did);
     check_lease(m);
     seen_.flushed(m.host, did);
@@ -210,14 +241,14 @@ private:
       schedule(m, what::apply, chance_.between(0, profile_.delay));
     if (m.host.fetching())
       schedule(m, what::fetch, chance_.between(1, profile_.job));
-    if (delicate(m.host, did) && chance_.percent(profile_.ambush))
+    if (delicate(did) && chance_.percent(profile_.ambush))
       strike(m);
   }
 
   void transmit(const machine& m, const packet& x) {
-    auto to = x.message.to;
+    auto to = node_of(x.message.to);
     const auto& link = m.to.at(to);
-    if (!x.heartbeat && !m.broken && !machines_[to - 1].broken)
+    if (!x.heartbeat && takes_part(m) && takes_part(machines_[to - 1]))
       ++messages_;
     if (now_ < link.cut_until || chance_.percent(profile_.loss))
       return;
@@ -233,7 +264,7 @@ private:
 
   /// Returns true if the node has just taken a critical step, such as a vote or
   /// a log truncation. A failure at this moment is most likely to expose a bug.
-  static bool delicate(const node& who, const effects& did) {
+  static bool delicate(const effects& did) {
     const auto& [before, after, send, events, appended, truncated] = did;
     auto votes = std::any_of(send.begin(), send.end(), [](const packet& x) {
       return x.message.kind == raft::message::what::vote
@@ -241,11 +272,8 @@ private:
                  && x.message.granted);
     });
     if (after.role != raft::role::leader)
-      return votes || truncated != 0;
-    const auto& log = who.written();
-    return !events.empty() || (!after.ready && after.commit > before.commit)
-           || (log.bootstrapped_by(after.last)
-               && !log.bootstrapped_by(before.last));
+      return votes || truncated != 0 || (appended == 2 && after.term == 2);
+    return !events.empty() || (!after.ready && after.commit > before.commit);
   }
 
   void strike(machine& m) {
@@ -271,18 +299,20 @@ private:
       m.disk_until = until;
       return;
     case clog:
-      m.to.at(anybody().host.id()).clogged_until = until;
+      m.to.at(anybody().host.number()).clogged_until = until;
       return;
     case no_credit:
-      m.to.at(anybody().host.id()).blocked_until = until;
+      m.to.at(anybody().host.number()).blocked_until = until;
       return;
     case transfer:
       m.host.core().transfer(anybody().host.id());
       return;
+    case lost_disk:
+      return lose_disk(m, until);
     case isolation:
-      return partition(1U << m.host.id(), 0, until);
+      return partition(1U << m.host.number(), 0, until);
     case split:
-      return partition(chance_.between(0, 63), 0, until);
+      return partition(chance_.between(0, 255), 0, until);
     default:
       return partition(0, 35, until);
     }
@@ -301,31 +331,41 @@ private:
       link.heard = link.answered = {};
   }
 
+  /// Replaces the node's disk if the group can survive that. Otherwise the node
+  /// only crashes.
+  void lose_disk(machine& m, millis until) {
+    kill(m, until);
+    auto members = history_.settled_members(nodes_);
+    if (members && viable(nodes_, members->all, m.host.id()))
+      m.host.lose_disk();
+  }
+
   /// Blocks the links between the nodes in the bit set `side` and all other
   /// nodes. Each remaining link is blocked with the probability `percent`.
   void partition(std::uint64_t side, std::uint64_t percent, millis until) {
     for (auto& m : machines_)
       for (replica_id id = 1; id <= machines_.size(); ++id) {
-        auto crosses = ((side >> m.host.id() ^ side >> id) & 1) != 0;
+        auto crosses = ((side >> m.host.number() ^ side >> id) & 1) != 0;
         if (!crosses && !chance_.percent(percent))
           continue;
         m.to.at(id).cut_until = until;
         if (chance_.percent(30))
-          m.host.core().unreachable(id);
+          m.host.core().unreachable(nodes_[id - 1]->id());
       }
   }
 
   /// Stops injecting failures and waits until the current ones have ended. In
-  /// half of the runs, a minority of nodes fails permanently. Such a node stays
-  /// down, cannot receive, cannot send, or has a hanging disk.
+  /// half of the runs with fixed members, a minority of nodes fails
+  /// permanently. Such a node stays down, cannot receive, cannot send, or has a
+  /// hanging disk.
   void heal() {
+    auto lasting = profile_.changes == 0 && history_.committed() > 1
+                   && chance_.percent(50);
+    healed_ = true;
     profile_ = {.name = profile_.name,
                 .hasty = profile_.hasty,
                 .proposal_gap = 500,
                 .group = profile_.group};
-    auto lasting = !awaits_bootstrap(machines_[0]) && chance_.percent(50)
-                   && std::none_of(nodes_.begin(), nodes_.end(),
-                                   [](auto x) { return x->learner(); });
     for (auto n = lasting ? (machines_.size() - 1) / 2 : 0; n > 0; --n)
       break_for_ever(anybody());
     pass(calm_from_ - now_);
@@ -338,7 +378,7 @@ private:
       return kill(m, for_ever);
     case 1:
       for (auto& x : machines_)
-        x.to.at(m.host.id()).cut_until = for_ever;
+        x.to.at(m.host.number()).cut_until = for_ever;
       return;
     case 2:
       for (auto& link : m.to)
@@ -355,12 +395,14 @@ private:
     auto index = m.host.core().read_index();
     if (profile_.hasty || !index || *index >= history_.committed())
       return;
-    std::size_t promises = 1;
-    for (const auto& link : m.to)
-      if (link.answered.first == m.host.core().term()
-          && now_ < link.answered.second + lease_ticks * m.tick)
-        ++promises;
-    require(2 * promises <= machines_.size(),
+    auto promised = [&](replica_id id) {
+      const auto& link = m.to.at(node_of(id));
+      return id == m.host.id()
+             || (link.answered_by == id
+                 && link.answered.first == m.host.core().term()
+                 && now_ < link.answered.second + lease_ticks * m.tick);
+    };
+    require(!m.host.core().shared().quorum().agrees(promised),
             "I10: under a lease a read index covers all commits");
   }
 
@@ -387,7 +429,7 @@ private:
             return history_.committed() > old;
           });
     profile_.proposal_gap = 0;
-    await(60'000, "L3: all are members and apply everything within 60 s",
+    await(60'000, "L3: all members vote and apply everything within 60 s",
           [this] { return caught_up(); });
     // A restarted node must catch up even if there are no new writes.
     if (auto& m = anybody(); !m.broken && &m != ready_leader())
@@ -404,19 +446,21 @@ private:
 
   bool caught_up() {
     auto leading = ready_leader();
-    return leading != nullptr && !awaits_bootstrap(*leading)
-           && std::all_of(machines_.begin(), machines_.end(), [&](auto& m) {
-                return m.broken
-                       || m.host.core().applied_index()
-                            == leading->host.core().last();
-              });
+    if (leading == nullptr || repairing_change(nodes_, leading->host))
+      return false;
+    const auto& core = leading->host.core();
+    last_members_ = core.shared().quorum();
+    return std::ranges::all_of(machines_, [&](const machine& m) {
+      return !takes_part(m) || m.host.core().applied_index() == core.last();
+    });
   }
 
   // -- helpers ----------------------------------------------------------------
 
-  bool awaits_bootstrap(const machine& m) const {
-    return profile_.group.learners
-           && !m.host.durable().bootstrapped_by(for_ever);
+  /// True if `m` is healthy and a member at the end of the run. A removed voter
+  /// does not learn of its removal, and keeps asking for pre-votes.
+  bool takes_part(const machine& m) const {
+    return !m.broken && last_members_.contains(m.host.id());
   }
 
   machine* ready_leader() {
@@ -439,7 +483,8 @@ private:
     res.append(profile_.name)
       .append(", step " + std::to_string(summary_.steps));
     for (const auto& m : machines_)
-      res.append(m.broken ? "\n  broken: " : "\n  ").append(text_of(m.host));
+      res.append(m.broken ? "\n  broken: " : "\n  ")
+        .append(text_of(m.host) + ", " + members_of(m.host));
     return res + "\n  replay: JINDOU_REPLAY=" + std::to_string(seed_)
            + " build/tests/test_simulation --gtest_filter='*.replays*'";
   }
@@ -456,6 +501,8 @@ private:
   // order.
   std::multimap<millis, occurrence> agenda_;
   millis now_ = 0, bootstrap_from_ = 0, calm_from_ = 0;
+  bool healed_ = false;
+  raft::quorum last_members_{{}};
   // The number of messages between healthy nodes, not counting heartbeats.
   std::uint64_t messages_ = 0;
   run_summary summary_;

@@ -8,7 +8,7 @@ namespace jindou::sim {
 
 /// The statistics of the run of one seed.
 struct run_summary {
-  std::uint64_t steps = 0, elections = 0, commits = 0;
+  std::uint64_t steps = 0, elections = 0, commits = 0, changes = 0;
   /// A hash of all steps of the run. The same seed must give the same hash.
   std::uint64_t trace = 0;
 };
