@@ -46,7 +46,7 @@ void replica_set::append(hosted_replica& to, const mutable_block& block,
 void replica_set::touch(hosted_replica& x) {
   auto& counted = slots_[x.group()];
   auto entries = x.quarantined ? 0 : x.core.last() - x.core.applied_index();
-  auto bytes = x.quarantined ? 0 : x.core.unapplied_bytes();
+  auto bytes = x.quarantined ? 0 : x.core.shared().log().unapplied_bytes();
   unapplied_entries_ += entries - std::exchange(counted.entries, entries);
   unapplied_bytes_ += bytes - std::exchange(counted.bytes, bytes);
   if (!std::exchange(counted.touched, true))
@@ -102,7 +102,7 @@ void replica_set::flushed(const flush_result& result) {
     auto to = find(x.job.group);
     JINDOU_ASSERT(x.job.job <= slots_[x.job.group].finished);
     // The jobs of a group finish in order.
-    JINDOU_ASSERT(x.job.job == to->core.persisted_job() + 1);
+    JINDOU_ASSERT(x.job.job == to->core.shared().jobs().persisted() + 1);
     to->core.persisted(x.job.job);
     touch(*to);
   }

@@ -8,6 +8,23 @@
 
 namespace jindou::raft {
 
+namespace {
+
+/// True if another replica can be the leader of `term`, which is the term of
+/// `x` or a later one. While `x` is the sole voter, no other replica can be
+/// elected, because the previous and the next membership also need its vote.
+bool may_have_leader(const core& x, term_t term) {
+  return !x.shared().sole_voter() && !(x.leads() && term == x.term());
+}
+
+/// True if the vote delay keeps a replica from helping to elect a leader.
+bool promised(const election_timer& timer) {
+  JINDOU_MUTANT_POINT("no-promise", return false);
+  return timer.promised();
+}
+
+} // namespace
+
 core::core(const config& cfg, const restored& from, std::vector<entry> tail)
     : self_(cfg, from, std::move(tail)), timer_(cfg) {
   // nop
@@ -40,7 +57,7 @@ refused core::admits(term_t expected, std::size_t bytes) const {
   JINDOU_MUTANT_POINT("propose-before-ready", ready = true);
   if (!ready || lead->transferring())
     return refused::not_ready;
-  auto held = unapplied_bytes();
+  auto held = self_.log().unapplied_bytes();
   if (held > 0 && held + bytes > self_.cfg().limits.unapplied_bytes_max)
     return refused::too_much;
   return refused::no;
@@ -142,7 +159,7 @@ bool core::plausible(const message& x) const {
   if (x.term < term()
       || (x.kind != what::append && x.kind != what::timeout_now))
     return true;
-  if (!may_have_leader(x.term))
+  if (!may_have_leader(*this, x.term))
     return false;
   if (x.kind != what::append)
     return true;
@@ -151,21 +168,16 @@ bool core::plausible(const message& x) const {
 }
 
 bool core::plausible(replica_id from, const heartbeat_row& row) const {
-  return row.leader != from || row.term < term() || may_have_leader(row.term);
-}
-
-/// True if another replica can be the leader of `term`, which is the own term
-/// or a later one. While a replica is the sole voter, no other one can be
-/// elected, because the previous and the next membership also need its vote.
-bool core::may_have_leader(term_t term) const {
-  return !self_.sole_voter() && !(leads() && term == self_.term());
+  return row.leader != from || row.term < term()
+         || may_have_leader(*this, row.term);
 }
 
 void core::step(message x) {
   using what = message::what;
   JINDOU_ASSERT(x.to == self_.id() && x.from != x.to);
   auto canvasses = x.kind == what::pre_vote || x.kind == what::vote;
-  if (canvasses && (self_.sole_voter() || (!x.transfer && promised())))
+  auto keeps_leader = !x.transfer && (leads() || promised(timer_));
+  if (canvasses && (self_.sole_voter() || keeps_leader))
     return;
   // These two name a term that has not begun.
   if (x.kind == what::pre_vote || (x.kind == what::pre_voted && x.granted))
@@ -233,17 +245,12 @@ void core::credit(replica_id peer, bool open) {
 
 // -- terms and roles ----------------------------------------------------------
 
-bool core::promised() const {
-  JINDOU_MUTANT_POINT("no-promise", return leader_ == self_.id());
-  return leader_ == self_.id() || timer_.promised();
-}
-
 /// Returns whether `term` is the own one afterwards. Who has promised moves on
 /// only at a leader's word, which is `binding`. A leader always does, or a
 /// member that is stuck on a later term could never come back. The term of a
 /// removed replica is no reason to step down.
 bool core::enter_term(replica_id from, term_t term, bool binding) {
-  auto yields = leads() ? self_.quorum().contains(from) : !promised();
+  auto yields = leads() ? self_.quorum().contains(from) : !promised(timer_);
   if (term > self_.term() && (binding || yields)) {
     step_down();
     self_.adopt({term, 0});
@@ -349,7 +356,7 @@ view core::inspect() const {
   v.commit = self_.commit();
   v.durable = self_.log().durable();
   v.last = last();
-  v.unapplied_bytes = unapplied_bytes();
+  v.unapplied_bytes = self_.log().unapplied_bytes();
   v.open_entries = self_.jobs().open_entries();
   v.open_bytes = self_.jobs().open_bytes();
   return v;

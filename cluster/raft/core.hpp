@@ -193,18 +193,9 @@ public:
     return self_.applied_index();
   }
 
-  std::size_t unapplied_bytes() const {
-    return self_.log().unapplied_bytes();
-  }
-
   /// log_time of the newest entry: nothing earlier may be proposed.
   std::uint64_t log_time() const {
     return self_.log_time();
-  }
-
-  /// Job up to which everything is durable.
-  std::uint64_t persisted_job() const {
-    return self_.jobs().persisted();
   }
 
   /// All that decides what a core does after a `take`, for a search that must
@@ -214,8 +205,6 @@ public:
   }
 
 private:
-  bool may_have_leader(term_t term) const;
-  bool promised() const;
   bool enter_term(replica_id from, term_t term, bool binding);
   void dispatch(message x);
   follower& follow(replica_id id);

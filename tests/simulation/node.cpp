@@ -234,7 +234,7 @@ void node::persist() {
   JINDOU_MUTANT_POINT("jobs-out-of-order", done = jobs_.back().job);
   durable_.execute(jobs_.front());
   jobs_.erase(jobs_.begin());
-  if (done > core_.persisted_job())
+  if (done > core_.shared().jobs().persisted())
     core_.persisted(done);
 }
 
