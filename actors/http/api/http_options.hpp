@@ -25,6 +25,7 @@ struct fetch_conversations;
 struct fetch_ends;
 struct fetch_members;
 struct look_up;
+struct slot_map;
 using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
 using fetch_user_ptr = std::shared_ptr<fetch_user>;
 using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
@@ -71,10 +72,10 @@ struct node_functions {
                      reply_ptr<std::vector<command::applied>>)>
     propose_for_user;
   online_users online;
-  /// Asks for a `barrier` on all groups. Empty on a node alone.
-  std::function<void(bool in_force, reply_ptr<void>)> barrier;
-  /// The same on the control group, and the way into its log.
-  std::function<void(bool in_force, reply_ptr<void>)> control_barrier;
+  /// Maps keys to Raft groups, and runs read barriers in a cluster. May be
+  /// null.
+  std::shared_ptr<const slot_map> slots;
+  /// Proposes a command to the control group.
   std::function<void(const command::any&,
                      reply_ptr<std::vector<command::applied>>)>
     propose_control;

@@ -1,6 +1,7 @@
 #include "actors/http/api/node_calls.hpp"
 
 #include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/call_barriers.hpp"
 #include "messages/actors.hpp"
 
 #include <algorithm>
@@ -23,12 +24,15 @@ constexpr std::chrono::milliseconds time_per_command{250};
 
 /// Asks whoever applies, by one of the `node_functions`.
 template <class Question>
-auto fetch(const http_call& call,
+auto fetch(http_call& call,
            const std::function<void(std::shared_ptr<Question>)>& by,
            Question question) {
-  auto slots = expect_answer(call, question.answer);
-  by(std::make_shared<Question>(std::move(question)));
-  return only_answer(std::move(slots));
+  auto ask = [to = &by](const http_call& from, Question x) {
+    auto slots = expect_answer(from, x.answer);
+    (*to)(std::make_shared<Question>(std::move(x)));
+    return only_answer(std::move(slots));
+  };
+  return query_store(call, std::move(question), ask);
 }
 
 /// Passes a failed delivery on as the answer; a good one answers otherwise.
@@ -80,35 +84,7 @@ void start_submit(const http_call& call, submit_batch batch,
     channel_batch{std::move(batch)}, 1, std::move(answered)));
 }
 
-/// An election may take a good part of the time of a call, so a barrier has
-/// time of its own.
-waiting<result<void>>
-pass_barrier(http_call& call, bool in_force,
-             const std::function<void(bool, reply_ptr<void>)>& ask) {
-  if (!ask)
-    co_return result<void>{};
-  call.renew_deadline();
-  auto slots = make_slots<void>(call);
-  ask(in_force, make_reply<void>(answer_to(slots)));
-  co_await slots->wait();
-  call.renew_deadline();
-  auto late = in_force ? errc::unknown : errc::unavailable;
-  co_return slots->take(0) ? result<void>{} : late;
-}
-
 } // namespace
-
-waiting<result<void>> catch_up(http_call& call) {
-  return pass_barrier(call, false, call.options.node.barrier);
-}
-
-waiting<result<void>> bring_into_force(http_call& call) {
-  return pass_barrier(call, true, call.options.node.barrier);
-}
-
-waiting<result<void>> pass_control_barrier(http_call& call, bool in_force) {
-  return pass_barrier(call, in_force, call.options.node.control_barrier);
-}
 
 bool is_down(errc e) {
   return e == errc::corrupt || e == errc::unavailable || e == errc::not_leader;
@@ -123,9 +99,13 @@ waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel) {
 waiting<result<void>> carry_out(http_call& call, channel_order order) {
   if (order.commands.empty())
     co_return result<void>{};
-  call.changed = true;
-  call.deadline += time_per_command * order.commands.size();
-  auto done = co_await ask_channel(call, std::move(order));
+  note_change(call, hash_of_key(order.channel));
+  // The channel actor reads the last sequence number for new subscribers.
+  auto ask = [](http_call& from, channel_order x) {
+    from.deadline += time_per_command * x.commands.size();
+    return ask_channel(from, std::move(x));
+  };
+  auto done = co_await query_store(call, std::move(order), ask);
   co_return first_error(done);
 }
 
@@ -143,8 +123,24 @@ waiting<std::vector<submit_outcome>> submit_all(http_call& call,
   co_return out;
 }
 
+waiting<void> announce_event(http_call& call, channel_key channel,
+                             std::string from_uid) {
+  if (!in_cluster(call))
+    co_return;
+  submit_batch batch;
+  batch.channel = std::move(channel);
+  batch.from_uid = std::move(from_uid);
+  auto slots = make_slots<void>(call);
+  // A failure affects only the order of pushes, so the event is still proposed.
+  auto answered = [to = answer_to(slots)](channel_batch&, errc) { to({}); };
+  call.options.node.deliver_channel(std::make_shared<channel_delivery>(
+    channel_batch{std::move(batch)}, 1, std::move(answered)));
+  co_await slots->wait();
+}
+
 waiting<result<history>> read_history(http_call& call, history_range range) {
-  return ask_channel(call, history_request{std::move(range), {}});
+  return query_store(call, history_request{std::move(range), {}},
+                     ask_channel<history_request>);
 }
 
 waiting<result<user_view>> read_user(http_call& call, std::string uid,
@@ -155,7 +151,7 @@ waiting<result<user_view>> read_user(http_call& call, std::string uid,
 
 waiting<result<void>> write_token(http_call& call, std::string uid,
                                   set_token event) {
-  call.changed = true;
+  note_change(call, hash_of_user(uid));
   return ask_user(call, std::move(uid), std::move(event));
 }
 
@@ -198,6 +194,14 @@ read_members(http_call& call, channel_key channel, command::list list) {
 
 waiting<std::vector<result<history>>>
 read_applied_all(http_call& call, const std::vector<history_range>& ranges) {
+  if (in_cluster(call)) {
+    key_hashes keys;
+    keys.reserve(ranges.size());
+    for (const auto& x : ranges)
+      keys.push_back(hash_of_key(x.channel));
+    if (auto here = co_await catch_up(call, std::move(keys)); !here)
+      co_return std::vector<result<history>>(ranges.size(), here.error());
+  }
   auto slots = make_slots<history>(call, ranges.size());
   for (std::size_t i = 0; i < ranges.size(); ++i)
     call.options.node.fetch_history(std::make_shared<history_request>(
@@ -228,6 +232,7 @@ read_what_fits(http_call& call, history_range& range,
 waiting<result<std::vector<conversation_view>>>
 read_conversations(http_call& call, std::string uid, std::uint8_t kind,
                    channel_key after, std::size_t limit) {
+  catch_up_ahead(call); // The caller reads the channels next.
   return fetch(call, call.options.node.fetch_conversations,
                {std::move(uid), kind, std::move(after), limit, {}});
 }

@@ -21,6 +21,8 @@
 /// within a `co_await`: g++ 12 destroys some such temporaries twice.
 namespace jindou::actors::http {
 
+struct call_barriers;
+
 /// One request while it is being answered. Lives on the HTTP thread.
 struct http_call {
   const http_request& request;
@@ -28,8 +30,9 @@ struct http_call {
   const demo_files& demo;
   synced_commands& synced;
   std::chrono::steady_clock::time_point deadline = {};
-  /// It has asked for a change of something that nodes keep views of.
-  bool changed = false;
+  /// The Raft groups that the call has read and changed. Null on a single node,
+  /// and until the call uses a group.
+  std::shared_ptr<call_barriers> barriers = {};
   /// The name of its manager token; empty: none was asked for.
   std::string caller = {};
   /// What a rare and grave call asks for, such as "purge channel 2/g1": the log
@@ -53,15 +56,13 @@ struct submit_outcome {
   jindou::message_id message_id = 0;
 };
 
-/// In a cluster, waits until all that any node has acknowledged is applied
-/// here. Errors: `errc::unavailable`.
-waiting<result<void>> catch_up(http_call& call);
-
-/// In a cluster, waits until no node can use a view from before.
+/// In a cluster, waits until the changes of this call are visible on all nodes.
 /// Errors: `errc::unknown`.
-waiting<result<void>> bring_into_force(http_call& call);
+waiting<result<void>> wait_until_visible(http_call& call);
 
-/// Either of them for the control group.
+/// In a cluster, waits until this node has applied all acknowledged writes of
+/// the control group. With `in_force`, they must also be visible on all nodes.
+/// Errors: `errc::unavailable`, or `errc::unknown` with `in_force`.
 waiting<result<void>> pass_control_barrier(http_call& call, bool in_force);
 
 /// Reads what is applied of a channel, without its lists.
@@ -77,6 +78,11 @@ waiting<result<void>> carry_out(http_call& call, channel_order order);
 ///        shows as `verdict`.
 waiting<std::vector<submit_outcome>> submit_all(http_call& call,
                                                 std::vector<submit_batch> all);
+
+/// Call this before proposing a stream event. In a cluster, the channel actor
+/// then keeps the event in order with the noPersist messages of `from_uid`.
+waiting<void> announce_event(http_call& call, channel_key channel,
+                             std::string from_uid);
 
 /// Where the channels of conversations end; see `channel_end`. Asks for few at
 /// a time, so that nobody waits for many.

@@ -43,6 +43,14 @@ void proposal_list::append(std::uint64_t key_hash, const command::any& x,
   record::stamp(rec, head);
 }
 
+std::vector<std::uint64_t> proposal_list::keys() const {
+  std::vector<std::uint64_t> res;
+  res.reserve(all_.size());
+  for (const auto& x : all_)
+    res.push_back(x.key_hash);
+  return res;
+}
+
 /// The proposals that are submitted together (a wave) are limited to about one
 /// log batch, because client SENDs have to wait while they are applied.
 std::vector<keyed_records> proposal_list::take_wave() {

@@ -38,6 +38,14 @@ public:
     return error_;
   }
 
+  /// Returns the number of proposals.
+  std::size_t size() const {
+    return all_.size();
+  }
+
+  /// Returns the key hash of each proposal.
+  std::vector<std::uint64_t> keys() const;
+
   /// Removes and returns the next wave: the proposals that may be in flight at
   /// the same time. Returns an empty vector when none are left.
   std::vector<keyed_records> take_wave();

@@ -101,29 +101,18 @@ http_answer no_such_page();
 /// The parser of a call that takes nothing.
 result<std::monostate, bad_request> parse_nothing(std::string_view query);
 
-/// What a call needs of the applied state.
-enum class reads : bool {
-  /// It reads no data group, or sends messages: channels see to their views.
-  nothing,
-  /// All that any node has acknowledged before the call.
-  newest,
-};
-
 /// The coroutine of `steps`; rows whose types are the same share it.
 template <class Request, class Action, class Answer>
 waiting<http_answer> run_steps(http_call& call,
                                result<Request, bad_request> request,
-                               Action action, Answer answer, reads what) {
+                               Action action, Answer answer) {
   if (!request)
     co_return failure(request.error().text);
-  if (what == reads::newest)
-    if (auto here = co_await catch_up(call); !here)
-      co_return failure(here.error(), call.options.node);
   auto outcome = co_await action(call, std::move(*request));
   if (!outcome)
     co_return failure(outcome.error(), call.options.node);
-  if (call.changed)
-    if (auto everywhere = co_await bring_into_force(call); !everywhere)
+  if (call.barriers)
+    if (auto everywhere = co_await wait_until_visible(call); !everywhere)
       co_return failure(everywhere.error(), call.options.node);
   if constexpr (std::is_invocable_v<Answer>)
     co_return http_answer{200, answer()};
@@ -139,13 +128,13 @@ waiting<http_answer> run_steps(http_call& call,
 ///         error may be a `bad_request`;
 ///         `std::string Answer(Outcome)`, the JSON of a 200.
 /// Errors: all of parser and action reach the caller as a `failure`.
-template <auto Parse, auto Action, auto Answer, reads What = reads::newest>
+template <auto Parse, auto Action, auto Answer>
 waiting<http_answer> steps(http_call& call) {
   if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>)
-    return run_steps(call, parse_body(Parse, call.request.body), Action, Answer,
-                     What);
+    return run_steps(call, parse_body(Parse, call.request.body), Action,
+                     Answer);
   else
-    return run_steps(call, Parse(call.request.query), Action, Answer, What);
+    return run_steps(call, Parse(call.request.query), Action, Answer);
 }
 
 /// The coroutine of `at_once`.

@@ -1,16 +1,22 @@
 #include "actors/http/api/store_calls.hpp"
 
 #include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/call_barriers.hpp"
 
 namespace jindou::actors::http {
 
 namespace {
 
 template <class Question>
-auto start_look_up(const http_call& call, Question x) {
+auto send_look_up(const http_call& call, Question x) {
   auto slots = expect_answer(call, x.answer);
   call.options.node.look_up(std::make_shared<look_up>(look_up{std::move(x)}));
   return only_answer(std::move(slots));
+}
+
+template <class Question>
+auto start_look_up(http_call& call, Question x) {
+  return query_store(call, std::move(x), send_look_up<Question>);
 }
 
 } // namespace
@@ -43,6 +49,10 @@ waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
   using outcomes = std::vector<command::applied>;
   if (all.error() != errc::none)
     co_return all.error();
+  // A group without a leader must not leave the other groups changed.
+  if (in_cluster(call) && all.size() > 1)
+    if (auto here = co_await catch_up(call, all.keys()); !here)
+      co_return here.error();
   outcomes out;
   for (auto wave = all.take_wave(); !wave.empty(); wave = all.take_wave()) {
     call.renew_deadline();

@@ -135,9 +135,7 @@ actors::http::node_functions node::impl::node_functions_of() {
   x.propose_control = [this](const command::any& one, auto answer) {
     proposer_->propose_to(0, {one}, std::move(answer));
   };
-  const auto& slots = *replicas_->slots();
-  x.control_barrier = barrier_on(slots, 0, 1);
-  x.barrier = barrier_on(slots, 1, slots.groups.size());
+  x.slots = replicas_->slots();
   x.online = online_;
   x.ready = [this] { return not_ready(); };
   x.healthy = [this] {

@@ -63,8 +63,6 @@ waiting<http_answer> demo_chats(http_call& call) {
     co_return failure(device.error(), call.options.node);
   if (!*device)
     co_return http_answer{401, R"({"msg":"this is no token of this user"})"};
-  if (auto here = co_await catch_up(call); !here)
-    co_return failure(here.error(), call.options.node);
   auto chats = co_await chats_of(call, uid);
   if (!chats)
     co_return failure(chats.error(), call.options.node);

@@ -1,3 +1,4 @@
+#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
@@ -40,6 +41,7 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
 /// adds nothing to the log.
 waiting<result<import_outcome, bad_request>>
 import_messages(http_call& call, std::vector<imported_history> all) {
+  catch_up_ahead(call);
   for (std::span left{all}; !left.empty();) {
     auto wave = left.first(std::min(overlaps_at_once, left.size()));
     left = left.subspan(wave.size());

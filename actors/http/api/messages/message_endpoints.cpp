@@ -164,10 +164,9 @@ std::string max_seq_json(const channel_view& x) {
 
 std::span<const route> message_routes() {
   static constexpr route rows[]{
-    {"POST", "/message/send",
-     steps<parse_send, send_message, accepted_json, reads::nothing>},
+    {"POST", "/message/send", steps<parse_send, send_message, accepted_json>},
     {"POST", "/message/sendbatch",
-     steps<parse_send_batch, send_to_each, failed_json, reads::nothing>},
+     steps<parse_send_batch, send_to_each, failed_json>},
     {"POST", "/channel/messagesync", steps<parse_sync, read_page, page_json>},
     {"GET", "/channel/max_message_seq",
      steps<parse_max_seq, fetch_view, max_seq_json>},

@@ -159,10 +159,9 @@ std::span<const route> connection_routes() {
     {"GET", "/varz", at_once<varz>},
     {"GET", "/varz/setting", at_once<varz_setting>},
     {"GET", "/connz", at_once<connz>},
-    {"POST", "/conn/kick",
-     steps<parse_connection, kick_connection, ok_json, reads::nothing>},
+    {"POST", "/conn/kick", steps<parse_connection, kick_connection, ok_json>},
     {"POST", "/conn/remove",
-     steps<parse_connection, remove_connection, ok_json, reads::nothing>},
+     steps<parse_connection, remove_connection, ok_json>},
   };
   return rows;
 }

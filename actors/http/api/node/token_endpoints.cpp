@@ -111,12 +111,9 @@ std::string token_names_json(const std::vector<std::string>& all) {
 
 std::span<const route> token_routes() {
   static constexpr route rows[]{
-    {"POST", "/tokens/set",
-     steps<parse_token_name, make_token, ok_with, reads::nothing>},
-    {"POST", "/tokens/remove",
-     steps<parse_token_name, remove_token, ok_json, reads::nothing>},
-    {"GET", "/tokens",
-     steps<parse_nothing, token_names, token_names_json, reads::nothing>},
+    {"POST", "/tokens/set", steps<parse_token_name, make_token, ok_with>},
+    {"POST", "/tokens/remove", steps<parse_token_name, remove_token, ok_json>},
+    {"GET", "/tokens", steps<parse_nothing, token_names, token_names_json>},
   };
   return rows;
 }

@@ -90,6 +90,7 @@ waiting<result<std::string, bad_request>> put_event(http_call& call,
     x.from_uid = origin->from_uid;
   if (x.message_id == 0)
     x.message_id = origin->id;
+  co_await announce_event(call, x.channel, x.from_uid);
   proposal_list one;
   one.add(x.channel, x);
   auto done = co_await propose_all(call, std::move(one));

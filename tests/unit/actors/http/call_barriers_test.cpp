@@ -1,3 +1,4 @@
+#include "messages/raft/cluster.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
@@ -6,6 +7,8 @@
 namespace jindou::actors::http::test {
 namespace {
 
+using group_lists = std::vector<std::vector<group_id>>;
+
 /// Tests when the HTTP API of a cluster member waits at a barrier: to catch up
 /// before a read, or until a write is visible on all nodes. The barrier
 /// function is a fake.
@@ -13,12 +16,32 @@ class call_barriers_test : public http_fixture {
 protected:
   call_barriers_test() {
     options.node = node.functions();
-    options.node.barrier = [this](bool after_write, const reply_ptr<void>& to) {
-      std::lock_guard guard{node.mx};
-      barriers += after_write ? " visible " : "caught up ";
-      barriers += std::to_string(node.channels.size() + node.users.size());
-      to->answer(failing == after_write ? errc::unavailable : result<void>{});
-    };
+    map->cache_validity = std::make_shared<cache_validity>();
+    for (slot_id slot = 0; slot < limits::slots; ++slot)
+      map->group_of[slot] = initial_group_of(slot, limits::data_groups);
+    map->groups.resize(limits::data_groups + 1);
+    map->barrier = [this](const barrier_ptr& x) { on_barrier(*x); };
+    options.node.slots = map;
+  }
+
+  void on_barrier(const barrier& x) {
+    std::lock_guard guard{node.mx};
+    barriers += x.in_force ? " visible " : "caught up ";
+    barriers += std::to_string(node.channels.size() + node.users.size());
+    asked.push_back(x.groups);
+    auto fails
+      = failing == x.in_force || std::ranges::count(x.groups, leaderless) > 0;
+    x.answer->answer(fails ? errc::unavailable : result<void>{});
+  }
+
+  group_id group_of(std::uint8_t type, std::string_view id) const {
+    return map->group_of_hash(hash_of_channel(type, id));
+  }
+
+  /// Lists the conversations of the user "a", who has one in the group "g".
+  response sync_conversations() {
+    node.conversations[command::conversation_kind::chat] = {{{2, "g"}}};
+    return post("/conversation/sync", R"({"uid":"a","msg_count":1})");
   }
 
   ~call_barriers_test() override {
@@ -36,12 +59,17 @@ protected:
   /// before it.
   std::string barriers;
   std::optional<bool> failing;
+  std::shared_ptr<slot_map> map = std::make_shared<slot_map>();
+  /// The groups of each barrier.
+  group_lists asked;
+  std::optional<group_id> leaderless;
 };
 
 TEST_F(call_barriers_test, a_read_catches_up_first) {
   post("/channel/messagesync",
        R"({"login_uid":"a","channel_id":"g","channel_type":2,"limit":1})");
   EXPECT_EQ(barriers, "caught up 0");
+  EXPECT_EQ(asked, group_lists{{group_of(2, "g")}});
   EXPECT_EQ(node.channels.size(), 1u);
 }
 
@@ -53,6 +81,35 @@ TEST_F(call_barriers_test, a_list_is_visible_on_all_nodes_before_its_200) {
 TEST_F(call_barriers_test, a_token_is_visible_on_all_nodes_before_its_200) {
   EXPECT_EQ(post("/user/token", R"({"uid":"a","token":"t"})").status, 200u);
   EXPECT_EQ(barriers, "caught up 0 visible 1");
+}
+
+TEST_F(call_barriers_test, a_change_waits_only_for_the_group_that_it_changes) {
+  deny();
+  post("/user/token", R"({"uid":"a","token":"t"})");
+  auto channel = group_of(2, "g");
+  auto user = map->group_of_hash(hash_of_user("a"));
+  EXPECT_EQ(asked,
+            (group_lists{{channel}, {channel}, {group_of(1, "a")}, {user}}));
+}
+
+TEST_F(call_barriers_test, a_leaderless_group_fails_no_other_conversations) {
+  leaderless = group_of(2, "other");
+  EXPECT_EQ(sync_conversations().status, 200u);
+  EXPECT_EQ(asked.back(), std::vector{group_of(2, "g")});
+}
+
+TEST_F(call_barriers_test, a_list_never_shows_a_stale_conversation) {
+  leaderless = group_of(2, "g");
+  map->cache_validity->publish(*leaderless, 0, false);
+  EXPECT_EQ(sync_conversations().body, R"({"msg":"unavailable","status":400})");
+  EXPECT_EQ(node.longest_look, 0u);
+}
+
+TEST_F(call_barriers_test, the_channels_of_a_list_need_no_second_round_trip) {
+  EXPECT_EQ(sync_conversations().status, 200u);
+  EXPECT_EQ(node.longest_look, 1u);
+  ASSERT_EQ(asked.size(), 2u) << "both begin before the first read";
+  EXPECT_EQ(asked[1], std::vector{map->group_of_hash(hash_of_user("a"))});
 }
 
 TEST_F(call_barriers_test, a_node_that_cannot_catch_up_changes_nothing) {
