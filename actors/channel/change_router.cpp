@@ -94,8 +94,13 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
 void change_router::on_push(const channel_delivery_ptr& x) {
   auto to = opened();
   auto& what = std::get<remote_push>(x->content);
-  if (to && (what.receivers || to->may_have_receiver(what.channel)))
-    to->channels->deliver(directory_key(what.channel), x);
+  auto key = directory_key(what.channel);
+  auto wanted
+    = to
+      && (what.content ? what.receivers || to->may_have_receiver(what.channel)
+                       : to->channels->find(key).lease != nullptr);
+  if (wanted)
+    to->channels->deliver(key, x);
   else
     x->answer(errc::none);
 }

@@ -49,7 +49,7 @@ public:
 
   /// Delivers messages that another node has forwarded (a `remote_push`) to
   /// their channel actor. They are dropped if they cannot have a receiver on
-  /// this node.
+  /// this node. A push without content goes only to a running actor.
   void on_push(const channel_delivery_ptr& x);
 
 private:

@@ -191,6 +191,8 @@ void channel_state::on_person(const person_fetched& x) {
 void channel_state::work() {
   if (waiting_.size() < limits::turn_batches_max && self_->more_waits())
     return;
+  if (blocked_ && blocked_->waits_for_order)
+    resume();
   take_waiting();
   send_proposal();
   follower_.flush();

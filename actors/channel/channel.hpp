@@ -5,6 +5,7 @@
 #include "actors/channel/conversation_opener.hpp"
 #include "actors/channel/distribution.hpp"
 #include "actors/channel/list_change.hpp"
+#include "actors/channel/sender_order.hpp"
 #include "actors/resident.hpp"
 #include "actors/waiting_line.hpp"
 #include "messages/actors.hpp"
@@ -82,6 +83,10 @@ private:
                               std::string_view why);
   void try_one_by_one(const distribution& failed);
 
+  step keep_order(distribution& x);
+  bool awaits_relayed(distribution& x);
+  bool awaits_events(distribution& x);
+
   void begin_order(channel_delivery_ptr x);
   void advance_order();
   void settle_order(const applied_batch& x);
@@ -94,6 +99,10 @@ private:
   /// Null unless messages make conversations here.
   std::unique_ptr<conversation_opener> opener_;
   token_bucket bucket_;
+  /// The senders of relayed messages and of stream events that other nodes may
+  /// not have pushed yet.
+  recent_senders relay_senders_;
+  recent_senders event_senders_;
 
   waiting_line<waiting_batch> waiting_;
   /// Messages of a batch that failed, in front of all others.

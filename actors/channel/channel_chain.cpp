@@ -69,6 +69,8 @@ step channel_state::check_rate(distribution& x) {
 }
 
 step channel_state::check_view(distribution& x) {
+  if (auto turn = x.self->keep_order(x); turn.what != step::kind::next)
+    return turn;
   return x.self->follower_.need_lists(x.from->arrived_ns());
 }
 
@@ -226,6 +228,8 @@ step channel_state::post_process(distribution& x) {
   x.answer(*self.services_);
   auto content = x.pushed ? x.content(self.services_->now_ms()) : nullptr;
   if (content) {
+    if (x.relayed) // It may have waited for a long time.
+      self.relay_senders_.add(x.from_uid, self.services_->steady_ms());
     self.follower_.pass_on(*content, x.receivers);
     self.follower_.push(std::move(content), x.receivers);
   }

@@ -171,6 +171,8 @@ void channel_follower::hold(channel_delivery_ptr x) {
 
 step channel_follower::turn_of(const channel_delivery& x) {
   auto& what = std::get<remote_push>(x.content);
+  if (!what.content)
+    return step::next();
   auto res = what.receivers ? step::next() : need_lists(x.arrived_ns());
   if (res.what != step::kind::next || what.after <= last_seq_)
     return res;
@@ -184,7 +186,7 @@ void channel_follower::release_held() {
       return;
     auto x = held_.pop_front().x;
     auto& what = std::get<remote_push>(x->content);
-    if (turn.what == step::kind::next)
+    if (turn.what == step::kind::next && what.content)
       push(std::move(what.content), what.receivers);
     x->answer(turn.error);
   }

@@ -58,7 +58,8 @@ public:
 
   /// Queues messages that another node has forwarded (a `remote_push`). They
   /// wait until the member lists are loaded and this node has applied the
-  /// stored message that was sent before them.
+  /// stored message that was sent before them. A push without content is only
+  /// answered, after the pushes before it.
   void hold(channel_delivery_ptr x);
 
   /// Drops the messages from other nodes that `hold` queued before the time

@@ -44,8 +44,12 @@ struct channel_services {
   std::shared_ptr<const session_table> sessions;
   /// Takes to other nodes what the log does not. Empty on a node alone.
   std::function<void(const remote_push&)> relay;
-  /// Hears of the same with all receivers, at the node where it was sent. May
-  /// be empty.
+  /// Releases the reply when the other nodes have pushed everything that
+  /// `relay` has got for a channel. This may never happen. Empty on a single
+  /// node.
+  std::function<void(const channel_key&, const reply_ptr<void>&)>
+    confirm_relayed;
+  /// Gets the same messages as `relay`, with all their receivers. May be empty.
   std::function<void(std::shared_ptr<const push_content>,
                      std::vector<subscriber_set::part>)>
     report_unlogged;

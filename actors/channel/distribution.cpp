@@ -79,6 +79,13 @@ bool distribution::has_stored_items() {
                              [](auto& item) { return !item.flags.no_persist; });
 }
 
+bool distribution::has_relayed_items() {
+  return pushed
+         && (receivers || std::ranges::any_of(batch().items, [](auto& item) {
+               return item.flags.no_persist;
+             }));
+}
+
 void distribution::build(const channel_services& services,
                          std::uint32_t chan_no, const mutable_block& shared) {
   auto& b = batch();

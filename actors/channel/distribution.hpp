@@ -18,6 +18,7 @@ namespace jindou::actors {
 
 class channel_state;
 struct channel_services;
+struct order_wait;
 
 /// One batch of submits on its way through the Distribute chain, from the
 /// permission to the fan-out.
@@ -35,6 +36,10 @@ struct distribution {
 
   /// Says whether anything of it is to be kept. Shape: not answered yet.
   bool has_stored_items();
+
+  /// True if the log does not deliver all of its messages to other nodes.
+  /// Shape: not answered yet.
+  bool has_relayed_items();
 
   /// Builds the records: those to be stored at the end of `shared`, where the
   /// host gives them their ids, the others in `live`.
@@ -79,6 +84,15 @@ struct distribution {
   std::vector<std::uint32_t> live_ends;
   /// For each message: stored or live, in the order of the sender.
   std::vector<bool> is_stored;
+
+  /// The result of `has_relayed_items`. Always false on a single node.
+  bool relayed = false;
+  /// True while it waits for earlier messages of its sender to reach the other
+  /// nodes. `wait` is set once these nodes have been asked.
+  bool waits_for_order = false;
+  std::shared_ptr<order_wait> wait;
+  /// True once it no longer has to wait for them.
+  bool in_order = false;
 
   bool asked_for_conversations = false;
   std::uint64_t request = 0;

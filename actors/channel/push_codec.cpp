@@ -77,4 +77,23 @@ result<remote_push> decode_push(const shared_bytes& body) {
   return res;
 }
 
+byte_vector encode_confirm_request(const confirm_request& x) {
+  byte_vector out;
+  append_le(out, x.id);
+  append_le(out, x.channel.type);
+  append_sized(out, x.channel.id);
+  return out;
+}
+
+result<confirm_request> decode_confirm_request(byte_span body) {
+  le_reader in{body};
+  confirm_request res;
+  res.id = in.number<std::uint64_t>();
+  res.channel.type = in.number<std::uint8_t>();
+  res.channel.id = read_push_name(in);
+  if (!in.done())
+    return errc::corrupt;
+  return res;
+}
+
 } // namespace jindou::actors

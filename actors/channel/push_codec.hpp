@@ -24,4 +24,19 @@ byte_vector encode_push(const push_content& content, message_seq after,
 /// Errors: `errc::corrupt`.
 result<remote_push> decode_push(const shared_bytes& body);
 
+/// Asks another node to confirm that it has pushed all earlier pushes of
+/// `channel`. The confirmation consists of the `id` (u64).
+struct confirm_request {
+  std::uint64_t id = 0;
+  channel_key channel;
+};
+
+/// Encodes a request for a confirmation.
+/// Shape: id (u64), channel type (u8), length (u32) and text of the channel id.
+byte_vector encode_confirm_request(const confirm_request& x);
+
+/// Decodes a request that `encode_confirm_request` has written.
+/// Errors: `errc::corrupt`.
+result<confirm_request> decode_confirm_request(byte_span body);
+
 } // namespace jindou::actors

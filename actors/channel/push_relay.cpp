@@ -2,7 +2,9 @@
 
 #include "actors/channel/channel_lists.hpp"
 #include "actors/channel/push_codec.hpp"
+#include "actors/channel/sender_order.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -13,10 +15,15 @@ namespace jindou::actors {
 
 namespace {
 
-/// The type code of a record that forwards a push to another node. It is the
-/// only record type of this service. The value is part of the protocol between
-/// nodes.
+/// The record types of this service. The values are part of the protocol
+/// between nodes. Release 0.2.0 knows only the first.
 constexpr std::uint8_t push_record_kind = 1;
+constexpr std::uint8_t confirm_request_kind = 2;
+constexpr std::uint8_t confirmation_kind = 3;
+
+peer::batch push_batch_of(node_id node, std::uint64_t epoch, peer::record x) {
+  return {node, epoch, peer::service::push, {std::move(x)}};
+}
 
 } // namespace
 
@@ -27,11 +34,74 @@ push_relay::push_relay(push_relay_options options)
 
 void push_relay::on_link(const peer::link_state& x) {
   std::lock_guard guard{mx_};
-  if (x.up)
-    links_[x.node]
-      = {x.epoch, x.open[static_cast<std::size_t>(peer::lane::request)]};
-  else
+  if (!x.up || links_[x.node].epoch != x.epoch)
     links_.erase(x.node);
+  if (!x.up)
+    return;
+  auto& to = links_[x.node];
+  to.epoch = x.epoch;
+  to.open = x.open[static_cast<std::size_t>(peer::lane::request)];
+  to.upgraded = x.upgraded;
+}
+
+void push_relay::link::pause_if_late(std::int64_t now_ms) {
+  if (requests.empty()
+      || now_ms - requests.begin()->second.asked_ms < order_wait_max.count())
+    return;
+  paused_until_ms = requests.begin()->second.asked_ms + slow_node_pause_ms;
+  requests.clear();
+}
+
+/// The request uses the lane of the pushes, so it cannot overtake them.
+void push_relay::confirm(const channel_key& channel,
+                         const reply_ptr<void>& done) {
+  auto nodes = nodes_for(channel);
+  auto now = options_.steady_ms();
+  std::vector<peer::batch> out;
+  std::unique_lock guard{mx_};
+  auto id = ++last_request_;
+  const shared_bytes body{encode_confirm_request({id, channel})};
+  for (auto& [node, to] : links_) {
+    to.pause_if_late(now);
+    if (!to.open || !to.upgraded || now < to.paused_until_ms
+        || std::ranges::find(nodes, node) == nodes.end())
+      continue;
+    to.requests[id] = {now, done};
+    out.push_back(push_batch_of(
+      node, to.epoch, {confirm_request_kind, peer::lane::request, body}));
+  }
+  guard.unlock();
+  if (!out.empty())
+    options_.send(std::move(out));
+}
+
+/// Passes a push without content through the queue of the channel actor.
+void push_relay::on_confirm_request(const peer::batch& from, byte_span body) {
+  auto x = decode_confirm_request(body);
+  if (!x)
+    return;
+  byte_vector id;
+  append_le(id, x->id);
+  auto reply = push_batch_of(
+    from.node, from.epoch,
+    {confirmation_kind, peer::lane::control, shared_bytes{std::move(id)}});
+  auto ended = [send = options_.send, reply = std::move(reply)](
+                 channel_batch&, errc) { send({reply}); };
+  remote_push marker;
+  marker.channel = std::move(x->channel);
+  options_.deliver(std::make_shared<channel_delivery>(
+    channel_batch{std::move(marker)}, 1, std::move(ended)));
+}
+
+void push_relay::on_confirmation(const peer::batch& from, byte_span body) {
+  le_reader in{body};
+  auto id = in.number<std::uint64_t>();
+  std::lock_guard guard{mx_};
+  auto i = links_.find(from.node);
+  if (!in.done() || i == links_.end())
+    return;
+  i->second.pause_if_late(options_.steady_ms());
+  i->second.requests.erase(id);
 }
 
 void push_relay::send(const remote_push& x) {
@@ -85,25 +155,25 @@ void push_relay::send_to_receivers(const remote_push& x) {
 }
 
 void push_relay::send_to(node_id node, shared_bytes body) {
-  link to;
-  {
-    std::lock_guard guard{mx_};
-    if (auto i = links_.find(node); i != links_.end())
-      to = i->second;
-  }
-  if (!to.open)
+  std::unique_lock guard{mx_};
+  auto i = links_.find(node);
+  if (i == links_.end() || !i->second.open)
     return options_.stats->add(counter::remote_pushes_dropped);
+  auto epoch = i->second.epoch;
+  guard.unlock();
   options_.stats->add(counter::remote_pushes);
-  std::vector<peer::batch> out{{node, to.epoch, peer::service::push}};
-  out.front().records.push_back(
-    {push_record_kind, peer::lane::request, std::move(body)});
-  options_.send(std::move(out));
+  options_.send({push_batch_of(
+    node, epoch, {push_record_kind, peer::lane::request, std::move(body)})});
 }
 
 void push_relay::on_batch(const peer::batch& x) {
   for (auto& one : x.records)
     if (one.kind == push_record_kind)
       receive(one.body.span());
+    else if (one.kind == confirm_request_kind)
+      on_confirm_request(x, one.body.span());
+    else if (one.kind == confirmation_kind)
+      on_confirmation(x, one.body.span());
 }
 
 void push_relay::receive(byte_span body) {

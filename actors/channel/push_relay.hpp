@@ -21,6 +21,7 @@ struct push_relay_options {
   /// Called for each `remote_push` that arrives from another node.
   std::function<void(const channel_delivery_ptr&)> deliver;
   metrics_ptr stats;
+  std::function<std::int64_t()> steady_ms;
   /// The maximum total size of received pushes that wait for their channel
   /// actors. The flow control of the link between the nodes does not count
   /// waiting pushes, because they would then block Raft proposals too. So they
@@ -35,6 +36,10 @@ struct push_relay_options {
 /// counted if flow control blocks the link or a queue is full. Thread-safe.
 class push_relay {
 public:
+  /// After a node has confirmed too late, it is not asked again for this long.
+  /// So a slow node delays senders for only a small share of the time.
+  static constexpr std::int64_t slow_node_pause_ms = 5'000;
+
   explicit push_relay(push_relay_options options);
 
   /// Sends a push to the nodes on which its receivers have sessions. If only
@@ -42,23 +47,43 @@ public:
   /// all nodes.
   void send(const remote_push& x);
 
+  /// Asks the other nodes to confirm that they have pushed everything that was
+  /// sent for `channel`. The relay releases `done` when they all have. Nodes
+  /// that are slow, have no link or run release 0.2.0 are not asked. The caller
+  /// must limit its own wait to `order_wait_max`.
+  void confirm(const channel_key& channel, const reply_ptr<void>& done);
+
   void on_link(const peer::link_state& x);
   void on_batch(const peer::batch& x);
 
 private:
+  struct open_request {
+    std::int64_t asked_ms = 0;
+    reply_ptr<void> done;
+  };
+
   struct link {
     std::uint64_t epoch = 0;
     bool open = false;
+    bool upgraded = false;
+    std::int64_t paused_until_ms = INT64_MIN;
+    /// The unconfirmed requests by id. None is added while the oldest is late.
+    std::map<std::uint64_t, open_request> requests;
+
+    void pause_if_late(std::int64_t now_ms);
   };
 
   std::vector<node_id> nodes_for(const channel_key& x);
   void send_to_receivers(const remote_push& x);
   void send_to(node_id node, shared_bytes body);
   void receive(byte_span body);
+  void on_confirm_request(const peer::batch& from, byte_span body);
+  void on_confirmation(const peer::batch& from, byte_span body);
 
   push_relay_options options_;
   std::mutex mx_;
   std::map<node_id, link> links_;
+  std::uint64_t last_request_ = 0;
   std::shared_ptr<std::atomic<std::size_t>> waiting_bytes_
     = std::make_shared<std::atomic<std::size_t>>(0);
 };

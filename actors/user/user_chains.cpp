@@ -188,15 +188,19 @@ wire::cipher& cipher_of_this_thread() {
 }
 
 /// Finds or makes the batch of the channel of `f`: the last one, unless that is
-/// large. Returns 1 + its index.
+/// large. Returns 1 + its index. In a cluster, a stored message after a
+/// noPersist one starts a new batch, because it must wait for the other nodes.
 std::size_t batch_for(std::vector<submit_batch>& batches,
                       std::vector<std::size_t>& bytes,
-                      const wire::send_frame& f, const std::string& uid) {
+                      const wire::send_frame& f, const std::string& uid,
+                      bool in_cluster) {
   for (auto i = batches.size(); i-- > 0;) {
     if (batches[i].channel.type != f.channel_type
         || batches[i].channel_id != f.channel_id)
       continue;
-    if (bytes[i] + f.payload.size() > limits::submit_bytes_max)
+    if (bytes[i] + f.payload.size() > limits::submit_bytes_max
+        || (in_cluster && !f.flags.no_persist
+            && batches[i].items.back().flags.no_persist))
       break;
     bytes[i] += f.payload.size();
     return i + 1;
@@ -361,7 +365,8 @@ step user_state::submit(sending& x) {
   for (std::size_t i = 0; i < x.items.size(); ++i) {
     auto& item = x.items[i];
     if (item.verdict == errc::none) {
-      batch_of[i] = batch_for(batches, bytes, *x.frames[i], self.uid_);
+      batch_of[i] = batch_for(batches, bytes, *x.frames[i], self.uid_,
+                              self.services_->member != nullptr);
       batches[batch_of[i] - 1].items.push_back(item);
       continue;
     }

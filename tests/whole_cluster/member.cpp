@@ -4,6 +4,7 @@
 #include "tests/whole_cluster/sabotage.hpp"
 
 #include <map>
+#include <numeric>
 #include <stdexcept>
 #include <utility>
 
@@ -71,7 +72,10 @@ void member::deliver(channel_batch x) {
 void member::barrier(bool visible, const reply_ptr<void>& passed) {
   life.run([=, this] {
     auto& slots = *parts_->replicas_->slots();
-    app::barrier_on(slots, 1, slots.groups.size())(visible, passed);
+    std::vector<group_id> groups(slots.groups.size() - 1);
+    std::iota(groups.begin(), groups.end(), group_id{1});
+    slots.barrier(std::make_shared<jindou::barrier>(
+      jindou::barrier{std::move(groups), visible, passed}));
   });
 }
 

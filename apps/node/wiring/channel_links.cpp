@@ -48,19 +48,23 @@ void report_accounts(const result<void>& loaded) {
 
 } // namespace
 
-std::function<void(const remote_push&)>
-link_pushes(cluster::link::transport_port& peers,
-            const std::shared_ptr<actors::change_router>& router,
-            const actors::online_users& online, metrics_ptr stats) {
+void link_pushes(actors::channel_services& to,
+                 cluster::link::transport_port& peers,
+                 const std::shared_ptr<actors::change_router>& router,
+                 const actors::online_users& online) {
   auto relay = std::make_shared<actors::push_relay>(actors::push_relay_options{
     peers.sender(),
     [online](std::string_view uid) { return online.other_nodes(uid); },
-    [router](const channel_delivery_ptr& x) { router->on_push(x); },
-    std::move(stats)});
+    [router](const channel_delivery_ptr& x) { router->on_push(x); }, to.stats,
+    to.steady_ms});
   peers.subscribe(peer::service::push,
                   {[relay](const peer::link_state& x) { relay->on_link(x); },
                    [relay](const peer::batch& x) { relay->on_batch(x); }});
-  return [relay](const remote_push& x) { relay->send(x); };
+  to.relay = [relay](const remote_push& x) { relay->send(x); };
+  to.confirm_relayed
+    = [relay](const channel_key& x, const reply_ptr<void>& done) {
+        relay->confirm(x, done);
+      };
 }
 
 result<void, start_error>

@@ -6,19 +6,19 @@
 #include "apps/node/start/start_error.hpp"
 #include "cluster/link/transport_port.hpp"
 
-#include <functional>
 #include <memory>
 
 /// Connects the channel actors to data that comes from outside the channel:
 /// pushes from other nodes, and the list of system accounts.
 namespace jindou::app {
 
-/// Subscribes to pushes from other nodes. Returns the function that sends
-/// pushes to other nodes, for use as `channel_services::relay`.
-std::function<void(const remote_push&)>
-link_pushes(cluster::link::transport_port& peers,
-            const std::shared_ptr<actors::change_router>& router,
-            const actors::online_users& online, metrics_ptr stats);
+/// Subscribes to pushes from other nodes, and gives `to` the functions that
+/// send pushes to other nodes. Shape: `to` already has its metrics and its
+/// steady clock.
+void link_pushes(actors::channel_services& to,
+                 cluster::link::transport_port& peers,
+                 const std::shared_ptr<actors::change_router>& router,
+                 const actors::online_users& online);
 
 /// Loads the system accounts from this node's applied state, and keeps them up
 /// to date as the applier applies changes. Loading needs no Raft leader. If the

@@ -5,9 +5,7 @@
 #include "apps/node/wiring/channel_links.hpp"
 
 #include <chrono>
-#include <numeric>
 #include <utility>
-#include <vector>
 
 namespace jindou::app {
 
@@ -30,7 +28,7 @@ actors::channel_services node_core::channel_services_of() {
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)
-    x.relay = link_pushes(*peers_, change_router_, online_, stats_);
+    link_pushes(x, *peers_, change_router_, online_);
   x.forget = [this](std::string_view key, const lease* who) {
     channels_->forget(key, who);
   };
@@ -102,19 +100,6 @@ void node_core::deliver(const user_delivery_ptr& d) {
 
 void node_core::deliver(const channel_delivery_ptr& d) {
   channels_->deliver(actors::directory_key(channel_of(d->content)), d);
-}
-
-std::function<void(bool, reply_ptr<void>)>
-barrier_on(const slot_map& slots, group_id first, std::size_t end) {
-  if (!slots.barrier)
-    return {};
-  std::vector<group_id> all(end - first);
-  std::iota(all.begin(), all.end(), first);
-  return [ask = slots.barrier, all](bool wait_until_visible,
-                                    reply_ptr<void> answer) {
-    ask(std::make_shared<barrier>(
-      barrier{all, wait_until_visible, std::move(answer)}));
-  };
 }
 
 } // namespace jindou::app

@@ -14,7 +14,6 @@
 #include "messages/peers/peer_address.hpp"
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 
@@ -87,13 +86,6 @@ private:
   actors::user_services user_services_of();
   actors::channel_services channel_services_of();
 };
-
-/// Returns a function that runs a read barrier, which waits until this node has
-/// applied all committed entries of the Raft groups `first` to `end` - 1. The
-/// groups are listed explicitly, so that the barrier also waits for a group
-/// that has no leader. The function is empty on a single node.
-std::function<void(bool wait_until_visible, reply_ptr<void>)>
-barrier_on(const slot_map& slots, group_id first, std::size_t end);
 
 /// Returns the wall-clock time in milliseconds since 1970.
 std::int64_t wall_clock_ms();

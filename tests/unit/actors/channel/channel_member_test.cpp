@@ -22,6 +22,9 @@ protected:
     shared->slots = map;
     shared->sessions = sessions;
     shared->relay = [this](const remote_push& x) { relayed.push_back(x); };
+    shared->confirm_relayed = [this](const auto&, const auto& done) {
+      confirmations.push_back(done);
+    };
     router.open(channels, sessions, map);
     group(g, {"a", "b"});
   }
@@ -110,6 +113,7 @@ protected:
   change_router router;
   std::vector<barrier_ptr> barriers;
   std::vector<remote_push> relayed;
+  std::vector<reply_ptr<void>> confirmations;
   int lists_read = 0;
   channel_key ab{1, person_channel_id("a", "b")};
   channel_key commands{2, "g____cmd"};
@@ -388,6 +392,74 @@ TEST_F(channel_member_test, drops_a_remote_push_after_a_timeout) {
   EXPECT_EQ(*res, errc::unavailable);
   push_after(0, "next");
   EXPECT_EQ(pushed_texts(), texts{"next"});
+}
+
+TEST_F(channel_member_test, stored_message_does_not_overtake_a_relayed_one) {
+  settled(send("a", g, {message("typing", true)}));
+  EXPECT_EQ(settled(send("b", g, {message("other")}))->answers, 1);
+  EXPECT_TRUE(confirmations.empty()) << "b has sent nothing before";
+  auto res = settled(send("a", g, {message("text")}));
+  EXPECT_EQ(script->proposals.size(), 1u);
+  confirmations.clear();
+  settle();
+  EXPECT_EQ(res->answers, 1);
+  EXPECT_EQ(settled(send("a", g, {message("more")}))->answers, 1);
+}
+
+TEST_F(channel_member_test, asks_for_confirmation_only_after_relaying) {
+  script->hold = true;
+  send("a", g, {message("1"), message("typing", true)});
+  settled(send("a", g, {message("2")}));
+  now += 2 * recent_senders::kept_ms;
+  EXPECT_TRUE(confirmations.empty());
+  test::release(*script);
+  settle();
+  EXPECT_EQ(relayed.size(), 1u);
+  EXPECT_EQ(confirmations.size(), 1u);
+  EXPECT_EQ(script->proposals.size(), 1u);
+}
+
+TEST_F(channel_member_test, a_silent_node_delays_a_sender_only_briefly) {
+  send("a", g, {message("typing", true)});
+  auto res = settled(send("a", g, {message("text")}));
+  pass(order_wait_max.count() - 1);
+  EXPECT_EQ(res->answers, 0);
+  now += 1;
+  sched.trigger_timeouts();
+  EXPECT_EQ(settled(res)->items.at(0).verdict, errc::none);
+}
+
+TEST_F(channel_member_test, does_not_wait_for_an_old_relayed_message) {
+  settled(send("a", g, {message("typing", true)}));
+  now += recent_senders::kept_ms + 1;
+  EXPECT_EQ(settled(send("a", g, {message("text")}))->answers, 1);
+}
+
+TEST_F(channel_member_test, keeps_stream_events_and_relayed_messages_in_order) {
+  settled(send("a", g, {message("start", true)}));
+  auto event = settled(send("a", g, {}));
+  EXPECT_EQ(event->answers, 0);
+  confirmations.clear();
+  EXPECT_EQ(settled(event)->answers, 1);
+  settled(send("a", g, {message("end", true)}));
+  EXPECT_EQ(relayed.size(), 1u);
+  EXPECT_TRUE(barriers.at(0)->in_force);
+  end_barriers();
+  EXPECT_EQ(relayed.size(), 2u);
+}
+
+TEST_F(channel_member_test, confirms_only_after_the_earlier_remote_pushes) {
+  log_in("b");
+  push_after(1, "live");
+  auto seen = std::make_shared<int>(0);
+  router.on_push(std::make_shared<channel_delivery>(
+    remote_push{g, nullptr, nullptr, 0}, 1, [seen](auto&, errc) { ++*seen; }));
+  settle();
+  EXPECT_EQ(*seen, 0);
+  notify(notification_of(g, from_a("1"), 1));
+  settle();
+  EXPECT_EQ(*seen, 1);
+  EXPECT_EQ(pushed_texts(), (texts{"1", "live"}));
 }
 
 } // namespace

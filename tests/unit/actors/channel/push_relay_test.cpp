@@ -1,5 +1,6 @@
 #include "actors/channel/push_items.hpp"
 #include "actors/channel/push_relay.hpp"
+#include "actors/channel/sender_order.hpp"
 #include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -46,6 +47,19 @@ protected:
     return res;
   }
 
+  void upgrade(node_id node) {
+    aut.on_link({node, 5, true, 1, {}, {true, true, true, true}, {}, true});
+  }
+
+  /// Asks for a confirmation. The result is true once the relay has replied.
+  std::shared_ptr<bool> confirm() {
+    auto res = std::make_shared<bool>(false);
+    sent.clear();
+    aut.confirm({2, "g"},
+                make_reply<void>([res](const auto&) { *res = true; }));
+    return res;
+  }
+
   const remote_push& got(std::size_t i) const {
     return std::get<remote_push>(delivered.at(i)->content);
   }
@@ -55,14 +69,16 @@ protected:
   }
 
   metrics_ptr stats = std::make_shared<metrics>();
+  std::int64_t now = 0;
   std::vector<peer::batch> sent;
   std::vector<channel_delivery_ptr> delivered;
-  push_relay aut{
-    {[this](const auto& xs) { sent.push_back(xs.at(0)); },
-     [](std::string_view uid) {
-       return uid[0] == '1' ? nodes{} : nodes{uid[0] == '2' ? 2U : 3U};
-     },
-     [this](const auto& x) { delivered.push_back(x); }, stats, 1 << 20}};
+  push_relay aut{{[this](const auto& xs) { sent.push_back(xs.at(0)); },
+                  [](std::string_view uid) {
+                    return uid[0] == '1' ? nodes{}
+                                         : nodes{uid[0] == '2' ? 2U : 3U};
+                  },
+                  [this](const auto& x) { delivered.push_back(x); }, stats,
+                  [this] { return now; }, 1 << 20}};
 };
 
 TEST_F(push_relay_test, sends_a_group_message_unchanged_to_all_nodes) {
@@ -121,6 +137,41 @@ TEST_F(push_relay_test, drops_a_push_that_is_truncated_at_any_byte) {
     aut.on_batch(sent[0]);
   }
   EXPECT_EQ(dropped(), whole.size());
+}
+
+TEST_F(push_relay_test, asks_no_node_of_the_old_release_to_confirm) {
+  EXPECT_TRUE(*confirm());
+  EXPECT_TRUE(sent.empty());
+}
+
+TEST_F(push_relay_test, confirms_when_the_channel_actor_has_answered) {
+  upgrade(2);
+  auto done = confirm();
+  aut.on_batch(peer::batch{sent.at(0)});
+  EXPECT_EQ(got(0).channel, (channel_key{2, "g"}));
+  EXPECT_EQ(sent.size(), 1u);
+  delivered[0]->answer(errc::none);
+  EXPECT_FALSE(*done);
+  aut.on_batch(sent.at(1));
+  EXPECT_TRUE(*done);
+}
+
+TEST_F(push_relay_test, stops_waiting_for_a_node_whose_link_is_down) {
+  upgrade(2);
+  auto done = confirm();
+  upgrade(2);
+  EXPECT_FALSE(*done);
+  aut.on_link({2, 5, false});
+  EXPECT_TRUE(*done);
+}
+
+TEST_F(push_relay_test, does_not_ask_a_slow_node_for_a_while) {
+  upgrade(2);
+  confirm();
+  now += order_wait_max.count();
+  EXPECT_TRUE(*confirm());
+  now += push_relay::slow_node_pause_ms;
+  EXPECT_FALSE(*confirm());
 }
 
 } // namespace
