@@ -28,15 +28,11 @@ member_presence::member_presence(caf::actor_system& system,
   x->presence = std::make_shared<actors::presence_service>(options);
   x->evicted = std::make_shared<actors::evictions>(
     options.sessions, slots.cache_validity, options.stats);
-  x->barrier = std::make_shared<actors::login_barrier>(
-    [ask = slots.barrier](reply_ptr<void> answer) {
-      auto all = std::make_shared<barrier>();
-      all->answer = std::move(answer);
-      ask(std::move(all));
-    });
+  x->barrier = std::make_shared<actors::login_barrier>(slots);
   std::function<void()> tick = [x, steady_ms = options.steady_ms] {
     x->presence->on_tick();
     x->evicted->on_tick(steady_ms());
+    x->barrier->on_tick(steady_ms());
   };
   ticker_ = system.spawn(presence_ticker, std::move(tick));
   parts_ = std::move(x);

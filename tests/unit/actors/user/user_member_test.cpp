@@ -27,10 +27,12 @@ protected:
                        services->steady_ms, senders});
     parts.evicted = std::make_shared<evictions>(
       services->sessions, services->slots->cache_validity, stats);
-    parts.barrier
-      = std::make_shared<login_barrier>([this](const reply_ptr<void>& x) {
-          hold_barriers ? barriers.push_back(x) : x->answer({});
-        });
+    auto map = *services->slots;
+    map.barrier = [this](const barrier_ptr& x) {
+      last_groups = x->groups;
+      hold_barriers ? barriers.push_back(x->answer) : x->answer->answer({});
+    };
+    parts.barrier = std::make_shared<login_barrier>(map);
     services->member = std::make_shared<member_sessions>(parts);
     services->online = online_users{services->sessions, parts.presence};
     know("u", "t", device_level::master);
@@ -84,6 +86,7 @@ protected:
   member_sessions parts;
   std::vector<peer::record> sent;
   bool hold_barriers = false;
+  std::vector<group_id> last_groups;
   std::vector<reply_ptr<void>> barriers;
 };
 
@@ -174,6 +177,47 @@ TEST_F(user_member_test, waiting_logins_share_the_next_barrier) {
   answer_barrier(1, errc::unavailable);
   EXPECT_TRUE(second->refused && third->refused && third->written.empty());
   EXPECT_EQ(barriers.size(), 2U);
+}
+
+TEST_F(user_member_test, a_stalled_group_does_not_fail_a_login) {
+  hold_barriers = true;
+  parts.barrier->on_tick(now);
+  services->slots->cache_validity->publish(0, 0, false);
+  auto s = log_in("u", "t");
+  parts.barrier->on_tick(now + login_barrier::stalled_after_ms - 1);
+  ASSERT_EQ(barriers.size(), 1U);
+  parts.barrier->on_tick(now + login_barrier::stalled_after_ms);
+  ASSERT_EQ(last_groups.size(), limits::data_groups);
+  EXPECT_EQ(last_groups.front(), 1U);
+  answer_barrier(0, errc::unavailable);
+  answer_barrier(1, {});
+  EXPECT_EQ(reason(*s), 1);
+}
+
+TEST_F(user_member_test, a_node_without_most_leases_skips_no_group) {
+  hold_barriers = true;
+  parts.barrier->on_tick(now);
+  for (group_id group = 0; group < 20; ++group)
+    services->slots->cache_validity->publish(group, 0, false);
+  parts.barrier->on_tick(now + login_barrier::stalled_after_ms);
+  log_in("u", "t");
+  EXPECT_EQ(barriers.size(), 1U);
+  EXPECT_TRUE(last_groups.empty());
+}
+
+TEST_F(user_member_test, a_stored_send_after_no_persist_starts_a_batch) {
+  auto s = log_in("u", "t");
+  std::vector<user_event> sends;
+  sends.reserve(4);
+  for (std::uint32_t seq = 1; seq <= 4; ++seq) {
+    auto f = plain_send("v", "x", seq);
+    f.flags.no_persist = seq % 2 == 0;
+    sends.emplace_back(f);
+  }
+  deliver("u", s, std::move(sends));
+  settle();
+  ASSERT_EQ(submitted_to.size(), 2U);
+  EXPECT_EQ(std::get<submit_batch>(submitted_to[1]->content).items.size(), 2U);
 }
 
 TEST_F(user_member_test, closes_without_a_frame_while_not_serving) {
