@@ -56,8 +56,8 @@ errc code_of(raft::refused why) {
 host::host(host_limits limits, std::vector<restored_group> groups,
            std::shared_ptr<id_generator> ids, const member_options& cluster)
     : replicas_(std::make_unique<replica_set>(limits, std::move(ids),
-                                              cluster.members.size() > 1)) {
-  if (cluster.members.size() > 1) {
+                                              !cluster.members.empty())) {
+  if (!cluster.members.empty()) {
     member_ = std::make_unique<member>(*replicas_, cluster, std::move(groups));
     return;
   }
@@ -163,6 +163,10 @@ void host::flushed(const flush_result& result) {
 }
 
 void host::applied(const applied_to& what) {
+  // The report can be about the replica that a snapshot has just replaced.
+  const auto* x = replicas_->find(what.group);
+  if (x != nullptr && x->from_snapshot && !x->expects_applied(what.index))
+    return;
   replicas_->applied(what.group, what.index);
   if (member_)
     member_->applied(what);
@@ -218,12 +222,52 @@ void host::hand_over(reply_ptr<void> done) {
   replicas_->out().outcomes.push_back({std::move(done), errc::none});
 }
 
-void host::change(const member_request&, reply_ptr<std::string> done) {
-  done->answer(errc::unsupported);
+void host::change(const member_request& what, reply_ptr<std::string> done) {
+  if (member_ && !closed_)
+    return member_->list().request(what, std::move(done));
+  replicas_->out().verdicts.push_back(
+    {std::move(done), closed_ ? errc::stopping : errc::unsupported});
 }
 
-void host::learn(const member_list_ptr&) {
-  // nop
+void host::learn(const member_list_ptr& list) {
+  if (member_)
+    member_->learn(list);
+}
+
+void host::limit_snapshots(std::uint64_t rate) {
+  if (member_)
+    member_->snapshots_in().limit_rate(rate);
+}
+
+void host::call_store(const snapshot_port& store, snapshot_call call,
+                      const post_fun& post) {
+  if (auto* read = std::get_if<snapshot_read>(&call)) {
+    store.read(*read, make_reply<snapshot_chunk>(
+                        [post, id = read->transfer](const auto& got) {
+                          post([id, got](host& to) {
+                            to.member_->snapshots_out().on_read(id, got);
+                          });
+                        }));
+  } else if (auto* write = std::get_if<snapshot_write>(&call)) {
+    store.write(*write,
+                make_reply<void>([post, group = write->group](const auto& got) {
+                  auto error = got ? errc::none : got.error();
+                  post([group, error](host& to) {
+                    to.member_->snapshots_in().on_written(group, error);
+                  });
+                }));
+  } else if (auto* install = std::get_if<snapshot_install>(&call)) {
+    store.install(*install, make_reply<raft::restored>(
+                              [post, group = install->group](const auto& got) {
+                                post([group, got](host& to) {
+                                  to.member_->installed(group, got);
+                                });
+                              }));
+  } else if (auto* close = std::get_if<snapshot_close>(&call)) {
+    store.close(close->transfer);
+  } else {
+    store.discard(std::get<snapshot_discard>(call).group);
+  }
 }
 
 void host::link(const peer::link_state& state) {

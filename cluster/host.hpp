@@ -12,6 +12,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -32,6 +33,9 @@ class host {
 public:
   using answer = host_output::answer;
   using output = host_output;
+
+  /// Schedules a function to run as an input of the host.
+  using post_fun = std::function<void(std::function<void(host&)>)>;
 
   host(host_limits limits, std::vector<restored_group> groups,
        std::shared_ptr<id_generator> ids = std::make_shared<id_generator>(0, 0),
@@ -61,6 +65,10 @@ public:
 
   /// Hears whether the store takes anything new.
   void disk_space(bool there);
+
+  /// Sets the rate at which this node receives snapshots.
+  /// Units: bytes per second. 0 means no limit.
+  void limit_snapshots(std::uint64_t rate);
 
   /// A replica is damaged: refuses whatever is for its group from now on.
   void set_aside(group_id group);
@@ -100,6 +108,11 @@ public:
   // -- output -----------------------------------------------------------------
 
   output take();
+
+  /// Carries out one of `output::snapshots`. The store's response returns to
+  /// the host through `post`.
+  static void call_store(const snapshot_port& store, snapshot_call call,
+                         const post_fun& post);
 
   // -- observation ------------------------------------------------------------
 

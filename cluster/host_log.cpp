@@ -23,6 +23,30 @@ std::string leaders_in_words(const raft_snapshot& x) {
   return res;
 }
 
+std::string members_in_words(const member_list& list) {
+  std::string res;
+  for (const auto& x : list.all)
+    res += fmt::format("{}node {} at {} ({})", res.empty() ? "" : ", ",
+                       x.node(), to_string(x.address), to_string(x.state));
+  return res;
+}
+
+/// Logs the start, the end or the failure of a snapshot.
+void note_snapshot(const host_alarm& x) {
+  if (x.kind == host_alarm::what::snapshot_started)
+    log().info(
+      "[snapshot-started] receiving a snapshot of group {} from node {}",
+      x.group, x.node);
+  else if (x.kind == host_alarm::what::snapshot_installed)
+    log().info("[snapshot-installed] group {} now uses the snapshot from node "
+               "{}, which covers the log up to entry {}",
+               x.group, x.node, x.index);
+  else
+    log().warn("[snapshot-failed] the snapshot of group {} from node {} has "
+               "failed and will be retried: {}",
+               x.group, x.node, to_string(x.error));
+}
+
 /// Returns the reason why the node accepts no clients, for a log line. `full`
 /// says whether the disk is full. The status `x` alone would show a full disk
 /// only as a replica that is catching up.
@@ -44,13 +68,31 @@ bool host_log::topic::settles(const std::string& text, std::int64_t now) {
   return true;
 }
 
-void host_log::note(const raft_snapshot& x, bool serves, bool full,
-                    std::int64_t now) {
-  auto bootstrapping = std::ranges::any_of(
-    x.groups, [](const auto& group) { return group.members.size() < 2; });
-  if (std::exchange(bootstrapping_, bootstrapping) && !bootstrapping)
+void host_log::note_members(const raft_snapshot& x) {
+  auto blank = std::ranges::any_of(
+    x.groups, [](const auto& group) { return group.applied_members_at == 0; });
+  // A node that joins an existing cluster has a later list.
+  if (std::exchange(bootstrapping_, blank) && !blank
+      && (!x.list || x.list->version == 1))
     log().info("[cluster-founded] cluster bootstrap is complete, all members "
                "are now voters in all Raft groups");
+  if (x.list
+      && std::exchange(list_version_, x.list->version) != x.list->version)
+    log().info("[member-list] cluster has version {} of its member list: {}",
+               x.list->version, members_in_words(*x.list));
+  auto lowest
+    = std::ranges::min_element(x.groups, {}, &raft_snapshot::group::level);
+  if (blank || lowest == x.groups.end())
+    return;
+  if (auto former = std::exchange(level_, lowest->level);
+      former != 0 && former < level_)
+    log().info("[level-raised] all Raft groups now use feature level {}",
+               level_);
+}
+
+void host_log::note(const raft_snapshot& x, bool serves, bool full,
+                    std::int64_t now) {
+  note_members(x);
   if (leaders_.settles(leaders_in_words(x), now))
     log().info("[leaders] Raft groups: {}", leaders_.logged);
   if (missing_.settles(x.missing, now)) {
@@ -90,19 +132,23 @@ void host_log::note(const host_alarm& x) {
   case host_alarm::what::digest_odd:
     return log().error(
       "[replica-diverged] group {} is quarantined on this node, because its "
-      "state differs from the majority at log entry {}. Back up every member, "
-      "and check the memory and disk of this node.",
+      "state differs from the majority at log entry {}. It will be rebuilt "
+      "from a snapshot. Check the memory and disk of this node.",
       x.group, x.index);
   case host_alarm::what::unreadable:
     return log().warn("[catch-up-failed] group {} cannot read log entry {}, "
-                      "which node {} needs to catch up. Another member must "
-                      "lead the group, or that node must start from a backup.",
+                      "which node {} needs to catch up. Another member will "
+                      "lead the group, or that node will get a snapshot.",
                       x.group, x.index, x.node);
   case host_alarm::what::bad_record:
     return log().warn(
       "[peer-record-refused] ignored an invalid Raft record from node {}. "
       "Check that all members run the same version.",
       x.node);
+  case host_alarm::what::snapshot_started:
+  case host_alarm::what::snapshot_installed:
+  case host_alarm::what::snapshot_failed:
+    return note_snapshot(x);
   case host_alarm::what::boot_behind:
     return log().error(
       "[boot-behind] the data directory of this node is an old copy: group {} "

@@ -32,7 +32,11 @@ private:
     std::int64_t since = 0;
   };
 
+  void note_members(const raft_snapshot& x);
+
   topic leaders_, missing_;
+  std::uint64_t list_version_ = 0;
+  feature_level level_ = 0;
   bool bootstrapping_ = false;
   bool serves_ = false;
   bool clock_ahead_ = false;

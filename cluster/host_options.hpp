@@ -57,6 +57,15 @@ struct host_limits {
   /// becomes the leader of a group that has a different window, it writes this
   /// one to the log.
   std::optional<duplicate_window> window;
+  /// The feature level to which a single node raises its groups. A cluster
+  /// member follows its member list instead.
+  feature_level level = first_feature_level;
+  /// A new replica replays a log of at most this many entries. It receives a
+  /// longer one as a snapshot, which takes less time per entry.
+  raft::log_index replay_entries_max = 1'024;
+  /// The size of one chunk of a snapshot. On a link of 100 Mbit/s, such a chunk
+  /// delays a heartbeat by 40 ms.
+  std::size_t snapshot_chunk_bytes = 512 << 10;
 };
 
 /// The identity of this node and the configuration of its cluster.
@@ -65,10 +74,10 @@ struct member_options {
   /// The boot number, which identifies this start of the node.
   /// Shape: already durable, and higher than that of every earlier start.
   std::uint64_t boot = 0;
-  /// The members in their configured order. The first is the bootstrap node.
-  /// With fewer than two members, the node runs as a single node and ignores
-  /// the following fields.
-  std::vector<node_id> members = {};
+  /// The entries of `cluster.members`. The first one bootstraps a new cluster.
+  /// If there is none, the node runs as a single node and ignores the following
+  /// fields.
+  std::vector<peer::address> members = {};
   /// The number of Raft groups, including group 0. A group that the store did
   /// not restore counts as quarantined.
   std::uint32_t groups = 0;
@@ -78,12 +87,10 @@ struct member_options {
   /// threads read it to learn until when they may use cached data. The
   /// constructor of `host` already writes to it.
   std::shared_ptr<jindou::cache_validity> cache_validity = {};
-  /// True for the bootstrap node (the member that creates the cluster) if its
-  /// data directory is new. Such a node cannot tell its first start from a
-  /// start after the loss of its disk. It therefore serves no requests until it
-  /// is connected to a majority. If the cluster already exists, the other
-  /// members reject the connection.
-  bool needs_witnesses = false;
+  /// The UUID of this node's data directory.
+  std::string data_uuid = {};
+  /// The newest member list in the store. It has priority over `members`.
+  member_list_ptr list = {};
 };
 
 /// The wall clock and the monotonic clock of a node, read at the same moment.

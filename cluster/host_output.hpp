@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/raft/output.hpp"
+#include "messages/log/snapshot.hpp"
 #include "messages/log/store.hpp"
 #include "messages/peers/peer.hpp"
 #include "messages/raft/raft_host.hpp"
@@ -8,6 +9,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <string>
+#include <variant>
 #include <vector>
 
 namespace jindou::cluster {
@@ -19,7 +22,7 @@ struct group_fetch {
   raft::fetch_need need;
 };
 
-/// A problem that the host reports to the operator in a log line.
+/// An event that the host reports to the operator in a log line.
 struct host_alarm {
   enum class what : std::uint8_t {
     /// This node and `node` have different checksums of their state (digests)
@@ -35,12 +38,33 @@ struct host_alarm {
     /// proposals from a start of this node that the directory does not know
     /// about. `index` is the number of that start.
     boot_behind,
+    /// This node has begun to receive a snapshot from `node`.
+    snapshot_started,
+    /// The snapshot from `node` is installed. It covers the log up to `index`.
+    snapshot_installed,
+    /// The snapshot from `node` has failed with `error`, and will be retried.
+    snapshot_failed,
   };
   what kind = what::digest_differs;
   group_id group = 0;
   node_id node = 0;
   std::uint64_t index = 0;
+  errc error = errc::none;
 };
+
+/// The arguments of `snapshot_port::close` and `snapshot_port::discard`.
+struct snapshot_close {
+  std::uint64_t transfer = 0;
+};
+
+struct snapshot_discard {
+  group_id group = 0;
+};
+
+/// One call of a function of the store's `snapshot_port`.
+using snapshot_call
+  = std::variant<snapshot_read, snapshot_close, snapshot_write,
+                 snapshot_install, snapshot_discard>;
 
 /// The work that the Raft replicas of a node have produced since the last call
 /// of `host::take`: disk writes, messages to send, entries to apply and
@@ -58,6 +82,12 @@ struct host_output {
     errc error = errc::none;
   };
 
+  /// The response to a `member_request`.
+  struct verdict {
+    reply_ptr<std::string> to;
+    result<std::string> text;
+  };
+
   struct group_event {
     group_id group = 0;
     raft::event event;
@@ -73,6 +103,15 @@ struct host_output {
   // The reads of old entries. The result of each must be passed to
   // `host::fetched` exactly once.
   std::vector<group_fetch> fetch;
+  // The calls of the store's snapshot functions, in order. See `call_store`.
+  std::vector<snapshot_call> snapshots;
+  std::vector<verdict> verdicts;
+  // If it is not 0, the node must restart with a boot number above this one.
+  std::uint64_t restart_above = 0;
+  // True if the node has learned of a newer member list.
+  bool list_changed = false;
+  // True once, when the node learns that it is no longer a member.
+  bool removed = false;
   std::vector<answer> answers;
   std::vector<outcome> outcomes;
   std::vector<group_event> events;

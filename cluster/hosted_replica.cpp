@@ -51,7 +51,10 @@ std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
 } // namespace
 
 hosted_replica::hosted_replica(const raft::config& cfg, restored_group from)
-    : core(cfg, from.state, entries_of(from.tail)), window(from.state.window) {
+    : core(cfg, from.state, entries_of(from.tail)),
+      window(from.state.window),
+      level(from.state.level),
+      apply_requested_(from.state.applied) {
   for (const auto& x : from.tail)
     placed_.push_back({cfg.group, x.entry.index, x.pos, 1});
 }
@@ -69,8 +72,9 @@ void hosted_replica::append(const mutable_block& block,
   for (auto end : ends) {
     auto rec = std::span{*block}.subspan(start, end - start);
     auto built = record::peek(rec);
-    auto expired = built.kind == record::kind::noop;
-    h.kind = expired ? record::kind::noop : record::kind::command;
+    auto is_command = built.kind != record::kind::noop
+                      && built.kind != record::kind::feature_level;
+    h.kind = is_command ? record::kind::command : built.kind;
     h.op = built.op;
     h.flags = built.flags;
     h.proposal = built.proposal;
@@ -122,6 +126,8 @@ hosted_replica::apply_request(raft::apply_range range) {
     const auto& rec = core.entry_at(i).bytes;
     res->items.push_back({rec, position_of(i)});
     window = window_in(rec.span()).value_or(window);
+    if (core.entry_at(i).kind == raft::entry_kind::feature_level)
+      level = std::max(level, level_in(rec.span()).value_or(level));
   }
   apply_requested_ = range.last;
   while (!origins_.empty() && origins_.front().first <= range.last) {

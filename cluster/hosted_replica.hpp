@@ -56,6 +56,12 @@ public:
     return apply_requested_ > core.applied_index() && !quarantined;
   }
 
+  /// True if the applier can have reached `index` with the entries that it got
+  /// from this replica.
+  bool expects_applied(raft::log_index index) const {
+    return index >= core.applied_index() && index <= apply_requested_;
+  }
+
   group_id group() const {
     return core.shared().cfg().group;
   }
@@ -65,7 +71,16 @@ public:
   /// and for how long. Log entries can change the limits. This value includes
   /// all entries that were passed to the applier.
   duplicate_window window;
+  /// The group's feature level, as of the same entries.
+  feature_level level;
+  /// The term in which this replica has appended an entry that raises `level`.
+  raft::term_t raised_in = 0;
   bool quarantined = false;
+  /// True while the replica takes no input, because a snapshot is about to
+  /// replace it.
+  bool frozen = false;
+  /// True if this replica has replaced another one since the process started.
+  bool from_snapshot = false;
 
 private:
   struct origin {

@@ -6,6 +6,7 @@
 
 #include <caf/send.hpp>
 
+#include <algorithm>
 #include <exception>
 #include <utility>
 
@@ -22,6 +23,8 @@ void answer_outcomes(const host::output& out) {
   for (const auto& x : out.outcomes)
     if (x.to)
       x.to->answer(x.error == errc::none ? result<void>{} : x.error);
+  for (const auto& x : out.verdicts)
+    x.to->answer(x.text);
 }
 
 } // namespace
@@ -52,6 +55,10 @@ void raft_host_state::start(raft_host_options options) {
   options_ = std::move(options);
   for (auto& x : options_.groups)
     groups_.push_back(x.state.group);
+  // A snapshot can bring back a group that was quarantined at the start.
+  for (group_id g = 0; g < options_.cluster.groups; ++g)
+    if (std::ranges::count(groups_, g) == 0)
+      groups_.push_back(g);
   host_.emplace(options_.limits, std::move(options_.groups), options_.ids,
                 options_.cluster);
   if (has_peers()) // a node alone looks at its ticks
@@ -161,6 +168,7 @@ std::string raft_host_state::on_status() const {
 /// Nothing new goes where it would not be kept.
 void raft_host_state::look_at_store() {
   host_->disk_space(options_.has_space());
+  host_->limit_snapshots(options_.snapshot_rate());
   for (auto group : groups_)
     if (options_.damaged(group))
       host_->set_aside(group);
@@ -200,7 +208,7 @@ void raft_host_state::dispatch() {
     order->batch = std::move(batch);
     self_->send(options_.writer, log_order_ptr{std::move(order)});
   }
-  if (!out.events.empty())
+  if (!out.events.empty() || out.list_changed)
     publish(); // first: a greeting must not lag behind what peers were told
   if (!out.send.empty())
     options_.send(std::move(out.send));
@@ -215,14 +223,27 @@ void raft_host_state::dispatch() {
     if (x.to)
       self_->send(x.to, x.what);
   answer_outcomes(out);
+  dispatch_to_node(out);
+  report(out);
+  if (!stopping_ && host_->writer_busy())
+    self_->coalesce();
+}
+
+/// Carries out the output that only a cluster member has.
+void raft_host_state::dispatch_to_node(host::output& out) {
+  for (auto& x : out.snapshots)
+    host::call_store(
+      options_.snapshots, std::move(x),
+      [port = options_.port](host_port::input y) { port->post(std::move(y)); });
   for (const auto& x : out.alarms) {
     host_log::note(x);
     if (x.kind == host_alarm::what::digest_odd)
       options_.diverged(x.group);
   }
-  report(out);
-  if (!stopping_ && host_->writer_busy())
-    self_->coalesce();
+  if (out.restart_above != 0)
+    options_.restart_above(out.restart_above);
+  if (out.removed)
+    options_.removed();
 }
 
 void raft_host_state::fetch(const group_fetch& what) {

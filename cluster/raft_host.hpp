@@ -103,7 +103,7 @@ public:
 
 private:
   bool has_peers() const {
-    return options_.cluster.members.size() > 1;
+    return !options_.cluster.members.empty();
   }
 
   bool is_quiet_member() const;
@@ -113,6 +113,7 @@ private:
   void flush();
   void dispatch();
   void fetch(const group_fetch& what);
+  void dispatch_to_node(host::output& out);
   void publish();
   void look_at_store();
   void report(const host::output& out);

@@ -17,15 +17,27 @@ replica_set::replica_set(const host_limits& limits,
 hosted_replica& replica_set::add(restored_group from, raft::timeouts ticks,
                                  std::uint64_t seed) {
   auto group = from.state.group;
-  JINDOU_ASSERT(find(group) == nullptr);
   raft::config cfg{group, from.state.self, limits_.core, ticks, seed};
   if (slots_.size() <= group)
     slots_.resize(group + 1);
+  auto replaces = find(group) != nullptr;
+  if (replaces)
+    remove(*find(group));
   auto& x = slots_[group].replica;
   x = std::make_unique<hosted_replica>(cfg, std::move(from));
+  x->from_snapshot = replaces;
   all_.push_back(x.get());
   touch(*x);
   return *x;
+}
+
+void replica_set::remove(hosted_replica& x) {
+  // The quarantine takes the replica's entries out of the node's totals.
+  quarantine(x);
+  --quarantined_;
+  std::erase(all_, &x);
+  std::erase(touched_, &x);
+  slots_[x.group()] = {};
 }
 
 void replica_set::append(hosted_replica& to, const mutable_block& block,
@@ -155,19 +167,26 @@ void replica_set::applied(group_id group, raft::log_index index) {
 }
 
 /// Called when the replica `x` has become leader and has committed the no-op
-/// entry of its term. If the group's duplicate window (the limits for detecting
-/// retried messages) differs from the configured one, this appends an entry
-/// that changes the window. That entry gets the timestamp of the no-op. Like
-/// the no-op, it is written even if the disk is nearly full.
+/// entry of its term. Appends the entries that give the group the configured
+/// duplicate window (the limits for detecting retried messages) and feature
+/// level, if it has other ones.
 void replica_set::begin_lead(hosted_replica& x) {
   if (std::exchange(slots_[x.group()].led, x.core.term()) == 0)
     ++led_;
-  if (!limits_.window || *limits_.window == x.window)
-    return;
-  auto block = std::make_shared<byte_vector>(record_of(*limits_.window));
-  auto end = static_cast<std::uint32_t>(block->size());
-  if (x.core.admits(x.core.term(), end) == raft::refused::no)
-    x.append(block, {&end, 1}, *ids_, x.core.log_time());
+  if (limits_.window && *limits_.window != x.window)
+    append_own(x, record_of(*limits_.window));
+  if (x.level < limits_.level)
+    append_own(x, level_record(limits_.level));
+}
+
+bool replica_set::append_own(hosted_replica& x, byte_vector record) {
+  auto end = static_cast<std::uint32_t>(record.size());
+  if (x.core.admits(x.core.term(), end) != raft::refused::no)
+    return false;
+  x.append(std::make_shared<byte_vector>(std::move(record)), {&end, 1}, *ids_,
+           x.core.log_time());
+  touch(x);
+  return true;
 }
 
 void replica_set::quarantine(hosted_replica& x) {

@@ -25,7 +25,7 @@ public:
   public:
     virtual ~observer() = default;
     virtual void before_take(hosted_replica& x) = 0;
-    virtual void after_take(hosted_replica& x, const raft::output& got) = 0;
+    virtual void after_take(hosted_replica& x, raft::output& got) = 0;
     /// Adds the proposers that wait for these entries to `request`. Returns
     /// true if the request should be sent to the applier.
     virtual bool on_apply_request(hosted_replica& x, apply_order& request) = 0;
@@ -34,8 +34,8 @@ public:
   replica_set(const host_limits& limits, std::shared_ptr<id_generator> ids,
               bool with_peers);
 
-  /// Adds a replica. The returned reference stays valid for the lifetime of the
-  /// set.
+  /// Adds a replica. If the group has one already, the new replica replaces it.
+  /// Shape: no job of the old replica is in the queue of disk writes.
   hosted_replica& add(restored_group from, raft::timeouts ticks,
                       std::uint64_t seed);
 
@@ -48,6 +48,11 @@ public:
   /// first and a new one is started.
   void append(hosted_replica& to, const mutable_block& block,
               std::span<const std::uint32_t> ends, std::uint64_t wall);
+
+  /// Appends a record that the leader `x` has created itself. The entry gets
+  /// the timestamp of the previous one. Like the no-op of a term, it is written
+  /// even if the disk is nearly full. Returns false if `x` accepts no entries.
+  bool append_own(hosted_replica& x, byte_vector record);
 
   /// Marks a replica whose Raft core has received input, so that the next
   /// `pump` collects its output.
@@ -151,6 +156,7 @@ private:
     bool touched = false;
   };
 
+  void remove(hosted_replica& x);
   void begin_lead(hosted_replica& x);
   void drain(hosted_replica& x);
   void hand_over_again();

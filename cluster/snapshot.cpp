@@ -1,5 +1,7 @@
 #include "cluster/snapshot.hpp"
 
+#include "messages/peers/member_request.hpp"
+
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -20,22 +22,94 @@ std::string_view role_in_words(const hosted_replica& x, raft::role role) {
 
 /// Returns a text that says why peer `p` does not fully take part in the
 /// cluster. Returns an empty text for a healthy peer.
-std::string_view absence_of(const roster& all, const peer_node& p) {
+std::string_view absence_of(const roster& all, const peer_node& p,
+                            const raft_snapshot& status) {
+  auto state = all.entry_of(p.node).state;
+  if (state == member_state::leaving)
+    return "is being removed";
+  if (state == member_state::lost)
+    return "is lost and must be replaced";
   if (!p.heartbeats.alive())
     return p.stream.link().up ? "does not answer" : "is not linked";
-  for (auto x : all.replicas.all()) {
-    if (!is_learner(*x) && !votes(*x, p.replicas[x->group()]))
+  if (p.status.copy.groups_left > 0)
+    return "is receiving snapshots";
+  std::string_view res;
+  for (const auto& group : status.groups) {
+    const auto& x = *all.replicas.find(group.id);
+    const auto& row = p.last.rows[group.id];
+    if (!is_learner(x) && !votes(x, p.replicas[group.id]))
       return "is no voter yet";
-    if (!x->quarantined && p.last.rows[x->group()].raft.term == 0)
+    if (!x.quarantined && row.raft.term == 0)
       return "has set a replica aside";
+    // If no node has a read lease, the group lacks a leader, and no single
+    // member is to blame.
+    if (group.has_read_lease && !row.has_read_lease)
+      res = "is behind";
   }
+  return res;
+}
+
+/// Returns what the addition, replacement or removal of `x` is waiting for.
+std::string obstacle_of(const raft_snapshot::member& x,
+                        const raft_snapshot& status) {
+  auto name = [](node_id node) { return "node " + std::to_string(node); };
+  auto state = x.listed.state;
+  if (state == member_state::active || state == member_state::lost
+      || !x.copy.blocked.empty())
+    return x.copy.blocked;
+  if (state == member_state::awaited)
+    return name(x.listed.node())
+           + " has not connected with an empty data directory";
+  if (state == member_state::joining && !x.alive)
+    return name(x.listed.node()) + " does not respond";
+  if (auto n
+      = std::ranges::count(status.groups, 0U, &raft_snapshot::group::leader))
+    return std::to_string(n) + " Raft groups have no leader";
+  if (state == member_state::leaving)
+    return why_not_stop(status, x.listed.node());
+  // See `may_promote` in member/changes/next_change.cpp.
+  auto has_sole_voter
+    = [](const auto& group) { return group.voters().size() == 1; };
+  if (x.copy.groups_left == 0
+      && std::ranges::any_of(status.groups, has_sole_voter))
+    for (const auto& other : status.members)
+      if (other.listed.state == member_state::awaited
+          || (other.listed.state == member_state::joining && !other.alive))
+        return "it becomes a voter together with " + name(other.listed.node())
+               + ", which is not running";
   return {};
+}
+
+raft_snapshot::member status_of(const roster& all, listed_member x,
+                                const raft_snapshot::copy& own_copy) {
+  auto p = std::ranges::find(all.peers, x.node(), &peer_node::node);
+  auto own = p == all.peers.end();
+  if (!all.list)
+    x.data_uuid = own ? all.options.data_uuid : p->data_uuid;
+  auto votes_in = all.votes_in(x.node());
+  if (own)
+    return {std::move(x), true, true, votes_in, own_copy};
+  return {std::move(x), p->heartbeats.alive(), p->upgraded, votes_in,
+          p->status.copy};
+}
+
+raft_snapshot::peer status_of(const roster& all, const hosted_replica& x,
+                              const peer_node& p) {
+  const auto& row = p.last.rows[x.group()];
+  auto id = p.replicas[x.group()];
+  auto heard = p.heartbeats.heard_at();
+  return {p.node,
+          x.core.leads() ? x.core.match(id)
+                         : std::max(row.raft.match, row.raft.commit),
+          row.applied, heard == long_ago ? -1 : all.now.steady - heard,
+          p.heartbeats.alive() && votes(x, id) && row.has_read_lease};
 }
 
 } // namespace
 
 raft_snapshot snapshot_of(const replica_set& replicas) {
   raft_snapshot res;
+  res.group_count = replicas.all().size();
   res.groups.reserve(replicas.all().size());
   for (auto x : replicas.all()) {
     auto v = x->core.inspect();
@@ -45,6 +119,9 @@ raft_snapshot snapshot_of(const replica_set& replicas) {
     to.role = role_in_words(*x, v.role);
     to.term = v.term;
     to.members = x->core.shared().quorum().members();
+    to.members_at = x->core.shared().quorum().at();
+    to.applied_members_at = x->core.shared().applied_members().at;
+    to.level = x->level;
     to.has_read_lease = v.ready && !x->quarantined;
     to.leader = to.has_read_lease ? to.members.front().node : 0;
     to.last = v.last;
@@ -55,28 +132,33 @@ raft_snapshot snapshot_of(const replica_set& replicas) {
   return res;
 }
 
-raft_snapshot snapshot_of(const roster& all) {
+raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy) {
   auto res = snapshot_of(all.replicas);
+  res.group_count = all.options.groups;
+  res.list = all.list;
   res.total = all.total;
   res.clock_ahead = all.clock_error() != 0;
   for (auto& to : res.groups) {
     const auto& x = *all.replicas.find(to.id);
     to.leader = all.leader_of(x);
     to.peers.reserve(all.peers.size());
-    for (const auto& p : all.peers) {
-      const auto& row = p.last.rows[to.id];
-      auto said = std::max(row.raft.match, row.raft.commit);
-      auto heard = p.heartbeats.heard_at();
-      to.peers.push_back(
-        {p.node, x.core.leads() ? x.core.match(p.replicas[to.id]) : said,
-         row.applied, heard == long_ago ? -1 : all.now.steady - heard});
-    }
+    for (const auto& p : all.peers)
+      to.peers.push_back(status_of(all, x, p));
   }
-  for (const auto& p : all.peers)
-    if (auto why = absence_of(all, p); !why.empty())
-      res.missing += (res.missing.empty() ? "node " : ", node ")
-                     + std::to_string(p.node) + ' ' + std::string{why};
+  res.members.reserve(all.size());
+  for (const auto& x : all.members)
+    res.members.push_back(status_of(all, x, copy));
   return res;
+}
+
+void explain_members(const roster& all, raft_snapshot& status) {
+  for (auto& x : status.members)
+    x.blocked = obstacle_of(x, status);
+  auto& text = status.missing;
+  for (const auto& p : all.peers)
+    if (auto why = absence_of(all, p, status); !why.empty())
+      text += (text.empty() ? "node " : ", node ") + std::to_string(p.node)
+              + ' ' + std::string{why};
 }
 
 } // namespace jindou::cluster

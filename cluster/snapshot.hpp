@@ -11,7 +11,11 @@ namespace jindou::cluster {
 raft_snapshot snapshot_of(const replica_set& replicas);
 
 /// Returns the status of a cluster member: its Raft cores, the leaders, the
-/// peers and the counters.
-raft_snapshot snapshot_of(const roster& all);
+/// members and the counters. `copy` is the progress of this node's snapshots.
+raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy);
+
+/// Fills in the texts `missing` and `member::blocked` of `status`.
+/// Shape: `status` already says in which groups this node has a read lease.
+void explain_members(const roster& all, raft_snapshot& status);
 
 } // namespace jindou::cluster

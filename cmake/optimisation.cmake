@@ -15,6 +15,7 @@ set(jindou_cold_folders
     apps/node
     apps/shell
     apps/vectors
+    cluster/member/changes
     configs
     storage/copies
     storage/repair

@@ -11,7 +11,8 @@
 namespace jindou::cluster {
 
 /// Reads old log entries from the store for peers that lag behind. It reads no
-/// faster than the peers accept the entries.
+/// faster than the peers accept the entries. If the store cannot supply them,
+/// the request waits until the peer has installed a snapshot.
 class catch_up {
 public:
   explicit catch_up(roster& all) : roster_(all), failed_(all.options.groups) {
@@ -32,17 +33,20 @@ public:
   /// Starts store reads for waiting requests, up to the limit per peer.
   void read();
 
+  /// Fills in `unavailable_entry` in the status for the peer `to`.
+  void fill(const peer_node& to, member_status& status) const;
+
   void tick() {
     ++ticks_;
   }
 
   /// True if the store has recently failed to read entries of `group`.
   bool failed(group_id group) const {
-    return ticks_ < failed_[group];
+    return ticks_ < failed_[group].recent_until;
   }
 
 private:
-  enum class stage : std::uint8_t { waiting, reading, read, failed };
+  enum class stage : std::uint8_t { waiting, reading, read, failed, snapshot };
 
   struct request {
     group_fetch what;
@@ -51,12 +55,18 @@ private:
     std::uint64_t retry = 0; // The tick at which a failed read is retried.
   };
 
+  struct failures {
+    // The tick until which the last failed read counts as recent.
+    std::uint64_t recent_until = 0;
+    unsigned in_a_row = 0;
+  };
+
   peer_node* peer_of(const request& x);
+  bool is_over(const request& x, const peer_node* to) const;
 
   roster& roster_;
   std::list<request> requests_;
-  // For each group, the tick until which its last failed read counts as recent.
-  std::vector<std::uint64_t> failed_;
+  std::vector<failures> failed_; // Indexed by group id.
   std::uint64_t ticks_ = 0;
 };
 

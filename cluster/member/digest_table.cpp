@@ -14,18 +14,25 @@ constexpr std::size_t digest_marks_max = 32;
 
 } // namespace
 
+void digest_table::forget(member_place who) {
+  for (auto& [index, all] : marks_)
+    all[who].reset();
+  named_[who] = false;
+}
+
 digest_table::finding digest_table::note(member_place who,
                                          raft::log_index index,
-                                         std::uint64_t digest) {
+                                         std::uint64_t digest,
+                                         std::size_t voters) {
   finding res;
   auto& all = marks_[index];
   all[who] = digest;
-  for (member_place i = 0; i < members_ && all[self_]; ++i) {
+  for (member_place i = 0; i < all.size() && all[self_]; ++i) {
     if (!all[i] || all[i] == all[self_])
       continue;
     if (!res.differs && !std::exchange(named_[i], true))
       res.differs = i;
-    if (std::cmp_greater(std::ranges::count(all, all[i]), members_ / 2))
+    if (std::cmp_greater(std::ranges::count(all, all[i]), voters / 2))
       res.odd = true;
   }
   if (marks_.size() > digest_marks_max)

@@ -25,19 +25,21 @@ public:
     bool odd = false;
   };
 
-  digest_table(std::size_t members, member_place self)
-      : members_(members), self_(self) {
+  explicit digest_table(member_place self) : self_(self) {
     // nop
   }
 
+  /// Forgets the digests of member `who`, because it has a new replica.
+  void forget(member_place who);
+
   /// Records the digest of member `who` at `index` and compares it with the
-  /// others. `who` can be this node or a peer.
-  finding note(member_place who, raft::log_index index, std::uint64_t digest);
+  /// others. `who` is this node, or a peer that is one of the `voters`.
+  finding note(member_place who, raft::log_index index, std::uint64_t digest,
+               std::size_t voters);
 
 private:
   using digests = std::array<std::optional<std::uint64_t>, cluster_members_max>;
 
-  std::size_t members_;
   member_place self_;
   std::map<raft::log_index, digests> marks_;
   std::array<bool, cluster_members_max> named_{};

@@ -43,8 +43,10 @@ void lead_placement::transfer(group_id group, node_id to,
   auto x = roster_.replicas.find(group);
   if (x == nullptr)
     return refuse(errc::not_found);
-  const auto& voters = x->core.shared().quorum().members();
-  if (std::ranges::count(voters, to, &raft::member::node) == 0)
+  auto is_target = [to](const raft::member& m) {
+    return m.node == to && m.role == raft::member_role::voter;
+  };
+  if (std::ranges::none_of(x->core.shared().quorum().members(), is_target))
     return refuse(errc::invalid_argument);
   auto p = roster_.peer_of(to);
   if (p != nullptr ? !p->heartbeats.alive() || p->last.unfit : unfit_)
@@ -152,7 +154,7 @@ void lead_placement::settle() {
 
 void lead_placement::assess() {
   const auto& replicas = roster_.replicas;
-  auto unfit = leaving_ != 0 || replicas.store_full()
+  auto unfit = leaving_ != 0 || roster_.leaving() || replicas.store_full()
                || replicas.writer_silence() >= hanging_ticks
                || replicas.applier_silence() >= stuck_ticks
                || roster_.clock_error() != 0;
@@ -176,7 +178,8 @@ contender lead_placement::contender_of(const hosted_replica& x,
   return {.rank = roster_.rank(p.place, x.group()),
           .hears = p.last.hears,
           .willing = p.heartbeats.alive() && !p.last.unfit && !row.declines
-                     && p.last.hears >= roster_.size() / 2
+                     && votes(x, p.replicas[x.group()])
+                     && p.last.hears >= voter_count(x) / 2
                      && row.raft.leader == x.core.leader_id(),
           .wished = groups_[x.group()].wish.node == p.node,
           .current = row.has_read_lease,

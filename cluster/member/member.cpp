@@ -1,6 +1,7 @@
 #include "cluster/member/member.hpp"
 
-#include "cluster/member/bootstrap.hpp"
+#include "cluster/member/changes/bootstrap.hpp"
+#include "cluster/member/changes/group_keeper.hpp"
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"
@@ -8,24 +9,6 @@
 #include <algorithm>
 
 namespace jindou::cluster {
-
-namespace {
-
-/// Returns the id of the peer's replica in the group of `x`, as given in the
-/// handshake. Returns 0 if the id is missing or cannot belong to that peer.
-raft::replica_id replica_in_handshake(const hosted_replica& x,
-                                      const peer::link_state& link) {
-  auto id = x.group() < link.replicas.size() ? link.replicas[x.group()] : 0;
-  const auto& self = x.core.shared();
-  // The store keeps ids as signed numbers.
-  if (id == self.id() || id > INT64_MAX)
-    return 0;
-  auto listed
-    = std::ranges::count(self.quorum().members(), raft::member{id, link.node});
-  return listed > 0 || self.quorum().members().size() < 2 ? id : 0;
-}
-
-} // namespace
 
 member::member(replica_set& replicas, const member_options& options,
                std::vector<restored_group> groups)
@@ -35,156 +18,57 @@ member::member(replica_set& replicas, const member_options& options,
       views_(roster_, readiness_),
       catch_up_(roster_),
       leads_(roster_, catch_up_),
-      groups_(options.groups, {{roster_.size(), roster_.place}}) {
+      list_(roster_, proposals_, views_),
+      sender_(roster_),
+      receiver_(roster_),
+      groups_(options.groups, {digest_table{roster_.place}}) {
   options.cache_validity->serve(false);
   replicas.observe(*this);
-  for (auto& x : groups) {
-    JINDOU_ASSERT(x.state.group < options.groups);
-    proposals_.restore(x);
-    auto ticks = timeouts_of_rank(roster_.rank(roster_.place, x.state.group));
-    replicas.add(std::move(x), ticks, options.seed);
+  for (auto& x : groups)
+    add_replica(std::move(x));
+  if (const auto& own = roster_.entry_of(options.self);
+      own.runs_on(options.data_uuid))
+    proposals_.require_boot_above(own.boot_above);
+}
+
+void member::add_replica(restored_group from) {
+  auto group = from.state.group;
+  JINDOU_ASSERT(group < groups_.size());
+  proposals_.restore(from);
+  roster_.replicas.add(std::move(from),
+                       timeouts_of_rank(roster_.rank(roster_.place, group)),
+                       roster_.options.seed);
+}
+
+void member::installed(group_id group, const result<raft::restored>& got) {
+  if (got) {
+    sender_.close(group);
+    add_replica({*got, {}});
+    groups_[group] = {digest_table{roster_.place}};
+    views_.forget(group, roster_.place);
+    for (auto& p : roster_.peers)
+      accept_replicas(p);
+    status_due_ = true;
   }
+  receiver_.on_installed(group, got ? errc::none : got.error());
 }
 
 void member::abandon() {
   proposals_.expire(INT64_MAX);
   views_.expire(INT64_MAX, errc::stopping);
   leads_.abandon();
+  list_.abandon();
 }
 
 /// True if `x` takes part in Raft. A quarantined replica does so only while it
 /// hands over its leadership.
 bool member::takes_part(const hosted_replica& x) const {
+  if (x.frozen)
+    return false;
   return !x.quarantined
          || (x.core.leads()
              && groups_[x.group()].quarantined_ticks
                   < raft::timeouts{}.transfer);
-}
-
-// -- input from peers ---------------------------------------------------------
-
-void member::link(const peer::link_state& state) {
-  auto p = roster_.peer_of(state.node);
-  if (p == nullptr)
-    return;
-  for (auto x : roster_.replicas.all())
-    // Flow control may allow sending to the peer again, so let every replica
-    // try to send.
-    roster_.replicas.touch(*x);
-  if (!p->stream.update(state))
-    return;
-  p->heartbeats.restart();
-  p->blamed = false;
-  for (auto x : roster_.replicas.all()) {
-    auto& row = p->last.rows[x->group()];
-    row.raft.leader = 0;
-    row.ready = false;
-    auto& id = p->replicas[x->group()];
-    x->core.unreachable(id);
-    if (state.up)
-      id = replica_in_handshake(*x, state);
-  }
-}
-
-void member::receive(const peer::batch& what) {
-  auto from = roster_.peer_of(what.node);
-  if (from == nullptr || !from->stream.link().up
-      || from->stream.link().epoch != what.epoch)
-    return;
-  auto has_entries = false;
-  for (const auto& x : what.records) {
-    from->stream.read(x);
-    has_entries = has_entries || x.lane != peer::lane::control;
-    auto kind = static_cast<raft_record>(x.kind);
-    if (kind == raft_record::proposals)
-      proposals_.receive(*from, x.body);
-    if ((kind == raft_record::heartbeat && !on_heartbeat(*from, x.body.span()))
-        || (kind == raft_record::messages
-            && !on_messages(*from, x.body.span())))
-      roster_.blame(*from);
-  }
-  if (has_entries && what.credit)
-    new_credit_.push_back(what.credit);
-}
-
-bool member::on_messages(const peer_node& from, byte_span bytes) {
-  auto sound = true;
-  for (le_reader in{bytes}; in.left() > 0;) {
-    group_message item;
-    if (!decode(in, item) || item.group >= groups_.size())
-      return false;
-    auto x = roster_.replicas.find(item.group);
-    if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0)
-      continue;
-    item.message.from = from.replicas[item.group];
-    item.message.to = x->core.shared().id();
-    if (x->core.plausible(item.message))
-      x->core.step(std::move(item.message));
-    else
-      sound = false;
-    roster_.replicas.touch(*x);
-  }
-  return sound;
-}
-
-bool member::on_heartbeat(peer_node& from, byte_span bytes) {
-  if (!decode(bytes, scratch_) || scratch_.rows.size() != groups_.size()
-      || !from.heartbeats.take(scratch_))
-    return false;
-  std::swap(from.last, scratch_);
-  from.stream.confirmed(from.last);
-  auto sound = true;
-  for (auto x : roster_.replicas.all())
-    sound = on_row(from, *x) && sound;
-  views_.heard(from);
-  leads_.heard(from);
-  return sound;
-}
-
-/// Passes the state that a peer's heartbeat reports for one Raft group (a row)
-/// to the local replica `x`. Returns false if the row is invalid. An invalid or
-/// ignored row is cleared, so that no other component uses it.
-bool member::on_row(peer_node& from, hosted_replica& x) {
-  auto& row = from.last.rows[x.group()];
-  auto id = from.replicas[x.group()];
-  auto counts = id != 0 && row.raft.term != 0 && takes_part(x);
-  if (!counts || !x.core.plausible(id, row.raft)
-      || (row.ready && row.raft.leader != id)) {
-    row = {};
-    return !counts;
-  }
-  x.core.heard(id, row.raft);
-  roster_.replicas.touch(x);
-  if (row.ready && row.raft.term == x.core.term())
-    proposals_.heard(x, from);
-  compare(from.place, {x.group(), row.applied, row.digest_index, row.digest});
-  return true;
-}
-
-// -- digests ------------------------------------------------------------------
-
-void member::applied(const applied_to& what) {
-  if (what.digest_index != 0)
-    groups_[what.group].digested = what;
-  compare(roster_.place, what);
-}
-
-void member::compare(member_place who, const applied_to& what) {
-  auto index = what.digest_index;
-  if (index == 0)
-    return;
-  auto found = groups_[what.group].digests.note(who, index, what.digest);
-  auto& alarms = roster_.replicas.out().alarms;
-  if (found.differs) {
-    ++roster_.total.digests_differing;
-    alarms.push_back({host_alarm::what::digest_differs, what.group,
-                      roster_.options.members[*found.differs], index});
-  }
-  if (auto& x = *roster_.replicas.find(what.group);
-      found.odd && !x.quarantined) {
-    roster_.replicas.quarantine(x);
-    alarms.push_back({host_alarm::what::digest_odd, what.group, 0, index});
-  }
 }
 
 // -- ticks and flushes --------------------------------------------------------
@@ -206,28 +90,39 @@ void member::tick() {
   proposals_.tick();
   catch_up_.tick();
   leads_.tick();
+  sender_.tick();
+  // Most changes of the status are not urgent.
+  status_due_ = status_due_ || ticks_ % 4 == 0;
 }
 
 void member::begin_flush(moment now) {
   roster_.now = now;
   for (auto& p : roster_.peers)
     p.heartbeats.date(now);
+  if (std::exchange(status_due_, false))
+    for (auto& p : roster_.peers)
+      send_status(p);
   if (!ticked_)
     return;
   proposals_.expire(now.steady);
   views_.expire(now.steady, errc::unavailable);
-  bootstrap_groups(roster_, catch_up_);
+  bootstrap_groups(roster_);
+  receiver_.tick();
 }
 
 void member::end_flush() {
+  list_.settle([this] { return snapshot(); });
   proposals_.route();
   catch_up_.deliver();
+  if (ticked_)
+    keep_groups(roster_, views_);
   leads_.settle();
   views_.settle();
   // Collect the output of the replicas. A different group goes first each time,
   // so that none starves when flow control allows only a little data.
   roster_.replicas.pump(roster_.round);
   catch_up_.read();
+  receiver_.settle();
   for (auto& p : roster_.peers) {
     if (p.stream.link().up && (p.heartbeats.due() || p.stream.owes_receipt()))
       send_heartbeat(p);
@@ -279,6 +174,7 @@ void member::judge() {
     readiness_.note(
       g,
       {.learner = is_learner(*x),
+       .copying = receiver_.copying(g),
        .sole_voter = x->core.shared().sole_voter(),
        .has_leader = x->core.leader_id() != 0
                      || std::ranges::any_of(roster_.peers, follows),
@@ -289,9 +185,8 @@ void member::judge() {
       now);
   }
   readiness_.judge(now);
-  auto& waits = roster_.options.needs_witnesses;
-  waits = waits && roster_.hears() < roster_.size() / 2;
-  roster_.options.cache_validity->serve(readiness_.serves() && !waits);
+  roster_.options.cache_validity->serve(readiness_.serves()
+                                        && !roster_.leaving() && !removed_);
 }
 
 // -- output to peers ----------------------------------------------------------
@@ -315,7 +210,13 @@ void member::before_take(hosted_replica& x) {
   }
 }
 
-void member::after_take(hosted_replica& x, const raft::output& got) {
+void member::after_take(hosted_replica& x, raft::output& got) {
+  auto changes_members = [](const raft::entry& e) {
+    return e.kind == raft::entry_kind::membership;
+  };
+  for (auto& job : got.persist)
+    if (roster_.list && std::ranges::any_of(job.append, changes_members))
+      job.member_list = shared_bytes{encode(*roster_.list)};
   auto& of = groups_[x.group()];
   for (const auto& m : got.send) {
     // Skip a repeated `append_ok`, such as the response to an append that only
@@ -365,14 +266,17 @@ void member::send_heartbeat(peer_node& to) {
 }
 
 raft_snapshot member::snapshot() const {
-  auto res = snapshot_of(roster_);
+  auto res = snapshot_of(roster_, receiver_.progress());
   for (auto& x : res.groups) {
     x.has_read_lease = views_.has_read_lease(x.id);
     x.waiting = proposals_.waiting(x.id);
   }
-  res.not_ready = roster_.options.needs_witnesses
-                    ? "a new cluster waits for a majority of its members"
-                    : readiness_.not_ready();
+  explain_members(roster_, res);
+  res.not_ready = bootstrap_obstacle(roster_);
+  if (roster_.leaving() || removed_)
+    res.not_ready = "this node is being removed from the cluster";
+  if (res.not_ready.empty())
+    res.not_ready = readiness_.not_ready();
   return res;
 }
 

@@ -18,7 +18,11 @@ namespace jindou::cluster {
 enum class raft_record : std::uint8_t {
   heartbeat = 1,
   messages = 2,
-  proposals = 3
+  proposals = 3,
+  // Release 0.2.0 skips the following types.
+  status = 4,
+  chunk_request = 5,
+  chunk_response = 6,
 };
 
 /// An operator's choice of the leader of a group. If two nodes have different

@@ -47,9 +47,13 @@ void peer_stream::send(heartbeat& x) {
   unreported_ = 0;
   byte_vector bytes;
   encode(x, bytes);
+  send(raft_record::heartbeat, peer::lane::control, std::move(bytes));
+}
+
+void peer_stream::send(raft_record kind, peer::lane lane, byte_vector body) {
   close(peer::lane::control);
-  records_.push_back({static_cast<std::uint8_t>(raft_record::heartbeat),
-                      peer::lane::control, shared_bytes{std::move(bytes)}});
+  records_.push_back(
+    {static_cast<std::uint8_t>(kind), lane, shared_bytes{std::move(body)}});
 }
 
 byte_vector& peer_stream::buffer_of(peer::lane lane) {

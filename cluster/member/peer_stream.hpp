@@ -40,6 +40,9 @@ public:
   void send(group_id group, const raft::message& x);
   void send(group_id group, std::span<const byte_span> proposals);
 
+  /// Adds a complete record to the batch, after the control messages so far.
+  void send(raft_record kind, peer::lane lane, byte_vector body);
+
   /// Adds a heartbeat to the batch, after filling in how many bytes this node
   /// has read from the peer.
   void send(heartbeat& x);

@@ -1,5 +1,6 @@
 #include "cluster/member/proposal_line.hpp"
 
+#include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/log/record.hpp"
 
@@ -155,7 +156,7 @@ std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
     taken(number);
   const auto& x = items_.front();
   auto i = static_cast<std::uint32_t>(committed_ - x.first);
-  if (!overdue())
+  if (!overdue() && x.what->request != own_request)
     name_origin(*x.what, i, request, at);
   if (i + 1 < x.what->ends.size())
     return {};
@@ -166,6 +167,23 @@ std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
     return deadline;
   --expired_;
   return {};
+}
+
+void proposal_line::skip_to(proposal_number number) {
+  JINDOU_ASSERT(!awaited());
+  JINDOU_MUTANT_POINT("snapshot-keeps-proposals", return );
+  if (number.boot != last_.boot)
+    return;
+  committed_ = std::max(committed_, std::min(number.count, furthest_));
+  taken_ = std::max(taken_, committed_);
+  sent_ = std::max(sent_, committed_);
+  for (; !items_.empty()
+         && items_.front().first + items_.front().what->ends.size()
+              <= committed_ + 1;
+       items_.pop_front()) {
+    bytes_ -= items_.front().what->block->size();
+    --expired_;
+  }
 }
 
 bool proposal_line::usurped_by(std::uint64_t number) const {

@@ -14,6 +14,10 @@
 
 namespace jindou::cluster {
 
+/// The request number of a proposal that the Raft host makes itself. Such a
+/// proposal gets no response.
+constexpr std::uint64_t own_request = UINT64_MAX;
+
 /// The proposal queue of one group: the records that this node has proposed and
 /// that are not yet committed. Each record gets a number and is sent to the
 /// current leader as often as necessary. The group applies each number once and
@@ -73,6 +77,11 @@ public:
   /// committed and has not expired.
   std::optional<std::int64_t> committed(std::uint64_t number,
                                         apply_order& request, std::uint32_t at);
+
+  /// Removes the records up to `number`, which a snapshot has shown to be
+  /// committed.
+  /// Shape: all proposals have expired.
+  void skip_to(proposal_number number);
 
   /// Detects that the data directory was replaced with an old copy. True if the
   /// proposal `number` carries this node's id, but is higher than any number

@@ -21,6 +21,13 @@ void proposal_router::restore(const restored_group& from) {
   auto& x = groups_[from.state.group];
   x.committed = from.state.marks;
   x.last_id = from.state.last_id;
+  x.led = 0;
+  expire(x, INT64_MAX);
+  auto own = x.committed.of(roster_.options.self);
+  if (x.line.usurped_by(own.packed()))
+    require_boot_above(own.boot);
+  x.line.skip_to(own);
+  count(x);
   // Before the restart, this node may have assigned message ids that other
   // nodes committed but its own disk never stored. New ids skip this much time.
   constexpr std::int64_t unwritten_ms = 1'000;
@@ -32,19 +39,13 @@ void proposal_router::restore(const restored_group& from) {
 errc proposal_router::add(const propose_ptr& what) {
   if (what->group >= groups_.size())
     return errc::not_leader;
-  // A node that creates a new cluster and still waits for a majority accepts
-  // only the writes of its own startup. In group 0, that is the table that
-  // assigns hash slots to groups. In other groups, it is the log position at
-  // which webhook delivery starts. The next leader must find that position
-  // before any message.
-  if (roster_.options.needs_witnesses && what->group != 0
-      && record::peek(*what->block).op
-           != static_cast<std::uint8_t>(command::op::control_put))
-    return errc::unavailable;
   auto& x = groups_[what->group];
   auto to = roster_.replicas.find(what->group);
-  if (to == nullptr || to->quarantined || x.line.overdue()
-      || roster_.replicas.store_full() || roster_.out_of_space(*to))
+  // Until a replica has joined its group, it has not seen all the proposal
+  // numbers that an earlier node with this id has used.
+  if (to == nullptr || to->quarantined || !has_joined(*to) || restarting_
+      || x.line.overdue() || roster_.replicas.store_full()
+      || roster_.out_of_space(*to))
     return errc::unavailable;
   const auto& max = roster_.replicas.limits();
   auto bytes = what->block->size();
@@ -76,17 +77,44 @@ void proposal_router::tick() {
 void proposal_router::expire(std::int64_t now) {
   if (entries_ == 0)
     return;
+  for (auto of : roster_.replicas.all())
+    expire(groups_[of->group()], of->quarantined ? INT64_MAX : now);
+}
+
+void proposal_router::expire(of_group& x, std::int64_t now) {
   auto why = errc::unknown;
   JINDOU_MUTANT_POINT("refused-with-number", why = errc::unavailable);
   JINDOU_MUTANT_POINT("expired-is-busy", why = errc::busy);
-  for (auto of : roster_.replicas.all()) {
-    auto& x = groups_[of->group()];
-    while (auto late = x.line.expire(of->quarantined ? INT64_MAX : now)) {
+  while (auto late = x.line.expire(now)) {
+    if (late->request != own_request)
       roster_.replicas.out().fail(late->from, late->request, why);
-      ++roster_.total.proposals_expired;
-    }
-    count(x);
+    ++roster_.total.proposals_expired;
   }
+  count(x);
+}
+
+std::uint64_t proposal_router::highest_boot(node_id node) const {
+  std::uint64_t res = 0;
+  for (const auto& x : groups_)
+    res = std::max(res, x.committed.of(node).boot);
+  return res;
+}
+
+void proposal_router::require_boot_above(std::uint64_t boot) {
+  JINDOU_MUTANT_POINT("boot-of-predecessor", return );
+  if (roster_.options.boot <= boot && !std::exchange(restarting_, true))
+    roster_.replicas.out().restart_above = boot;
+}
+
+/// Handles a committed proposal that has this node's id, but that this node has
+/// not made. Before the replica has joined its group, the proposal is from the
+/// node that this one replaces. Later it shows an outdated data directory.
+void proposal_router::on_foreign_number(group_id group, std::uint64_t boot) {
+  if (roster_.list && !has_joined(*roster_.replicas.find(group)))
+    require_boot_above(boot);
+  else if (!std::exchange(usurped_, true))
+    roster_.replicas.out().alarms.push_back(
+      {host_alarm::what::boot_behind, group, roster_.options.self, boot});
 }
 
 bool proposal_router::awaited() const {
@@ -103,10 +131,8 @@ void proposal_router::committed(apply_order& request) {
       ++roster_.total.commits;
       roster_.total.commit_ms += static_cast<std::uint64_t>(
         roster_.now.steady + request_deadline_ms - *deadline);
-    } else if (x.line.usurped_by(number) && !std::exchange(usurped_, true)) {
-      roster_.replicas.out().alarms.push_back(
-        {host_alarm::what::boot_behind, request.group, roster_.options.self,
-         proposal_number::of(number).boot});
+    } else if (x.line.usurped_by(number)) {
+      on_foreign_number(request.group, proposal_number::of(number).boot);
     }
   }
   count(x);
@@ -120,7 +146,10 @@ void proposal_router::committed(apply_order& request) {
 // -- forwarding and appending -------------------------------------------------
 
 void proposal_router::route() {
-  for (const auto& [from, body] : received_) {
+  for (const auto& [node, body] : received_) {
+    auto* from = roster_.peer_of(node);
+    if (from == nullptr || !roster_.admits(*from))
+      continue;
     for (le_reader in{body.span()}; in.left() > 0;) {
       if (!decode(in, from->node, scratch_)) {
         roster_.blame(*from);

@@ -17,8 +17,9 @@ class proposal_router {
 public:
   explicit proposal_router(roster& all);
 
-  /// Restores what a group needs after a restart to avoid duplicates: the last
-  /// committed proposal number of each node, and the highest message id.
+  /// Restores what a group needs to avoid duplicates after a restart or a
+  /// snapshot: the last committed proposal number of each node, and the highest
+  /// message id. Proposals that are still queued get the result `unknown`.
   void restore(const restored_group& from);
 
   /// Adds a well-formed proposal to the queue of its group.
@@ -27,8 +28,8 @@ public:
   errc add(const propose_ptr& what);
 
   /// Stores proposals received from a peer until the next call of `route`.
-  void receive(peer_node& from, shared_bytes body) {
-    received_.emplace_back(&from, std::move(body));
+  void receive(node_id from, shared_bytes body) {
+    received_.emplace_back(from, std::move(body));
   }
 
   /// Reads from the leader's last heartbeat which of this node's proposals for
@@ -60,6 +61,13 @@ public:
     return groups_[group].line.entries();
   }
 
+  /// Returns the highest boot number in the committed proposals of `node`.
+  std::uint64_t highest_boot(node_id node) const;
+
+  /// Makes the node restart with a boot number above `boot`, unless it has such
+  /// a number already. Until then, all proposals are rejected.
+  void require_boot_above(std::uint64_t boot);
+
   /// True if a proposer in any group still waits for a response.
   bool awaited() const;
 
@@ -82,16 +90,19 @@ private:
   bool append(hosted_replica& to, std::vector<byte_span>& records);
   proposal_marks& appended(const hosted_replica& x);
   void count(of_group& x);
+  void expire(of_group& x, std::int64_t now);
+  void on_foreign_number(group_id group, std::uint64_t boot);
 
   roster& roster_;
   std::vector<of_group> groups_;
-  std::vector<std::pair<peer_node*, shared_bytes>> received_;
+  std::vector<std::pair<node_id, shared_bytes>> received_;
   group_proposals scratch_; // A temporary buffer, reused to avoid allocations.
   // A temporary buffer for record offsets, reused to avoid allocations.
   std::vector<std::uint32_t> ends_;
   std::size_t entries_ = 0, bytes_ = 0;
   std::size_t turn_ = 0;
   bool usurped_ = false;
+  bool restarting_ = false;
 };
 
 } // namespace jindou::cluster

@@ -17,8 +17,14 @@ constexpr std::size_t pending_grants_max = 8;
 
 read_lease::read_lease(std::size_t members, member_place self,
                        read_lease_times times)
-    : times_(times), self_(self), members_(members) {
+    : times_(times), self_(self) {
+  auto all = static_cast<std::uint8_t>((1U << members) - 1);
+  seats_ = {all, all, members};
   JINDOU_MUTANT_POINT("silent-wait-short", times_.silence = times_.duration);
+}
+
+void read_lease::forget(member_place who) {
+  members_[who] = {.granted_at = members_[who].granted_at};
 }
 
 // -- leader only --------------------------------------------------------------
@@ -27,6 +33,7 @@ void read_lease::lead(raft::term_t term, std::int64_t now) {
   if (std::exchange(term_, term) == term)
     return;
   JINDOU_MUTANT_POINT("wait-not-from-votes", now = long_ago);
+  elected_at_ = now;
   for (auto& x : members_)
     x = {.applied = x.applied,
          .visible_index = x.visible_index,
@@ -38,15 +45,27 @@ void read_lease::answered(member_place from, std::int64_t sent) {
 }
 
 std::int64_t read_lease::leader_lease_end() const {
+  std::array<std::int64_t, cluster_members_max> times{};
+  times.fill(long_ago);
+  for (std::size_t i = 0; i < members_.size(); ++i)
+    if (i != self_ && (seats_.voters >> i & 1) != 0)
+      times[i] = members_[i].answered;
+  // A majority consists of the leader and this many followers.
+  auto followers = seats_.voter_count / 2;
   auto sent = long_ago;
-  for (const auto& x : members_) {
-    std::size_t agreeing = 1; // The leader counts itself.
-    for (const auto& y : members_)
-      agreeing += y.answered >= x.answered ? 1 : 0;
-    if (agreeing > members_.size() / 2)
-      sent = std::max(sent, x.answered);
-  }
+  for (auto x : times)
+    if (x > sent
+        && std::cmp_greater_equal(
+          std::ranges::count_if(times, [x](auto y) { return y >= x; }),
+          followers))
+      sent = x;
   return sent + times_.duration;
+}
+
+bool read_lease::expired(std::optional<member_place> who,
+                         std::int64_t now) const {
+  return now - (who ? members_[*who].granted_at : elected_at_)
+         >= times_.silence;
 }
 
 void read_lease::renew(raft::log_index commit, std::int64_t now) {
@@ -118,8 +137,9 @@ void read_lease::excuse(std::uint8_t who, raft::log_index index) {
 raft::log_index read_lease::visible_index() const {
   auto res = members_[self_].applied;
   JINDOU_MUTANT_POINT("in-force-when-committed", return res);
-  for (const auto& x : members_)
-    res = std::min(res, x.visible_index);
+  for (std::size_t i = 0; i < members_.size(); ++i)
+    if ((seats_.readers >> i & 1) != 0)
+      res = std::min(res, members_[i].visible_index);
   return res;
 }
 

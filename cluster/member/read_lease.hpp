@@ -3,8 +3,10 @@
 #include "cluster/host_options.hpp"
 #include "messages/raft/raft.hpp"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -61,8 +63,27 @@ struct grant {
 /// its term.
 class read_lease {
 public:
+  /// Starts with voters at the first `members` places.
   read_lease(std::size_t members, member_place self,
              read_lease_times times = {});
+
+  /// The members of a Raft group, as bit masks of their places.
+  struct seats {
+    std::uint8_t voters = 0;
+    /// The members that can hold a lease, and that a change must wait for.
+    std::uint8_t readers = 0;
+    /// The number of voters, including those whose place is unknown.
+    std::size_t voter_count = 0;
+  };
+
+  /// Sets the current members. A leader removes a member only after `expired`
+  /// is true for it, so a former member never holds a lease.
+  void seat(seats x) {
+    seats_ = x;
+  }
+
+  /// Forgets the progress at a place, because another replica now has it.
+  void forget(member_place who);
 
   // -- leader only ------------------------------------------------------------
 
@@ -87,6 +108,10 @@ public:
   /// heartbeat of that member arrived at or before the time `heard`.
   grant give(member_place to, raft::log_index commit, std::int64_t heard,
              std::int64_t now);
+
+  /// True if all leases that any leader has granted to member `who` have ended.
+  /// Without a place, the member has got no lease in the current term.
+  bool expired(std::optional<member_place> who, std::int64_t now) const;
 
   // -- all members ------------------------------------------------------------
 
@@ -142,7 +167,9 @@ private:
 
   read_lease_times times_;
   member_place self_;
-  std::vector<of_member> members_;
+  seats seats_;
+  std::array<of_member, cluster_members_max> members_;
+  std::int64_t elected_at_ = long_ago;
   /// The leases that are not valid yet. Each has the index that must be applied
   /// first, and its end time.
   std::vector<std::pair<raft::log_index, std::int64_t>> pending_;

@@ -44,7 +44,8 @@ void readiness::judge(std::int64_t now) {
     leases += x.last.has_read_lease ? 1 : 0;
     ready_ += lack_of(x) == lack::none ? 1U : 0U;
     alone = alone && (x.last.sole_voter || x.last.quarantined);
-    hindered = hindered || x.last.quarantined || x.last.learner || x.behind;
+    hindered = hindered || x.last.quarantined || x.last.learner
+               || x.last.copying || x.behind;
   }
   if (leases > groups_.size() / 2)
     most_leases_held_at_ = now;
@@ -56,6 +57,8 @@ void readiness::judge(std::int64_t now) {
 readiness::lack readiness::lack_of(const of_group& x) const {
   if (x.last.quarantined)
     return lack::quarantined;
+  if (x.last.copying)
+    return lack::snapshot;
   if (x.last.learner)
     return lack::learner;
   if (!x.behind && now_ - x.lease_held_at < unready_after_ms)
@@ -74,6 +77,7 @@ bool readiness::given_up(group_id group) const {
 std::string readiness::not_ready() const {
   std::string res;
   for (auto [what, words] : {std::pair{lack::quarantined, "set aside"},
+                             {lack::snapshot, "receiving a snapshot"},
                              {lack::learner, "not yet a member"},
                              {lack::leader, "no leader"},
                              {lack::entries, "catching up"}}) {

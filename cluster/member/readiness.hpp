@@ -20,6 +20,8 @@ public:
   struct sample {
     bool quarantined = false;
     bool learner = false;
+    /// True while the replica needs a snapshot, and for a short time after it.
+    bool copying = false;
     bool sole_voter = false;
     bool has_leader = false;
     bool has_read_lease = false;
@@ -59,6 +61,7 @@ private:
   enum class lack : std::uint8_t {
     none,
     quarantined,
+    snapshot,
     learner,
     leader,
     entries

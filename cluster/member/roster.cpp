@@ -1,6 +1,7 @@
 #include "cluster/member/roster.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -8,20 +9,71 @@
 namespace jindou::cluster {
 
 roster::roster(replica_set& own, member_options given)
-    : replicas(own), options(std::move(given)), round(options.boot << 44 | 1) {
-  JINDOU_ASSERT(options.cache_validity && size() <= cluster_members_max);
-  for (std::size_t n = 0; n < size(); ++n) {
-    auto i = static_cast<member_place>(n);
-    if (options.members[i] == options.self) {
-      place = i;
+    : replicas(own),
+      options(std::move(given)),
+      list(options.list),
+      round(options.boot << 44 | 1) {
+  JINDOU_ASSERT(options.cache_validity
+                && options.members.size() <= cluster_members_max);
+  seat();
+}
+
+void roster::seat() {
+  if (list && list->find(options.self) != nullptr) {
+    members = list->all;
+  } else if (members.empty()) {
+    for (const auto& x : options.members)
+      members.push_back({x, static_cast<member_place>(members.size())});
+  }
+  place = entry_of(options.self).place;
+  auto former = std::exchange(peers, {});
+  for (const auto& x : members) {
+    if (x.node() == options.self)
+      continue;
+    if (auto at = std::ranges::find(former, x.node(), &peer_node::node);
+        at != former.end()) {
+      peers.push_back(std::move(*at));
+      peers.back().place = x.place;
       continue;
     }
-    peers.push_back(
-      {options.members[i], i, peer_stream{own.limits().unread_bytes_max}});
-    peers.back().last.rows.resize(options.groups);
-    peers.back().replicas.resize(options.groups);
+    auto& p = peers.emplace_back(peer_node{
+      x.node(), x.place, peer_stream{replicas.limits().unread_bytes_max}});
+    p.last.rows.resize(options.groups);
+    p.status.rows.resize(options.groups);
+    p.replicas.resize(options.groups);
   }
-  JINDOU_ASSERT(peers.size() + 1 == size());
+}
+
+const listed_member& roster::entry_of(node_id node) const {
+  auto at = std::ranges::find(members, node, &listed_member::node);
+  JINDOU_ASSERT(at != members.end());
+  return *at;
+}
+
+bool roster::admits(const peer_node& p) const {
+  JINDOU_MUTANT_POINT(
+    "old-version-admitted",
+    if (!p.upgraded && list) return entry_of(p.node).runs_on(p.data_uuid));
+  return !list || (p.upgraded && entry_of(p.node).runs_on(p.data_uuid));
+}
+
+std::uint32_t roster::votes_in(node_id node) const {
+  auto p = std::ranges::find(peers, node, &peer_node::node);
+  auto is_voter = [&](const hosted_replica* x) {
+    const auto& self = x->core.shared();
+    auto id = p != peers.end() ? p->replicas[x->group()] : self.id();
+    return std::ranges::count(self.applied_members().all,
+                              raft::member{id, node})
+           > 0;
+  };
+  return static_cast<std::uint32_t>(
+    std::ranges::count_if(replicas.all(), is_voter));
+}
+
+std::size_t roster::rank(member_place who, group_id group) const {
+  auto position = static_cast<std::size_t>(
+    std::ranges::find(members, who, &listed_member::place) - members.begin());
+  return (position + size() - group % size()) % size();
 }
 
 peer_node* roster::peer_of(node_id node) {
@@ -54,20 +106,26 @@ node_id roster::leader_of(const hosted_replica& x) const {
 }
 
 std::uint8_t roster::hears() const {
-  return static_cast<std::uint8_t>(std::ranges::count_if(
-    peers, [](const peer_node& p) { return p.heartbeats.alive(); }));
+  return static_cast<std::uint8_t>(
+    std::ranges::count_if(peers, [this](const peer_node& p) {
+      return p.heartbeats.alive() && admits(p);
+    }));
 }
 
 bool roster::out_of_space(const hosted_replica& x) const {
   std::size_t full = replicas.store_full() ? 1 : 0;
-  std::size_t heard = hears();
+  std::size_t heard = 0, heard_by_leader = 0;
   for (const auto& p : peers) {
-    full += p.last.full && p.heartbeats.alive() ? 1U : 0U;
-    if (p.heartbeats.alive() && p.replicas[x.group()] == x.core.leader_id())
-      heard = std::max<std::size_t>(heard, p.last.hears);
+    if (!p.heartbeats.alive() || !votes(x, p.replicas[x.group()]))
+      continue;
+    ++heard;
+    full += p.last.full ? 1U : 0U;
+    if (p.replicas[x.group()] == x.core.leader_id())
+      heard_by_leader = p.last.hears;
   }
-  return full > 0 && heard + 1 - full <= size() / 2
-         && !x.core.shared().sole_voter();
+  auto voters = voter_count(x);
+  auto reached = std::min(std::max(heard, heard_by_leader) + 1, voters);
+  return full > 0 && voters > 1 && reached <= voters / 2 + full;
 }
 
 std::uint64_t roster::clock_error() const {

@@ -2,14 +2,16 @@
 
 #include "cluster/host_options.hpp"
 #include "cluster/member/heartbeat_exchange.hpp"
+#include "cluster/member/member_status.hpp"
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/peer_stream.hpp"
 #include "cluster/replica_set.hpp"
-#include "messages/basics/mutant.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 namespace jindou::cluster {
@@ -23,9 +25,21 @@ struct peer_node {
   /// The last heartbeat received from the peer. Its `rows` always has one
   /// element for each Raft group.
   heartbeat last = {};
-  /// The peer's replica id for each group, from its last handshake. 0 means
-  /// that the peer has no valid replica of the group.
+  /// The last status received from the peer, with one row for each group. Until
+  /// the first one arrives on a link, it has the replica ids of the handshake.
+  member_status status = {};
+  /// True if a status has arrived on this link.
+  bool has_status = false;
+  /// The last status sent to the peer on this link, encoded.
+  byte_vector status_sent = {};
+  /// The replica ids from `status` that this node accepts. An id is 0 if it is
+  /// invalid, or if the member list does not admit the peer's data directory.
   std::vector<raft::replica_id> replicas = {};
+  /// The values of the last link that was up.
+  std::string data_uuid = {};
+  bool upgraded = false;
+  /// The highest boot number of all links to a node with this id.
+  std::uint64_t highest_boot = 0;
   /// True if the peer has sent an invalid record on the current connection.
   bool blamed = false;
 };
@@ -34,6 +48,26 @@ struct peer_node {
 /// peers and the current time.
 struct roster {
   roster(replica_set& own, member_options given);
+
+  /// Derives `members`, `place` and `peers` from `list`, or from the options if
+  /// no list has this node. The peers that stay keep their state.
+  void seat();
+
+  /// Returns the entry of this node or of a peer in `members`.
+  const listed_member& entry_of(node_id node) const;
+
+  /// True if the node of `p` may take part in the Raft groups. Without a member
+  /// list, the handshake alone has decided that.
+  bool admits(const peer_node& p) const;
+
+  /// Returns the number of groups in which the current replica of the member
+  /// `node` is a voter, according to the applied memberships.
+  std::uint32_t votes_in(node_id node) const;
+
+  /// True if this node is being removed from the cluster.
+  bool leaving() const {
+    return entry_of(options.self).state == member_state::leaving;
+  }
 
   /// Returns the peer with this node id or replica id. Returns null for this
   /// node and for unknown ids.
@@ -50,12 +84,10 @@ struct roster {
 
   /// Returns the position of member `who` in the order of preferred leaders of
   /// `group`. The default leader has rank 0.
-  std::size_t rank(member_place who, group_id group) const {
-    return (who + size() - group % size()) % size();
-  }
+  std::size_t rank(member_place who, group_id group) const;
 
   std::size_t size() const {
-    return options.members.size();
+    return members.size();
   }
 
   /// Returns the number of peers that respond to this node's heartbeats.
@@ -76,8 +108,14 @@ struct roster {
 
   replica_set& replicas;
   member_options options;
+  /// The newest committed member list that this node knows, or null.
+  member_list_ptr list;
+  /// The current members, including this node, sorted by place.
+  std::vector<listed_member> members;
   member_place place = 0;
   std::vector<peer_node> peers;
+  /// See `member_status::majority_rtt_ms`.
+  std::uint16_t majority_rtt_ms = 0;
   /// The current time, as passed to the latest `member::begin_flush`.
   moment now;
   /// The number that the next heartbeats to all peers will carry. Every call of
@@ -88,14 +126,32 @@ struct roster {
 
 /// True if replica `id` is a voter in the membership that `x` currently uses.
 inline bool votes(const hosted_replica& x, raft::replica_id id) {
-  JINDOU_MUTANT_POINT("never-founds", if (x.group() == 0) return true);
   return x.core.shared().quorum().is_voter(id);
 }
 
-/// True if `x` is a learner (a replica that is not a voter yet). It becomes a
-/// voter through the bootstrap entry, the log entry that lists all members.
+/// True if `x` is not a voter. It is then a learner, or not a member at all.
 inline bool is_learner(const hosted_replica& x) {
   return !votes(x, x.core.shared().id());
+}
+
+/// Returns the number of voters in the membership that `x` currently uses.
+inline std::size_t voter_count(const hosted_replica& x) {
+  return static_cast<std::size_t>(
+    std::ranges::count(x.core.shared().quorum().members(),
+                       raft::member_role::voter, &raft::member::role));
+}
+
+/// True if `x` has neither log entries nor a membership.
+inline bool is_blank(const hosted_replica& x) {
+  return x.core.last() == 1 && x.core.shared().quorum().members().empty();
+}
+
+/// True if `x` has applied the entry that made it a member of its group.
+inline bool has_joined(const hosted_replica& x) {
+  const auto& self = x.core.shared();
+  return std::ranges::count(self.applied_members().all, self.id(),
+                            &raft::member::id)
+         > 0;
 }
 
 } // namespace jindou::cluster

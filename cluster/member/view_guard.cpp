@@ -16,6 +16,40 @@ view_guard::view_guard(roster& all, readiness& ready)
     all.options.cache_validity->publish(g, long_ago, false);
 }
 
+// -- members ------------------------------------------------------------------
+
+void view_guard::forget(group_id group, member_place who) {
+  if (who == roster_.place)
+    groups_[group].read_lease = {roster_.size(), who};
+  else
+    groups_[group].read_lease.forget(who);
+}
+
+bool view_guard::lease_expired(group_id group, node_id node) {
+  JINDOU_MUTANT_POINT("removed-with-lease", return true);
+  const auto* p = roster_.peer_of(node);
+  return groups_[group].read_lease.expired(
+    p != nullptr ? std::optional{p->place} : std::nullopt, roster_.now.steady);
+}
+
+read_lease::seats view_guard::seats_of(const hosted_replica& x) const {
+  read_lease::seats res{.voter_count = voter_count(x)};
+  for (const auto& m : x.core.shared().quorum().members()) {
+    auto at = std::ranges::find(roster_.members, m.node, &listed_member::node);
+    if (at == roster_.members.end()) {
+      // The member can have any place, so only the leader can tell when a
+      // change is visible there.
+      res.readers = UINT8_MAX;
+      continue;
+    }
+    auto bit = static_cast<std::uint8_t>(1U << at->place);
+    res.readers |= bit;
+    if (m.role == raft::member_role::voter)
+      res.voters |= bit;
+  }
+  return res;
+}
+
 // -- heartbeats ---------------------------------------------------------------
 
 void view_guard::heard(const peer_node& from) {
@@ -53,14 +87,15 @@ void view_guard::fill(const hosted_replica& x, const peer_node& to,
   // members accept no clients yet, so they need no lease and writes do not wait
   // for them.
   auto alone = x.core.shared().sole_voter();
-  JINDOU_MUTANT_POINT("never-founds", alone = false);
   row.has_leader_lease = alone || now < of.read_lease.leader_lease_end();
   if (alone)
     return;
-  // A peer whose replica is quarantined gets no read lease. Writes wait for
-  // every lease holder to apply them, and would wait for this peer without
-  // need.
-  auto takes_part = to.last.rows[x.group()].raft.term != 0;
+  // Writes wait for every lease holder to apply them. So a peer gets no lease
+  // if it serves no clients: its replica is quarantined, it is not a voter, or
+  // it is leaving the cluster.
+  auto takes_part = to.last.rows[x.group()].raft.term != 0
+                    && votes(x, to.replicas[x.group()])
+                    && roster_.entry_of(to.node).state != member_state::leaving;
   auto given
     = of.read_lease.give(to.place, row.raft.commit,
                          takes_part ? to.heartbeats.heard_at() : long_ago, now);
@@ -102,6 +137,7 @@ void view_guard::settle() {
 
 void view_guard::settle(const hosted_replica& x) {
   auto& of = groups_[x.group()];
+  of.read_lease.seat(seats_of(x));
   of.read_lease.applied(roster_.place, x.core.applied_index());
   if (x.core.leads())
     of.read_lease.lead(x.core.term(), roster_.now.steady);
@@ -148,8 +184,7 @@ void view_guard::admit(barrier& what) {
   auto usable = [&](group_id g) {
     return replicas.find(g) != nullptr && !replicas.find(g)->quarantined;
   };
-  if (roster_.options.needs_witnesses || what.groups.empty()
-      || !std::ranges::all_of(what.groups, usable)) {
+  if (what.groups.empty() || !std::ranges::all_of(what.groups, usable)) {
     replicas.out().outcomes.push_back({what.answer, errc::unavailable});
     return;
   }

@@ -45,6 +45,14 @@ public:
   /// error `why`.
   void expire(std::int64_t now, errc why);
 
+  /// Forgets what is known about the replica at a place in `group`, because
+  /// another replica now has that place.
+  void forget(group_id group, member_place who);
+
+  /// True if no lease of the peer `node` is valid in a group that this node
+  /// leads.
+  bool lease_expired(group_id group, node_id node);
+
   bool has_read_lease(group_id group) const {
     return roster_.now.steady < groups_[group].until;
   }
@@ -73,6 +81,7 @@ private:
 
   void admit(barrier& what);
   void settle(const hosted_replica& x);
+  read_lease::seats seats_of(const hosted_replica& x) const;
   void lead(const hosted_replica& x, raft::log_index commit);
   void advance_barriers(const hosted_replica& x);
   void send_report(peer_node& to);

@@ -75,11 +75,14 @@ list(APPEND decoders
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
 
 # A whole host, which is pure.
-file(GLOB host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
+file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
      "${PROJECT_SOURCE_DIR}/cluster/member/*.cpp")
 list(APPEND decoders
      ${host} cluster/flush_queue.cpp cluster/host.cpp cluster/hosted_replica.cpp
-     cluster/replica_set.cpp cluster/snapshot.cpp messages/raft/cache_validity.cpp)
+     cluster/replica_set.cpp cluster/slot_table.cpp cluster/snapshot.cpp
+     messages/peers/member_list.cpp messages/peers/member_request.cpp
+     messages/raft/cache_validity.cpp messages/raft/feature_level.cpp
+     messages/raft/raft_snapshot.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)

@@ -2,45 +2,29 @@
 
 #include "storage/cut_work.hpp"
 #include "storage/schema/schema.hpp"
-#include "storage/start/first_rows.hpp"
 
 #include <caf/send.hpp>
 
-#include <algorithm>
 #include <utility>
 
 namespace jindou::app {
 
 using cluster::link::handshake;
 
-namespace {
-
-/// True if this store was created for the first node of a new cluster, and no
-/// majority of the members has accepted it yet. Returns false for a store that
-/// was created for a single node. Such a store is recognized by its replica
-/// ids, which lack the offset that is derived from the data directory's UUID.
-bool is_unconfirmed_bootstrap(const storage::start_report& found) {
-  auto offset = storage::replica_offset_of(found.data_uuid);
-  return found.founder_uuid.empty() && found.restored_at == 0
-         && std::ranges::all_of(found.replicas, [offset](const auto& x) {
-              return x.healthy() && x.members().all.size() == 1
-                     && x.row.replica_id > offset
-                     && x.cut.apply_schema == storage::state_by_log;
-            });
-}
-
-} // namespace
-
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
                   cluster::link::transport_port& peers,
                   const storage::start_report& found,
-                  std::vector<node_id> members) {
+                  const shared_options& config) {
   host.cluster.self = found.node_id;
   host.cluster.boot = found.boot_id;
-  host.cluster.members = std::move(members);
+  host.cluster.members = peer::configured_members(*config);
+  host.cluster.data_uuid = found.data_uuid;
+  host.cluster.list = found.members;
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
   host.cluster.cache_validity = slots.cache_validity;
-  host.cluster.needs_witnesses = is_unconfirmed_bootstrap(found);
+  // A member raises the level only when the cluster has a member list.
+  host.limits.level = first_feature_level;
+  host.snapshot_rate = [config] { return config->cluster.snapshot_rate; };
   host.send = peers.sender();
   host.diverged = [to = host.writer, appliers = host.appliers](group_id group) {
     auto work = std::make_shared<storage::cut_work>();
@@ -68,9 +52,9 @@ handshake handshake_of(const storage::start_report& found) {
     res.protocol_min = cluster::link::newest_protocol;
   res.groups.resize(found.replicas.size());
   for (auto& x : found.replicas) {
-    // Start with the maximum value as the last log index. A replica that is out
-    // of service (quarantined) keeps this value, because the length of its log
-    // is unknown.
+    // Start with the maximum value as the last log index. A replica that is
+    // out of service (quarantined) keeps this value, because the length of
+    // its log is unknown.
     if (x.row.group < res.groups.size())
       res.groups[x.row.group]
         = {.replica = x.row.replica_id, .last = UINT64_MAX};

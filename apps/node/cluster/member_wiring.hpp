@@ -3,6 +3,7 @@
 #include "cluster/link/handshake.hpp"
 #include "cluster/link/transport_port.hpp"
 #include "cluster/raft_host.hpp"
+#include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
 #include "storage/start/start_report.hpp"
 #include "storage/state_change.hpp"
@@ -15,7 +16,7 @@
 namespace jindou::app {
 
 /// Prepares the options of the Raft host (the actor that runs all Raft groups)
-/// for a cluster of `members`. Call it before the host is spawned. It also sets
+/// for a cluster member. Call it before the host is spawned. It also sets
 /// `slots.barrier`, with which reads wait for committed entries to be applied.
 /// The caller sets the random seed.
 /// Shape: `host.writer`, `host.appliers` and `slots.cache_validity` must be
@@ -23,7 +24,7 @@ namespace jindou::app {
 void join_cluster(cluster::raft_host_options& host, slot_map& slots,
                   cluster::link::transport_port& peers,
                   const storage::start_report& found,
-                  std::vector<node_id> members);
+                  const shared_options& config);
 
 /// Returns the handshake that describes the store as the node found it at
 /// startup. The caller sets the field `process`.

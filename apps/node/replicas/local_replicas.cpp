@@ -199,8 +199,7 @@ void local_replicas::introduce(caf::actor_system& system,
   host_port_ = hosting.port;
   condition_->follow(hosting, peers_ != nullptr);
   if (peers_)
-    join_cluster(hosting, *map, *peers_, *report_,
-                 peer::configured_ids(*config));
+    join_cluster(hosting, *map, *peers_, *report_, config);
   host_ = spawn_detached(system, cluster::raft_host, std::move(hosting));
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);

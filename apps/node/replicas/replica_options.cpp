@@ -113,6 +113,7 @@ cluster::raft_host_options host_options_of(
   cluster::raft_host_options x;
   x.groups = restored_groups(report);
   x.limits.window = window_of(*config);
+  x.limits.level = newest_feature_level;
   x.metrics = std::move(stats);
   x.fatal = host_failed;
   x.status = std::make_shared<cluster::host_status>();

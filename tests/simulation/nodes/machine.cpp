@@ -18,6 +18,13 @@ std::vector<node_id> members_of(const plan& x) {
   return res;
 }
 
+std::vector<peer::address> addresses_of(const plan& x) {
+  std::vector<peer::address> res;
+  for (node_id id = 1; x.nodes > 1 && id <= x.nodes; ++id)
+    res.push_back({id, "node-" + std::to_string(id), 5400});
+  return res;
+}
+
 } // namespace
 
 machine::machine(environment& env, node_id id)
@@ -87,10 +94,12 @@ void machine::start_host(const storage::start_report& report) {
     limits, std::move(groups), std::make_shared<id_generator>(id_, newest),
     cluster::member_options{.self = id_,
                             .boot = report.boot_id,
-                            .members = members_of(plan),
+                            .members = addresses_of(plan),
                             .groups = plan.groups,
                             .seed = env_.time.chance.between(0, never),
-                            .cache_validity = validity_});
+                            .cache_validity = validity_,
+                            .data_uuid = report.data_uuid,
+                            .list = report.members});
 }
 
 void machine::start_transport(const storage::start_report& report) {

@@ -36,17 +36,42 @@ struct model_member {
   std::uint64_t clock_lead = 0;
   std::uint64_t digest = 1;
   bool disk_hangs = false, disk_refuses = false, applier_hangs = false;
-  bool unreadable = false, needs_witnesses = false;
+  bool unreadable = false;
+  std::string data_uuid;
+  /// False for a node that runs release 0.2.0. It only changes the handshake.
+  bool upgraded = true;
+  /// The member list that the store has kept.
+  member_list_ptr list;
+  /// The version of the last member list that was applied.
+  std::uint64_t list_version = 0;
+  /// The store cannot read the entries up to this index.
+  raft::log_index trimmed = 0;
+  /// The snapshots that are being sent, by transfer, and received, by group.
+  std::map<std::uint64_t, raft::log_index> sending;
+  std::map<group_id, std::string> staged;
+  std::size_t chunks_written = 0, restarts = 0;
+  std::uint64_t snapshot_rate = 0;
+  bool removed = false;
 };
 
-/// A simulated cluster of the nodes 1 to 3, whose links have no delay. Time
-/// advances only in `run`.
+/// What the data directories of the nodes 1 to 3 hold at first.
+enum class first_data {
+  /// A cluster of three voters at the first feature level.
+  old_cluster,
+  /// Node 1 has run as a single node. The other nodes are blank.
+  single_node,
+  none,
+};
+
+/// A simulated cluster whose links have no delay. The options of each node list
+/// the nodes 1 to 3, and the node itself. Time advances only in `run`.
 class member_world {
 public:
   /// The result of a request. It is empty until the response arrives.
   using outcome = std::shared_ptr<std::optional<errc>>;
 
-  explicit member_world(group_id groups = 3, cluster::host_limits limits = {});
+  explicit member_world(group_id groups = 3, cluster::host_limits limits = {},
+                        first_data data = first_data::old_cluster);
 
   model_member& operator[](node_id id) {
     return nodes_.at(id);
@@ -54,6 +79,17 @@ public:
 
   void start(node_id id);
   void kill(node_id id);
+
+  /// Gives a stopped or new node an empty data directory.
+  void wipe(node_id id);
+
+  /// Runs a member command at node `at` until it has a response. Returns the
+  /// reason for a rejection, the name of an error, or "".
+  std::string change(node_id at, const member_request& what);
+
+  /// Returns the nodes of a group's members as `at` knows them, as in "12(3)".
+  /// Learners are in brackets.
+  std::string members(node_id at, group_id group);
   void link(node_id a, node_id b, bool up);
 
   /// Lets flow control allow or block sending from node `from` to node `to`, on
@@ -99,6 +135,8 @@ public:
 private:
   void write(model_member& x);
   void apply(model_member& x);
+  snapshot_port store_of(node_id id);
+  raft::restored install(model_member& x, const snapshot_install& what);
   void answer(std::uint64_t request, errc error);
   peer::link_state state_of(node_id at, node_id peer);
 
@@ -109,7 +147,7 @@ private:
   // connection, or 0 if they are not connected.
   std::map<std::set<node_id>, std::uint64_t> links_;
   std::vector<outcome> requests_;
-  std::uint64_t epochs_ = 0;
+  std::uint64_t epochs_ = 0, wipes_ = 0;
   std::int64_t now_ = 0;
 };
 

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "cluster/member/roster.hpp"
+#include "cluster/member/view_guard.hpp"
+
+namespace jindou::cluster {
+
+/// Brings each Raft group that this node leads in line with the member list. It
+/// raises the group's feature level, and then changes one member at a time. All
+/// progress is in the logs, so the next leader can continue at any point.
+void keep_groups(roster& all, view_guard& views);
+
+} // namespace jindou::cluster
