@@ -2,7 +2,7 @@
 
 #include "cluster/host_options.hpp"
 #include "cluster/member/peer_codec.hpp"
-#include "cluster/member/read_lease.hpp"
+#include "cluster/member/reads/read_lease.hpp"
 
 #include <cstdint>
 #include <deque>

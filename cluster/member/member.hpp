@@ -4,12 +4,12 @@
 #include "cluster/member/changes/list_keeper.hpp"
 #include "cluster/member/digest_table.hpp"
 #include "cluster/member/lead_placement.hpp"
-#include "cluster/member/proposal_router.hpp"
+#include "cluster/member/proposals/proposal_router.hpp"
 #include "cluster/member/readiness.hpp"
+#include "cluster/member/reads/view_guard.hpp"
 #include "cluster/member/roster.hpp"
 #include "cluster/member/snapshots/snapshot_receiver.hpp"
 #include "cluster/member/snapshots/snapshot_sender.hpp"
-#include "cluster/member/view_guard.hpp"
 #include "cluster/replica_set.hpp"
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/member/read_lease.hpp"
+#include "cluster/member/reads/read_lease.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/raft/raft.hpp"
 

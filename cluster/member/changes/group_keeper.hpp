@@ -1,7 +1,7 @@
 #pragma once
 
+#include "cluster/member/reads/view_guard.hpp"
 #include "cluster/member/roster.hpp"
-#include "cluster/member/view_guard.hpp"
 
 namespace jindou::cluster {
 

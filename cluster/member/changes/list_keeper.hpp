@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/member/proposal_router.hpp"
+#include "cluster/member/proposals/proposal_router.hpp"
+#include "cluster/member/reads/view_guard.hpp"
 #include "cluster/member/roster.hpp"
-#include "cluster/member/view_guard.hpp"
 #include "messages/peers/member_request.hpp"
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "cluster/member/barrier_queue.hpp"
+#include "cluster/member/reads/barrier_queue.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "cluster/member/proposal_line.hpp"
+#include "cluster/member/proposals/proposal_line.hpp"
 #include "tests/unit/cluster/host_world.hpp"
 
 #include <gtest/gtest.h>

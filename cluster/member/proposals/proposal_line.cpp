@@ -1,4 +1,4 @@
-#include "cluster/member/proposal_line.hpp"
+#include "cluster/member/proposals/proposal_line.hpp"
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"

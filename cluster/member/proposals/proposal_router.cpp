@@ -1,4 +1,4 @@
-#include "cluster/member/proposal_router.hpp"
+#include "cluster/member/proposals/proposal_router.hpp"
 
 #include "cluster/given_ids.hpp"
 #include "messages/basics/little_endian.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/member/proposal_line.hpp"
+#include "cluster/member/proposals/proposal_line.hpp"
 #include "cluster/member/roster.hpp"
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "cluster/member/read_lease.hpp"
+#include "cluster/member/reads/read_lease.hpp"
 
 #include "messages/basics/mutant.hpp"
 

@@ -1,4 +1,4 @@
-#include "cluster/member/view_guard.hpp"
+#include "cluster/member/reads/view_guard.hpp"
 
 #include "messages/basics/mutant.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "cluster/member/barrier_queue.hpp"
-#include "cluster/member/read_lease.hpp"
 #include "cluster/member/readiness.hpp"
+#include "cluster/member/reads/barrier_queue.hpp"
+#include "cluster/member/reads/read_lease.hpp"
 #include "cluster/member/roster.hpp"
 
 #include <array>
