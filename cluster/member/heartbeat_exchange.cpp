@@ -1,5 +1,6 @@
 #include "cluster/member/heartbeat_exchange.hpp"
 
+#include <algorithm>
 #include <cstddef>
 
 namespace jindou::cluster {
@@ -7,6 +8,9 @@ namespace jindou::cluster {
 namespace {
 
 constexpr unsigned alive_ticks_max = 10;
+
+constexpr unsigned probe_interval_ticks = 40;
+constexpr std::size_t probe_intervals_max = 5;
 
 /// The number of unconfirmed heartbeats whose send times are kept. It is more
 /// than a node sends during one read lease, including the extra heartbeats that
@@ -19,6 +23,7 @@ void heartbeat_exchange::restart() {
   unanswered_.clear();
   asked_ = echoed_ = heard_ = 0;
   echoed_at_ = long_ago;
+  probe_.reset();
   alive_ticks_ = 0;
   ask();
 }
@@ -26,6 +31,10 @@ void heartbeat_exchange::restart() {
 void heartbeat_exchange::tick() {
   if (alive_ticks_ > 0)
     --alive_ticks_;
+  if (++probe_ticks_ % probe_interval_ticks == 0) {
+    new_interval_ = true;
+    ask();
+  }
 }
 
 void heartbeat_exchange::send(heartbeat& x, std::int64_t now) {
@@ -36,6 +45,8 @@ void heartbeat_exchange::send(heartbeat& x, std::int64_t now) {
   sent_ = x.number;
   if (x.urgent)
     asked_ = x.number;
+  if (x.urgent && !probe_)
+    probe_ = {x.number, now};
   if (unanswered_.size() == unanswered_heartbeats_max)
     unanswered_.pop_front();
   unanswered_.emplace_back(x.number, now);
@@ -61,6 +72,24 @@ void heartbeat_exchange::date(moment now) {
     return;
   heard_at_ = now.steady;
   clock_lead_ = static_cast<std::int64_t>(now.wall - heard_wall_);
+  if (probe_ && probe_->first <= echoed_) {
+    note_round_trip(now.steady - probe_->second);
+    probe_.reset();
+  }
+}
+
+void heartbeat_exchange::note_round_trip(std::int64_t ms) {
+  if (std::exchange(new_interval_, false))
+    round_trips_.push_back(ms);
+  round_trips_.back() = std::min(round_trips_.back(), ms);
+  if (round_trips_.size() > probe_intervals_max)
+    round_trips_.pop_front();
+}
+
+std::optional<std::int64_t> heartbeat_exchange::round_trip() const {
+  if (round_trips_.empty())
+    return std::nullopt;
+  return std::ranges::min(round_trips_);
 }
 
 } // namespace jindou::cluster

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <utility>
 
 namespace jindou::cluster {
@@ -85,13 +86,25 @@ public:
     return clock_lead_;
   }
 
+  /// Returns the shortest round-trip time of the urgent heartbeats in the last
+  /// 10 s in which the peer responded. One is sent at least every 2 s.
+  /// Units: ms.
+  std::optional<std::int64_t> round_trip() const;
+
 private:
+  void note_round_trip(std::int64_t ms);
+
   std::deque<std::pair<std::uint64_t, std::int64_t>> unanswered_;
   std::uint64_t sent_ = 0, asked_ = 0, echoed_ = 0, heard_ = 0;
   std::uint64_t heard_wall_ = 0;
   std::int64_t echoed_at_ = long_ago, heard_at_ = long_ago;
   std::int64_t clock_lead_ = 0;
-  unsigned alive_ticks_ = 0;
+  // The number and send time of the urgent heartbeat that is being timed.
+  std::optional<std::pair<std::uint64_t, std::int64_t>> probe_;
+  // The shortest round-trip time of each recent probe interval, oldest first.
+  std::deque<std::int64_t> round_trips_;
+  unsigned alive_ticks_ = 0, probe_ticks_ = 0;
+  bool new_interval_ = true;
   bool due_ = false, asks_ = false, asks_report_ = false, undated_ = false;
 };
 

@@ -1,5 +1,6 @@
 #include "cluster/member/lead_choice.hpp"
 
+#include <algorithm>
 #include <tuple>
 
 namespace jindou::cluster {
@@ -10,18 +11,53 @@ namespace {
 /// of reachable peers matters most: if the link between two of three nodes is
 /// down, only the third node can serve all of them.
 bool has_better_claim(const contender& x, const contender& leader) {
+  if (x.requested && x.hears == leader.hears)
+    return true;
+  if (!x.ready || !x.steady)
+    return false;
   if (x.hears != leader.hears)
-    return x.hears > leader.hears && x.steady;
-  return x.wished || (x.rank == 0 && x.steady && !leader.wished);
+    return x.hears > leader.hears;
+  if (!x.proven || leader.wished)
+    return false;
+  if (leader.away == distance::far && x.away == distance::near)
+    return true;
+  return x.wished || (x.rank == 0 && x.away >= distance::unknown);
 }
 
 } // namespace
+
+std::uint16_t majority_rtt(std::vector<std::int64_t> round_trips,
+                           std::size_t members) {
+  auto peers = members / 2;
+  if (peers == 0 || round_trips.size() < peers)
+    return 0;
+  std::ranges::sort(round_trips);
+  auto rounded = (round_trips[peers - 1] + 5) / 10 * 10;
+  return static_cast<std::uint16_t>(
+    std::clamp<std::int64_t>(rounded, 10, 10'000));
+}
+
+distance distance_of(std::uint16_t rtt_ms, std::uint16_t best_ms) {
+  if (rtt_ms == 0)
+    return distance::unknown;
+  // The lowest value is 10 ms, so a member below 25 ms is always near.
+  if (rtt_ms <= 2 * best_ms)
+    return distance::near;
+  return rtt_ms <= 3 * best_ms ? distance::medium : distance::far;
+}
 
 std::optional<std::size_t> choose_successor(const contender& leader,
                                             std::span<const contender> others,
                                             bool must_go) {
   auto merit = [](const contender& x) {
-    return std::tuple{x.current, x.hears, x.wished, ~x.rank};
+    return std::tuple{x.current,
+                      x.requested,
+                      x.ready,
+                      x.hears,
+                      x.proven,
+                      x.wished,
+                      x.away >= distance::unknown,
+                      ~x.rank};
   };
   std::optional<std::size_t> res;
   for (std::size_t i = 0; i < others.size(); ++i) {

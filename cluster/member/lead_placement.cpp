@@ -12,6 +12,19 @@ namespace {
 /// than all members need to notice that one of them has stopped responding.
 constexpr std::uint64_t steady_ticks = 20;
 
+/// After repeated losses of a peer, a difference in the number of reachable
+/// peers must last this long (5 s). Packet loss causes shorter differences all
+/// the time. A longer wait would delay the response to a link that is down.
+constexpr std::uint64_t steady_ticks_max = 100;
+
+/// This node must be far for this many ticks (6 s) before it gives up its
+/// leaderships. That covers three measurements, so that a few slow responses
+/// from a busy machine have no effect.
+constexpr std::uint64_t far_ticks_min = 120;
+
+/// The request timeout, in ticks.
+constexpr std::uint64_t request_ticks = request_deadline_ms / 50;
+
 /// The disk counts as hanging after this many ticks without a response. A few
 /// ticks later, the Raft leaders on this node would step down without choosing
 /// a successor.
@@ -56,10 +69,16 @@ void lead_placement::transfer(group_id group, node_id to,
 }
 
 void lead_placement::wish(group_id group, node_id node) {
-  auto& x = groups_[group].wish;
-  x = {x.serial + 1, node};
+  adopt(group, {groups_[group].wish.serial + 1, node});
   for (auto& p : roster_.peers)
     p.heartbeats.schedule();
+}
+
+void lead_placement::adopt(group_id group, lead_wish x) {
+  if (auto& of = groups_[group]; x > of.wish) {
+    of.wish = x;
+    of.requested_until = ticks_ + request_ticks;
+  }
 }
 
 void lead_placement::hand_over(reply_ptr<void> done) {
@@ -117,8 +136,9 @@ void lead_placement::abandon() {
 // -- heartbeats ---------------------------------------------------------------
 
 void lead_placement::heard(const peer_node& from) {
-  for (std::size_t g = 0; g < groups_.size(); ++g)
-    groups_[g].wish = std::max(groups_[g].wish, from.last.rows[g].wish);
+  members_[from.place].announced = from.last.unfit;
+  for (group_id g = 0; g < groups_.size(); ++g)
+    adopt(g, from.last.rows[g].wish);
 }
 
 void lead_placement::fill(const hosted_replica& x, group_row& row) const {
@@ -135,6 +155,54 @@ bool lead_placement::declines(const hosted_replica& x) const {
 void lead_placement::tick() {
   ++ticks_;
   due_ = true;
+  for (const auto& p : roster_.peers) {
+    auto& of = members_[p.place];
+    // A new member can get the place of a removed one.
+    if (of.node != p.node)
+      of = {.node = p.node};
+    of.backoff.tick(state_of(p));
+  }
+  measure_distances();
+}
+
+lead_backoff::peer_state lead_placement::state_of(const peer_node& p) const {
+  using enum lead_backoff::peer_state;
+  if (p.heartbeats.alive())
+    return p.last.hears < roster_.hears() ? impaired : up;
+  if (members_[p.place].announced)
+    return stopped;
+  if (roster_.hears() == 0)
+    return isolated;
+  return p.stream.link().up ? impaired : lost;
+}
+
+void lead_placement::measure_distances() {
+  // A peer that is down counts with its last time. Otherwise a far member would
+  // get leaderships during each restart of a near one.
+  std::vector<std::int64_t> round_trips;
+  round_trips.reserve(roster_.peers.size());
+  for (const auto& p : roster_.peers)
+    if (auto ms = p.heartbeats.round_trip())
+      round_trips.push_back(*ms);
+  auto own = majority_rtt(std::move(round_trips), roster_.size());
+  roster_.majority_rtt_ms = own;
+  auto best = own != 0 ? own : std::uint16_t{UINT16_MAX};
+  for (const auto& p : roster_.peers)
+    if (p.status.majority_rtt_ms != 0)
+      best = std::min(best, p.status.majority_rtt_ms);
+  for (const auto& p : roster_.peers)
+    members_[p.place].away = distance_of(p.status.majority_rtt_ms, best);
+  far_ticks_ = distance_of(own, best) == distance::far ? far_ticks_ + 1 : 0;
+}
+
+bool lead_placement::is_ready(const peer_node& p) const {
+  // The rows are cleared for groups in which the local replica takes no part.
+  auto caught_up = [&](const hosted_replica* x) {
+    return x->frozen || roster_.leader_of(*x) == 0
+           || p.last.rows[x->group()].has_read_lease;
+  };
+  return p.status.copy.groups_left == 0
+         && std::ranges::all_of(roster_.replicas.all(), caught_up);
 }
 
 void lead_placement::settle() {
@@ -160,12 +228,13 @@ void lead_placement::assess() {
                || roster_.clock_error() != 0;
   auto changed = std::exchange(unfit_, unfit) != unfit;
   auto note = [this](member_place who, int hears) {
-    if (steady_[who].hears != hears)
-      steady_[who] = {hears, ticks_};
+    if (std::exchange(members_[who].hears, hears) != hears)
+      members_[who].since = ticks_;
   };
   note(roster_.place, roster_.hears());
   for (auto& p : roster_.peers) {
     note(p.place, p.heartbeats.alive() && !p.last.unfit ? p.last.hears : -1);
+    members_[p.place].ready = is_ready(p);
     if (changed)
       p.heartbeats.ask();
   }
@@ -174,16 +243,28 @@ void lead_placement::assess() {
 contender lead_placement::contender_of(const hosted_replica& x,
                                        const peer_node& p) const {
   const auto& row = p.last.rows[x.group()];
-  auto since = std::max(steady_[p.place].since, steady_[roster_.place].since);
+  const auto& of = members_[p.place];
+  const auto& group = groups_[x.group()];
+  auto since = std::max(of.since, members_[roster_.place].since);
+  auto wait = steady_ticks;
+  if (p.last.hears != roster_.hears())
+    for (const auto& other : roster_.peers)
+      wait = std::clamp(members_[other.place].backoff.wait_ticks(), wait,
+                        steady_ticks_max);
   return {.rank = roster_.rank(p.place, x.group()),
           .hears = p.last.hears,
           .willing = p.heartbeats.alive() && !p.last.unfit && !row.declines
                      && votes(x, p.replicas[x.group()])
                      && p.last.hears >= voter_count(x) / 2
                      && row.raft.leader == x.core.leader_id(),
-          .wished = groups_[x.group()].wish.node == p.node,
+          .wished = group.wish.node == p.node,
           .current = row.has_read_lease,
-          .steady = ticks_ - since >= steady_ticks};
+          .steady = ticks_ - since >= wait,
+          .requested
+          = group.wish.node == p.node && ticks_ < group.requested_until,
+          .ready = of.ready,
+          .proven = of.backoff.elapsed(),
+          .away = of.away};
 }
 
 void lead_placement::place(hosted_replica& x) {
@@ -198,11 +279,14 @@ void lead_placement::place(hosted_replica& x) {
     return;
   contender self{.hears = roster_.hears(),
                  .willing = !unfit_ && !declines(x),
-                 .wished = of.wish.node == roster_.options.self};
+                 .wished = of.wish.node == roster_.options.self,
+                 .away = far_ticks_ >= far_ticks_min ? distance::far
+                                                     : distance::near};
   std::array<contender, cluster_members_max> others;
   for (std::size_t i = 0; i < roster_.peers.size(); ++i)
     others[i] = contender_of(x, roster_.peers[i]);
-  auto heir = choose_successor(self, others, leaving_ != 0 || stuck);
+  auto must_go = leaving_ != 0 || roster_.leaving() || stuck;
+  auto heir = choose_successor(self, others, must_go);
   if (!heir || !x.core.transfer(roster_.peers[*heir].replicas[x.group()]))
     return;
   of.tried_in = x.core.term();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/member/catch_up.hpp"
+#include "cluster/member/lead_backoff.hpp"
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/member/roster.hpp"
 
@@ -13,7 +14,7 @@ namespace jindou::cluster {
 
 /// Decides when to transfer the leadership of a group. It moves leadership to
 /// the default leader of the group, to the node that an operator has chosen,
-/// and away from a node that is stopping or unhealthy.
+/// and away from a node that is stopping, unhealthy or far from the others.
 class lead_placement {
 public:
   lead_placement(roster& all, const catch_up& old_entries);
@@ -51,6 +52,8 @@ public:
 private:
   struct of_group {
     lead_wish wish;
+    /// Until this tick, `wish` counts as an operator's pending request.
+    std::uint64_t requested_until = 0;
     /// The term of the last transfer attempt. A failed transfer blocks the
     /// group for a second, so it is not repeated immediately in the same term.
     raft::term_t tried_in = 0;
@@ -58,11 +61,18 @@ private:
     std::uint64_t retry = 0;
   };
 
-  /// The number of peers that a member reaches (-1 if the member is unhealthy),
-  /// and the tick at which this number last changed.
-  struct steadiness {
+  struct of_member {
+    node_id node = 0;
+    /// The number of peers that the member reaches (-1 if it is unhealthy), and
+    /// the tick at which this number last changed.
     int hears = -1;
     std::uint64_t since = 0;
+    lead_backoff backoff = {};
+    /// True if the last heartbeat said `unfit`, as it does before a stop.
+    bool announced = false;
+    /// See `contender`.
+    bool ready = false;
+    distance away = distance::unknown;
   };
 
   /// A pending request to transfer one leadership. If `to` is 0, it is a
@@ -75,6 +85,10 @@ private:
   };
 
   void wish(group_id group, node_id node);
+  void adopt(group_id group, lead_wish x);
+  lead_backoff::peer_state state_of(const peer_node& p) const;
+  void measure_distances();
+  bool is_ready(const peer_node& p) const;
   void assess();
   void place(hosted_replica& x);
   contender contender_of(const hosted_replica& x, const peer_node& p) const;
@@ -86,9 +100,12 @@ private:
   roster& roster_;
   const catch_up& catch_up_;
   std::vector<of_group> groups_;
-  std::array<steadiness, cluster_members_max> steady_;
+  // Indexed by place.
+  std::array<of_member, cluster_members_max> members_;
   std::vector<request> requests_;
   std::uint64_t ticks_ = 0;
+  // The number of consecutive ticks in which this node was far.
+  std::uint64_t far_ticks_ = 0;
   // The number of the first heartbeat that tells the peers that this node is
   // giving away all its leaderships. It is 0 if the node is not doing that.
   std::uint64_t leaving_ = 0;

@@ -39,6 +39,7 @@ void readiness::judge(std::int64_t now) {
   // use.
   auto alone = true;
   auto hindered = false;
+  auto caught_up = true;
   ready_ = 0;
   for (const auto& x : groups_) {
     leases += x.last.has_read_lease ? 1 : 0;
@@ -46,12 +47,14 @@ void readiness::judge(std::int64_t now) {
     alone = alone && (x.last.sole_voter || x.last.quarantined);
     hindered = hindered || x.last.quarantined || x.last.learner
                || x.last.copying || x.behind;
+    caught_up = caught_up && lack_of(x) != lack::entries;
   }
   if (leases > groups_.size() / 2)
     most_leases_held_at_ = now;
-  serves_ = alone
-              ? leases > 0
-              : !hindered && now - most_leases_held_at_ < request_deadline_ms;
+  // A node that already serves keeps its clients while a group lags briefly.
+  serves_ = alone ? leases > 0
+                  : !hindered && (serves_ || caught_up)
+                      && now - most_leases_held_at_ < request_deadline_ms;
 }
 
 readiness::lack readiness::lack_of(const of_group& x) const {

@@ -12,8 +12,9 @@
 namespace jindou::cluster {
 
 /// Decides whether a member accepts clients, and explains why it is not ready.
-/// The member keeps its clients during an election. It disconnects them if a
-/// problem lasts longer.
+/// The member starts to accept them when it has caught up in all groups that
+/// have a leader. It keeps its clients during an election, and disconnects them
+/// if a problem lasts longer.
 class readiness {
 public:
   /// The current state of one group on this node.

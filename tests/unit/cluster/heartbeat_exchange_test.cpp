@@ -38,4 +38,18 @@ TEST(heartbeat_exchange_test, times_out_a_peer_that_echoes_nothing_new) {
   }
 }
 
+TEST(heartbeat_exchange_test, keeps_the_shortest_of_five_round_trips) {
+  heartbeat_exchange x;
+  EXPECT_FALSE(x.round_trip());
+  for (heartbeat y{.number = 1}; y.number <= 6; ++y.number) {
+    for (int i = 0; i < 40; ++i)
+      x.tick();
+    auto now = static_cast<std::int64_t>(y.number) * 2'000;
+    x.send(y, now);
+    x.take({.echo = y.number});
+    x.date({.steady = now + (y.number == 1 ? 3 : 80)});
+    EXPECT_EQ(x.round_trip(), y.number <= 5 ? 3 : 80);
+  }
+}
+
 } // namespace jindou::cluster

@@ -6,7 +6,8 @@ namespace jindou::cluster {
 
 TEST(lead_choice_test, default_leader_must_be_up_to_date_and_stable) {
   contender leader{.willing = true};
-  std::vector<contender> others{{.willing = true, .current = true}};
+  std::vector<contender> others{
+    {.willing = true, .current = true, .ready = true, .proven = true}};
   EXPECT_FALSE(choose_successor(leader, others, false));
   others[0].steady = true;
   EXPECT_EQ(choose_successor(leader, others, false), 0U);
@@ -21,6 +22,42 @@ TEST(lead_choice_test, chooses_a_lagging_voter_only_as_a_last_resort) {
   EXPECT_EQ(choose_successor({}, others, true), 0U);
   others[1].current = true;
   EXPECT_EQ(choose_successor({}, others, true), 1U);
+}
+
+TEST(lead_choice_test, only_a_request_overrides_readiness_and_the_wait) {
+  const contender leader{.willing = true};
+  std::vector<contender> others{
+    {.willing = true, .wished = true, .current = true, .steady = true}};
+  for (auto ready : {false, true}) {
+    others[0].ready = ready;
+    others[0].proven = !ready;
+    EXPECT_FALSE(choose_successor(leader, others, false));
+  }
+  others[0].ready = false;
+  others[0].requested = true;
+  EXPECT_EQ(choose_successor(leader, others, false), 0U);
+}
+
+TEST(lead_choice_test, stopping_leader_prefers_a_ready_voter) {
+  const std::vector<contender> others{
+    {.rank = 1, .willing = true, .current = true},
+    {.rank = 2, .willing = true, .current = true, .ready = true}};
+  EXPECT_EQ(choose_successor({}, others, true), 1U);
+}
+
+TEST(lead_choice_test, rounds_the_time_to_reach_a_majority) {
+  EXPECT_EQ(majority_rtt({80, 0}, 3), 10);
+  EXPECT_EQ(majority_rtt({200, 78, 1, 90}, 5), 80);
+  EXPECT_EQ(majority_rtt({1}, 5), 0);
+  EXPECT_EQ(majority_rtt({}, 1), 0);
+}
+
+TEST(lead_choice_test, compares_the_distance_with_the_best_member) {
+  EXPECT_EQ(distance_of(0, 10), distance::unknown);
+  EXPECT_EQ(distance_of(20, 10), distance::near);
+  EXPECT_EQ(distance_of(30, 10), distance::medium);
+  EXPECT_EQ(distance_of(80, 10), distance::far);
+  EXPECT_EQ(distance_of(80, 60), distance::near);
 }
 
 } // namespace jindou::cluster

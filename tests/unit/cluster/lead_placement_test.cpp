@@ -169,4 +169,81 @@ TEST_F(lead_placement_test, prefers_the_node_that_reaches_both_others) {
   world.form_cluster();
 }
 
+TEST_F(lead_placement_test, gives_no_group_to_a_node_that_lags_in_another) {
+  world.kill(3);
+  world.run(2'500);
+  world.propose(2, 1, {"a"});
+  world.run(1'500);
+  world.start(3);
+  world.lanes(2, 3, false);
+  world.run(3'000);
+  EXPECT_EQ(world.leaders(), "121");
+  EXPECT_FALSE(world[3].cache_validity->serves());
+  world.lanes(2, 3, true);
+  world.form_cluster();
+  EXPECT_TRUE(world[3].cache_validity->serves());
+}
+
+TEST_F(lead_placement_test, waits_longer_after_each_crash) {
+  for (auto wait : {1'000, 5'000, 25'000}) {
+    world.kill(3);
+    world.run(2'500);
+    world.start(3);
+    world.run(wait - 200);
+    EXPECT_EQ(world.leaders(), "121");
+    world.run(700);
+    EXPECT_EQ(world.leaders(), "123");
+  }
+}
+
+TEST_F(lead_placement_test, does_not_wait_longer_after_orderly_stops) {
+  for (int i = 0; i < 3; ++i) {
+    world.hand_over(3);
+    world.settle();
+    world.kill(3);
+    world.run(500);
+    world.form_cluster();
+  }
+}
+
+TEST_F(lead_placement_test, stops_moving_leaders_if_links_keep_failing) {
+  auto fail_each_link_of_node_3 = [this] {
+    std::set<std::string> seen;
+    for (node_id id : {1U, 2U}) {
+      for (auto up : {false, true}) {
+        world.link(id, 3, up);
+        world.run(1'500);
+        seen.insert(world.leaders());
+      }
+    }
+    return seen.size();
+  };
+  EXPECT_GT(fail_each_link_of_node_3(), 1U);
+  fail_each_link_of_node_3();
+  EXPECT_EQ(fail_each_link_of_node_3(), 1U);
+  // A link that stays down still moves all groups to the third node.
+  world.link(2, 3, false);
+  world.run(6'000);
+  EXPECT_EQ(world.leaders(), "111");
+}
+
+TEST_F(lead_placement_test, far_member_leads_no_group_until_it_is_near) {
+  world[3].far = true;
+  world.run(12'000);
+  EXPECT_EQ(world.leaders(), "123");
+  for (int i = 0; i < 3; ++i) {
+    world.run(7'000);
+    EXPECT_EQ(world.leaders(), "121");
+  }
+  world[3].far = false;
+  world.run(3'000);
+  EXPECT_EQ(world.leaders(), "123");
+}
+
+TEST_F(lead_placement_test, equally_far_members_stay_balanced) {
+  world[2].far = world[3].far = true;
+  world.run(20'000);
+  EXPECT_EQ(world.leaders(), "123");
+}
+
 } // namespace jindou::cluster

@@ -188,8 +188,7 @@ bool member_world::turn(node_id id) {
   x.batches += out.send.size();
   for (auto& batch : out.send) {
     batch.credit = credit;
-    if (auto& to = nodes_[std::exchange(batch.node, id)].host)
-      to->receive(batch);
+    deliver(id, std::move(batch));
   }
   for (const auto& what : out.fetch)
     x.host->fetched(what, read_old(x, what));
@@ -216,6 +215,14 @@ bool member_world::turn(node_id id) {
   for (; !x.applier_hangs && !x.apply_requests.empty(); busy = true)
     apply(x);
   return busy;
+}
+
+void member_world::deliver(node_id from, peer::batch what) {
+  auto to = std::exchange(what.node, from);
+  if (nodes_[from].far || nodes_[to].far)
+    delayed_.emplace_back(to, std::move(what));
+  else if (auto& host = nodes_[to].host)
+    host->receive(what);
 }
 
 void member_world::write(model_member& x) {
@@ -342,6 +349,9 @@ void member_world::run(std::int64_t ms) {
   settle();
   for (auto end = now_ + ms; now_ < end; settle()) {
     now_ += 50;
+    for (const auto& [to, batch] : std::exchange(delayed_, {}))
+      if (auto& host = nodes_[to].host)
+        host->receive(batch);
     for (auto& [id, x] : nodes_)
       if (x.host)
         x.host->tick();

@@ -37,6 +37,8 @@ struct model_member {
   std::uint64_t digest = 1;
   bool disk_hangs = false, disk_refuses = false, applier_hangs = false;
   bool unreadable = false;
+  /// Delays the batches from and to this node until the next tick.
+  bool far = false;
   std::string data_uuid;
   /// False for a node that runs release 0.2.0. It only changes the handshake.
   bool upgraded = true;
@@ -133,6 +135,7 @@ public:
   std::shared_ptr<int> credit = std::make_shared<int>();
 
 private:
+  void deliver(node_id from, peer::batch what);
   void write(model_member& x);
   void apply(model_member& x);
   snapshot_port store_of(node_id id);
@@ -147,6 +150,8 @@ private:
   // connection, or 0 if they are not connected.
   std::map<std::set<node_id>, std::uint64_t> links_;
   std::vector<outcome> requests_;
+  // The delayed batches, with their receivers.
+  std::vector<std::pair<node_id, peer::batch>> delayed_;
   std::uint64_t epochs_ = 0, wipes_ = 0;
   std::int64_t now_ = 0;
 };

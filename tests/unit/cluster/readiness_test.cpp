@@ -22,14 +22,23 @@ bool serves_with(readiness& x, const readiness::sample& third,
 TEST(readiness_test, accepts_no_clients_until_it_has_caught_up) {
   readiness x{3};
   readiness::sample third{.has_leader = true, .commit = 9};
-  EXPECT_TRUE(serves_with(x, third, 0));
+  EXPECT_FALSE(serves_with(x, third, 0));
   EXPECT_FALSE(serves_with(x, third, 5'000));
   third.applied = 9;
   third.commit = 99;
   EXPECT_FALSE(serves_with(x, third, 6'000));
   EXPECT_EQ(x.not_ready(), "catching up in 1 of 3 groups");
   third.applied = 99;
+  third.has_read_lease = true;
   EXPECT_TRUE(serves_with(x, third, 7'000));
+}
+
+TEST(readiness_test, starts_without_a_leaderless_group_and_tolerates_a_lag) {
+  readiness x{3};
+  EXPECT_TRUE(serves_with(x, {}, 0));
+  const readiness::sample third{.has_leader = true, .commit = 9};
+  EXPECT_TRUE(serves_with(x, third, 1'000));
+  EXPECT_FALSE(serves_with(x, third, 6'000));
 }
 
 TEST(readiness_test, tolerates_an_election_and_skips_a_leaderless_group) {
