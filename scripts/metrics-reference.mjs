@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url';
 
 import { makeCertificates } from '../tests/e2e/support/certificates.mjs';
 import { Cluster } from '../tests/e2e/support/cluster.mjs';
-import { binFolder, NodeProcess } from '../tests/e2e/support/node_process.mjs';
+import { binFolder, eventually, NodeProcess } from '../tests/e2e/support/node_process.mjs';
 
 /**
  * @typedef {object} Metric
@@ -52,7 +52,9 @@ const subjects = [
   { title: 'Backups', names: /^backup_/ },
   { title: 'Raft', names: /^(raft|proposals|entries)_/,
     intro: 'A single node also writes through a Raft log, so it has most of these metrics.' },
-  { title: 'Cluster members', names: /^(cluster|clock|links?)_/ },
+  { title: 'Cluster members', names: /^(cluster|member|clock|links?)_/ },
+  { title: 'Snapshots', names: /^snapshots?_/ },
+  { title: 'Upgrades', names: /^(feature|upgrade)_/ },
   { title: 'Process, version and certificates', names: /^(process|build|certificate)_/ },
   { title: 'Names from WuKongIM v2', names: /^app_/,
     intro: 'These metrics keep dashboards for WuKongIM v2 working. They behave like gauges. Their type is\n`untyped`, because Prometheus reserves the suffix `_count` for histograms and summaries.' },
@@ -80,7 +82,7 @@ curl http://127.0.0.1:5300/metrics
 A metric exists on every node, even if its feature is off, unless its description begins with one of
 these notes:
 
-- **Cluster only.** The metric exists only on a node that has other members in \`cluster.members\`.
+- **Cluster only.** The metric exists only on a node that has the option \`cluster.members\`.
 - **TLS only.** The metric exists only on a node that uses a certificate for clients, for the
   cluster or for the shell.`;
 
@@ -121,7 +123,11 @@ async function scrapeNodeWithTls() {
 async function scrapeClusterMember() {
   const cluster = await Cluster.start();
   try {
-    return await scrape(cluster.node(1));
+    // Some metrics exist only after the node has sampled the other members.
+    return await eventually(async () => {
+      const text = await scrape(cluster.node(1));
+      return text.includes('jindou_member_outages_total') && text;
+    }, 'the first sample of the members', 30_000);
   } finally {
     await cluster.discard();
   }
