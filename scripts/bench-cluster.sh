@@ -1,12 +1,18 @@
 #!/bin/bash
 # Compares a single node with a cluster of three, in alternating runs. Measures
-# throughput, CPU time per message and CPU use when idle.
+# throughput, CPU time per message and CPU use when idle. With `replace`, it
+# measures the replacement of a member instead.
 # usage: [RUNS=5] [DURATION=5s] scripts/bench-cluster.sh [sizing]
+#        [MESSAGES=10000000] scripts/bench-cluster.sh replace
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/install.sh test >&2
-scripts/build.sh release jindou-node jindou-bench >&2
+scripts/build.sh release jindou-node jindou-bench jindou-shell >&2
 . scripts/bench-node.sh # keeps the CPUs out of idle states
-node tests/cluster/bench.mjs "$@"
+if [ "${1:-}" = replace ]; then
+  node tests/cluster/bench_replace.mjs
+else
+  node tests/cluster/bench.mjs "$@"
+fi
 echo "taken by the hypervisor: $(stolen_percent) %"
