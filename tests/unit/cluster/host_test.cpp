@@ -471,7 +471,7 @@ TEST_F(host_test, stops_if_a_later_job_passes_one_that_failed) {
   propose(aut, proposal(1, 2, {"b"}));
   auto both = aut.take().write;
   aut.flushed(test::disk_full());
-  EXPECT_DEATH(aut.flushed(writer.execute(both[1])), "persisted_job");
+  EXPECT_DEATH(aut.flushed(writer.execute(both[1])), "jobs...persisted");
 }
 
 TEST_F(host_test, answers_everything_when_it_is_given_up) {
