@@ -88,7 +88,12 @@ export class Member extends NodeProcess {
   async ready(whole = false, ms = 60_000) {
     let last;
     await eventually(async () => {
-      last = await this.readiness();
+      // A node that joins closes its ports while it restarts.
+      last = await this.readiness().catch((e) => {
+        if (!this.running)
+          throw e;
+        return { text: e.message };
+      });
       if (last.status === 200 && !(whole && /missing/.test(last.text)))
         return true;
       await new Promise((done) => setTimeout(done, 40));

@@ -55,8 +55,10 @@ export class NodeProcess {
     const keep = (bytes) => { this.output += bytes; };
     this.child.stdout.on('data', keep);
     this.child.stderr.on('data', keep);
+    this.followBanners();
     this.ended = new Promise((done) => {
-      this.child.on('exit', (code, signal) => {
+      // Unlike 'exit', this event comes after the last output.
+      this.child.on('close', (code, signal) => {
         this.exit = { code, signal };
         done(this.exit);
       });
@@ -64,20 +66,35 @@ export class NodeProcess {
     await eventually(() => {
       if (this.exit)
         throw new Error(`node ended at start: ${this.output}`);
-      return /send --addr/.test(this.output);
-    }, 'the banner');
-    this.tcp = this.address(/clients\s+tcp (\S+)/);
-    this.ws = this.address(/\bws (\S+)/);
-    this.http = this.address(/http (\S+)/);
-    this.monitor = this.address(/monitor (\S+)/);
-    this.token = /manager token in/.test(this.output)
-      ? readFileSync(join(this.dataFolder, 'manager.token'), 'utf8').trim()
-      : '';
+      return this.banner;
+    }, 'the banner', 30_000);
     if (this.readyStatus === undefined)
       return;
     await eventually(async () =>
       (await fetch(`http://${this.monitor}/readyz`)).status
         === this.readyStatus, 'readyz');
+  }
+
+  /**
+   * Takes the addresses and the token from each start banner. A node that joins
+   * a cluster restarts inside its process, and then has other ports.
+   */
+  followBanners() {
+    let text = '';
+    this.banner = undefined;
+    this.child.stdout.on('data', (bytes) => {
+      text += bytes;
+      const banner = text.match(/^jindou \d[^]*?send --addr.*\n/gm)?.at(-1);
+      if (!banner)
+        return;
+      text = text.slice(text.lastIndexOf(banner) + banner.length);
+      this.banner = banner;
+      [this.tcp, this.ws, this.http, this.monitor] = [/clients\s+tcp (\S+)/,
+        /\bws (\S+)/, /http (\S+)/, /monitor (\S+)/]
+        .map((x) => this.address(x, banner));
+      const tokenFile = /manager token in (.*)/.exec(banner)?.[1];
+      this.token = tokenFile ? readFileSync(tokenFile, 'utf8').trim() : '';
+    });
   }
 
   /**
@@ -93,10 +110,10 @@ export class NodeProcess {
     };
   }
 
-  address(pattern) {
-    const found = pattern.exec(this.output);
+  address(pattern, text = this.output) {
+    const found = pattern.exec(text);
     if (!found)
-      throw new Error(`no ${pattern} in: ${this.output}`);
+      throw new Error(`no ${pattern} in: ${text}`);
     return found[1];
   }
 

@@ -8,7 +8,7 @@ const program = join(binFolder, 'jindou-shell');
 
 /** Returns the address of the node's shell port, from its start banner. */
 export const shellAddress = (node) =>
-  node.address(/look inside with: \S+ ([\d.]+:\d+)/);
+  node.address(/look inside with: \S+ ([\d.]+:\d+)/, node.banner);
 
 /**
  * Returns the arguments that connect a shell to `node` with the role `role`.
