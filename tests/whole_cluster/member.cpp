@@ -1,7 +1,12 @@
 #include "tests/whole_cluster/member.hpp"
 
+#include "apps/node/cluster/member_join.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/proposer.hpp"
+#include "storage/cut_work.hpp"
 #include "tests/whole_cluster/sabotage.hpp"
+
+#include <caf/send.hpp>
 
 #include <map>
 #include <numeric>
@@ -26,10 +31,15 @@ struct member::parts final : app::node_core {
     replicas_ = *std::move(opened);
     share_presence(in.system());
     build_pools(in.system());
+    joining = std::make_unique<app::member_join>(*config_, *replicas_,
+                                                 peers_->sender());
+    peers_->subscribe(peer::service::secrets, joining->receiver());
   }
 
   process& life;
   defect broken;
+  std::unique_ptr<app::member_join> joining;
+  std::unique_ptr<app::http_proposer> proposer;
   /// The peer transport. It is null until the Raft host has published the state
   /// that a handshake needs.
   std::unique_ptr<peer_transport> links;
@@ -48,9 +58,10 @@ private:
 
 member::member(timeline& time, const scheduling& turns,
                const member_options& options)
-    : id(options.config.node.id), life(time, turns) {
+    : id(options.config.node.id), started(time.now()), life(time, turns) {
   life.run([&] { parts_ = std::make_unique<parts>(life, options); });
   start_transport(time, options);
+  poll_requests(options.exit);
 }
 
 member::~member() = default;
@@ -95,12 +106,39 @@ void member::transfer(group_id group, node_id to) {
   });
 }
 
-connection_id member::next_connection() {
-  return connection_id_of(id, parts_->replicas_->boot(), ++parts_->connections);
+void member::change(const member_request& what,
+                    const reply_ptr<std::string>& done) {
+  life.run([=, this] { parts_->replicas_->host()->change(what, done); });
 }
 
-bool member::has_made(connection_id x) const {
-  return connection_id_of(id, parts_->replicas_->boot(), x) == x;
+void member::propose(group_id group, const std::vector<command::any>& commands,
+                     const reply_ptr<std::vector<command::applied>>& done) {
+  life.run([=, this] {
+    if (!parts_->proposer)
+      parts_->proposer = std::make_unique<app::http_proposer>(
+        life.system(), parts_->replicas_->slots());
+    parts_->proposer->propose_to(group, commands, done);
+  });
+}
+
+void member::quarantine(group_id group) {
+  life.run([=, this] {
+    auto& replicas = *parts_->replicas_;
+    auto work = std::make_shared<storage::cut_work>();
+    work->what = storage::state_change::kind::aside;
+    work->group = group;
+    work->from = replicas.applier();
+    caf::anon_send(caf::actor_cast<log_writer_actor>(replicas.writer()),
+                   cut_work_ptr{std::move(work)});
+  });
+}
+
+std::shared_ptr<const raft_snapshot> member::status() const {
+  return parts_->replicas_->host()->snapshot();
+}
+
+connection_id member::next_connection() {
+  return connection_id_of(id, parts_->replicas_->boot(), ++parts_->connections);
 }
 
 const actors::online_users& member::online() const {
@@ -135,6 +173,7 @@ void member::start_transport(timeline& time, const member_options& options) {
   x.make_handshake = [self, host](node_id to) {
     return up_to_date(self, *host->snapshot(), to);
   };
+  x.on_list = [host](const member_list_ptr& list) { host->learn(list); };
   x.wake = [this, &time] {
     time.after(time.between(1us, 200us),
                [this] { at_transport([](peer_transport&) {}); });
@@ -164,6 +203,18 @@ void member::tick_transport() {
   life.after(cluster::link::tick_interval, [this] {
     at_transport(&peer_transport::tick);
     tick_transport();
+  });
+}
+
+/// Does what the main thread of a real node does in `node::poll`.
+void member::poll_requests(const std::function<void(bool restart)>& exit) {
+  life.after(100ms, [this, exit] {
+    if (parts_->replicas_->requests().removed)
+      exit(false);
+    else if (parts_->joining->prepare_restart())
+      exit(true);
+    else
+      poll_requests(exit);
   });
 }
 

@@ -3,6 +3,7 @@
 #include "actors/presence/online_users.hpp"
 #include "cluster/link/peer_transport.hpp"
 #include "messages/options.hpp"
+#include "messages/peers/member_request.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/user.hpp"
 #include "tests/whole_cluster/defect.hpp"
@@ -11,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace jindou::whole {
 
@@ -22,6 +24,8 @@ struct member_options {
   /// The socket callbacks of the peer transport. See `transport_options`.
   std::function<void(cluster::link::connection, std::string frame)> write;
   std::function<void(cluster::link::connection)> close;
+  /// Called once, when the node wants to restart or the cluster has removed it.
+  std::function<void(bool restart)> exit;
 };
 
 /// One simulated node, from its start until it is killed. It has all parts of a
@@ -45,9 +49,18 @@ public:
   /// Asks this node to transfer the leadership of `group` to the node `to`.
   void transfer(group_id group, node_id to);
 
+  /// Runs a member command, like the shell.
+  void change(const member_request& what, const reply_ptr<std::string>& done);
+
+  void propose(group_id group, const std::vector<command::any>& commands,
+               const reply_ptr<std::vector<command::applied>>& done);
+
+  /// Quarantines the replica of `group`, as if its state had diverged.
+  void quarantine(group_id group);
+
+  std::shared_ptr<const raft_snapshot> status() const;
+
   connection_id next_connection();
-  /// Returns true if the connection was opened in this run of the node.
-  bool has_made(connection_id x) const;
 
   const actors::online_users& online() const;
 
@@ -61,6 +74,7 @@ public:
   bool is_whole() const;
 
   const node_id id;
+  const nanos started;
   process life;
 
 private:
@@ -68,6 +82,7 @@ private:
 
   void start_transport(timeline& time, const member_options& options);
   void tick_transport();
+  void poll_requests(const std::function<void(bool restart)>& exit);
 
   std::unique_ptr<parts> parts_;
 };

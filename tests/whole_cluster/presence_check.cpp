@@ -16,7 +16,7 @@ void check_offline_at(ledger& x, site& nodes, const member& at,
     if (v.uid != uid || !v.master || (!own && at.linked_since(v.node) == never))
       continue;
     auto heard = own || nodes.is_calm(at.id, v.node);
-    auto lives = nodes.node(v.node).has_made(v.connection);
+    auto lives = v.login.begin > nodes.node(v.node).started;
     must = must || (heard && lives && v.is_open());
     may = may || !heard || (lives && v.forgotten > now - 200ms);
   }

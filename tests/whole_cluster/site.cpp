@@ -27,6 +27,8 @@ profile::profile(timeline& time)
   config.storage.readers = 1;
   config.storage.reserve_bytes = config.storage.free_bytes_min = 0;
   config.storage.cut_age = time.between(200ms, 5s);
+  // A low rate splits a snapshot into several chunks.
+  config.cluster.snapshot_rate = 256 << 10;
   config.pusher.workers = 2;
   if (time.one_in(2))
     config.channel.idle_time = 100ms;
@@ -95,6 +97,29 @@ bool site::is_calm(node_id a, node_id b) {
   return since < time_.now() - 1s && !streams_.at(way.latest).cut;
 }
 
+void site::stop(node_id id) {
+  time_.note(fmt::format("node {} is stopped", id));
+  stopped_.insert(id);
+  kill(id, {});
+}
+
+void site::resume(node_id id) {
+  stopped_.erase(id);
+  start(id);
+}
+
+void site::wipe(node_id id) {
+  time_.note(fmt::format("node {} loses its disk", id));
+  data_dirs_.erase(id);
+}
+
+std::map<std::string, std::size_t> site::counts() const {
+  auto res = exits_;
+  for (auto& x : lives_)
+    res["snapshots"] += x.status()->total.snapshots_installed;
+  return res;
+}
+
 site::path& site::path_of(node_id a, node_id b) {
   return paths_[std::minmax(a, b)];
 }
@@ -119,8 +144,24 @@ void site::start(node_id id) {
     streams_.at(on).given_up |= streams_.at(on).ends[0]->id == id;
     carry(on, id, [on](peer_transport& to) { to.closed(on, "closed"); });
   };
+  x.exit = [this, id](bool restart) { on_exit(node(id), restart); };
   time_.note(fmt::format("node {} starts", id));
   nodes_[id] = &lives_.emplace_back(time_, drawn_.turns, x);
+}
+
+/// Ends a node at its own request. A simulated node cannot shut down, so it is
+/// killed after a delay in which its last writes usually complete.
+void site::on_exit(const member& who, bool restart) {
+  time_.note(fmt::format("node {} {}", who.id, restart ? "restarts" : "exits"));
+  ++exits_[restart ? "restarts" : "exits"];
+  time_.after(50ms, [this, &who, restart] {
+    if (who.life.dead())
+      return;
+    if (restart)
+      kill(who.id, 10ms);
+    else
+      stop(who.id);
+  });
 }
 
 void site::dial(node_id from, node_id to) {
@@ -178,7 +219,10 @@ void site::kill(node_id id, nanos time) {
   for (node_id other = 1; other <= node_count; ++other)
     if (other != id)
       cut(id, other, {});
-  time_.after(time, [this, id] { start(id); });
+  time_.after(time, [this, id, killed = &node(id)] {
+    if (!stopped_.contains(id) && &node(id) == killed)
+      start(id);
+  });
 }
 
 } // namespace jindou::whole

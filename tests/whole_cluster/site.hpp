@@ -5,6 +5,7 @@
 #include <array>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -43,6 +44,17 @@ public:
   /// them, for the last second.
   bool is_calm(node_id a, node_id b);
 
+  /// Kills a node and keeps it down until `resume` is called.
+  void stop(node_id id);
+  void resume(node_id id);
+
+  /// Gives a stopped node an empty data directory.
+  void wipe(node_id id);
+
+  /// Returns how often nodes have restarted by themselves, have exited after
+  /// their removal, and have installed a snapshot.
+  std::map<std::string, std::size_t> counts() const;
+
 private:
   using connection = cluster::link::connection;
 
@@ -63,6 +75,7 @@ private:
 
   path& path_of(node_id a, node_id b);
   void start(node_id id);
+  void on_exit(const member& who, bool restart);
   void dial(node_id from, node_id to);
   void carry(connection on, node_id from,
              std::function<void(cluster::link::peer_transport&)> input);
@@ -77,6 +90,8 @@ private:
   std::deque<member> lives_;
   std::map<node_id, member*> nodes_;
   std::map<node_id, std::string> data_dirs_;
+  std::set<node_id> stopped_;
+  std::map<std::string, std::size_t> exits_;
   std::map<connection, stream> streams_;
   std::map<std::pair<node_id, node_id>, path> paths_;
 };

@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 #include <utility>
+#include <vector>
 
 namespace jindou::whole {
 
@@ -41,7 +42,7 @@ struct run_report {
 
 /// Runs one seed in the forked child process. It is `noexcept` so that an
 /// exception cannot make the child continue with the parent's tests.
-[[noreturn]] void be_child(std::uint64_t seed, defect broken,
+[[noreturn]] void be_child(std::uint64_t seed, defect broken, member_job job,
                            const test::temp_folder& in) noexcept {
   ::alarm(120);
   if (std::freopen((in / "output").c_str(), "a", stdout) == nullptr)
@@ -50,16 +51,17 @@ struct run_report {
   // Keep the last lines before a crash.
   if (number_in("JINDOU_VERBOSE", 0) != 0)
     std::setvbuf(stdout, nullptr, _IOLBF, 0);
-  live_through(seed, broken, in.path());
+  live_through(seed, broken, job, in.path());
 }
 
 /// Runs one seed in a child process, so that no seed can affect the next one.
-run_report run_seed(std::uint64_t seed, defect broken = defect::none) {
+run_report run_seed(std::uint64_t seed, defect broken = defect::none,
+                    member_job job = member_job::none) {
   test::temp_folder folder;
   std::fflush(nullptr);
   auto child = ::fork();
   if (child == 0)
-    be_child(seed, broken, folder);
+    be_child(seed, broken, job, folder);
   auto status = -1;
   ::waitpid(child, &status, 0);
   std::ostringstream output;
@@ -67,12 +69,14 @@ run_report run_seed(std::uint64_t seed, defect broken = defect::none) {
   return {status == 0, output.str()};
 }
 
-TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
+/// Runs `seeds` seeds, which take turns at the `jobs`. Returns the sums of
+/// their counts.
+std::map<std::string, std::uint64_t>
+run_seeds(std::uint64_t seeds, const std::vector<member_job>& jobs) {
   auto first = number_in("JINDOU_FIRST_SEED", 1);
-  auto seeds = number_in("JINDOU_SEEDS", 25);
   std::map<std::string, std::uint64_t> totals;
   for (auto seed = first; seed < first + seeds; ++seed) {
-    auto x = run_seed(seed);
+    auto x = run_seed(seed, defect::none, jobs[seed % jobs.size()]);
     if (number_in("JINDOU_VERBOSE", 0) != 0)
       std::cout << x.output;
     if (!x.good)
@@ -86,9 +90,23 @@ TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
   }
   for (auto& [name, n] : totals)
     std::cout << name << ' ' << n << '\n';
+  return totals;
+}
+
+TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
+  auto seeds = number_in("JINDOU_SEEDS", 25);
+  auto totals = run_seeds(seeds, {member_job::none});
   for (auto* met : {"sendack-1", "sendack-3", "sendack-4", "sendack-15",
                     "sendack-25", "connack-2", "kicks", "repeats", "reads"})
     EXPECT_TRUE(seeds < 25 || totals[met] > 0) << "no seed has met " << met;
+}
+
+TEST(whole_cluster_test, keeps_its_guarantees_while_members_change) {
+  auto seeds = number_in("JINDOU_SEEDS", 12);
+  auto totals = run_seeds(seeds, {member_job::replace, member_job::rebuild,
+                                  member_job::remove_and_add});
+  for (auto* met : {"restarts", "exits", "snapshots"})
+    EXPECT_TRUE(seeds < 12 || totals[met] > 0) << "no seed has met " << met;
 }
 
 TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {

@@ -1,5 +1,6 @@
 #include "tests/whole_cluster/world.hpp"
 
+#include "tests/whole_cluster/admin.hpp"
 #include "tests/whole_cluster/back_end.hpp"
 #include "tests/whole_cluster/device.hpp"
 #include "tests/whole_cluster/presence_check.hpp"
@@ -24,9 +25,10 @@ public:
       devices_.emplace_back(time_, book_, nodes_, "dan", home);
   }
 
-  [[noreturn]] void run() {
+  [[noreturn]] void run(member_job job) {
     await_whole();
     insist(back_end_.set_up(nodes_.any_node()), "users cannot be made");
+    insist(admin_.begin(job), "the logs cannot be padded");
     suffer();
     heal();
     check_presence(book_, nodes_);
@@ -80,6 +82,7 @@ private:
     });
     repeat(100ms, [this] { check_offline(book_, nodes_, time_.now()); });
     time_.run_for(15s);
+    time_.run_until([this] { return admin_.is_done(); }, 15s);
     quiet_ = true;
     drawn_.turns.stalls = false;
   }
@@ -89,6 +92,8 @@ private:
   /// response.
   void heal() {
     time_.run_for(site::fault_time_max);
+    insist(time_.run_until([this] { return admin_.is_done(); }, 30s),
+           "the member job does not end");
     await_whole();
     time_.run_for(2s);
     auto healed = time_.now();
@@ -127,7 +132,8 @@ private:
   }
 
   [[noreturn]] void end() {
-    std::map<std::string, std::size_t> counts{{"reads", book_.reads.size()}};
+    auto counts = nodes_.counts();
+    counts["reads"] = book_.reads.size();
     for (auto& x : book_.messages) {
       counts["repeats"] += x.attempts.size() - 1;
       for (auto& a : x.attempts)
@@ -151,15 +157,16 @@ private:
   site nodes_;
   ledger book_;
   back_end back_end_{time_, book_};
+  admin admin_{time_, drawn_, nodes_};
   std::deque<device> devices_;
   bool quiet_ = false;
 };
 
 } // namespace
 
-void live_through(std::uint64_t seed, defect broken,
+void live_through(std::uint64_t seed, defect broken, member_job job,
                   const std::string& folder) {
-  world{seed, broken, folder}.run();
+  world{seed, broken, folder}.run(job);
 }
 
 } // namespace jindou::whole
