@@ -95,13 +95,14 @@ describe('the disk of a member', { concurrency: true }, () => {
         await one.stop();
       await one.run();
       assert.equal(await takes(one, start), false);
-      assert.match((await one.readiness()).text, /waits for a majority/);
+      assert.match((await one.readiness()).text,
+        /a new cluster waits for node 2 and node 3/);
       await logIn(t, one, undefined);
     }
     await Promise.all([two.run(), three.run()]);
     await one.says(/node 1 has lost its data/);
-    assert.equal((await one.ended).code, 78);
-    await cluster.ready();
+    await Promise.all([two.ready(), three.ready()]);
+    assert.equal(await takes(one, 'third'), false);
     assert.deepEqual(await said(two), ['kept']);
   });
 
