@@ -1,8 +1,8 @@
-// Tests the stores of a cluster: a bootstrap from old data, joining with a
-// copy, and the repair of corrupt messages.
+// Tests the stores of a cluster: a bootstrap from old data, joining with an
+// empty directory, and the repair of corrupt messages.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -28,20 +28,6 @@ async function backUp(node, status = 0) {
     '--backup-to', dir);
   assert.equal(res.status, status, res.stderr);
   return { dir, said: res.stderr };
-}
-
-/** Replaces the data of nodes 2 and 3 with a backup of the bootstrap node. */
-async function joinByCopy(cluster, status) {
-  const { dir } = await backUp(cluster.node(1), status);
-  for (const node of cluster.nodes.slice(1)) {
-    if (node.running)
-      await node.kill();
-    rmSync(node.dataFolder, { recursive: true });
-    const res = await maintain(node, ...node.clusterOptions(),
-      '--restore-from', dir);
-    assert.equal(res.status, 0, res.stderr);
-  }
-  await cluster.run();
 }
 
 /**
@@ -93,7 +79,7 @@ function withCluster(options, body) {
 }
 
 describe('stores of a cluster', { concurrency: true }, () => {
-  test('data of store format 3 bootstraps, and the others join with a copy',
+  test('data of store format 3 bootstraps, and empty nodes join',
     withCluster([], async (cluster, one, two, three) => {
       cpSync(join(golden, 'killed'), one.dataFolder, { recursive: true });
       await assert.rejects(one.run());
@@ -103,10 +89,8 @@ describe('stores of a cluster', { concurrency: true }, () => {
       await one.run();
       await one.ready();
       const groups = /keeps the (\d+) groups/.exec(one.output)?.[1] ?? 32;
-      two.more = [`--cluster.groups=${groups}`];
-      await two.run();
-      await logs(two, /a copy/);
-      await joinByCopy(cluster);
+      two.more = three.more = [`--cluster.groups=${groups}`];
+      await cluster.run();
       const { read } = JSON.parse(readFileSync(join(golden, 'read.json')));
       assert.deepEqual(await readAll(three), read.killed);
     }));
@@ -144,17 +128,22 @@ describe('stores of a cluster', { concurrency: true }, () => {
       }
     }));
 
-  test('a bootstrap node that lacks a message can only be joined with a copy',
+  test('empty nodes join a single node that lacks a message',
     withCluster(small, async (cluster, one, two, three) => {
-      await Promise.all([one.run(), three.run()]);
+      const single = await NodeProcess.start(...small, '--cluster.id=e2e');
+      try {
+        await say(single, 'first', 'needle', 'third');
+        await single.stop();
+        cpSync(join(single.dataFolder, 'store.db'),
+          join(one.dataFolder, 'store.db'));
+      } finally {
+        await single.discard();
+      }
+      await one.run();
       await one.ready();
-      await three.kill(); // from now on, the bootstrap node serves alone
-      await say(one, 'first', 'needle', 'third');
       await damage(one, 'needle');
       assert.deepEqual(await said(one), ['first', 'third']);
-      await two.run();
-      await logs(two, /a copy/);
-      await joinByCopy(cluster, 65);
+      await cluster.run();
       assert.equal(await say(three, 'third', 'fourth'), 4);
       assert.deepEqual(await said(two), ['first', 'third', 'fourth']);
     }));
