@@ -10,6 +10,8 @@ export class Ledger {
   /** The messages of each channel as { seq, id, text }, ordered by sequence number. */
   messages = Object.fromEntries(channels.map((x) => [x, []]));
   sent = 0;
+  /** The address of the node to use. */
+  host = '127.0.0.1';
 
   /** Creates the user and the groups. `token` must stay valid for the whole test. */
   async open(token) {
@@ -21,8 +23,10 @@ export class Ledger {
   }
 
   async post(path, body) {
-    const res = await fetch(`http://127.0.0.1:5001${path}`,
-      { method: 'POST', headers: { token: this.token }, body: JSON.stringify(body) });
+    // An idle connection could outlive its machine, and fail a later request.
+    const headers = { token: this.token, connection: 'close' };
+    const res = await fetch(`http://${this.host}:5001${path}`,
+      { method: 'POST', headers, body: JSON.stringify(body) });
     const text = await res.text();
     assert.equal(res.status, 200, `${path}: ${text}`);
     return JSON.parse(text);
@@ -31,7 +35,7 @@ export class Ledger {
   /** Sends `count` messages round-robin. Each SENDACK must have `reason` (1 is Success). */
   async send(count, reason = 1) {
     const ann = new Client('ann', 't');
-    assert.equal((await ann.login('127.0.0.1:5100')).reason, 1);
+    assert.equal((await ann.login(`${this.host}:5100`)).reason, 1);
     const base = this.sent;
     const textOf = (n) => `message ${base + n} of the year`.padEnd(100, '.');
     const channelOf = (n) => channels[n % channels.length];

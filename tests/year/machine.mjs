@@ -15,6 +15,7 @@ export const until = (what, probe) => eventually(async () =>
 export class Machine {
   /** The working directory of commands. It holds the old or the new package. */
   folder = '/srv/old';
+  path = '/usr/sbin:/usr/bin';
 
   constructor(root) {
     this.root = root;
@@ -49,7 +50,7 @@ export class Machine {
     const [failure, text] = await new Promise((done) => {
       execFile('nsenter', ['-t', this.init, '-a', '-r', 'bash', '-eo', 'pipefail',
         '-c', `exec 2>&1; cd ${this.folder}\n${lines}`],
-      { env: { PATH: '/usr/sbin:/usr/bin', DEBIAN_FRONTEND: 'noninteractive' } },
+      { env: { PATH: this.path, DEBIAN_FRONTEND: 'noninteractive' } },
       (...all) => done(all)).stdin.end();
     });
     assert.equal(failure ? failure.code : 0, code, `${lines}\n${text}`);

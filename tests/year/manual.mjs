@@ -23,7 +23,7 @@ const token = new RegExp([
 ].map((x) => x.source).join('|'), 'gms');
 
 /** Returns the sections of a page that have blocks to follow. */
-function proceduresOf(page) {
+export function proceduresOf(page) {
   const text = readFileSync(new URL(`../../docs/${page}.md`, import.meta.url), 'utf8');
   const sections = [];
   for (const { groups: { heading, indent, language, body, skip } }
