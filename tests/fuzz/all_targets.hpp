@@ -33,6 +33,7 @@ inline const target* const all_targets[] = {&frames,
                                             &presence_updates,
                                             &webhook_answers,
                                             &raft_records,
+                                            &member_records,
                                             &wk_yaml};
 
 } // namespace jindou::fuzz

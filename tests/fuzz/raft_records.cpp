@@ -74,7 +74,12 @@ private:
     return {{},
             {{state, {}}},
             std::make_shared<id_generator>(1, 0),
-            {1, 1, {1, 2, 3}, 1, 0, std::make_shared<cache_validity>()}};
+            {1,
+             1,
+             {{1, "a", 1}, {2, "b", 1}, {3, "c", 1}},
+             1,
+             0,
+             std::make_shared<cache_validity>()}};
   }
 
   unsigned pick(unsigned n) {

@@ -3,7 +3,7 @@ set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    presence_updates raft_records wk_yaml
+    member_records presence_updates raft_records wk_yaml
     proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
@@ -41,12 +41,12 @@ set(decoders
 list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp
-     configs/scalar.cpp configs/strict_load.cpp configs/value.cpp
+     configs/scalar.cpp configs/strict_load.cpp configs/time_of_day.cpp configs/value.cpp
      configs/wk_settings.cpp configs/wk_yaml.cpp)
 list(APPEND decoders
      actors/inspection/port/envelope.cpp cluster/link/basp/basp_reader.cpp
      cluster/link/frame.cpp cluster/link/handshake.cpp cluster/link/peer_transport.cpp
-     cluster/link/admission.cpp cluster/link/link_setup.cpp messages/peers/member_list.cpp
+     cluster/link/admission.cpp cluster/link/link_setup.cpp
      cluster/link/inbound.cpp cluster/link/outbound.cpp messages/peers/peer_address.cpp)
 list(APPEND decoders
      messages/basics/channel_id.cpp messages/log/command.cpp messages/basics/errc.cpp

@@ -43,6 +43,7 @@ extern const target webhook_answers;
 extern const target config;
 extern const target wk_yaml;
 extern const target raft_records;
+extern const target member_records;
 extern const target records;
 extern const target log_tail;
 extern const target apply_log;
