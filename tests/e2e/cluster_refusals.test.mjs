@@ -66,9 +66,14 @@ function strangers() {
   before(async () => {
     c = await Cluster.plan(small);
     await Promise.all([c.node(1).run(), c.node(2).run()]);
-    await c.node(1).ready();
-    assert.match((await c.node(1).readiness()).text, /missing.*node 3/);
-    assert.match((await c.node(2).readiness()).text, /not yet a member/);
+    for (const x of [c.node(1), c.node(2)]) {
+      await eventually(async () => /a new cluster waits for node 3/
+        .test((await x.readiness()).text), 'the reason', 30_000);
+      assert.equal((await x.readiness()).status, 503);
+    }
+    // The configured members must be equal until there is a member list.
+    await refused(c, (x) => { x.members = x.members.replace('2@', '4@'); },
+      /node 1 has \(1, 2, 3\), node 3 has \(1, 4, 3\)/);
     await c.node(1).stop();
     copy(c.node(1).dataFolder, at('before-founding'));
     await c.run();
@@ -82,9 +87,10 @@ function strangers() {
   test('of another cluster', () => refused(c, (x) => { x.clusterId = 'west'; },
     /cluster.id differs: node 1 has "e2e", node 3 has "west"/));
 
-  test('with another list', () => refused(c,
-    (x) => { x.members = x.members.replace('2@', '4@'); },
-    /node 1 has \(1, 2, 3\), node 3 has \(1, 4, 3\)/));
+  test('that the member list does not name', () => refused(c, (x) => {
+    x.id = 4;
+    x.members = x.members.replace('3@', '4@');
+  }, /node 4 is no member.*`member add 4 HOST:PORT`/));
 
   test('with the id of a member', () => refused(c, (x) => { x.id = 2; },
     /node 2 .* another node has its id/));
@@ -124,20 +130,21 @@ function strangers() {
     await c.node(3).stop();
     await refused(c, (x) => copy(at('third'), x.dataFolder),
       /node 3 was rolled back/);
-    await refused(c, () => {}, /node 3 has lost its data/);
+    await refused(c, () => {}, /node 3 has lost its data.*`member replace 3`/);
     await c.run();
   });
 
-  test('in place of the bootstrap node, which exits', async () => {
+  test('in place of the bootstrap node, which waits', async () => {
     const founder = c.node(1);
     await founder.stop();
     copy(at('before-founding'), founder.dataFolder);
     for (const words of [/node 1 was rolled back/, /node 1 has lost its data/]) {
-      await founder.run().catch(() => {});
+      await founder.run();
       await founder.says(words);
-      assert.equal((await founder.ended).code, 78);
       await eventually(() => words.test(c.node(2).output + c.node(3).output),
         'the reason at a member');
+      assert.equal((await founder.readiness()).status, 503);
+      await founder.stop();
       for (const name of ['db', 'db-wal', 'db-shm', 'made'])
         rmSync(join(founder.dataFolder, `store.${name}`), { force: true });
     }
@@ -201,8 +208,10 @@ async function releasedDirectory(t) {
     x.clusterId = first.address(/belongs to cluster (\S+),/);
   await first.run();
   await first.ready();
-  await refused(c, (x) => { x.clusterId = first.clusterId; },
-    /give node 3 a copy first/);
+  await first.stop();
+  copy(first.dataFolder, at('alone'));
+  await first.run();
+  await first.ready();
   const done = [
     call(first, `--http.addr=${first.http}`, `--monitor.addr=${first.monitor}`,
       `--backup-to=${at('backup')}`),
@@ -216,6 +225,11 @@ async function releasedDirectory(t) {
   assert.equal((await cem.login(c.node(2).tcp)).reason, 1);
   assert.equal((await cem.send('good morning', 'ann')).seq,
     read.messages['ann and cem'].length + 1);
+  // In this copy the first node is the only voter, so it would serve alone.
+  copy(at('alone'), first.dataFolder);
+  await first.run().catch(() => {});
+  await first.says(/\[founder-rolled-back\]/);
+  assert.equal((await first.ended).code, 78);
 }
 
 // These tests run in parallel, because each has its own cluster and mostly
