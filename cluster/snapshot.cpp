@@ -39,7 +39,8 @@ std::string_view absence_of(const roster& all, const peer_node& p,
     const auto& row = p.last.rows[group.id];
     if (!is_learner(x) && !votes(x, p.replicas[group.id]))
       return "is no voter yet";
-    if (!x.quarantined && row.raft.term == 0)
+    // A replica clears the rows of its peers while it receives a snapshot.
+    if (!x.quarantined && !x.frozen && !is_learner(x) && row.raft.term == 0)
       return "has set a replica aside";
     // If no node has a read lease, the group lacks a leader, and no single
     // member is to blame.
