@@ -4,6 +4,7 @@ import { describe, it } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { campaign } from './campaign.mjs';
+import { order } from './operator.mjs';
 
 const calm = () => sleep(1_500);
 
@@ -18,6 +19,12 @@ async function lyingDisks(rig) {
 async function killOne(rig) {
   await calm();
   await rig.nodes[0].kill();
+}
+
+async function removeOne(rig) {
+  const node = rig.nodes.pop();
+  await order(rig.nodes[0], `member remove ${node.id}`);
+  await node.ended;
 }
 
 /** Makes the disks so slow that proposals time out and commit later. */
@@ -37,7 +44,7 @@ const cases = [
   [['V2', 'V4', 'V8'], 'duplicates-in-memory', killOne],
   [['V6'], 'expired-is-busy', hangingDisks],
   [['V9'], 'presence-dropped', calm],
-  [['V10'], 'never-founds', calm],
+  [['V10'], 'removed-still-votes', removeOne],
   [['V11'], 'in-force-when-committed', slowNode],
 ];
 

@@ -57,7 +57,7 @@ class Campaign {
     await load.settle();
     await twins;
     await this.inTheEnd(() => this.presence());
-    if (name === 'rolling restart' && history.totals.errors !== errors)
+    if (name.startsWith('rolling') && history.totals.errors !== errors)
       history.violations.push('R a client has got an error');
     history.tally(name);
     // Some rounds have few writes. Under constant writes, a candidate that must
@@ -65,8 +65,8 @@ class Campaign {
     load.quiet = dice.chance(0.25);
   }
 
-  async run(rounds, say) {
-    await roughFounding(this.rig, this.dice);
+  async run(rounds, begin, say) {
+    await begin(this.rig, this.dice);
     await this.rig.heal();
     await this.load.start();
     for (const [i, [name, fault]] of rounds.entries()) {
@@ -83,14 +83,16 @@ class Campaign {
 
 /**
  * Runs `rounds`, which are pairs of a name and a failure function, and returns
- * the recorded history. The logs of the nodes are saved in build/logs.
+ * the recorded history. `begin` runs before the load starts. `plan` is for
+ * `Rig.plan`. The logs of the nodes are saved in build/logs.
  */
-export async function campaign({ rounds, seed, mutant, patienceMs = 20_000,
-  say = () => {} }) {
-  const rig = await Rig.plan(mutant);
+export async function campaign({ rounds, seed, patienceMs = 20_000,
+  begin = roughFounding, pauseMs = 150, say = () => {}, ...plan }) {
+  const rig = await Rig.plan(plan);
   const x = new Campaign(rig, seed, patienceMs);
+  x.load.pauseMs = Number(process.env.JINDOU_CLUSTER_PAUSE_MS ?? pauseMs);
   try {
-    await x.run(rounds, say);
+    await x.run(rounds, begin, say);
   } catch (e) {
     x.history.violations.push(`L ${e.stack}`);
   } finally {

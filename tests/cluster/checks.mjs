@@ -112,6 +112,17 @@ export function* checkChannel(channel, ofNodes, sessions) {
       yield* heard(channel, rows, x, sent);
 }
 
+/** Returns the sorted replica ids of the voters in a stored membership. */
+function votersOf(hex) {
+  const res = [];
+  const bytes = Buffer.from(hex, 'hex');
+  // See messages/raft/membership.cpp for the format.
+  for (let at = 11; at < bytes.length; at += 13)
+    if (bytes[at + 12] === 0)
+      res.push(bytes.readBigUInt64LE(at));
+  return res.sort();
+}
+
 /**
  * Checks V8 and V10 on the result of `Rig.replicas`. Call it only when no node
  * reports a member as missing.
@@ -119,13 +130,13 @@ export function* checkChannel(channel, ofNodes, sessions) {
 export function* checkReplicas(ofNodes) {
   for (const [group, first] of ofNodes[0].entries()) {
     const all = ofNodes.map((x) => x[group]);
-    const ids = all.map((x) => x.id.match(/../g).reverse().join(''));
+    const ids = all.map((x) => BigInt(`0x${x.id}`)).sort();
     if (all.some((x) => x.applied !== first.applied))
       yield `L3 group ${group} stands at ${all.map((x) => x.applied)}`;
     else if (all.some((x) => x.digest !== first.digest))
       yield `V8 group ${group} has the digests ${all.map((x) => x.digest)}`;
-    if (!all.every((x) => ids.every((id) => x.members.includes(id))))
-      yield `V10 a member of group ${group} is no voter`;
+    if (all.some((x) => `${votersOf(x.members)}` !== `${ids}`))
+      yield `V10 the voters of group ${group} are not the members`;
   }
 }
 

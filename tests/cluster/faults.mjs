@@ -1,6 +1,8 @@
 // The failures that a round of the campaign can inject. `Rig.heal` ends them.
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { add, mayStop, remove, replace } from './operator.mjs';
+
 /**
  * Waits for the length of a failure. It is usually near the election timeout,
  * and sometimes longer than every request deadline.
@@ -85,9 +87,28 @@ export const faults = {
 
   async 'rolling restart'(rig, dice) {
     for (const x of dice.shuffle(rig.nodes)) {
+      await mayStop(x, x);
       await x.stop();
       await rig.heal();
     }
+  },
+
+  async 'wipe and replace'(rig, dice) {
+    const node = dice.pick(rig.nodes);
+    await node.kill();
+    await replace(rig, node);
+  },
+
+  /**
+   * Takes the last node, because no node connects to it. For another node, the
+   * address in `member add` would bypass the proxies.
+   */
+  async 'remove and add'(rig, dice) {
+    const node = rig.all.at(-1);
+    if (dice.chance(0.5))
+      await node.kill();
+    await remove(rig, node);
+    await add(rig, node);
   },
 };
 

@@ -64,6 +64,12 @@ export class Machine {
     return lost;
   }
 
+  /** Forgets the unsynced writes, because their files have been deleted. */
+  forgetWrites() {
+    for (const name of ['store.db', 'store.db-wal'])
+      rmSync(join(this.folder, `${name}.undo`), { force: true });
+  }
+
   discard() {
     rmSync(this.folder, { recursive: true, force: true });
   }

@@ -1,7 +1,7 @@
-// A cluster of three real nodes whose clocks, disks and links can be made to
-// fail.
+// A cluster of real nodes whose clocks, disks and links can be made to fail.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Cluster, membersAt } from '../e2e/support/cluster.mjs';
@@ -29,22 +29,34 @@ export class Dice {
   }
 }
 
+/** Returns the rows of an SQL query on the store of `node`. */
+export const query = (node, sql) => JSON.parse(execFileSync('sqlite3', [
+  '-readonly', '-json', '-cmd', '.timeout 5000',
+  join(node.dataFolder, 'store.db'), sql]));
+
 export class Rig {
   links = [];
   /** The log output of the earlier runs of the nodes. */
   logs = '';
+  /** All nodes, including those that are not members now. */
+  all = [];
+  /** The nodes that are members. `heal` starts them and the checks read them. */
+  nodes = [];
 
   /**
    * Prepares the nodes without starting them. `mutant` optionally names a
-   * deliberate bug that all nodes get.
+   * deliberate bug that all nodes get. The first `size` nodes are the members.
+   * The `spares` can be added later. With `direct`, the links have no proxies.
    */
-  static async plan(mutant) {
+  static async plan({ mutant, options = [], size = 3, spares = 0, direct }) {
     const res = new Rig();
-    res.cluster = await Cluster.plan(['--storage.reserve-bytes=0']);
-    res.nodes = res.cluster.nodes;
-    for (const node of res.nodes) {
-      const addresses = [...res.cluster.addresses];
-      for (const lower of res.nodes.slice(0, node.id - 1)) {
+    res.cluster = await Cluster.plan(
+      ['--storage.reserve-bytes=0', ...options], size + spares);
+    res.all = res.cluster.nodes;
+    res.nodes = res.all.slice(0, size);
+    for (const node of res.all) {
+      const addresses = res.cluster.addresses.slice(0, Math.max(size, node.id));
+      for (const lower of res.all.slice(0, direct ? 0 : node.id - 1)) {
         res.links.push(await LinkProxy.open(node, lower));
         addresses[lower.id - 1] = res.links.at(-1).address;
       }
@@ -79,6 +91,13 @@ export class Rig {
     node.starting = false;
   }
 
+  /** Empties the data directory of a stopped node, as a new disk would. */
+  wipe(node) {
+    for (const name of readdirSync(node.dataFolder))
+      rmSync(join(node.dataFolder, name), { recursive: true });
+    node.machine.forgetWrites();
+  }
+
   /** Ends all failures and waits until all nodes are ready. */
   async heal() {
     for (const x of this.links)
@@ -87,24 +106,23 @@ export class Rig {
       x.machine.set({});
       return x.running ? x.child.kill('SIGCONT') : this.start(x);
     }));
-    await this.cluster.ready();
+    for (const x of this.nodes)
+      await x.ready(true);
   }
 
   /** Reads each group's applied index, digest and members from every store. */
   replicas() {
-    return this.nodes.map((x) => JSON.parse(execFileSync('sqlite3', [
-      '-readonly', '-json', '-cmd', '.timeout 5000',
-      join(x.dataFolder, 'store.db'),
+    return this.nodes.map((x) => query(x,
       `SELECT grp, applied, printf('%x', digest) AS digest,
          printf('%016X', replica_id) AS id, hex(members) AS members
-       FROM replica JOIN cut USING (rep) ORDER BY grp`])));
+       FROM replica JOIN cut USING (rep) ORDER BY grp`));
   }
 
   async discard() {
     await this.cluster.discard();
     for (const x of this.links)
       x.close();
-    for (const x of this.nodes) {
+    for (const x of this.all) {
       this.logs += `-- node ${x.id}\n${x.output}`;
       x.machine.discard();
     }

@@ -50,9 +50,9 @@ export class Session extends Client {
       return undefined;
     const attempt = { session: this, start: performance.now() };
     message.attempts.push(attempt);
-    const { text, channel } = message;
-    this.socket.write(this.sendFrame(text, channel.idFor(this.uid), channel.type,
-      { clientMsgNo: text }));
+    const { text, channel, padding = '' } = message;
+    this.socket.write(this.sendFrame(text + padding, channel.idFor(this.uid),
+      channel.type, { clientMsgNo: text }));
     const ack = await new Promise((done) => this.waiting.set(this.lastSeq, done));
     Object.assign(attempt, ack, { end: performance.now() });
     if (ack?.reason === 1)

@@ -6,13 +6,15 @@ import { eventually } from '../e2e/support/node_process.mjs';
 import { Session } from './session.mjs';
 
 const talkers = ['ann', 'ben', 'cat', 'dan', 'eve', 'fay'];
-const guests = ['guest1', 'guest2', 'guest3'];
+const guests = [1, 2, 3, 4, 5].map((x) => `guest${x}`); // one for each node;
 const [success, denied] = [1, 4];
 const unansweredMax = 24;
 
 export class Workload {
   stopping = false;
   abandoned = false;
+  /** The longest pause between two steps of a user. */
+  pauseMs;
   sessions = new Map(); // uid -> promise of its session
   gates = new Map(); // node -> the group whose deny list it changes
   unanswered = new Set();
@@ -42,21 +44,20 @@ export class Workload {
 
   async start() {
     const [node] = this.rig.nodes;
-    await node.addUsers(...talkers, ...guests);
+    await Promise.all([...talkers, ...guests].map((x) => node.addUsers(x)));
     await node.must('/user/token',
       { uid: 'twin', token: 'twin-token', device_flag: 1, device_level: 1 });
-    for (const [i, uid] of talkers.entries()) {
-      await this.newGroup(talkers);
+    await Promise.all(talkers.map(() => this.newGroup(talkers)));
+    for (const [i, uid] of talkers.entries())
       this.history.newChannel([uid, talkers.at(i - 1)]);
-    }
     this.chats = [...this.history.channels];
     const steps = [...talkers.map((x) => () => this.talk(x)),
-      ...this.rig.nodes.flatMap((x) =>
+      ...this.rig.all.flatMap((x) =>
         [() => this.banOrPardon(x), () => this.readNewest(x)])];
     this.loops = steps.map(async (step) => {
       while (!this.stopping) {
         await step();
-        await sleep(this.dice.between(5, this.quiet ? 2_000 : 150));
+        await sleep(this.dice.between(5, Math.max(this.quiet ? 2_000 : 0, this.pauseMs)));
       }
     });
   }

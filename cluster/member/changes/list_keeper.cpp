@@ -1,6 +1,7 @@
 #include "cluster/member/changes/list_keeper.hpp"
 
 #include "cluster/member/changes/list_edit.hpp"
+#include "messages/basics/mutant.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -147,6 +148,7 @@ bool list_keeper::advance(listed_member& x) {
 
 /// True if all groups have committed a membership without `node`.
 bool list_keeper::is_removed(node_id node) const {
+  JINDOU_MUTANT_POINT("removed-still-votes", return true);
   auto lacks_node = [&](const hosted_replica* x) {
     const auto& self = x->core.shared();
     return views_.has_read_lease(x->group())

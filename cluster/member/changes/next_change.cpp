@@ -1,5 +1,7 @@
 #include "cluster/member/changes/next_change.hpp"
 
+#include "messages/basics/mutant.hpp"
+
 #include <algorithm>
 
 namespace jindou::cluster {
@@ -16,6 +18,7 @@ bool is_wanted(const node_facts& x) {
 /// lost voter stays until its successor has arrived, so that the operator can
 /// still cancel the replacement.
 bool is_obsolete(const raft::member& m, const node_facts& x) {
+  JINDOU_MUTANT_POINT("removed-still-votes", return false);
   return x.state == member_state::leaving
          || (x.replica != 0 && x.replica != m.id)
          || (m.role == raft::member_role::learner && !is_wanted(x));
