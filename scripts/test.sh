@@ -73,9 +73,10 @@ stage_clients() {
   run_clients build
 }
 
-# Three real nodes through each kind of fault, once.
+# Real clusters through each kind of failure, once, and through member changes.
 stage_cluster() {
   timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
+  timeout 300 node --test tests/cluster/members.test.mjs
 }
 
 run_stage() {
