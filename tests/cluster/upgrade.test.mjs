@@ -1,0 +1,82 @@
+// Upgrades a cluster of release 0.2.0 under load. JINDOU_OLD_BIN_DIR names the
+// directory with the programs of that release. `make upgrade-test` sets it.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { binFolder } from '../e2e/support/node_process.mjs';
+import { ask } from '../e2e/support/shell.mjs';
+import { mayStop, membersAgree, order, replace, retry } from './operator.mjs';
+import { query } from './rig.mjs';
+import { groupsWith, lengthenDataLogs, scenario } from './scenario.mjs';
+
+assert.ok(process.env.JINDOU_OLD_BIN_DIR, 'run `make upgrade-test`');
+const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
+  .map((x) => join(x, 'jindou-node'));
+
+const begin = (rig) => rig.nodes.forEach((x) => { x.program = older; });
+
+const formats = (rig) =>
+  rig.nodes.map((x) => query(x, 'PRAGMA user_version')[0].user_version);
+
+/** Returns a step that restarts the nodes `ids` in turn with `program`. */
+const roll = (program, ...ids) => async (rig) => {
+  for (const node of ids.map((x) => rig.all[x - 1])) {
+    // Release 0.2.0 does not have `member can-stop`.
+    const upgraded = rig.nodes.find((x) => x.program === newer);
+    if (upgraded)
+      await mayStop(upgraded, node);
+    await node.stop();
+    node.program = program;
+    await rig.heal();
+  }
+};
+
+// In a step whose name starts with "rolling", no client may get an error.
+test('scenario 10: nodes go forward and back in any order until finalized', () =>
+  scenario('upgrade', { begin }, {
+    'rolling forward, two nodes': roll(newer, 1, 2),
+    async 'too early'(rig) {
+      await assert.rejects(ask(rig.nodes[0], 'upgrade finalize'),
+        /node 3 still runs an older version/);
+      await assert.rejects(ask(rig.nodes[0], 'member remove 3'),
+        /only after the upgrade is finalized/);
+    },
+    'rolling forward, the last node': roll(newer, 3),
+    'rolling back': roll(older, 2, 1, 3),
+    'rolling forward again': roll(newer, 3, 1, 2),
+    async 'rolling on to the new level'(rig) {
+      assert.deepEqual(formats(rig), [6, 6, 6]);
+      await ask(rig.nodes[1], 'upgrade finalize');
+      await membersAgree(rig);
+      await retry(() => assert.deepEqual(formats(rig), [7, 7, 7]));
+    },
+    async 'rolling back too late'(rig) {
+      const [node] = rig.nodes;
+      await mayStop(node, node);
+      await node.stop();
+      node.program = older;
+      await assert.rejects(rig.start(node), /schema 7/);
+      assert.notEqual(node.exit.code, 0);
+      Object.assign(node, { program: newer, exit: undefined });
+      await rig.start(node);
+    },
+  }));
+
+test('scenario 11: a disk is lost in the middle of an upgrade', () =>
+  scenario('upgrade-lost-disk', { begin }, {
+    fill: (rig) => lengthenDataLogs(rig.nodes[0]),
+    'rolling forward, two nodes': roll(newer, 2, 3),
+    async 'lose the last old node'(rig) {
+      const [one, two] = rig.nodes;
+      await one.kill();
+      await retry(() =>
+        assert.rejects(ask(two, 'upgrade finalize'), /--without 1/));
+      await order(two, 'upgrade finalize --without 1');
+      one.program = newer;
+      await replace(rig, one);
+      assert.deepEqual(groupsWith(one, 'snapshot-installed'), [1, 2]);
+      assert.deepEqual(formats(rig), [7, 7, 7]);
+    },
+    'rolling restart': roll(newer, 2),
+  }));
