@@ -82,10 +82,14 @@ void snapshot_receiver::watch(group_id group, transfer& x) {
   const auto* source = roster_.peer_of(x.source);
   if (source == nullptr || roster_.leaving())
     return end(group, errc::none);
+  const auto* leader = leader_of(group);
   if (source->heartbeats.alive())
     x.stalled_ticks = 0;
-  else if (leader_of(group) != nullptr
-           && ++x.stalled_ticks > source_silence_ticks)
+  else if (leader != nullptr && ++x.stalled_ticks > source_silence_ticks)
+    return end(group, errc::unavailable);
+  // A source whose disk hangs still sends heartbeats, but no chunks.
+  if (x.stage == stage::requested && leader != nullptr && leader != source
+      && ++x.unanswered_ticks > source_silence_ticks)
     return end(group, errc::unavailable);
   if (x.stage == stage::requested
       && (x.epoch != source->stream.link().epoch
@@ -169,6 +173,7 @@ void snapshot_receiver::on_response(const peer_node& from, chunk_response x) {
       && (x.chunk.index != of.last->chunk.index
           || x.chunk.term != of.last->chunk.term))
     return end(group, errc::corrupt);
+  of.unanswered_ticks = 0;
   auto size = x.chunk.bytes.size();
   rate_.settle(of.request.bytes, size, roster_.now.steady);
   roster_.total.snapshot_bytes_received += size;

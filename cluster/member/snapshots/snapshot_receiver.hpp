@@ -70,6 +70,8 @@ private:
     std::int64_t requested_at = 0;
     /// Counts while the source is silent and another member could send.
     unsigned stalled_ticks = 0;
+    /// Counts while a request is open and another member leads the group.
+    unsigned unanswered_ticks = 0;
     /// The last response, without its bytes.
     std::optional<chunk_response> last = {};
     /// The number of disk writes that must be durable before the install.
