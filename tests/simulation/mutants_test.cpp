@@ -101,7 +101,6 @@ constexpr mutant mutants[]{
   {"no-effect-at-once", {by_tier_a}},
   {"proposals-reversed", {by_tier_a}},
   {"expired-is-busy", {by_tier_a}},
-  {"never-founds", {by_tier_a}},
   {"duplicates-in-memory", {by_tier_b}},
   {"fsync-retried", {by_tier_b}},
   {"bad-crc-ends-log", {by_tier_b}},

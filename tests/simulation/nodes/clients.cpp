@@ -53,7 +53,7 @@ void clients::act() {
   const auto& plan = env_.time.plan;
   // Requests come in bursts, so that several share a proposal queue or a frame.
   env_.time.within(chance.percent(25) ? 3 : plan.call_gap, act_);
-  auto& at = machines_[chance.between(0, plan.nodes - 1)];
+  auto& at = machines_[chance.between(0, machines_.size() - 1)];
   auto group = static_cast<group_id>(chance.between(0, plan.groups - 1));
   if (!active || !at.listens() || (strict && !at.ready() && !at.stopping()))
     return;

@@ -84,7 +84,7 @@ private:
   std::deque<call> again_;
   // Each node's cached copy of each group's channel, by node id and then by
   // group.
-  std::array<std::vector<cached_view>, 6> views_;
+  std::array<std::vector<cached_view>, node_slots> views_;
 };
 
 } // namespace jindou::sim::nodes

@@ -1,5 +1,6 @@
 #include "tests/simulation/nodes/cluster_world.hpp"
 
+#include "tests/simulation/nodes/administrator.hpp"
 #include "tests/simulation/nodes/clients.hpp"
 #include "tests/simulation/nodes/nemesis.hpp"
 #include "tests/simulation/report.hpp"
@@ -24,8 +25,9 @@ public:
       env_.logs.emplace_back(time_, g);
       env_.ledgers.emplace_back(time_, g);
     }
-    for (node_id id = 1; id <= plan_.nodes; ++id)
+    for (node_id id = 1; id <= plan_.nodes + plan_.spares; ++id)
       machines_.emplace_back(env_, id);
+    administrator_.begin();
     env_.delicate
       = [this](node_id node, group_id group) { provoke(node, group); };
   }
@@ -39,7 +41,7 @@ public:
     expect_history();
     if (plan_.idle != 0)
       expect_quiet();
-    if (plan_.end == ending::store_ruined)
+    if (plan_.end == ending::store_ruined && members() > 2)
       ruin_a_store();
     return {time_.steps(), elections(),   clients_.acknowledged,
             time_.now(),   time_.trace(), time_.seen};
@@ -78,7 +80,8 @@ private:
   }
 
   void suffer() {
-    while (time_.now() < plan_.duration) {
+    // The failures last longer if the administrator has not finished.
+    while (time_.now() < plan_.duration * (administrator_.done() ? 1 : 2)) {
       time_.pass(time_.chance.between(1, plan_.trouble_gap));
       exploit(nemesis_.strike());
     }
@@ -90,11 +93,12 @@ private:
   }
 
   void leave_ill() {
-    expect_voters(); // The bootstrap needs all nodes, so it must finish first.
-    if (plan_.end == ending::link_cut)
+    // The bootstrap and the member changes need all nodes.
+    expect_voters();
+    if (plan_.end == ending::link_cut && members() > 2)
       nemesis_.part_for_good();
     else
-      for (auto n = plan_.nodes / 2; n > 0; --n)
+      for (auto n = (members() - 1) / 2; n > 0; --n)
         nemesis_.break_for_good(nemesis_.anybody());
     // Wait until half-open connections have been replaced. The healthy nodes
     // are only just a majority, so all links between them must work.
@@ -123,17 +127,21 @@ private:
   }
 
   /// Corrupts or erases the store of one node, and checks that the others keep
-  /// serving. It never picks the bootstrap node, because that node would create
-  /// a new cluster on an empty disk.
+  /// serving.
   void ruin_a_store() {
-    auto& x = machines_[time_.chance.between(1, plan_.nodes - 1)];
+    auto& x = nemesis_.anybody();
     x.broken = true;
     x.kill(time_.now(), false);
     x.threads().ruin();
     time_.pass(1000);
     probe(&clients::send);
-    require(x.ready() || !machines_[0].host().snapshot().missing.empty(),
-            "V10: a member that takes no part is named as missing");
+    await(30'000, "L3: a quarantined replica is rebuilt",
+          [&] { return !x.threads().has_quarantined_replica(); });
+    await(5000, "V10: a member that takes no part is named as missing", [&] {
+      return x.ready() || everywhere([](machine& other, group_id) {
+               return !other.host().snapshot().missing.empty();
+             });
+    });
   }
 
   // -- checks after the failures ----------------------------------------------
@@ -148,16 +156,26 @@ private:
   }
 
   void expect_voters() {
+    await(plan_.outage + 60'000, "L6: every job of the administrator finishes",
+          [this] { return administrator_.done(); });
     await(
       plan_.outage + 10'000, "V10: every listed node becomes a voter", [this] {
         return plan_.nodes == 1 || everywhere([this](machine& x, group_id g) {
-                 return env_.logs[g].has_bootstrap_entry(x.id());
+                 return g != 0 || administrator_.is_settled(x);
                });
       });
   }
 
   void expect_recovery() {
     clients_.active = false;
+    if (!administrator_.done())
+      expect_voters();
+    // A transfer from a failed node takes 10 s to move to another one.
+    await(20'000, "L3: snapshots come to an end", [this] {
+      return everywhere([](machine& x, group_id g) {
+        return g != 0 || !x.up() || !x.receives_snapshot();
+      });
+    });
     expect_service();
     expect_voters();
     await(30'000, "L2: every call ends", [this] { return clients_.idle(); });
@@ -173,7 +191,7 @@ private:
   void expect_equal_states() {
     await(60'000, "L3: all apply everything within 60 s", [this] {
       return everywhere([this](machine& x, group_id g) {
-        return x.up()
+        return x.up() && x.host().core_of(g) != nullptr
                && x.host().core_of(g)->applied_index()
                     == env_.logs[g].committed()
                && !x.host().store_full()
@@ -210,7 +228,7 @@ private:
     auto before = elections();
     env_.net.frames = env_.net.bytes = 0;
     time_.pass(plan_.idle);
-    auto frames_max = plan_.idle / 1000 * 30 * plan_.nodes * (plan_.nodes - 1);
+    auto frames_max = plan_.idle / 1000 * 30 * members() * (members() - 1);
     auto bytes_max = frames_max * (100 + 100 * plan_.groups);
     require(env_.net.bytes <= bytes_max
               && env_.net.frames
@@ -243,7 +261,7 @@ private:
 
   bool everywhere(const std::function<bool(machine&, group_id)>& holds) {
     for (auto& x : machines_)
-      for (group_id g = 0; g < plan_.groups && !x.broken; ++g)
+      for (group_id g = 0; g < plan_.groups && !x.broken && !x.off(); ++g)
         if (!holds(x, g))
           return false;
     return true;
@@ -253,6 +271,10 @@ private:
              const std::function<bool()>& reached) {
     for (auto end = time_.now() + most; !reached(); time_.pass(25))
       require(time_.now() < end, rule);
+  }
+
+  std::size_t members() const {
+    return env_.list ? env_.list->all.size() : plan_.nodes;
   }
 
   std::uint64_t elections() const {
@@ -278,6 +300,7 @@ private:
   std::deque<machine> machines_;
   clients clients_{env_, machines_};
   nemesis nemesis_{env_, machines_};
+  administrator administrator_{env_, machines_, nemesis_};
   failure_context where_;
 };
 

@@ -20,6 +20,8 @@ struct environment {
   /// rules, and `ledgers` check the responses to clients.
   std::vector<log_checker> logs{};
   std::vector<ledger> ledgers{};
+  /// The newest member list that any node has applied, or null.
+  member_list_ptr list{};
 
   /// Callbacks to the clients. `answered` delivers the response to a proposal.
   /// `turned` reports that a Raft host has run and may have a new read lease.

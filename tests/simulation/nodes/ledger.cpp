@@ -84,8 +84,11 @@ void ledger::applied(byte_span record, const command::applied& result) {
   auto head = record::peek(record);
   time_.mark("no-op for an expired proposal",
              head.kind == record::kind::noop && head.proposal != 0);
+  level_ = level_in(record).value_or(level_);
   if (head.kind != record::kind::command || result.error == errc::unknown)
     return;
+  if (auto list = member_list_in(record))
+    return listed(*list, result.error);
   auto what = command::decode(record);
   require(what && result.error == errc::none,
           "V7: the log has what was proposed");
@@ -97,6 +100,17 @@ void ledger::applied(byte_span record, const command::applied& result) {
       view_ = head.index;
     carried_out(put->flags >> flag_bits, result).view = view_;
   }
+}
+
+/// Checks the result of an entry that stores a member list. At the first level,
+/// it must be that of release 0.2.0, which stores any value.
+void ledger::listed(const member_list& x, errc error) {
+  auto is_next = x.version == list_version_ + 1;
+  time_.mark("member list conflict", !is_next);
+  require((error == errc::none) == (is_next || level_ == first_feature_level),
+          "V8: the level of the group decides whether a list is stored");
+  if (error == errc::none)
+    list_version_ = x.version;
 }
 
 ledger::attempt_row& ledger::carried_out(std::size_t attempt,

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "messages/log/command_parts.hpp"
+#include "messages/peers/member_list.hpp"
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/state.hpp"
 #include "tests/simulation/nodes/timeline.hpp"
 
@@ -98,6 +100,7 @@ private:
   };
 
   attempt_row& carried_out(std::size_t attempt, const command::applied& result);
+  void listed(const member_list& x, errc error);
   void stored(message_row& x, const command::applied& result,
               std::uint32_t crc);
 
@@ -110,9 +113,11 @@ private:
   std::vector<stored_row> history_{1};
   // For each node id, the serial number of the node's last applied record. It
   // is used to check that a node's proposals are applied in order.
-  std::array<std::size_t, 6> last_attempt_{};
+  std::array<std::size_t, node_slots> last_attempt_{};
   message_seq last_acknowledged_ = 0;
   log_index view_ = 0, view_required_ = 0;
+  feature_level level_ = first_feature_level;
+  std::uint64_t list_version_ = 0;
 };
 
 } // namespace jindou::sim::nodes

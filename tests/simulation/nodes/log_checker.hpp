@@ -29,11 +29,24 @@ public:
 
   void started(node_id node, const storage::replica_start& found);
 
-  /// Records that the node's replica is lost or was taken out of service as
-  /// corrupt (quarantined). After that, the node must not vote or store entries
-  /// in this group (rule I12).
-  void retired(node_id node) {
-    replicas_[node].retired = true;
+  /// Checks a snapshot that the store of `node` has installed.
+  void installed(node_id node, const storage::replica_start& found);
+
+  /// Records a failed installation with an unknown outcome.
+  void install_failed(node_id node) {
+    nodes_[node].maybe_installed = true;
+  }
+
+  /// Records that the node's replica is corrupt. No snapshot may continue it
+  /// under the same id (rule I12).
+  void quarantined(node_id node) {
+    replica_on(node).quarantined = true;
+  }
+
+  /// Sets whether the node runs on a data directory that no administrator has
+  /// asked the cluster to accept. It must then store nothing (rule I12).
+  void exclude(node_id node, bool excluded) {
+    nodes_[node].excluded = excluded;
   }
 
   /// Checks the state of a node's Raft core against the consensus rules. It is
@@ -49,10 +62,9 @@ public:
     return commits_.size() - 1;
   }
 
-  /// Returns true if the disk of `node` has the bootstrap entry, the membership
-  /// entry that makes all nodes voters.
-  bool has_bootstrap_entry(node_id node) const {
-    return replicas_[node].disk.bootstrap != 0;
+  /// Returns the newest committed membership.
+  const raft::membership& members() const {
+    return members_;
   }
 
   std::uint64_t elections() const {
@@ -66,7 +78,6 @@ private:
     raft::hard_state vote{1, 0};
     // The CRC of each entry, by log index.
     std::vector<std::uint32_t> log{0, 0};
-    log_index bootstrap = 0;
 
     void execute(const log_job& job);
     bool equals(const storage::replica_start& found) const;
@@ -81,7 +92,15 @@ private:
     std::vector<log_job> maybe_written;
     raft::view view;
     log_index applied = 1;
-    bool retired = false;
+    /// The last entry of the newest installed snapshot.
+    log_index snapshot = 1;
+    bool quarantined = false;
+  };
+
+  struct node_row {
+    /// The replica that the node's store has now.
+    raft::replica_id replica = 0;
+    bool excluded = false, maybe_installed = false;
   };
 
   struct commit {
@@ -90,11 +109,21 @@ private:
   };
 
   void check_leader(node_id node, const raft::core& core);
-  void check_commit(const raft::entry& x, term_t term);
+  void check_commit(const raft::core& core, log_index index);
+  void check_members(const raft::membership& next);
+  void check_digest(const storage::replica_start& found) const;
+  bool on_quorum(const raft::membership& of, log_index index) const;
+
+  replica& replica_on(node_id node) {
+    return replicas_[nodes_[node].replica];
+  }
 
   timeline& time_;
   group_id group_;
-  std::array<replica, 6> replicas_; // Indexed by node id.
+  std::array<node_row, node_slots> nodes_;
+  /// All replicas that have ever existed. What a lost replica has acknowledged
+  /// still counts for a commit.
+  std::map<raft::replica_id, replica> replicas_;
   std::map<term_t, node_id> leaders_;
   /// Maps an entry's (index, term) to its CRC and the CRC of the previous
   /// entry.
@@ -103,8 +132,7 @@ private:
   // The checksum of the applied state after each entry, by log index. All
   // replicas must compute the same value.
   std::vector<std::uint64_t> digests_{0, 0};
-  bool bootstrap_committed_
-    = false; // True if the bootstrap entry has been committed.
+  raft::membership members_;
 };
 
 } // namespace jindou::sim::nodes

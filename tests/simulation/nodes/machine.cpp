@@ -4,31 +4,14 @@
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>
-#include <numeric>
 #include <sstream>
 #include <utility>
 
 namespace jindou::sim::nodes {
 
-namespace {
-
-std::vector<node_id> members_of(const plan& x) {
-  std::vector<node_id> res(x.nodes);
-  std::iota(res.begin(), res.end(), 1);
-  return res;
-}
-
-std::vector<peer::address> addresses_of(const plan& x) {
-  std::vector<peer::address> res;
-  for (node_id id = 1; x.nodes > 1 && id <= x.nodes; ++id)
-    res.push_back({id, "node-" + std::to_string(id), 5400});
-  return res;
-}
-
-} // namespace
-
 machine::machine(environment& env, node_id id)
-    : env_(env),
+    : old_release(env.time.plan.upgrades()),
+      env_(env),
       id_(id),
       tick_us_(env.time.chance.one_of({47'700, 50'000, 52'400})),
       start_(env.time.add([this] { start(); }, &down_until_)),
@@ -44,7 +27,8 @@ machine::machine(environment& env, node_id id)
         env.time.add([this] { transport_turn(); }, &frozen_until)),
       threads_(env, id,
                {[this](host_input x) { post(std::move(x)); },
-                [this] { exit(100); }, &frozen_until}) {
+                [this] { exit(100); }, &frozen_until}),
+      off_(id > env.time.plan.nodes) {
   wall_offset += env.time.chance.between(0, 2000);
   env.time.within(env.time.chance.one_of({100, 100, 100, 2000}), start_);
 }
@@ -60,15 +44,27 @@ bool machine::ready() const {
          && host_->snapshot().not_ready.empty();
 }
 
+bool machine::receives_snapshot() const {
+  return std::ranges::any_of(host_->snapshot().members, [this](const auto& x) {
+    return x.listed.node() == id_ && x.copy.groups_left > 0;
+  });
+}
+
 // -- start and stop -----------------------------------------------------------
 
 void machine::start() {
-  env_.time.note(id_, "starts");
+  if (off_)
+    return;
+  threads_.old_program = old_release && !threads_.migrated();
+  env_.time.note(id_, "starts, old program #", {threads_.old_program});
   validity_
     = std::make_shared<jindou::cache_validity>([this] { return steady(); });
   auto report = threads_.open(*validity_);
   if (!report)
     return;
+  if (threads_.old_program)
+    report->members = nullptr;
+  threads_.has_list = report->members != nullptr;
   start_host(*report);
   if (env_.time.plan.nodes > 1)
     start_transport(*report);
@@ -90,11 +86,16 @@ void machine::start_host(const storage::start_report& report) {
   }
   auto limits = plan.host;
   limits.window = window_at(id_, plan);
+  std::vector<peer::address> members;
+  if (plan.nodes > 1)
+    members = configured_at(id_, plan);
+  else
+    limits.level = newest_feature_level;
   host_.emplace(
     limits, std::move(groups), std::make_shared<id_generator>(id_, newest),
     cluster::member_options{.self = id_,
                             .boot = report.boot_id,
-                            .members = addresses_of(plan),
+                            .members = std::move(members),
                             .groups = plan.groups,
                             .seed = env_.time.chance.between(0, never),
                             .cache_validity = validity_,
@@ -102,22 +103,36 @@ void machine::start_host(const storage::start_report& report) {
                             .list = report.members});
 }
 
-void machine::start_transport(const storage::start_report& report) {
-  cluster::link::handshake own;
-  own.node = id_;
-  own.cluster_id = report.cluster_id;
-  own.data_uuid = report.data_uuid;
-  own.boot = report.boot_id;
-  own.process = env_.time.chance.between(1, never);
-  own.members = members_of(env_.time.plan);
+cluster::link::handshake
+machine::handshake_of(const storage::start_report& report) {
+  cluster::link::handshake res;
+  res.cluster_id = report.cluster_id;
+  res.data_uuid = report.data_uuid;
+  res.boot = report.boot_id;
+  res.process = env_.time.chance.between(1, never);
+  res.list = report.members;
+  if (threads_.migrated())
+    res.protocol_min = cluster::link::newest_protocol;
+  if (threads_.old_program)
+    res.protocol_max = cluster::link::first_protocol;
+  res.groups.resize(report.replicas.size());
   for (const auto& x : report.replicas)
-    own.groups.push_back({.replica = x.row.replica_id, .last = UINT64_MAX});
+    res.groups[x.row.group] = {.replica = x.row.replica_id, .last = UINT64_MAX};
+  return res;
+}
+
+void machine::start_transport(const storage::start_report& report) {
+  auto configured = configured_at(id_, env_.time.plan);
   cluster::link::transport_options x;
   x.self = id_;
-  x.members = own.members;
+  for (const auto& one : configured)
+    x.members.push_back(one.node);
   x.bounds = env_.time.plan.link;
-  x.make_handshake = [this, own](node_id to) {
+  x.make_handshake = [this, own = handshake_of(report)](node_id to) {
     return cluster::link::up_to_date(own, host_->snapshot(), to);
+  };
+  x.on_list = [this](const member_list_ptr& list) {
+    post([list](cluster::host& to) { to.learn(list); });
   };
   x.receivers[static_cast<std::size_t>(peer::service::raft)]
     = {[this](const peer::link_state& state) { on_link(state); },
@@ -125,14 +140,19 @@ void machine::start_transport(const storage::start_report& report) {
   x.write = [this](network::connection on, std::string frame) {
     env_.net.write(id_, on, std::move(frame));
   };
-  x.close = [this](network::connection on) { env_.net.close(id_, on); };
+  x.close = [this](network::connection on) {
+    env_.net.close(id_, on);
+    if (auto ended = dialled_.extract(on))
+      dials_->ended(ended.mapped());
+  };
   x.wake = [&time = env_.time, turn = transport_turn_] {
     time.within(time.plan.lag, turn);
   };
   x.note = [](const cluster::link::notice& notice) {
     require(notice.what != cluster::link::notice::kind::rolled_back,
-            "I9: nobody is taken for a founder that was rolled back");
+            "I9: no node is reported as rolled back");
   };
+  dials_.emplace(id_, std::move(configured));
   transport_.emplace(std::move(x));
   env_.net.listen(id_, transport_turn_);
   env_.time.within(0, transport_tick_);
@@ -168,6 +188,7 @@ void machine::kill(millis until, bool power_lost) {
   mailbox_.clear();
   host_.reset();
   transport_.reset();
+  dialled_.clear();
   validity_.reset();
   exit_for_.reset();
   stopping_ = false;
@@ -175,6 +196,17 @@ void machine::kill(millis until, bool power_lost) {
   env_.net.leave(id_, power_lost);
   down_until_ = std::max(until, frozen_until);
   env_.time.at(down_until_, start_);
+}
+
+void machine::switch_off() {
+  off_ = true;
+  kill(env_.time.now(), env_.time.chance.percent(50));
+}
+
+void machine::switch_on() {
+  off_ = false;
+  if (!up())
+    env_.time.within(0, start_);
 }
 
 // -- the Raft host ------------------------------------------------------------
@@ -237,12 +269,33 @@ void machine::dispatch(cluster::host_output out) {
     if (x.event.what == raft::event::what::leading
         || x.event.what == raft::event::what::members)
       env_.delicate(id_, x.group);
+  dispatch_to_node(out);
+}
+
+void machine::dispatch_to_node(const cluster::host_output& out) {
+  using enum cluster::host_alarm::what;
   for (const auto& x : out.alarms) {
     env_.time.note(
       id_, "group # has alarm # about node # at #",
       {x.group, static_cast<std::uint64_t>(x.kind), x.node, x.index});
-    require(broken && x.kind == cluster::host_alarm::what::unreadable,
+    env_.time.mark("snapshot failed", x.kind == snapshot_failed);
+    require(x.kind == snapshot_started || x.kind == snapshot_installed
+              || x.kind == snapshot_failed || (broken && x.kind == unreadable),
             "H: sound nodes raise no alarm");
+  }
+  for (const auto& x : out.verdicts)
+    x.to->answer(x.text);
+  threads_.has_list = threads_.has_list || out.list_changed;
+  if (out.restart_above != 0) {
+    env_.time.mark("restart with a higher boot number");
+    threads_.keep_boot(out.restart_above);
+    exit(100);
+  }
+  if (out.removed) {
+    env_.time.note(id_, "exits, because it is no longer a member");
+    env_.time.mark("removed node exits");
+    off_ = true;
+    exit(0);
   }
 }
 
@@ -253,8 +306,22 @@ void machine::transport_tick() {
     return;
   env_.time.at(env_.time.now() + 5 * tick_us_ / 1000, transport_tick_);
   transport_->tick();
-  env_.net.dial(id_, *transport_);
+  dial();
   transport_turn();
+}
+
+void machine::dial() {
+  auto linked
+    = std::ranges::any_of(transport_->status().links, &peer::link_status::up);
+  for (const auto& to :
+       dials_->tick({transport_->list(), linked, transport_->may_probe()})) {
+    if (auto on = env_.net.dial(id_, to.node); on != 0) {
+      dialled_[on] = to.node;
+      transport_->dialled(on, to.node);
+    } else {
+      dials_->ended(to.node);
+    }
+  }
 }
 
 void machine::transport_turn() {
@@ -272,7 +339,13 @@ void machine::on_link(const peer::link_state& x) {
   env_.time.note(id_, "has link # to #: up #, # lanes open",
                  {x.epoch, x.node, x.up, open});
   env_.time.mark("credit gone", x.up && open < peer::lane_count);
-  post([x](cluster::host& to) { to.link(x); });
+  env_.time.mark("link between two releases",
+                 x.up && x.upgraded && threads_.old_program);
+  if (x.up)
+    dials_->linked(x.node);
+  auto state = x;
+  state.upgraded = x.upgraded && !threads_.old_program;
+  post([state](cluster::host& to) { to.link(state); });
 }
 
 /// Passes a batch of records from another node to the Raft host. Also checks
@@ -300,9 +373,12 @@ std::string machine::describe() const {
   std::ostringstream out;
   out << "  node " << id_ << (broken ? " (stays ill)" : "");
   if (!up())
-    return out.str() + " is down\n";
+    return out.str() + (off_ ? " is off\n" : " is down\n");
   auto all = host_->snapshot();
   out << ": " << all.not_ready << "; " << all.missing << '\n';
+  for (const auto& x : all.members)
+    out << "    member " << x.listed.node() << ' ' << to_string(x.listed.state)
+        << " votes in " << x.votes_in << ' ' << x.blocked << '\n';
   for (const auto& x : all.groups)
     out << "    group " << x.id << ' ' << x.role << " term " << x.term
         << " leader " << x.leader << " trusted " << x.has_read_lease

@@ -1,12 +1,14 @@
 #pragma once
 
 #include "cluster/host.hpp"
+#include "cluster/link/dial_schedule.hpp"
 #include "cluster/link/peer_transport.hpp"
 #include "tests/simulation/nodes/environment.hpp"
 #include "tests/simulation/nodes/store_threads.hpp"
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -28,6 +30,15 @@ public:
   /// Stops the node as SIGTERM does, so it first transfers leadership of its
   /// groups. The node restarts after `down_for`.
   void stop(millis down_for);
+
+  /// Kills the node's process, and keeps the node down until `switch_on`.
+  void switch_off();
+  void switch_on();
+
+  /// True if the node is switched off, or has exited after its removal.
+  bool off() const {
+    return off_;
+  }
 
   void post(host_input x);
 
@@ -54,6 +65,9 @@ public:
   /// Returns true if a real node in this state would report ready on /readyz.
   bool ready() const;
 
+  /// Shape: the node is running.
+  bool receives_snapshot() const;
+
   /// Returns the node's Raft host.
   /// Shape: `host()` and `cache_validity()` may be called only while the node
   /// is running (`up()`).
@@ -78,6 +92,10 @@ public:
   std::uint64_t wall_offset = 1'800'000'000'000;
   /// True if this node keeps its failure after the other nodes have recovered.
   bool broken = false;
+  /// True if the next start runs release 0.2.0, provided that it can open the
+  /// store. The current program stands for it, with a handshake that offers
+  /// only the first protocol and without a member list.
+  bool old_release;
 
 private:
   void start();
@@ -87,6 +105,9 @@ private:
   void tick();
   void host_turn();
   void dispatch(cluster::host_output out);
+  void dispatch_to_node(const cluster::host_output& out);
+  cluster::link::handshake handshake_of(const storage::start_report& report);
+  void dial();
   void transport_tick();
   void transport_turn();
   void on_link(const peer::link_state& x);
@@ -107,14 +128,18 @@ private:
   store_threads threads_;
   /// The bytes that the Raft host has received but not yet processed, by peer
   /// and by lane (a stream of a link with its own flow control).
-  std::array<cluster::link::lane_bytes, 6> held_{};
+  std::array<cluster::link::lane_bytes, node_slots> held_{};
   std::shared_ptr<jindou::cache_validity> validity_;
   std::optional<cluster::link::peer_transport> transport_;
+  std::optional<cluster::link::dial_schedule> dials_;
+  // The peers of the connections that this node has opened.
+  std::map<network::connection, node_id> dialled_;
   std::optional<cluster::host> host_;
   std::vector<host_input> mailbox_;
   std::vector<peer::batch> outbox_;
   std::size_t longest_record_ = 0;
   bool stopping_ = false;
+  bool off_;
 };
 
 } // namespace jindou::sim::nodes

@@ -1,4 +1,6 @@
+#include "messages/basics/little_endian.hpp"
 #include "storage/start/first_rows.hpp"
+#include "storage/start/member_check.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
 #include "tests/simulation/report.hpp"
@@ -7,6 +9,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -21,18 +24,23 @@ public:
       : time_(time), node_(node), uuid_(uuid), replicas_(time.plan.groups) {
     for (group_id g = 0; g < replicas_.size(); ++g)
       replicas_[g].first = storage::first_replica(
-        g, {node, node != 1, storage::replica_offset_of(uuid)});
+        g, {node, time.plan.nodes > 1, storage::replica_offset_of(uuid)});
   }
 
   storage::result<storage::start_report> open() override {
     storage::start_report res;
-    res.boot_id = ++boots_;
+    res.boot_id = boots_;
     res.node_id = node_;
     res.cluster_id = "simulated";
     res.data_uuid = uuid_;
     res.replicas.reserve(replicas_.size());
     for (auto& x : replicas_)
       res.replicas.push_back(restore(x));
+    res.members = list_;
+    if (auto value = state_of(0).control(member_list::name); *value)
+      if (auto x = decode_member_list(as_bytes(**value)); supersedes(x, list_))
+        res.members = std::move(x);
+    boots_ = res.boot_id = storage::next_boot(res);
     return res;
   }
 
@@ -45,7 +53,9 @@ public:
       x.checkpoint = time_.chance.percent(50)
                        ? applied
                        : time_.chance.between(x.checkpoint, applied);
+      x.incoming.clear();
     }
+    transfers_.clear();
   }
 
   storage::result<flush_result> write(const log_batch& batch) override {
@@ -94,6 +104,87 @@ public:
     return res;
   }
 
+  storage::result<void> quarantine(group_id group) override {
+    replicas_[group].first.quarantine_reason = "corrupt";
+    return {};
+  }
+
+  storage::result<void> checkpoint(group_id group) override {
+    replicas_[group].checkpoint = state_of(group).mark().applied;
+    return {};
+  }
+
+  storage::result<void> keep_boot(std::uint64_t boot) override {
+    boots_ = std::max(boots_, boot);
+    return {};
+  }
+
+  /// Returns a chunk of a snapshot. It consists of the log records up to a new
+  /// state checkpoint, each behind its size. The cursor is a log index.
+  storage::result<snapshot_chunk> read(const snapshot_read& x) override {
+    auto& of = replicas_[x.group];
+    if (x.cursor == 0 && !transfers_.contains(x.transfer))
+      transfers_[x.transfer] = of.checkpoint
+        = time_.chance.between(of.checkpoint, of.tables->mark().applied);
+    auto last = transfers_[x.transfer];
+    if (last < 2 || last > of.log.size() + 1)
+      return storage::error{storage::fault::gone, 0, 0, {}};
+    byte_vector bytes;
+    auto i = std::max<log_index>(x.cursor, 2);
+    for (; i <= last && bytes.size() < x.bytes; ++i) {
+      auto rec = of.log[i - 2].entry.bytes.span();
+      append_le(bytes, static_cast<std::uint32_t>(rec.size()));
+      bytes.insert(bytes.end(), rec.begin(), rec.end());
+    }
+    return snapshot_chunk{last, of.log[last - 2].entry.term, i > last ? 0 : i,
+                          last + 1 - i, shared_bytes{std::move(bytes)}};
+  }
+
+  void end_transfer(std::uint64_t transfer) override {
+    transfers_.erase(transfer);
+  }
+
+  storage::result<void> write_chunk(const snapshot_write& x) override {
+    auto& to = replicas_[x.group].incoming;
+    if (x.first)
+      to.clear();
+    if (time_.now() < full_until)
+      return storage::error{storage::fault::full, 0, 0, {}};
+    for (auto left = x.bytes.span(); !left.empty();) {
+      auto rec = left.subspan(4, load_le<std::uint32_t>(left.data()));
+      left = left.subspan(4 + rec.size());
+      auto head = record::peek(rec);
+      require(head.index == to.size() + 2, "H: chunks arrive in order, once");
+      to.push_back({{head.index, head.term, head.kind,
+                     shared_bytes{byte_vector{rec.begin(), rec.end()}}},
+                    next_++,
+                    head.log_time});
+    }
+    return {};
+  }
+
+  storage::result<storage::replica_start>
+  install(const snapshot_install& x) override {
+    if (time_.now() < full_until)
+      return storage::error{storage::fault::full, 0, 0, {}};
+    auto& to = replicas_[x.group];
+    to.first.row.replica_id = x.self;
+    to.first.row.hard_state = x.hs;
+    to.first.quarantine_reason.clear();
+    to.log = std::exchange(to.incoming, {});
+    to.checkpoint = to.log.size() + 1;
+    to.tables.reset();
+    keep_list(x.member_list);
+    auto res = restore(to);
+    if (failing)
+      return storage::error{storage::fault::sync, 0, 0, {}};
+    return res;
+  }
+
+  void discard(group_id group) override {
+    replicas_[group].incoming.clear();
+  }
+
 private:
   struct replica {
     // The replica as it was created, but with its current term and vote.
@@ -101,7 +192,14 @@ private:
     std::vector<storage::tail_entry> log; // The Raft log, starting at index 2.
     log_index checkpoint = 1;
     std::unique_ptr<storage::memory_tables> tables;
+    // The entries of a snapshot that is not installed yet.
+    std::vector<storage::tail_entry> incoming;
   };
+
+  void keep_list(const shared_bytes& bytes) {
+    if (auto x = decode_member_list(bytes.span()); supersedes(x, list_))
+      list_ = std::move(x);
+  }
 
   storage::replica_start restore(replica& x) {
     if (!x.tables || x.tables->mark().applied != x.checkpoint)
@@ -126,6 +224,7 @@ private:
 
   void execute(const log_job& job, flush_result& res) {
     auto& to = replicas_[job.group];
+    keep_list(job.member_list);
     if (job.vote)
       to.first.row.hard_state = *job.vote;
     if (job.cut_from)
@@ -142,6 +241,9 @@ private:
   node_id node_;
   std::string uuid_;
   std::vector<replica> replicas_;
+  member_list_ptr list_;
+  // The last entry of each snapshot that is being sent, by transfer.
+  std::map<std::uint64_t, log_index> transfers_;
   position next_ = 1;
   std::uint64_t boots_ = 0;
 };

@@ -43,7 +43,10 @@ nemesis::nemesis(environment& env, std::deque<machine>& machines)
 }
 
 machine& nemesis::anybody() {
-  return machines_[env_.time.chance.between(0, machines_.size() - 1)];
+  for (;;)
+    if (auto& x = machines_[env_.time.chance.between(0, machines_.size() - 1)];
+        !x.off())
+      return x;
 }
 
 group_id nemesis::any_group() {
@@ -70,6 +73,8 @@ void nemesis::ambush(node_id node) {
 }
 
 void nemesis::strike(machine& x) {
+  if (relented_)
+    return;
   auto& chance = env_.time.chance;
   const auto& plan = env_.time.plan;
   auto now = env_.time.now();
@@ -124,7 +129,7 @@ void nemesis::block_around(node_id node, millis in_until, millis out_until) {
 void nemesis::tangle(millis until) {
   auto& chance = env_.time.chance;
   auto split = chance.percent(30);
-  auto side = chance.between(0, 63);
+  auto side = chance.between(0, 255);
   for (node_id from = 1; from <= machines_.size(); ++from)
     for (node_id to = 1; to <= machines_.size(); ++to)
       if (split ? ((side >> from ^ side >> to) & 1) != 0
@@ -152,7 +157,8 @@ void nemesis::move_lead(machine& asked) {
 
 millis nemesis::relent() {
   auto& plan = env_.time.plan;
-  plan.ambush = plan.lag = 0;
+  relented_ = true;
+  plan.ambush = plan.lag = plan.trim = 0;
   plan.delay = plan.job = 2;
   for (auto& x : machines_) {
     if (x.threads().store().failing)
@@ -164,7 +170,9 @@ millis nemesis::relent() {
 
 void nemesis::part_for_good() {
   auto one = anybody().id();
-  auto other = one % env_.time.plan.nodes + 1;
+  auto other = one;
+  while (other == one)
+    other = anybody().id();
   env_.time.note(one, "stays without a link to #", {other});
   env_.time.mark("link stays cut");
   // Set all wall clocks to the same time. Only a node that reaches both

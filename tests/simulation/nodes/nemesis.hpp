@@ -33,22 +33,27 @@ public:
   /// other nodes.
   void part_for_good();
 
+  /// Returns a random node that is not switched off.
   machine& anybody();
 
-private:
+  /// Injects a failure into `x`, unless the failures have ended.
   void strike(machine& x);
+
+  group_id any_group();
+
+private:
   void block_around(node_id node, millis in_until, millis out_until);
   void blackout(millis until);
   void tangle(millis until);
   void fill_disk(machine& x, millis until);
   void move_lead(machine& asked);
-  group_id any_group();
 
   environment& env_;
   std::deque<machine>& machines_;
   timeline::timer ambush_;
   node_id victim_ = 0;
   millis calm_from_ = 0;
+  bool relented_ = false;
 };
 
 } // namespace jindou::sim::nodes

@@ -19,21 +19,17 @@ void network::leave(node_id node, bool power_lost) {
     cut_off(x.peer, node, power_lost ? never : 0);
 }
 
-void network::dial(node_id node, cluster::link::peer_transport& transport) {
+network::connection network::dial(node_id node, node_id to) {
   auto& self = nodes_[node];
-  for (node_id id = 1; id < node; ++id) {
-    auto& other = nodes_[id];
-    auto reaches = [id](const auto& x) { return x.second.peer == id; };
-    if (!other.listens
-        || std::any_of(self.sockets.begin(), self.sockets.end(), reaches)
-        || time_.now() < std::max(self.deaf_until[id], other.deaf_until[node]))
-      continue;
-    auto on = ++connections_;
-    self.sockets[on].peer = id;
-    other.sockets[on].peer = node;
-    post(id, on, {.kind = segment::what::open});
-    transport.dialled(on, id);
-  }
+  auto& other = nodes_[to];
+  if (!other.listens
+      || time_.now() < std::max(self.deaf_until[to], other.deaf_until[node]))
+    return 0;
+  auto on = ++connections_;
+  self.sockets[on].peer = to;
+  other.sockets[on].peer = node;
+  post(to, on, {.kind = segment::what::open});
+  return on;
 }
 
 void network::deliver(node_id node, cluster::link::peer_transport& transport) {

@@ -32,9 +32,8 @@ public:
   /// true, the peers are not notified and their connections stay half open.
   void leave(node_id node, bool power_lost);
 
-  /// Connects `node` to each node with a lower id to which it has no
-  /// connection.
-  void dial(node_id node, cluster::link::peer_transport& transport);
+  /// Opens a connection from `node` to `to`. Returns 0 if `to` is unreachable.
+  connection dial(node_id node, node_id to);
 
   void deliver(node_id node, cluster::link::peer_transport& transport);
   void write(node_id node, connection on, std::string frame);
@@ -71,14 +70,14 @@ private:
     std::map<connection, socket> sockets;
     // For each sender, the time until which its frames to this node are
     // blocked.
-    std::array<millis, 6> deaf_until{};
+    std::array<millis, node_slots> deaf_until{};
   };
 
   void post(node_id to, connection on, segment x);
   void cut_off(node_id at, node_id from, millis noticed_after);
 
   timeline& time_;
-  std::array<endpoint, 6> nodes_; // Indexed by node id.
+  std::array<endpoint, node_slots> nodes_; // Indexed by node id.
   connection connections_ = 0;
 };
 

@@ -8,6 +8,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace jindou::sim::nodes {
 
@@ -36,13 +37,31 @@ public:
   virtual storage::result<stored_entries> fetch(const cluster::group_fetch& x)
     = 0;
 
+  /// Quarantines the replica of a group, for this process and all later ones.
+  virtual storage::result<void> quarantine(group_id group) = 0;
+
+  /// Writes a state checkpoint of all that the group has applied.
+  virtual storage::result<void> checkpoint(group_id group) = 0;
+
+  /// Makes the next start use a boot number above `boot`.
+  virtual storage::result<void> keep_boot(std::uint64_t boot) = 0;
+
+  // -- snapshots, as in `snapshot_port` ---------------------------------------
+
+  virtual storage::result<snapshot_chunk> read(const snapshot_read& x) = 0;
+  virtual void end_transfer(std::uint64_t transfer) = 0;
+  virtual storage::result<void> write_chunk(const snapshot_write& x) = 0;
+  virtual storage::result<storage::replica_start>
+  install(const snapshot_install& x) = 0;
+  virtual void discard(group_id group) = 0;
+
+  // -- injected failures ------------------------------------------------------
+
   /// Corrupts the last log record of a closed store. Returns false if it could
   /// not.
   virtual bool corrupt_last_record() {
     return false;
   }
-
-  // -- injected failures ------------------------------------------------------
 
   millis full_until = 0;
   /// If true, one of the next disk operations fails or is interrupted by a
@@ -55,6 +74,16 @@ public:
 /// options do not affect the replicated state.
 inline duplicate_window window_at(node_id node, const plan& of) {
   return {of.window < 100 ? of.window * node : of.window};
+}
+
+/// Returns the entries of `cluster.members` on `node`: the first members, and
+/// the node itself.
+inline std::vector<peer::address> configured_at(node_id node, const plan& of) {
+  std::vector<peer::address> res;
+  for (node_id id = 1; id <= of.nodes + of.spares; ++id)
+    if (id <= of.nodes || id == node)
+      res.push_back({id, "node-" + std::to_string(id), 5400});
+  return res;
 }
 
 /// Creates an in-memory store (tier A). It keeps logs in vectors and states in

@@ -26,16 +26,28 @@ situations wanted_in(tier stores) {
                  "outcome unknown",
                  "proposal committed in parts",
                  "quiet at the end",
-                 "tail cut"};
+                 "tail cut",
+                 "corrupt replica rebuilt",
+                 "link between two releases",
+                 "log trimmed",
+                 "member added",
+                 "member removed",
+                 "member replaced",
+                 "restart with a higher boot number",
+                 "snapshot in several chunks",
+                 "snapshot replaces a log",
+                 "upgrade finalized"};
   if (stores == tier::sqlite)
-    res.insert(
-      {"journal folded", "power lost in a write", "replica set aside"});
+    res.insert({"journal folded", "power lost in a write",
+                "start with a quarantined replica"});
   else
-    res.insert({"cut finds the disk full", "digest told to others", "disk lost",
-                "line full", "link stays cut", "no-op for an expired proposal",
-                "repeat beyond the window",
-                "start in the middle of the founding",
-                "unanswered write survives"});
+    res.insert(
+      {"cut finds the disk full", "digest told to others", "disk lost",
+       "line full", "link stays cut", "no-op for an expired proposal",
+       "repeat beyond the window", "start in the middle of the bootstrap",
+       "addition cancelled", "removal cancelled", "replacement cancelled",
+       "member list conflict", "removed node exits", "snapshot failed",
+       "upgrade finalized without a node", "unanswered write survives"});
   return res;
 }
 

@@ -71,6 +71,23 @@ void draw_end(plan& x, dice& chance) {
     x.end = ending::store_ruined;
 }
 
+/// Makes snapshots frequent, and gives each of them several chunks.
+void draw_snapshots(plan& x, dice& chance) {
+  x.trim = chance.one_of({0, 30, 100});
+  x.host.replay_entries_max = chance.one_of({4, 20});
+  x.host.snapshot_chunk_bytes = chance.one_of({500, 4000});
+  x.host.core.cache_bytes_max = chance.one_of({0, 300});
+}
+
+void draw_tasks(plan& x, dice& chance) {
+  if (x.nodes == 3 && chance.percent(25))
+    x.tasks.push_back(task::upgrade);
+  constexpr auto last = static_cast<std::uint64_t>(task::rebuild);
+  for (auto n = chance.one_of({1, 1, 2}); x.tasks.size() < n;)
+    x.tasks.push_back(static_cast<task>(chance.between(0, last)));
+  x.spares = 1;
+}
+
 } // namespace
 
 plan draw_plan(std::uint64_t seed, tier stores) {
@@ -99,6 +116,10 @@ plan draw_plan(std::uint64_t seed, tier stores) {
   if (res.burst < 50 && chance.percent(30))
     shrink_link(res.link, chance);
   draw_end(res, chance);
+  if (res.nodes > 1 && res.burst < 50 && chance.percent(40))
+    draw_snapshots(res, chance);
+  if (res.nodes > 1 && chance.percent(40))
+    draw_tasks(res, chance);
   return res;
 }
 

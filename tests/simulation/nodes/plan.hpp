@@ -4,6 +4,8 @@
 #include "cluster/link/bounds.hpp"
 #include "tests/simulation/profile.hpp"
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <vector>
@@ -11,6 +13,9 @@
 /// Simulates whole nodes with a simulated network, disk and clock (tiers A and
 /// B).
 namespace jindou::sim::nodes {
+
+/// The size of an array that is indexed by node id.
+constexpr std::size_t node_slots = 8;
 
 /// The kind of store in which the simulated nodes keep their logs and states.
 enum class tier : char { memory = 'A', sqlite = 'B' };
@@ -31,6 +36,20 @@ enum class trouble : std::uint8_t {
   applier_hangs,
   clock_jumps,
   lead_moves,
+};
+
+/// A job that an administrator starts while the failures go on.
+enum class task : std::uint8_t {
+  replace, ///< A node loses its disk and is replaced.
+  add,
+  remove,
+  cancel_replace,
+  cancel_add,
+  cancel_remove,
+  rebuild, ///< A replica is quarantined, and is rebuilt from a snapshot.
+  /// The cluster starts at the first feature level, with nodes that offer only
+  /// the first protocol. They are upgraded, and the upgrade is finalized.
+  upgrade,
 };
 
 /// The failure that remains, or is injected, after the random failures have
@@ -68,6 +87,25 @@ struct plan {
   millis idle = 0;
   cluster::host_limits host{};
   cluster::link::bounds link{};
+  /// The administrator's jobs, in order. Only the first can be an `upgrade`.
+  std::vector<task> tasks{};
+  /// The number of switched-off nodes that the administrator can add.
+  std::uint32_t spares = 0;
+  /// The probability that a read of old entries finds the log trimmed.
+  std::uint64_t trim = 0;
+
+  /// True if the entries of a bootstrap need several appends, which they never
+  /// do with the limits of production. A new leader can then drop the first
+  /// member list, and the administrator must finalize the cluster.
+  bool splits_bootstrap() const {
+    return nodes > 1
+           && std::min(host.core.append_bytes_max, host.core.window_bytes_max)
+                < 4000;
+  }
+
+  bool upgrades() const {
+    return !tasks.empty() && tasks.front() == task::upgrade;
+  }
 };
 
 plan draw_plan(std::uint64_t seed, tier stores);

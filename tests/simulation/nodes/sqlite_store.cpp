@@ -1,5 +1,6 @@
 #include "storage/log/log_store.hpp"
 #include "storage/log/reader.hpp"
+#include "storage/snapshots/snapshot_sender.hpp"
 #include "storage/sqlite.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/state_store.hpp"
@@ -10,6 +11,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -28,9 +30,10 @@ public:
     config->node.id = node;
     config->cluster.id = "simulated";
     config->cluster.groups = time.plan.groups - 1;
-    for (node_id id = 1; id <= time.plan.nodes; ++id)
-      config->cluster.members += (id == 1 ? "" : ",") + std::to_string(id)
-                                 + "@127.0.0.1:" + std::to_string(id);
+    for (const auto& x : configured_at(node, time.plan))
+      config->cluster.members += (x.node == 1 ? "" : ",")
+                                 + std::to_string(x.node)
+                                 + "@127.0.0.1:" + std::to_string(x.node);
     config->storage.reserve_bytes = config->storage.free_bytes_min = 0;
     // Make WAL checkpoints frequent, so that some failures happen during one.
     config->storage.checkpoint_bytes = 128 << 10;
@@ -63,6 +66,8 @@ public:
     if (power_lost)
       disk_.cut_power();
     sealed_.reset();
+    quarantined_.clear();
+    sender_.reset();
     reader_.reset();
     states_.reset();
     log_.reset();
@@ -76,17 +81,13 @@ public:
     if (auto done = log_->checkpoint_if_due();
         !done && done.error().what != storage::fault::full)
       return done.error();
+    if (time_.plan.nodes > 1 && time_.chance.percent(20))
+      if (auto done = log_->delete_unused_rows(); !done)
+        return done.error();
     const log_batch* batches[]{&batch};
-    storage::write_batch all;
-    all.batches = batches;
-    if (sealed_)
-      (sealed_->what == storage::state_change::kind::cut ? all.cut : all.fold)
-        = &*sealed_;
-    auto done = log_->flush(all);
+    auto done = flush(batches);
     if (!done)
       return done.error();
-    if (sealed_)
-      states_->find(sealed_->group)->done(sealed_->what);
     sealed_ = seal();
     return std::move(done->results.front());
   }
@@ -111,6 +112,85 @@ public:
     return reader_->entries(*places, x.need.bytes, damage);
   }
 
+  storage::result<void> quarantine(group_id group) override {
+    if (auto done = flush({}); !done)
+      return done.error();
+    auto done = log_->set_aside(group);
+    if (done)
+      quarantined_.insert(group);
+    return done;
+  }
+
+  storage::result<void> checkpoint(group_id group) override {
+    auto done = flush({});
+    auto x = states_->find(group);
+    if (done && !quarantined_.contains(group) && x->changed()) {
+      sealed_ = x->seal();
+      done = flush({});
+    }
+    if (!done)
+      return done.error();
+    return {};
+  }
+
+  storage::result<void> keep_boot(std::uint64_t boot) override {
+    storage::state_change note;
+    note.what = storage::state_change::kind::note;
+    note.puts.push_back(
+      {storage::table::store_meta,
+       {std::string{"boot_id"}, static_cast<std::int64_t>(boot)}});
+    storage::write_batch all;
+    all.cut = &note;
+    if (auto done = log_->flush(all); !done)
+      return done.error();
+    return {};
+  }
+
+  storage::result<snapshot_chunk> read(const snapshot_read& x) override {
+    inject_faults();
+    // A real applier writes a state checkpoint after some time, even if idle.
+    if (x.cursor == 0 && time_.chance.percent(70))
+      if (auto done = checkpoint(x.group); !done)
+        return done.error();
+    if (!sender_) {
+      auto opened = storage::snapshot_sender::open(
+        {.path = folder_ / "store.db", .vfs = options_.vfs});
+      if (!opened)
+        return opened.error();
+      sender_ = *std::move(opened);
+    }
+    return sender_->read(x);
+  }
+
+  void end_transfer(std::uint64_t transfer) override {
+    if (sender_)
+      sender_->close(transfer);
+  }
+
+  storage::result<void> write_chunk(const snapshot_write& x) override {
+    inject_faults();
+    return log_->write_snapshot(x);
+  }
+
+  storage::result<storage::replica_start>
+  install(const snapshot_install& x) override {
+    inject_faults();
+    auto done = log_->install_snapshot(x);
+    if (!done)
+      return done.error();
+    if (sealed_ && sealed_->group == x.group)
+      sealed_.reset();
+    quarantined_.erase(x.group);
+    states_->put(done->start);
+    if (auto loaded = states_->find(x.group)->load(); !loaded)
+      return loaded.error();
+    return std::move(done->start);
+  }
+
+  void discard(group_id group) override {
+    log_->discard_snapshot(group);
+  }
+
   bool corrupt_last_record() override {
     auto db = storage::connection::open(
       {.path = folder_ / "store.db", .vfs = options_.vfs});
@@ -120,12 +200,28 @@ public:
   }
 
 private:
+  /// Writes `batches` together with the prepared checkpoint or compaction step.
+  storage::result<storage::flush_report>
+  flush(std::span<const log_batch* const> batches) {
+    storage::write_batch all;
+    all.batches = batches;
+    if (sealed_)
+      (sealed_->what == storage::state_change::kind::cut ? all.cut : all.fold)
+        = &*sealed_;
+    auto done = log_->flush(all);
+    if (done && sealed_) {
+      states_->find(sealed_->group)->done(sealed_->what);
+      sealed_.reset();
+    }
+    return done;
+  }
+
   /// At random, prepares a state checkpoint or a step of journal compaction.
   /// The next flush writes it.
   std::optional<storage::state_change> seal() {
     auto x = states_->find(
       static_cast<group_id>(time_.chance.between(0, 3ULL * time_.plan.groups)));
-    if (x == nullptr)
+    if (x == nullptr || quarantined_.contains(x->group()))
       return {};
     if (x->changed() && time_.chance.percent(70))
       return x->seal();
@@ -173,6 +269,8 @@ private:
   std::unique_ptr<storage::state_store> states_;
   std::optional<storage::reader> reader_;
   std::optional<storage::state_change> sealed_;
+  std::unique_ptr<storage::snapshot_sender> sender_;
+  std::set<group_id> quarantined_;
   bool armed_ = false;
 };
 

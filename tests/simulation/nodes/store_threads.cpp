@@ -1,11 +1,13 @@
 #include "tests/simulation/nodes/store_threads.hpp"
 
+#include "storage/snapshots/snapshot_sender.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/simulation/report.hpp"
 
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <variant>
 
 namespace jindou::sim::nodes {
 
@@ -15,7 +17,8 @@ store_threads::store_threads(environment& env, node_id node, ports with)
       ports_(std::move(with)),
       writer_(env.time.add([this] { write(); }, ports_.frozen_until)),
       applier_(env.time.add([this] { apply(); }, ports_.frozen_until)),
-      reader_(env.time.add([this] { fetch(); }, ports_.frozen_until)) {
+      reader_(env.time.add([this] { fetch(); }, ports_.frozen_until)),
+      copier_(env.time.add([this] { copy(); }, ports_.frozen_until)) {
   format();
 }
 
@@ -24,18 +27,36 @@ store_threads::store_threads(environment& env, node_id node, ports with)
 void store_threads::format() {
   auto make = env_.time.plan.stores == tier::memory ? make_memory_store
                                                     : make_sqlite_store;
-  store_ = make(env_.time, node_,
-                std::to_string(env_.time.chance.between(0, never)));
+  uuid_ = std::to_string(env_.time.chance.between(0, never));
+  store_ = make(env_.time, node_, uuid_);
+  trimmed_.assign(env_.logs.size(), 0);
+  quarantined_.clear();
+  migrated_ = true;
+}
+
+void store_threads::wipe() {
+  env_.time.note(node_, "has lost its disk");
+  format();
+  for (auto& x : env_.logs)
+    x.exclude(node_, true);
 }
 
 void store_threads::ruin() {
   corrupted_ = env_.time.chance.percent(70) && store_->corrupt_last_record();
-  replaced_ = !corrupted_;
-  env_.time.note(node_,
-                 corrupted_ ? "has a damaged record" : "has lost its disk");
-  env_.time.mark("disk lost", replaced_);
-  if (replaced_)
-    format();
+  env_.time.mark("disk lost", !corrupted_);
+  if (corrupted_)
+    env_.time.note(node_, "has a corrupt record");
+  else
+    wipe();
+}
+
+void store_threads::preset(const log_batch& batch) {
+  cache_validity unused{[] { return std::int64_t{0}; }};
+  require(open(unused) && store_->write(batch), "H: a new store works");
+  for (const auto& job : batch.jobs)
+    env_.logs[job.group].written(node_, job);
+  close(false);
+  migrated_ = false;
 }
 
 std::optional<storage::start_report>
@@ -46,12 +67,17 @@ store_threads::open(cache_validity& versions) {
     return {};
   }
   for (const auto& x : res->replicas) {
-    require(x.healthy() || corrupted_, "I7: only damage sets a replica aside");
-    env_.time.mark("replica set aside", !x.healthy());
-    if (x.healthy() && !replaced_)
-      env_.logs[x.row.group].started(node_, x);
-    else
-      env_.logs[x.row.group].retired(node_);
+    auto group = x.row.group;
+    require(x.healthy() || corrupted_ || quarantined_.contains(group),
+            "I7: only corruption quarantines a replica");
+    env_.time.mark("start with a quarantined replica", !x.healthy());
+    if (x.healthy()) {
+      quarantined_.erase(group);
+      env_.logs[group].started(node_, x);
+    } else {
+      quarantined_.insert(group);
+      env_.logs[group].quarantined(node_);
+    }
   }
   versions_ = &versions;
   jobs_.assign(env_.logs.size(), 0);
@@ -68,6 +94,7 @@ void store_threads::close(bool power_lost) {
   batches_.clear();
   orders_.clear();
   fetches_.clear();
+  copies_.clear();
   store_->close(power_lost);
   store_->failing = false;
 }
@@ -83,9 +110,44 @@ void store_threads::failed(const storage::error& why) {
   ports_.fatal();
 }
 
+/// Returns the code with which the store reports an error to the Raft host. An
+/// error that is not temporary also ends the process.
+errc store_threads::refusal_of(const storage::error& why) {
+  if (!passes(why.what))
+    failed(why);
+  return errc::unavailable;
+}
+
+bool store_threads::quarantine(group_id group) {
+  if (versions_ == nullptr || store_->failing)
+    return false;
+  if (auto done = store_->quarantine(group); !done) {
+    refusal_of(done.error());
+    return false;
+  }
+  env_.time.note(node_, "group # is quarantined", {group});
+  quarantined_.insert(group);
+  env_.logs[group].quarantined(node_);
+  ports_.to_host([group](cluster::host& to) { to.set_aside(group); });
+  return true;
+}
+
+void store_threads::keep_boot(std::uint64_t boot) {
+  if (versions_ == nullptr)
+    return;
+  if (auto done = store_->keep_boot(boot); !done)
+    refusal_of(done.error());
+}
+
+void store_threads::migrate() {
+  require(!old_program, "I13: release 0.2.0 gets no data of a later level");
+  migrated_ = true;
+}
+
 storage::state* store_threads::state_of(group_id group) {
-  return versions_ == nullptr || corrupted_ ? nullptr
-                                            : &store_->state_of(group);
+  return versions_ == nullptr || corrupted_ || quarantined_.contains(group)
+           ? nullptr
+           : &store_->state_of(group);
 }
 
 void store_threads::take(cluster::host_output& from) {
@@ -96,6 +158,10 @@ void store_threads::take(cluster::host_output& from) {
     time.within(time.plan.lag, applier_);
   if (!from.fetch.empty())
     time.at(time.now() + time.chance.between(1, time.plan.job), reader_);
+  if (!from.snapshots.empty())
+    time.within(time.plan.job, copier_);
+  for (auto& x : from.snapshots)
+    copies_.push_back(std::move(x));
   for (auto& x : from.write)
     batches_.push_back(std::move(x));
   for (auto& x : from.apply)
@@ -126,6 +192,12 @@ void store_threads::write() {
   batches_.pop_front();
   if (!batches_.empty())
     env_.time.within(env_.time.plan.job, writer_);
+  for (const auto& job : batch.jobs)
+    if (job.member_list.size() != 0
+        || std::ranges::count(job.append, raft::entry_kind::feature_level,
+                              &raft::entry::kind)
+             != 0)
+      migrate();
   auto done = follows(batch) ? store_->write(batch)
                              : storage::error{storage::fault::full, 0, 0, {}};
   if (!done && !passes(done.error().what)) {
@@ -155,6 +227,10 @@ void store_threads::apply() {
       if (!apply_next(x))
         return;
     auto to = x.reached();
+    if (supersedes(to.members, env_.list))
+      env_.list = to.members;
+    if (old_program)
+      to.members = nullptr;
     env_.time.note(node_, "group # is applied up to #", {to.group, to.index});
     env_.time.mark("digest told to others", to.digest_index != 0);
     for (const auto& origin : x.order()->origins) {
@@ -185,17 +261,107 @@ bool store_threads::apply_next(storage::apply_progress& x) {
   return true;
 }
 
+/// True if the first wanted entry counts as deleted. As in a real store, only
+/// entries that a state checkpoint covers are deleted.
+bool store_threads::is_trimmed(const cluster::group_fetch& x) {
+  auto& last = trimmed_[x.group];
+  if (has_list && env_.time.chance.percent(env_.time.plan.trim)) {
+    if (auto done = store_->checkpoint(x.group); !done) {
+      refusal_of(done.error());
+      return versions_ == nullptr;
+    }
+    last = std::max(last, x.need.first);
+  }
+  env_.time.mark("log trimmed", x.need.first <= last);
+  return has_list && x.need.first <= last;
+}
+
 void store_threads::fetch() {
   for (; versions_ != nullptr && !fetches_.empty(); fetches_.pop_front()) {
     auto asked = fetches_.front();
     env_.time.mark("catch-up from the store");
-    auto found = store_->fetch(asked);
-    if (!found && !corrupted_)
-      return failed(found.error());
-    auto got
-      = found ? result<stored_entries>{*std::move(found)} : errc::corrupt;
+    result<stored_entries> got = errc::not_found;
+    if (!is_trimmed(asked)) {
+      if (auto found = store_->fetch(asked))
+        got = *std::move(found);
+      else if (corrupted_)
+        got = errc::corrupt;
+      else if (found.error().what != storage::fault::not_found)
+        return failed(found.error());
+    }
     ports_.to_host([asked, got](cluster::host& to) { to.fetched(asked, got); });
   }
+}
+
+// -- snapshots ----------------------------------------------------------------
+
+void store_threads::copy() {
+  if (env_.time.now() < writer_hangs_until)
+    return env_.time.at(writer_hangs_until, copier_);
+  // Earlier requests to the applier are for the replica that may be replaced.
+  apply();
+  fetch();
+  const snapshot_port port{
+    [this](const auto& x, const auto& to) { to->answer(read_chunk(x)); },
+    [this](std::uint64_t transfer) { store_->end_transfer(transfer); },
+    [this](const auto& x, const auto& to) { to->answer(write_chunk(x)); },
+    [this](const auto& x, const auto& to) { to->answer(install(x)); },
+    [this](group_id group) { store_->discard(group); }};
+  // After a fatal error, the Raft host must not learn the outcome.
+  auto post = [this](host_input x) {
+    if (versions_ != nullptr)
+      ports_.to_host(std::move(x));
+  };
+  for (auto& x : std::exchange(copies_, {})) {
+    // Only an installation needs the applier.
+    if (env_.time.now() < applier_hangs_until
+        && std::holds_alternative<snapshot_install>(x)) {
+      copies_.push_back(std::move(x));
+      env_.time.at(applier_hangs_until, copier_);
+    } else if (versions_ != nullptr) {
+      cluster::host::call_store(port, std::move(x), post);
+    }
+  }
+}
+
+result<snapshot_chunk> store_threads::read_chunk(const snapshot_read& x) {
+  auto res = store_->read(x);
+  if (res) {
+    env_.time.mark("snapshot in several chunks", x.cursor != 0);
+    return *std::move(res);
+  }
+  const auto& why = res.error();
+  if (why.what == storage::fault::gone || why.what == storage::fault::not_found
+      || corrupted_ || quarantined_.contains(x.group))
+    return storage::snapshot_errc(why);
+  return refusal_of(why);
+}
+
+result<void> store_threads::write_chunk(const snapshot_write& x) {
+  migrate();
+  if (auto done = store_->write_chunk(x); !done)
+    return refusal_of(done.error());
+  return {};
+}
+
+result<raft::restored> store_threads::install(const snapshot_install& x) {
+  for (const auto& batch : batches_)
+    require(std::ranges::count(batch.jobs, x.group, &log_job::group) == 0,
+            "H: a snapshot is installed after the last write of its group");
+  auto& log = env_.logs[x.group];
+  auto done = store_->install(x);
+  if (!done && !passes(done.error().what))
+    log.install_failed(node_);
+  if (!done)
+    return refusal_of(done.error());
+  log.installed(node_, *done);
+  env_.time.mark("corrupt replica rebuilt", quarantined_.erase(x.group) != 0);
+  jobs_[x.group] = 0;
+  parts_[x.group] = {};
+  versions_->raise(env_.ledgers[x.group].slot());
+  // A failure right after the installation must not lose the new replica.
+  env_.delicate(node_, x.group);
+  return storage::restored_of(*done);
 }
 
 } // namespace jindou::sim::nodes

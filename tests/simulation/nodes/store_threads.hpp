@@ -11,6 +11,8 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 namespace jindou::sim::nodes {
@@ -51,11 +53,41 @@ public:
   /// Either corrupts one record of the closed store or erases the whole store.
   void ruin();
 
+  /// Erases the closed store. The new one has another UUID.
+  void wipe();
+
+  /// Writes the first entries of a cluster that release 0.2.0 has created.
+  /// Shape: the store is new and closed.
+  void preset(const log_batch& batch);
+
+  /// Quarantines a replica of the running node. Returns false if it could not.
+  bool quarantine(group_id group);
+
+  bool has_quarantined_replica() const {
+    return !quarantined_.empty();
+  }
+
+  /// Makes the next start use a boot number above `boot`.
+  void keep_boot(std::uint64_t boot);
+
+  const std::string& uuid() const {
+    return uuid_;
+  }
+
+  /// True if the store may have format 7, which release 0.2.0 cannot open.
+  bool migrated() const {
+    return migrated_;
+  }
+
   node_store& store() {
     return *store_;
   }
 
   millis writer_hangs_until = 0, applier_hangs_until = 0;
+  /// True if the running program stands for release 0.2.0.
+  bool old_program = false;
+  /// True if the Raft host has a member list, so that the log can be trimmed.
+  bool has_list = false;
 
 private:
   void format();
@@ -64,11 +96,19 @@ private:
   void apply();
   bool apply_next(storage::apply_progress& x);
   void fetch();
+  bool is_trimmed(const cluster::group_fetch& x);
+  void migrate();
+  void copy();
+  result<snapshot_chunk> read_chunk(const snapshot_read& x);
+  result<void> write_chunk(const snapshot_write& x);
+  result<raft::restored> install(const snapshot_install& x);
+  errc refusal_of(const storage::error& why);
 
   environment& env_;
   node_id node_;
   ports ports_;
-  timeline::timer writer_, applier_, reader_;
+  timeline::timer writer_, applier_, reader_, copier_;
+  std::string uuid_;
   std::unique_ptr<node_store> store_;
   // The object that tells the node's actors whether their cached data is still
   // valid. Null while the store is closed or has failed.
@@ -81,7 +121,11 @@ private:
   // For each Raft group, the results so far of proposals that have several
   // entries and are only partly applied.
   std::vector<storage::proposal_parts> parts_;
-  bool corrupted_ = false, replaced_ = false;
+  std::deque<cluster::snapshot_call> copies_;
+  // For each Raft group, the last entry that counts as deleted from the log.
+  std::vector<log_index> trimmed_;
+  std::set<group_id> quarantined_;
+  bool corrupted_ = false, migrated_ = false;
 };
 
 } // namespace jindou::sim::nodes
