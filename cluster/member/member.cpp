@@ -123,6 +123,12 @@ void member::end_flush() {
   roster_.replicas.pump(roster_.round);
   catch_up_.read();
   receiver_.settle();
+  // The snapshot that replaces a quarantined replica can be older than it. Open
+  // read barriers rely on what that replica has applied, so they must fail.
+  auto is_replaced
+    = [](const hosted_replica* x) { return x->quarantined && x->frozen; };
+  if (std::ranges::any_of(roster_.replicas.all(), is_replaced))
+    views_.expire(INT64_MAX, errc::unavailable);
   for (auto& p : roster_.peers) {
     if (p.stream.link().up && (p.heartbeats.due() || p.stream.owes_receipt()))
       send_heartbeat(p);
