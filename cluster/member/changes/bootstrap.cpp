@@ -13,7 +13,9 @@ namespace jindou::cluster {
 
 namespace {
 
-/// Returns the first records of the group of `x`, after its membership.
+/// Returns the first records of the group of `x`, after its membership. They
+/// must fit into one append together with it. Otherwise a member that has only
+/// the membership could be elected, and would drop them.
 std::vector<byte_vector> first_records(const roster& all,
                                        const hosted_replica& x) {
   std::vector<byte_vector> res{level_record(newest_feature_level)};
@@ -39,11 +41,13 @@ void bootstrap_group(roster& all, hosted_replica& x) {
     auto is_new = p.heartbeats.alive() && p.has_status
                   && p.status.rows[x.group()].blank
                   && p.replicas[x.group()] != 0;
-    JINDOU_MUTANT_POINT("bootstrap-without-all", if (!is_new) continue);
-    if (!is_new)
-      return;
-    voters.push_back({p.replicas[x.group()], p.node});
+    if (is_new)
+      voters.push_back({p.replicas[x.group()], p.node});
   }
+  auto complete = voters.size() == all.size();
+  JINDOU_MUTANT_POINT("bootstrap-without-all", complete = true);
+  if (!complete)
+    return;
   std::ranges::sort(voters, {}, &raft::member::id);
   x.core.bootstrap(std::move(voters), first_records(all, x));
   all.replicas.touch(x);

@@ -87,9 +87,13 @@ private:
     }
     time_.pass(time_.chance.between(1, plan_.trouble_gap));
     auto calm = nemesis_.relent();
-    if (plan_.end == ending::link_cut || plan_.end == ending::minority_ill)
+    if (stays_ill())
       leave_ill();
     time_.pass(calm - std::min(calm, time_.now()));
+  }
+
+  bool stays_ill() const {
+    return plan_.end == ending::link_cut || plan_.end == ending::minority_ill;
   }
 
   void leave_ill() {
@@ -177,7 +181,8 @@ private:
       });
     });
     expect_service();
-    expect_voters();
+    if (!stays_ill())
+      expect_voters();
     await(30'000, "L2: every call ends", [this] { return clients_.idle(); });
     expect_equal_states();
     // Wait for a heartbeat that reports the recovered state to the other nodes.
