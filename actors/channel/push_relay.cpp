@@ -76,7 +76,8 @@ void push_relay::confirm(const channel_key& channel,
 }
 
 /// Passes a push without content through the queue of the channel actor.
-void push_relay::on_confirm_request(const peer::batch& from, byte_span body) {
+void push_relay::on_confirm_request(const peer::batch& from,
+                                    byte_span body) const {
   auto x = decode_confirm_request(body);
   if (!x)
     return;

@@ -77,7 +77,7 @@ private:
   void send_to_receivers(const remote_push& x);
   void send_to(node_id node, shared_bytes body);
   void receive(byte_span body);
-  void on_confirm_request(const peer::batch& from, byte_span body);
+  void on_confirm_request(const peer::batch& from, byte_span body) const;
   void on_confirmation(const peer::batch& from, byte_span body);
 
   push_relay_options options_;

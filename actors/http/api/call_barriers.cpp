@@ -78,7 +78,7 @@ bool in_cluster(const http_call& call) {
   return map && map->barrier;
 }
 
-waiting<result<void>> catch_up(http_call& call, key_hashes keys) {
+waiting<result<void>> catch_up(http_call& call, const key_hashes& keys) {
   group_set groups;
   if (in_cluster(call)) {
     for (auto key : keys)

@@ -24,7 +24,7 @@ bool in_cluster(const http_call& call);
 /// any node had acknowledged when the call began. A call waits at most once for
 /// each group.
 /// Errors: `errc::unavailable`.
-waiting<result<void>> catch_up(http_call& call, key_hashes keys);
+waiting<result<void>> catch_up(http_call& call, const key_hashes& keys);
 
 /// Starts to catch up in all groups that have a read lease, without waiting.
 /// Call it before a read whose result names further groups. The later reads
