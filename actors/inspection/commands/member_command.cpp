@@ -185,8 +185,8 @@ std::string next_step(const member_request& x, const std::string& cluster_id) {
                        x.node, start);
   case what::remove:
     return fmt::format("The Raft groups now remove node {}. Keep it running "
-                       "until `member list` on another member no longer shows "
-                       "it. Then stop it and delete its data directory.",
+                       "until it exits by itself. Then disable its service and "
+                       "delete its data directory.",
                        x.node);
   case what::set_address:
     return fmt::format("The members now connect to node {} at {}. If it does "
