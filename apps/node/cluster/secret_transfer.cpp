@@ -99,13 +99,8 @@ secret_transfer::action secret_transfer::next(const member_list* list,
     return action::store;
   }
   auto joins = must_restart || is_listed_as(member_state::joining, list);
-  if (!options_.due) {
-    options_.due = joins;
-    options_.generated = joins || !is_listed_as(member_state::active, list);
-    if (joins)
-      return action::remember;
-    return options_.generated ? action::none : action::keep;
-  }
+  if (!options_.due)
+    return decide(joins, list);
   if (!give_up_ms_)
     give_up_ms_ = now_ms + patience_ms;
   if (now_ms >= *give_up_ms_ && !std::exchange(warned_, true))
@@ -116,6 +111,16 @@ secret_transfer::action secret_transfer::next(const member_list* list,
     for (const auto& [node, over] : links_)
       ask(node, over);
   return action::none;
+}
+
+/// Decides whether this node needs the cluster's secrets or keeps its own.
+secret_transfer::action secret_transfer::decide(bool joins,
+                                                const member_list* list) {
+  options_.due = joins;
+  options_.generated = joins || !is_listed_as(member_state::active, list);
+  if (joins)
+    return action::remember;
+  return options_.generated ? action::none : action::keep;
 }
 
 void secret_transfer::ask(node_id node, const link& over) {

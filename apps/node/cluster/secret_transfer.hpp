@@ -74,6 +74,7 @@ private:
   };
 
   bool is_listed_as(member_state state, const member_list* list) const;
+  action decide(bool joins, const member_list* list);
   void ask(node_id node, const link& over);
 
   options options_;

@@ -40,24 +40,34 @@ struct gauge_source {
   }
 };
 
+/// The name of a label, and the function or field that gives its value.
+template <class Key>
+struct keyed_label {
+  const char* name;
+  Key key;
+};
+
+template <class Key>
+keyed_label(const char*, Key) -> keyed_label<Key>;
+
 /// Gives each element of a changing list its own gauges. The list is
-/// `std::invoke(list, source())`, and `key` identifies an element and is the
-/// value of `label`. Each scrape calls `add` for the elements that are new, and
-/// leaves out the gauges of those that are gone. Only one thread may scrape.
+/// `std::invoke(list, source())`, and the value of `label` identifies an
+/// element. Each scrape calls `add` for the elements that are new, and leaves
+/// out the gauges of those that are gone. Only one thread may scrape.
 template <class T, class Source, class List, class Key>
-void add_for_each(metrics& to, const char* label, Source source, List list,
-                  Key key, void (*add)(const gauge_source<T>&)) {
+void add_for_each(metrics& to, keyed_label<Key> label, const Source& source,
+                  List list, void (*add)(const gauge_source<T>&)) {
   auto known = std::make_shared<std::set<std::uint32_t>>();
   to.gauge("", "", "", [=, &to] {
     auto now = source();
     for (const auto& x : std::invoke(list, now)) {
-      auto id = std::invoke(key, x);
+      auto id = std::invoke(label.key, x);
       if (!known->insert(id).second)
         continue;
-      add({to, fmt::format(R"({}="{}")", label, id), [=] {
+      add({to, fmt::format(R"({}="{}")", label.name, id), [=] {
              auto later = source();
              const auto& all = std::invoke(list, later);
-             auto at = std::ranges::find(all, id, key);
+             auto at = std::ranges::find(all, id, label.key);
              return at == all.end() ? std::nullopt : std::optional{*at};
            }});
     }
@@ -249,19 +259,19 @@ void add_member_gauges(
   const std::shared_ptr<const actors::inspection::watch>& watch) {
   auto snapshot = [host] { return host->snapshot(); };
   add_member_counts(to, host);
-  add_for_each(to, "group", snapshot, &raft_snapshot::groups,
-               &raft_snapshot::group::id, add_group_gauges);
+  add_for_each(to, keyed_label{"group", &raft_snapshot::group::id}, snapshot,
+               &raft_snapshot::groups, add_group_gauges);
+  auto node_of = [](const raft_snapshot::member& x) { return x.listed.node(); };
+  add_for_each(to, keyed_label{"member", node_of}, snapshot,
+               &raft_snapshot::members, add_job_gauges);
   add_for_each(
-    to, "member", snapshot, &raft_snapshot::members,
-    [](const raft_snapshot::member& x) { return x.listed.node(); },
-    add_job_gauges);
+    to, keyed_label{"member", &member_health::node},
+    [watch] { return watch->last(); },
+    &actors::inspection::watch_report::members, add_health_gauges);
   add_for_each(
-    to, "member", [watch] { return watch->last(); },
-    &actors::inspection::watch_report::members, &member_health::node,
-    add_health_gauges);
-  add_for_each(
-    to, "peer", [peer_transport] { return peer_transport->status(); },
-    &peer::transport_status::links, &peer::link_status::node, add_link_gauges);
+    to, keyed_label{"peer", &peer::link_status::node},
+    [peer_transport] { return peer_transport->status(); },
+    &peer::transport_status::links, add_link_gauges);
   to.gauge(
     "jindou_links_refused_total",
     "Number of connections between cluster members that closed before they "
