@@ -20,19 +20,9 @@ std::string_view role_in_words(const hosted_replica& x, raft::role role) {
   return role == raft::role::leader ? "leader" : "candidate";
 }
 
-/// Returns a text that says why peer `p` does not fully take part in the
-/// cluster. Returns an empty text for a healthy peer.
-std::string_view absence_of(const roster& all, const peer_node& p,
-                            const raft_snapshot& status) {
-  auto state = all.entry_of(p.node).state;
-  if (state == member_state::leaving)
-    return "is being removed";
-  if (state == member_state::lost)
-    return "is lost and must be replaced";
-  if (!p.heartbeats.alive())
-    return p.stream.link().up ? "does not answer" : "is not linked";
-  if (p.status.copy.groups_left > 0)
-    return "is receiving snapshots";
+/// Returns what is wrong with the replicas of the responding peer `p`, or "".
+std::string_view weakness_of(const roster& all, const peer_node& p,
+                             const raft_snapshot& status) {
   std::string_view res;
   for (const auto& group : status.groups) {
     const auto& x = *all.replicas.find(group.id);
@@ -48,6 +38,22 @@ std::string_view absence_of(const roster& all, const peer_node& p,
       res = "is behind";
   }
   return res;
+}
+
+/// Returns a text that says why peer `p` does not fully take part in the
+/// cluster. Returns an empty text for a healthy peer.
+std::string_view absence_of(const roster& all, const peer_node& p,
+                            const raft_snapshot& status) {
+  auto state = all.entry_of(p.node).state;
+  if (state == member_state::leaving)
+    return "is being removed";
+  if (state == member_state::lost)
+    return "is lost and must be replaced";
+  if (!p.heartbeats.alive())
+    return p.stream.link().up ? "does not answer" : "is not linked";
+  if (p.status.copy.groups_left > 0)
+    return "is receiving snapshots";
+  return weakness_of(all, p, status);
 }
 
 /// Returns what the addition, replacement or removal of `x` is waiting for.
