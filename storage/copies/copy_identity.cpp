@@ -132,6 +132,26 @@ store_lineage lineage_of(const start_report& x) {
           x.restored_at};
 }
 
+namespace {
+
+void rename_replicas(const start_report& copy, const replica_origin& as,
+                     state_change& out) {
+  for (auto x : copy.replicas) {
+    if (!as.learner && x.row.group == 0)
+      forget_member_list(x, copy.members != nullptr, out);
+    if (!x.healthy())
+      continue; // A corrupt replica keeps its rows.
+    // A learner must keep the log and the state of the node that it follows.
+    if (!as.learner)
+      leave_cluster(x, out);
+    name_replica(x, as);
+    out.puts.push_back(put_of(x.row));
+    out.puts.push_back(put_of(x.cut));
+  }
+}
+
+} // namespace
+
 result<state_change> new_identity(const start_report& copy,
                                   const restore_target& to,
                                   const std::string& data_uuid,
@@ -157,18 +177,7 @@ result<state_change> new_identity(const start_report& copy,
   }
   if (to.alone)
     put("cluster_id", to.cluster_id.empty() ? data_uuid : to.cluster_id);
-  for (auto x : copy.replicas) {
-    if (!learner && x.row.group == 0)
-      forget_member_list(x, copy.members != nullptr, res);
-    if (!x.healthy())
-      continue; // A corrupt replica keeps its rows.
-    // A learner must keep the log and the state of the node that it follows.
-    if (!learner)
-      leave_cluster(x, res);
-    name_replica(x, as);
-    res.puts.push_back(put_of(x.row));
-    res.puts.push_back(put_of(x.cut));
-  }
+  rename_replicas(copy, as, res);
   return res;
 }
 

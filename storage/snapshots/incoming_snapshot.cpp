@@ -6,8 +6,28 @@
 #include "storage/varint.hpp"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 namespace jindou::storage {
+
+namespace {
+
+/// Reads the column that starts at offset `at` of `row`, and advances `at`.
+/// Returns its number or length, and its bytes if it is not an integer.
+std::optional<std::pair<std::uint64_t, byte_span>>
+read_field(const schema::typed_column& column, byte_span row, std::size_t& at) {
+  std::uint64_t x = 0;
+  if (!read_varint(row, at, x))
+    return std::nullopt;
+  auto size = column.type == "INTEGER" ? 0 : x;
+  if (size > row.size() - at)
+    return std::nullopt;
+  at += size;
+  return std::pair{x, row.subspan(at - size, size)};
+}
+
+} // namespace
 
 result<void> incoming_snapshot::add(const chunk_header& header,
                                     byte_span body) {
@@ -66,26 +86,24 @@ result<void> incoming_snapshot::add_row(const replica_table& into,
   std::size_t at = 0;
   int i = 0;
   for (const auto& column : schema::shape_of(into.name).columns) {
-    std::uint64_t x = 0;
-    auto integer = column.type == "INTEGER";
-    if (!read_varint(bytes, at, x) || (i == 0 && x >> into.shift != 0)
-        || (!integer && x > bytes.size() - at))
+    auto field = read_field(column, bytes, at);
+    if (!field || (i == 0 && field->first >> into.shift != 0))
       return damaged("a column is invalid");
-    auto content = bytes.subspan(at, integer ? 0 : x);
-    at += content.size();
+    auto [x, content] = *field;
     if (i == 0) {
       insert.bind_one(1, into.first_key(rep) | number(x));
-    } else if (integer) {
-      insert.bind_one(i + 1, column.name == "rep" ? rep : x);
+    } else if (column.name == "rep") {
+      insert.bind_one(i + 1, std::uint64_t{rep});
+    } else if (column.type == "INTEGER") {
+      insert.bind_one(i + 1, x);
     } else if (column.type == "TEXT") {
       insert.bind_one(i + 1, as_text(content));
     } else if (i != into.converted) {
       insert.bind_one(i + 1, content);
-    } else {
-      converted = with_positions(into.name, content);
-      if (!converted)
-        return converted.error();
+    } else if (converted = with_positions(into.name, content); converted) {
       insert.bind_one(i + 1, byte_span{*converted});
+    } else {
+      return converted.error();
     }
     ++i;
   }
