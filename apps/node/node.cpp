@@ -308,7 +308,7 @@ void node::impl::stop() {
     member_->close();
   if (peers_)
     peers_->close(); // of a start that failed; receivers hold actors
-  http_ = nullptr; // It holds the slot map, which holds actors.
+  http_ = nullptr;   // It holds the slot map, which holds actors.
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;
