@@ -229,8 +229,8 @@ TEST_F(member_changes_test,
 TEST_F(member_changes_test,
        applies_two_concurrent_requests_one_after_the_other) {
   std::optional<result<std::string>> first;
-  world[2].host->change(adding(4),
-                        make_reply<std::string>([&](auto x) { first = x; }));
+  world[2].host->change(
+    adding(4), make_reply<std::string>([&](const auto& x) { first = x; }));
   EXPECT_EQ(world.change(3, adding(5)), "");
   world.run(200);
   ASSERT_TRUE(first && *first);
