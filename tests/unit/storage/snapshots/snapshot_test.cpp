@@ -32,8 +32,8 @@ protected:
       return command::log_trim{x.mark().applied / 2};
     auto seq = 1 + random.below(in->head.last_seq + 1);
     if (random.below(3) == 0)
-      return command::messages_hide{in->row.key, std::uint32_t(1 + (seq / 2)),
-                                    ""};
+      return command::messages_hide{
+        in->row.key, static_cast<std::uint32_t>(1 + (seq / 2)), ""};
     if (random.below(2) == 0)
       return command::messages_remove{no, in->row.hidden_to, {}};
     return command::message_expire{no, seq, 1, 0, ""};
@@ -292,7 +292,8 @@ TEST_F(snapshot_test, repeats_each_chunk_while_the_source_changes) {
 
 TEST_F(snapshot_test, refuses_to_send_what_it_cannot) {
   fill();
-  auto code = [](auto x) { return x ? errc::none : snapshot_errc(x.error()); };
+  auto code
+    = [](const auto& x) { return x ? errc::none : snapshot_errc(x.error()); };
   auto sender = source.sender();
   EXPECT_EQ(code(sender->read({0, 9, 0, 99})), errc::corrupt);
   for (std::uint64_t i = 0; i < snapshot_sender::transfers_max; ++i)
