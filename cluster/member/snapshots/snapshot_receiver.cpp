@@ -70,9 +70,17 @@ void snapshot_receiver::tick() {
 }
 
 void snapshot_receiver::start(group_id group, const peer_node& source) {
-  transfers_[group] = {source.node, {group, ++last_transfer_}};
+  auto& x = transfers_[group] = {source.node, {group, ++last_transfer_}};
+  for (const auto& p : roster_.peers)
+    x.missing = std::max(x.missing, p.status.rows[group].unavailable_entry);
   roster_.replicas.out().alarms.push_back(
     {host_alarm::what::snapshot_started, group, source.node});
+}
+
+/// True if the replica has got the missing entry from another leader's log.
+bool snapshot_receiver::has_caught_up(group_id group, const transfer& x) const {
+  const auto* replica = roster_.replicas.find(group);
+  return is_healthy(replica) && replica->core.shared().commit() >= x.missing;
 }
 
 /// Repeats a lost request, and ends a transfer that cannot or need not go on.
@@ -80,7 +88,7 @@ void snapshot_receiver::watch(group_id group, transfer& x) {
   if (x.stage != stage::next_chunk && x.stage != stage::requested)
     return;
   const auto* source = roster_.peer_of(x.source);
-  if (source == nullptr || roster_.leaving())
+  if (source == nullptr || roster_.leaving() || has_caught_up(group, x))
     return end(group, errc::none);
   const auto* leader = leader_of(group);
   if (source->heartbeats.alive())

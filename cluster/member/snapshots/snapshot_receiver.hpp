@@ -76,6 +76,8 @@ private:
     std::optional<chunk_response> last = {};
     /// The number of disk writes that must be durable before the install.
     std::optional<std::uint64_t> jobs_before = {};
+    /// The log entry that the leader could not send.
+    raft::log_index missing = 0;
   };
 
   struct of_group {
@@ -87,6 +89,7 @@ private:
   bool needs_snapshot(group_id group) const;
   const peer_node* leader_of(group_id group) const;
   void start(group_id group, const peer_node& source);
+  bool has_caught_up(group_id group, const transfer& x) const;
   void watch(group_id group, transfer& x);
   void request(transfer& x);
   void install(group_id group, transfer& x);

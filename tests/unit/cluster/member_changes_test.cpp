@@ -320,6 +320,20 @@ TEST_F(member_changes_test, resumes_a_rate_limited_snapshot_after_a_break) {
     << "no chunk was sent twice";
 }
 
+TEST_F(member_changes_test, ends_a_snapshot_when_another_leader_sends_the_log) {
+  leave_behind();
+  world[3].snapshot_rate = 1;
+  world.start(3);
+  world.run(2'000);
+  ASSERT_FALSE(world[3].cache_validity->serves());
+  world[1].trimmed = world[2].trimmed = 0;
+  for (group_id g = 0; g < 3; ++g)
+    world.transfer(1, g, world.leaders()[g] == '1' ? 2 : 1);
+  world.run(3'000);
+  expect_members(3, "123");
+  EXPECT_EQ(world[3].host->snapshot().total.snapshots_installed, 0U);
+}
+
 TEST_F(member_changes_test, rebuilds_a_quarantined_replica_under_a_new_id) {
   auto id = world[3].disks[1].state().self;
   world[3].host->set_aside(1);
