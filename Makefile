@@ -25,7 +25,7 @@ bench-peers: ## 1:1 and fan-out beside mosquitto and nats-server
 bench-webhooks: ## SENDs without a webhook receiver, with a good and a dead one
 	@scripts/bench-webhooks.sh
 
-bench-cluster: ## one node and three in turn; ARGS=sizing: what users and messages cost
+bench-cluster: ## one node and three in turn; ARGS=sizing: what users cost; ARGS=replace: a lost disk
 	@scripts/bench-cluster.sh $(ARGS)
 
 bench-retention: ## SENDs on a quiet store, and while messages are removed
