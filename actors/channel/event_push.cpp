@@ -22,6 +22,8 @@ std::shared_ptr<push_content> event_push(byte_span record,
   writer.text("event_key", x->event.key);
   writer.number("msg_event_seq", done.changed);
   writer.text("stream_status", name_of(done.stream));
+  if (is_delta(x->effect))
+    writer.number("offset", done.text_offset);
   if (!x->event.visibility.empty())
     writer.text("visibility", x->event.visibility);
   if (!x->payload.empty())

@@ -119,7 +119,8 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
   for (auto& f : block.frames)
     if (f.remember)
       to->remember({f.id, block.bytes.window(f.begin, f.end), now_ms_,
-                    static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark});
+                    static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark,
+                    f.seq, block.channel_type, block.channel_id});
   auto how = to->append(block.bytes);
   pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {

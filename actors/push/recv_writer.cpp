@@ -84,8 +84,12 @@ void recv_writer::fill(recv_block& x, std::string_view receiver,
   x.bytes = {};
   if (out_.empty())
     return;
-  auto owner = recv_memory::make(out_.size());
-  std::copy(out_.begin(), out_.end(), owner.get());
+  auto id = as_bytes(content_->channel.id);
+  auto owner = recv_memory::make(out_.size() + id.size());
+  auto* id_at = std::copy(out_.begin(), out_.end(), owner.get());
+  std::copy(id.begin(), id.end(), id_at);
+  x.channel_type = content_->channel.type;
+  x.channel_id = as_text(byte_span{id_at, id.size()});
   x.bytes = {owner, owner.get(), out_.size()};
 }
 
@@ -104,7 +108,7 @@ void recv_writer::append(recv_block& x, const push_item& item,
   auto begin = out_.size();
   if (append_frame(who, websocket, f, out_) == errc::none)
     x.frames.push_back({item.stored.body.message_id, begin, out_.size(),
-                        !f.flags.no_persist, item.mark});
+                        !f.flags.no_persist, item.mark, f.message_seq});
 }
 
 /// Web clients of versions 1 and 2 would connect anew at an EVENT.

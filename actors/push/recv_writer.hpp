@@ -24,10 +24,15 @@ struct recv_block {
     std::size_t end = 0;
     bool remember = false;
     read_mark_ptr mark;
+    std::uint32_t seq = 0;
   };
 
   shared_bytes bytes;
   std::vector<place> frames;
+  /// The stored channel. The id follows `bytes` in the same allocation, so that
+  /// unacknowledged RECVs can name their channel without one of their own.
+  std::uint8_t channel_type = 0;
+  std::string_view channel_id;
 };
 
 /// Writes the RECVs of a push for one receiver's connection: fills the fields

@@ -32,7 +32,7 @@ public:
   void end(const kick_request& which);
 
   /// Sends a message (RECV) again if the client has not acknowledged it in
-  /// time.
+  /// time, unless it has been purged, hidden or has expired since.
   void push_again(const user_services& services);
 
 private:

@@ -57,6 +57,8 @@ struct user_services {
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Asks the back end before that. Empty: OnSend has no such handler.
   veto_fun veto;
+  /// Sends a query to the applier.
+  std::function<void(look_up_ptr)> look_up;
   /// Drops a retired user from its directory.
   std::function<void(std::string_view uid, const lease*)> forget;
   /// Keeps an event that cannot be handled.

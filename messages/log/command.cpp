@@ -11,7 +11,8 @@
 // A number has the size of its type; a flag, a list and what is `up_to` a last
 // value are u8; a name is u16 length + bytes, a value u32 length + bytes, a
 // channel u8 type + name, names are u16 count + names. A `trailing` u64 is left
-// out where it is 0, so that bodies from before it stay valid.
+// out where it is 0, so that bodies from before it stay valid. A trailing pair
+// is such a u64: a u32, then an optional u32 plus 1.
 
 namespace jindou::command {
 
@@ -42,6 +43,10 @@ public:
 
   writer& trailing(std::uint64_t x) {
     return x == 0 ? *this : number(x);
+  }
+
+  writer& trailing(std::uint32_t x, std::optional<std::uint32_t> y) {
+    return trailing(x | (y ? (std::uint64_t{*y} + 1) << 32 : 0));
   }
 
   writer& flag(bool x) {
@@ -170,6 +175,15 @@ public:
     number(x);
     if (x == 0)
       in_.refuse();
+    return *this;
+  }
+
+  body_reader& trailing(std::uint32_t& x, std::optional<std::uint32_t>& y) {
+    std::uint64_t both = 0;
+    trailing(both);
+    x = static_cast<std::uint32_t>(both);
+    if (both >> 32 != 0)
+      y = static_cast<std::uint32_t>((both >> 32) - 1);
     return *this;
   }
 

@@ -8,6 +8,7 @@
 #include "messages/log/retention_commands.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -237,7 +238,8 @@ struct conversations_drop {
 
 /// Applies an event to a stream of the message with that number.
 /// Errors: `not_allowed` for a delta behind the end, `too_large` beyond the
-///         bounds of a message.
+///         bounds of a message, `not_found` if the message `owner_seq` is
+///         hidden or has expired, `invalid_argument` for a wrong `offset`.
 struct event_put {
   channel_key channel;
   std::string client_msg_no;
@@ -248,6 +250,11 @@ struct event_put {
   std::string from_uid;
   jindou::message_id message_id = 0;
   std::string payload;
+  /// The sequence number of the message, or 0. It needs feature level 2.
+  std::uint32_t owner_seq = 0;
+  /// For a delta that appends, the bytes of text that must come before it. It
+  /// is less than `UINT32_MAX`, and needs feature level 2.
+  std::optional<std::uint32_t> offset = {};
 
   static void fields(auto& x, auto& f) {
     auto& e = x.event;
@@ -257,6 +264,7 @@ struct event_put {
     f.number(e.seq).name(e.event_id).name(e.event_type).name(e.visibility);
     f.number(e.occurred_at).name(e.error).value(e.snapshot).value(e.text);
     f.name(x.sent_id).name(x.from_uid).number(x.message_id).value(x.payload);
+    f.trailing(x.owner_seq, x.offset);
   }
 
   bool operator==(const event_put&) const = default;

@@ -130,7 +130,8 @@ struct applied {
   /// nothing.
   errc error = errc::none;
   /// True if the message was already stored. `message_id` and `seq` are then
-  /// those of the original message.
+  /// those of the original message. Also true for a stream delta whose text was
+  /// already stored.
   bool duplicate = false;
   /// True if the duplicate's payload differs from the original's. It is used
   /// only for a metric.
@@ -146,6 +147,8 @@ struct applied {
   /// the sequence number within the stream.
   std::uint32_t changed = 0;
   stream_status stream = stream_status::none;
+  /// For a stream delta, the bytes of text that come before it.
+  std::uint32_t text_offset = 0;
 
   friend bool operator==(const applied&, const applied&) = default;
 };

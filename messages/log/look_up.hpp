@@ -25,6 +25,59 @@ struct fetch_streams {
   reply_ptr<std::vector<std::vector<stream_state>>> answer;
 };
 
+/// Identifies a message that was sent with `is_stream`.
+struct stream_origin {
+  /// The channel, with the id under which it is stored.
+  channel_key channel;
+  std::string from_uid;
+  message_id id = 0;
+};
+
+/// Asks for the last streamed message with `client_msg_no` in each Raft group
+/// of this node. If `channel` has such a message, the response has only that.
+/// Groups know these messages from feature level 2 on, until they remove them.
+struct fetch_stream_origins {
+  channel_key channel;
+  std::string client_msg_no;
+  reply_ptr<std::vector<stream_origin>> answer;
+};
+
+/// The result of one step of the search for the message that owns a stream.
+struct stream_owner {
+  /// The newest readable message with the `client_msg_no`, or 0.
+  message_seq seq = 0;
+  /// The search must continue from this sequence number, unless it is 0.
+  message_seq rest = 0;
+  /// True if the channel has hidden, removed or expired messages. A removed
+  /// message leaves no record, so any of them may have been the owner.
+  bool may_be_removed = false;
+  /// True if the group's feature level allows `owner_seq` and `offset` in an
+  /// `event_put` command.
+  bool checks_events = false;
+};
+
+/// Searches a channel for the message that owns the streams of `client_msg_no`,
+/// from the sequence number `up_to` downwards.
+struct fetch_stream_owner {
+  channel_key channel;
+  std::string client_msg_no;
+  message_seq up_to = ~message_seq{0};
+  reply_ptr<stream_owner> answer;
+};
+
+/// Asks, for messages of any channels, whether reads still return them.
+/// Shape: the response follows the order of `messages`. It is false for a
+/// message whose group cannot be read.
+struct fetch_readable {
+  struct message {
+    channel_key channel;
+    message_seq seq = 0;
+  };
+
+  std::vector<message> messages;
+  reply_ptr<std::vector<bool>> answer;
+};
+
 /// A range of sequence numbers from `first` to `last`, inclusive. Message ids
 /// increase within the range.
 struct seq_span {
@@ -97,7 +150,8 @@ struct fetch_control {
 /// Holds any one of the queries in this file. It is a struct and not an alias,
 /// so that other headers can forward-declare it.
 struct look_up {
-  std::variant<fetch_streams, fetch_id_spans, fetch_candidates, fetch_read_to,
+  std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
+               fetch_readable, fetch_id_spans, fetch_candidates, fetch_read_to,
                fetch_note, fetch_retention, fetch_control>
     what;
 };

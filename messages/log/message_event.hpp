@@ -49,6 +49,10 @@ enum class event_effect : std::uint8_t {
   restore,
 };
 
+constexpr bool is_delta(event_effect x) {
+  return x == event_effect::append || x == event_effect::replace;
+}
+
 /// The state of one stream after all of its events so far.
 struct stream_state {
   std::string key;

@@ -35,7 +35,7 @@ struct messages_hide {
 struct messages_remove {
   std::uint32_t chan_no = 0;
   std::uint32_t to = 0;
-  /// The `client_msg_no` of each removed message that has streams.
+  /// The `client_msg_no` of each removed message that is streamed.
   std::vector<std::string> streamed;
 
   static void fields(auto& x, auto& f) {
@@ -51,7 +51,7 @@ struct message_expire {
   message_seq seq = 0;
   std::uint64_t index = 0;
   jindou::message_id message_id = 0;
-  /// The message's `client_msg_no`. It is set only if the message has streams.
+  /// The message's `client_msg_no`. It is set only if the message is streamed.
   std::string client_msg_no;
 
   static void fields(auto& x, auto& f) {

@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace jindou {
@@ -71,6 +72,11 @@ struct unacked_recv {
   std::uint16_t attempts = 0;
   /// Null unless it is a stored command.
   read_mark_ptr mark = nullptr;
+  /// Where the message is stored. `seq` is 0 if it is not stored. `channel_id`
+  /// points into the block that `frame` keeps.
+  std::uint32_t seq = 0;
+  std::uint8_t channel_type = 0;
+  std::string_view channel_id = {};
 };
 
 /// What waits for a connection, or it waits for.

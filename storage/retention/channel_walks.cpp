@@ -121,10 +121,10 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   command::messages_remove res{x.row.chan_no, before, {}};
   awaits_compaction_ = awaits_compaction_ || x.head.last_seq < x.row.hidden_to;
   auto last = std::min<message_seq>(x.row.hidden_to, x.head.last_seq);
-  // Message rows are read only if the channel has streams. Old rows are
+  // Message rows are read only if the channel may have streams. Old rows are
   // expensive to read, because they are not cached and each is in a different
   // page.
-  auto streamed = in.has_streams(x.row.chan_no);
+  auto streamed = in.may_have_streams(x.row.chan_no);
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
     // If the message's row is unknown here, other members may still need it. So

@@ -3,6 +3,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/overlays/message_overlay.hpp"
 
 #include <utility>
@@ -35,7 +36,9 @@ stored_history::stored_history(connection db)
         "name > 'webhook ' AND name < 'webhook!' AND length(value) > 0"),
       hidden_(db_, "SELECT k FROM channel WHERE k BETWEEN ? AND ? AND "
                    "hidden_to > removed_to ORDER BY k LIMIT 1"),
-      any_stream_(db_, "SELECT 1 FROM msg_event WHERE k = ? LIMIT 1"),
+      any_stream_(db_, "SELECT 1 FROM msg_event WHERE k = ?1 UNION ALL "
+                       "SELECT 1 FROM control WHERE rep = ?2 AND name > ?3 AND "
+                       "name < ?3 || x'ff' LIMIT 1"),
       streams_(
         db_,
         "SELECT 1 FROM msg_event WHERE k = ? AND client_msg_no = ? LIMIT 1") {
@@ -101,8 +104,10 @@ bool stored_history::has_expired(channel& in, message_seq seq) {
   return or_absent(expired_seqs{nodes, in.row}.contains(seq));
 }
 
-bool stored_history::has_streams(chan_t chan_no) {
-  return number_from(any_stream_.bind(chan_key(checkpoint_.rep, chan_no))) != 0;
+bool stored_history::may_have_streams(chan_t chan_no) {
+  any_stream_.bind(chan_key(checkpoint_.rep, chan_no), checkpoint_.rep,
+                   stream_origin_prefix);
+  return number_from(any_stream_) != 0;
 }
 
 bool stored_history::has_streams(chan_t chan_no,

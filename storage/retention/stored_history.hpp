@@ -76,7 +76,9 @@ public:
   /// channel has changed on disk since `in` was read.
   bool has_expired(channel& in, message_seq seq);
 
-  bool has_streams(chan_t chan_no);
+  /// True if the channel has streams, or if the group has the origin of any
+  /// streamed message.
+  bool may_have_streams(chan_t chan_no);
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
 
   /// Returns block number `no` of the index that maps Raft log entries to table

@@ -35,7 +35,8 @@ void add_neighbours(stored_history& in, const channel& of, message_seq seq,
 
 bool takes_streams(stored_history& in, const message_facts& x, message_seq seq,
                    std::uint64_t now, retention_step& out) {
-  if (!in.has_streams(x.chan_no, x.client_msg_no))
+  // A streamed message has an origin, and its streams may not be on disk yet.
+  if (!x.streamed && !in.has_streams(x.chan_no, x.client_msg_no))
     return false;
   // Read the journal (recent messages) before the channel's index. In the other
   // order, a concurrent compaction could move messages from the journal to the

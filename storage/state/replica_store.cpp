@@ -60,6 +60,10 @@ void replica_store::put_control(const std::string& name, const std::string& x) {
   control_.set(name, x);
 }
 
+void replica_store::drop_control(const std::string& name) {
+  control_.set(name, std::nullopt);
+}
+
 // -- cuts and folds -----------------------------------------------------------
 
 std::size_t replica_store::open_rows() const {
@@ -80,8 +84,11 @@ state_change replica_store::seal() {
   users_.seal(res);
   messages_.seal(res);
   control_.seal([&](const auto& name, const auto& x) {
-    res.puts.push_back(
-      {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
+    if (x)
+      res.puts.push_back(
+        {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
+    else
+      res.drops.push_back({table::control, {number(rep()), name}});
   });
   removal_.seal(res);
   seal_log_blocks(res);

@@ -94,6 +94,7 @@ public:
   result<std::optional<std::string>> control(std::string_view name) override;
   result<std::map<std::string, std::string>> all_control();
   void put_control(const std::string& name, const std::string& x) override;
+  void drop_control(const std::string& name) override;
 
   /// Returns the block of the log that holds an index.
   result<position_block> log_block_of(raft::log_index index);

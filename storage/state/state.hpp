@@ -215,6 +215,7 @@ public:
 
   virtual result<std::optional<std::string>> control(std::string_view name) = 0;
   virtual void put_control(const std::string& name, const std::string& x) = 0;
+  virtual void drop_control(const std::string& name) = 0;
 
 protected:
   cut_row mark_;

@@ -13,7 +13,9 @@ import { eventually } from './support/node_process.mjs';
 let cluster, apis, turn = 0;
 
 before(async () => {
-  cluster = await Cluster.plan(['--auth.token-auth-on=false', '--cluster.groups=4']);
+  cluster = await Cluster.plan(['--auth.token-auth-on=false', '--cluster.groups=4',
+    '--message-retry.interval=1s', '--message-retry.scan-interval=100ms',
+    '--message-retry.max-count=1000']);
   // Node 3 then creates a token that differs from the others.
   rmSync(`${cluster.node(3).dataFolder}/manager.token`);
   await cluster.run();
@@ -50,6 +52,45 @@ test('a stream reaches every node in its order', async (t) => {
     await eventually(() => events.at(-1)?.type === 'stream.close', 'the end');
     assert.equal(events.map((x) => JSON.parse(x.data).payload?.delta).join(''),
       'streamed');
+  }
+});
+
+test('a delta with an offset is appended and pushed once', async (t) => {
+  const reader = new JsonClient(`ws://${cluster.node(2).ws}`, 'cem', 't');
+  t.after(() => reader.close());
+  await reader.connect();
+  const event = await next().stream({ channel_id: 'cem', channel_type: 1 }, 'o');
+  // A new cluster raises its feature level just after it has started.
+  await eventually(async () => (await next().call(
+    ...event('delta', words('é'), { offset: 0 }))).status === 200, 'level 2');
+  for (const offset of [0, 2, 4])
+    await everywhere(...event('delta', words('é'), { offset }));
+  await next().refuses(/^offset does not match/,
+    ...event('delta', words('é'), { offset: 7 }));
+  await next().ok(...event('close'));
+  const last = await everywhere(
+    '/channel/last_message?channel_id=bot&channel_type=1&login_uid=cem');
+  assert.equal(plain(last.stream_data), 'ééé');
+  await eventually(() => reader.events.at(-1)?.type === 'stream.close', 'the end');
+  assert.deepEqual(reader.events.map((x) => JSON.parse(x.data).offset),
+    [0, 2, 4, undefined]);
+});
+
+test('no node delivers a purged message again', async (t) => {
+  const all = cluster.nodes.map((_, i) =>
+    Object.assign(new Client(`mute${i}`, 't'), { acknowledges: false }));
+  t.after(() => all.forEach((x) => x.close()));
+  await Promise.all(all.map((x, i) => x.login(cluster.nodes[i].tcp)));
+  const g = group('purged');
+  await next().ok('/channel', { ...g, subscribers: all.map((_, i) => `mute${i}`) });
+  const send = () => next().ok('/message/send', { ...g, payload: 'aGk=' });
+  await send();
+  await next().ok('/channel/purge', g);
+  await send();
+  for (const { recvs } of all) {
+    const seqs = () => recvs.map((x) => x.seq).join('');
+    await eventually(() => /2.*2/.test(seqs()), 'a retry', 60_000);
+    assert.match(seqs(), /^1+2+$/);
   }
 });
 

@@ -128,7 +128,8 @@ test('single messages and a whole stream are as v2 has shown them', async (t) =>
   const frames = answers.flatMap((x) => x.receiver_gets ?? [])
     .filter((x) => x.frame === 'EVENT');
   await eventually(() => ben.events.length >= frames.length, 'the EVENTs');
-  const fields = (x) => [x.id, x.type, Number(x.timestamp), comparable(x.data)];
+  const fields = (x) => [x.id, x.type, Number(x.timestamp),
+    comparable(x.data.replace(/"offset":\d+,/, ''))]; // v2 has no `offset`
   assert.deepEqual(ben.events.map(fields), frames.map(fields));
 });
 

@@ -28,9 +28,11 @@ test('an answer appears word by word in the web SDK', async (t) => {
   });
   Object.assign(sdk.config, { addr: `ws://${node.ws}`, uid: 'guest', token: 't' });
   const bubbles = {};
+  const offsets = [];
   sdk.chatManager.addMessageListener((m) => { bubbles[m.clientMsgNo] = ''; });
   sdk.eventManager.addEventListener(({ type, dataJson: x }) => {
     bubbles[x.client_msg_no] += type === 'stream.delta' ? x.payload.delta : '∎';
+    offsets.push(x.offset);
   });
   sdk.connect();
   await eventually(() => sdk.connectManager.connected(), 'the SDK');
@@ -45,6 +47,7 @@ test('an answer appears word by word in the web SDK', async (t) => {
   }
   await api.ok(...event('close'));
   await eventually(() => bubbles.answer === `${text}∎`, 'the end');
+  assert.deepEqual(offsets, [0, 5, 12, 18, undefined]);
   const [chat] = await api.ok('/conversation/sync', { uid: 'guest', msg_count: 1 });
   assert.equal(plain(chat.recents[0].stream_data), text);
 });
@@ -120,6 +123,8 @@ test('an invalid event is rejected and stores nothing', async () => {
     { event_type: '' }, { visibility: 'all' }, { event_key: 'k'.repeat(1_025) },
     { from_uid: 'a@b', channel_type: 1 }, { payload: 'x'.repeat(320 << 10) }])
     await api.refuses(RegExp(Object.keys(more)[0]), ...event('close', {}, more));
+  for (const offset of [-1, 1.5, 2 ** 32])
+    await api.refuses(/offset/, ...event('delta', words('x'), { offset }));
   await api.refuses(/^message event channel mismatch$/,
     ...event('close', {}, group('third')));
   assert.equal(await api.counter('entries_appended'), entries);
@@ -139,6 +144,21 @@ test('a message that is full can still be ended', async () => {
   const found = await api.last(group('full'));
   assert.equal(plain(found.stream_data).length, 2 << 20);
   assert.ok(found.event_meta.completed);
+});
+
+test('events after a purge are rejected, and a new stream works', async () => {
+  const event = await api.stream(group('purged'), 'purged');
+  await api.ok(...event('delta', words('secret')));
+  await api.ok('/channel/purge', group('purged'));
+  for (const type of ['delta', 'close'])
+    await api.refuses(/^message not found$/, ...event(type, words('late')));
+  await api.refuses(/^message not found$/, ...event('delta', words('late'),
+    { channel_type: 1, client_msg_no: 'removed' }));
+  const next = await api.stream(group('purged'), 'next');
+  await api.ok(...next('delta', words('new')));
+  await api.ok('/message/send', { ...group('purged'), client_msg_no: 'live',
+    is_stream: 1, header: { no_persist: 1 }, payload: 'e30=' });
+  await api.ok(...next('delta', words('new'), { client_msg_no: 'live' }));
 });
 
 test('a stream continues after a kill of the node', async () => {

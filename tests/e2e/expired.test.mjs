@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 
+import { Api, moved } from './support/api.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { erased, exported, verb } from './support/verbs.mjs';
 
@@ -70,7 +71,8 @@ test('reads skip messages that expire in a store of format 4', async (t) => {
     '--storage.fold-age=100ms');
   const expired = () => eventually(async () =>
     (await node.history('ben', 'a', 2)).length === 3, 'expiry', 60_000);
-  await expired();
+  await eventually(async () =>
+    (await exported(node.dataFolder)).all.length === 4, 'removal', 60_000);
   await checkOffline(node);
   await erased(node);
   await checkReads(node);
@@ -79,4 +81,33 @@ test('reads skip messages that expire in a store of format 4', async (t) => {
   await expired();
   assert.deepEqual(await chats(node, { only_unread: 1 }), ['b 1 1'],
     'who has answered has read, also when the answer has expired');
+});
+
+test('reads hide expired messages that are not removed yet', async (t) => {
+  // Retention removes nothing before a state checkpoint.
+  const node = await NodeProcess.start('--retention.expire-on=true',
+    '--retention.interval=1h', '--storage.cut-age=60s', '--storage.fold-age=60s');
+  t.after(() => node.discard());
+  const api = await Api.of(node);
+  const send = (more) => api.ok('/message/send',
+    { ...a, from_uid: 'ann', payload: 'aGk=', expire: 1, ...more });
+  // There are more of them than the applier reads in one step.
+  await api.ok('/import/messages', { channels: [moved(a, 1, 700, { expire: 1 })] });
+  await api.ok('/channel', { ...a, subscribers: ['ann', 'ben'] });
+  await api.ok('/import/conversations', { conversations: [a] });
+  await send({ expire: 0 });
+  await send({ header: { sync_once: 1 } });
+  await send({ client_msg_no: 'n', is_stream: 1, expire: 2 });
+  const stream = { ...a, client_msg_no: 'n' };
+  const event = ['/message/event',
+    { ...stream, event_id: 'e', event_type: 'stream.close' }];
+  await api.call(...event);
+  await eventually(async () =>
+    (await api.ok('/message', stream)).status === 404, 'expiry', 60_000);
+  assert.deepEqual(await chats(node), ['a 701 1']);
+  assert.deepEqual(seqs(await api.ok('/channel/messagesync',
+    { ...a, pull_mode: 1, start_message_seq: 1, limit: 5 })), [701]);
+  assert.deepEqual(await api.ok('/message/sync', { uid: 'ben' }), []);
+  assert.deepEqual((await api.ok('/message/eventsync', stream)).data.events, []);
+  await api.refuses(/^message not found$/, ...event);
 });

@@ -186,4 +186,8 @@ void memory_tables::put_control(const std::string& name, const std::string& x) {
   control_[name] = x;
 }
 
+void memory_tables::drop_control(const std::string& name) {
+  control_.erase(name);
+}
+
 } // namespace jindou::storage

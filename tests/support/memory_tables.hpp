@@ -146,6 +146,7 @@ public:
                          const channel_key& channel) override;
   result<std::optional<std::string>> control(std::string_view name) override;
   void put_control(const std::string& name, const std::string& x) override;
+  void drop_control(const std::string& name) override;
 
   /// What a position block would say of one seq.
   struct place {

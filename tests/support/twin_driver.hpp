@@ -228,6 +228,9 @@ private:
     x.event.event_id = uid();
     x.event.snapshot = std::string(below(2), '1');
     x.event.text.resize(below(3));
+    x.owner_seq = static_cast<std::uint32_t>(x.event.status);
+    if (x.effect == event_effect::append && x.client_msg_no == "1")
+      x.offset = static_cast<std::uint32_t>(x.event.snapshot.size());
     return x;
   }
 

@@ -26,6 +26,15 @@ ask_store(http_call& call, fetch_streams x) {
   return start_look_up(call, std::move(x));
 }
 
+waiting<result<std::vector<stream_origin>>> ask_store(http_call& call,
+                                                      fetch_stream_origins x) {
+  return start_look_up(call, std::move(x));
+}
+
+waiting<result<stream_owner>> ask_store(http_call& call, fetch_stream_owner x) {
+  return start_look_up(call, std::move(x));
+}
+
 waiting<result<std::vector<seq_span>>> ask_store(http_call& call,
                                                  fetch_id_spans x) {
   return start_look_up(call, std::move(x));

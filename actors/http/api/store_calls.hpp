@@ -14,6 +14,9 @@ namespace jindou::actors::http {
 
 waiting<result<std::vector<std::vector<stream_state>>>>
 ask_store(http_call& call, fetch_streams x);
+waiting<result<std::vector<stream_origin>>> ask_store(http_call& call,
+                                                      fetch_stream_origins x);
+waiting<result<stream_owner>> ask_store(http_call& call, fetch_stream_owner x);
 waiting<result<std::vector<seq_span>>> ask_store(http_call& call,
                                                  fetch_id_spans x);
 waiting<result<number_candidates>> ask_store(http_call& call,

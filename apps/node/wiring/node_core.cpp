@@ -53,6 +53,9 @@ actors::user_services node_core::user_services_of() {
   x.manager_token = token_;
   x.traces = traces_;
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
+  x.look_up = [to = replicas_->applier()](look_up_ptr query) {
+    caf::anon_send(to, std::move(query));
+  };
   x.forget = [this](std::string_view uid, const lease* who) {
     users_->forget(uid, who);
   };

@@ -71,6 +71,7 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
 void applier_state::on_tick() {
   orders_.resume();
   cuts_.on_tick();
+  reads_.resume();
 }
 
 void applier_state::on_durable(const cut_work& work) {
@@ -88,6 +89,7 @@ void applier_state::on_installed(const snapshot_work_ptr& work) {
   auto i = replicas_.put(start);
   orders_.replaced(i);
   cuts_.replaced(i);
+  reads_.replaced();
   if (options_.state.damage)
     options_.state.damage->replaced(work->installed.forgotten);
   for (std::size_t slot = 0; slot < limits::slots; ++slot)

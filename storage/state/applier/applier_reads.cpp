@@ -1,8 +1,10 @@
 #include "storage/state/applier/applier_reads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/read_entries.hpp"
+#include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"
 #include "storage/state/reads/message_lookup.hpp"
@@ -11,6 +13,7 @@
 #include <caf/typed_event_based_actor.hpp>
 
 #include <memory>
+#include <type_traits>
 #include <utility>
 
 namespace jindou::storage {
@@ -43,6 +46,94 @@ void applier_reads::answer_at(const Fetch& what,
   what.answer->answer(std::move(*view));
 }
 
+// -- requests that depend on the lifetimes of messages ------------------------
+
+/// Returns null if messages do not expire on this node.
+message_lifetimes* applier_reads::begin_step() {
+  if (!options_.config->retention.expire_on)
+    return nullptr;
+  lifetimes_.begin_step(static_cast<std::uint64_t>(
+    whole_ms(std::chrono::system_clock::now().time_since_epoch())));
+  return &lifetimes_;
+}
+
+/// Repeats a request after the messages that wait in the applier's mailbox. A
+/// request is dropped at its deadline, so it gets `errc::lost`.
+void applier_reads::pause(std::function<void()> repeat) {
+  auto now = clock::now();
+  auto since = resumed_since_.value_or(now);
+  if (now - since > limits::request_deadline)
+    return;
+  if (paused_.empty() && !resumed_since_)
+    self_->send(self_, atom::tick::value);
+  paused_.push_back({since, std::move(repeat)});
+}
+
+void applier_reads::resume() {
+  if (paused_.empty())
+    return;
+  auto next = std::move(paused_.front());
+  paused_.pop_front();
+  resumed_since_ = next.since;
+  next.repeat();
+  resumed_since_.reset();
+  if (!paused_.empty())
+    self_->send(self_, atom::tick::value);
+}
+
+template <class Fetch>
+void applier_reads::answer_in_steps(const Fetch& what) {
+  auto index = replicas_.of_hash(hash_of(what.channel));
+  if (!index)
+    return what.answer->answer(index.error());
+  auto view = view_of(what, replicas_[*index], begin_step());
+  if (lifetimes_.exhausted())
+    return pause([this, what] { answer_in_steps(what); });
+  if (!view)
+    return what.answer->answer(replicas_.failed(*index, view.error()));
+  what.answer->answer(std::move(*view));
+}
+
+void applier_reads::on_fetch_readable(const fetch_readable& what) {
+  std::vector<bool> res(what.messages.size());
+  auto* lifetimes = begin_step();
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    auto index = replicas_.of_hash(hash_of(what.messages[i].channel));
+    if (!index)
+      continue;
+    auto readable = view_of(what.messages[i], replicas_[*index], lifetimes);
+    if (lifetimes_.exhausted())
+      return pause([this, what] { on_fetch_readable(what); });
+    if (readable)
+      res[i] = *readable;
+    else
+      replicas_.failed(*index, readable.error());
+  }
+  what.answer->answer(std::move(res));
+}
+
+// -- other requests for the state ---------------------------------------------
+
+/// Begins with the group of `what.channel`, and skips corrupt groups.
+void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
+  std::vector<stream_origin> res;
+  auto first = replicas_.of_hash(hash_of(what.channel));
+  for (std::size_t n = 0; n < replicas_.size(); ++n) {
+    auto i = (n + (first ? *first : 0)) % replicas_.size();
+    if (!replicas_.usable(i))
+      continue;
+    auto row = stream_origin_of(replicas_[i], what.client_msg_no);
+    if (!row) {
+      replicas_.failed(i, row.error());
+    } else if (auto& x = *row) {
+      res.push_back(*std::move(x));
+      if (res.back().channel == what.channel)
+        break;
+    }
+  }
+  what.answer->answer(std::move(res));
+}
+
 void applier_reads::on_fetch_user(const fetch_user& what) {
   // The record of (uid, person) may lie in another group than the user, and
   // what is damaged there is no fault of this one.
@@ -69,8 +160,14 @@ void applier_reads::on_fetch_channel(const fetch_channel& what) {
 }
 
 void applier_reads::on_look_up(const look_up& x) {
-  auto answer = [this](const auto& what) {
-    if constexpr (requires { what.channel; })
+  auto answer = [this]<class Fetch>(const Fetch& what) {
+    if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
+      on_fetch_origins(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_readable>)
+      on_fetch_readable(what);
+    else if constexpr (requires { view_of(what, replicas_[0], &lifetimes_); })
+      answer_in_steps(what);
+    else if constexpr (requires { what.channel; })
       answer_fetch(what, hash_of(what.channel));
     else if constexpr (requires { what.name; })
       answer_fetch(what, hash_of_user(what.name));
@@ -100,12 +197,16 @@ void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
 void applier_reads::on_fetch_ends(const fetch_ends& what) {
   std::vector<channel_end> res;
   res.reserve(what.channels.size());
+  auto* lifetimes = begin_step();
   for (auto& key : what.channels) {
     auto& end = res.emplace_back();
     auto index = replicas_.of_hash(hash_of(key));
     if (!index)
       continue;
-    if (auto found = end_of(key, replicas_[*index]))
+    auto found = end_of(key, replicas_[*index], lifetimes);
+    if (lifetimes_.exhausted())
+      return pause([this, what] { on_fetch_ends(what); });
+    if (found)
       end = *found;
     else
       replicas_.failed(*index, found.error());
@@ -126,7 +227,9 @@ void applier_reads::on_history(const history_request_ptr& what) {
     return what->answer->answer(replicas_.failed(*index, search.error()));
   if (*search)
     return self_->send(next_reader(), std::move(*search));
-  auto rows = resolve(what, replicas_[*index]);
+  auto rows = resolve(what, replicas_[*index], begin_step());
+  if (lifetimes_.exhausted())
+    return pause([this, what] { on_history(what); });
   if (!rows)
     return what->answer->answer(replicas_.failed(*index, rows.error()));
   options_.counters->add(counter::history_reads);

@@ -1,9 +1,15 @@
 #pragma once
 
+#include "messages/log/look_up.hpp"
 #include "storage/state/applier/applier_checkpoints.hpp"
+#include "storage/state/reads/message_lifetimes.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
+#include <functional>
+#include <optional>
 
 namespace jindou::storage {
 
@@ -33,7 +39,29 @@ public:
   void on_searched(const search_own& x);
   void on_fetch_entries(const fetch_entries_ptr& what);
 
+  /// Runs the next step of the oldest paused request, if there is one.
+  void resume();
+
+  /// Forgets what was read from a replica that a snapshot has replaced.
+  void replaced() {
+    lifetimes_.clear();
+  }
+
 private:
+  using clock = std::chrono::steady_clock;
+
+  /// A request that needs more message lifetimes than one step may read.
+  struct paused_read {
+    clock::time_point since;
+    std::function<void()> repeat;
+  };
+
+  message_lifetimes* begin_step();
+  void pause(std::function<void()> repeat);
+  void on_fetch_origins(const fetch_stream_origins& what);
+  void on_fetch_readable(const fetch_readable& what);
+  template <class Fetch>
+  void answer_in_steps(const Fetch& what);
   const reader_actor& next_reader();
   template <class Fetch>
   void answer_fetch(const Fetch& what, std::uint64_t hash);
@@ -45,6 +73,10 @@ private:
   served_replicas& replicas_;
   applier_checkpoints& checkpoints_;
   std::size_t next_reader_ = 0;
+  message_lifetimes lifetimes_;
+  std::deque<paused_read> paused_;
+  /// When the request that `resume` is running was first paused.
+  std::optional<clock::time_point> resumed_since_;
 };
 
 } // namespace jindou::storage

@@ -1,7 +1,9 @@
 #include "storage/state/reads/message_lookup.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 
 #include <algorithm>
@@ -47,6 +49,20 @@ result<void> add_candidates(const result<const position_block*>& block,
     return next.error();
   to.rest = *next;
   return {};
+}
+
+/// True if the message `seq` has the number `client_msg_no`, or if it is
+/// corrupt and may have it.
+result<bool> may_have_number(state& in, channel& of, message_seq seq,
+                             std::string_view client_msg_no) {
+  auto at = in.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  auto rec = in.channels().record_at(*at);
+  if (!rec)
+    return is_malformed_page(rec.error()) ? result<bool>{true} : rec.error();
+  auto x = command::decode_append(*rec);
+  return !x || x->client_msg_no == client_msg_no;
 }
 
 } // namespace
@@ -123,13 +139,57 @@ result<number_candidates> view_of(const fetch_candidates& what,
   return res;
 }
 
-result<message_seq> view_of(const fetch_read_to& what, state& of) {
+result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
+                             message_lifetimes* lifetimes) {
+  stream_owner res;
+  res.checks_events = of.mark().feature_level > first_feature_level;
+  auto some = view_of(
+    fetch_candidates{what.channel, {what.client_msg_no}, what.up_to, {}}, of);
+  if (!some)
+    return some.error();
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  auto& in = **found;
+  res.may_be_removed = in.row.hidden_to != 0 || in.row.expired != 0;
+  readable_seqs readable{of, in, lifetimes};
+  for (auto seq : some->seqs) {
+    auto same = may_have_number(of, in, seq, what.client_msg_no);
+    auto owns = same && *same ? readable.contains(seq) : same;
+    if (!owns)
+      return owns.error();
+    if (*owns) {
+      res.seq = seq;
+      return res;
+    }
+    res.may_be_removed = res.may_be_removed || *same;
+  }
+  // If no message can be gone, an event is accepted with or without an owner.
+  // So the rest of a long channel need not be searched.
+  res.rest = res.may_be_removed || lifetimes != nullptr ? some->rest : 0;
+  return res;
+}
+
+result<bool> view_of(const fetch_readable::message& what, state& of,
+                     message_lifetimes* lifetimes) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || what.seq == 0 || what.seq > (*found)->head.last_seq)
+    return true;
+  return readable_seqs{of, **found, lifetimes}.contains(what.seq);
+}
+
+result<message_seq> view_of(const fetch_read_to& what, state& of,
+                            message_lifetimes* lifetimes) {
   auto found = of.channels().find(what.channel.type, what.channel.id);
   if (!found)
     return found.error();
   if (*found == nullptr)
     return message_seq{0};
-  return expired_seqs{of.messages(), (*found)->row}.last_kept(
+  return readable_seqs{of, **found, lifetimes}.before_newest(
     std::min(what.last, (*found)->head.last_seq), what.unread);
 }
 

@@ -6,9 +6,11 @@
 #include <string>
 #include <vector>
 
-/// Computes one replica's responses to `look_up` requests. These functions
-/// never read a log record.
+/// Computes one replica's responses to `look_up` requests. For `lifetimes`,
+/// see `readable_seqs`.
 namespace jindou::storage {
+
+class message_lifetimes;
 
 result<std::vector<std::vector<stream_state>>>
 view_of(const fetch_streams& what, state& of);
@@ -21,7 +23,16 @@ result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of);
 result<number_candidates> view_of(const fetch_candidates& what,
                                   replica_store& of);
 
-result<message_seq> view_of(const fetch_read_to& what, state& of);
+result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
+                             message_lifetimes* lifetimes = nullptr);
+
+/// True if reads return the message. A message that this replica has not
+/// applied yet counts as readable.
+result<bool> view_of(const fetch_readable::message& what, state& of,
+                     message_lifetimes* lifetimes = nullptr);
+
+result<message_seq> view_of(const fetch_read_to& what, state& of,
+                            message_lifetimes* lifetimes = nullptr);
 result<std::string> view_of(const fetch_note& what, state& of);
 result<retention_view> view_of(const fetch_retention& what, state& of);
 

@@ -1,6 +1,7 @@
 #include "storage/state/reads/state_views.hpp"
 
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/readable_seqs.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -18,7 +19,7 @@ constexpr message_seq search_max = 2'048;
 /// Returns the sequence numbers for a page of history. Messages that have
 /// expired or that retention has hidden from reads are left out.
 result<std::vector<message_seq>>
-seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
+seqs_in(const history_range& x, const channel& in, readable_seqs& readable) {
   std::vector<message_seq> res;
   auto begin = std::max(in.head.first_seq, message_seq{in.row.hidden_to} + 1);
   auto first = std::max(x.first, begin);
@@ -26,26 +27,29 @@ seqs_in(const history_range& x, const channel& in, expired_seqs& expired) {
     = x.last == 0 ? in.head.last_seq : std::min(x.last, in.head.last_seq);
   if (last < first)
     return res;
-  auto below = expired.kept_to(std::clamp(oldest_of(x), begin, first) - 1);
-  auto end = below ? expired.kept_to(last) : below;
-  if (!end)
-    return end.error();
   auto size = std::min<message_seq>(
-    {x.limit, limits::history_rows_max, last - first + 1, *end - *below});
-  auto passed = x.which == history_range::order::newest ? *end - size : *below;
+    {x.limit, limits::history_rows_max, last - first + 1});
+  first = std::clamp(oldest_of(x), begin, first);
+  auto downwards = x.which == history_range::order::newest;
   res.reserve(size);
-  while (res.size() < size) {
-    auto seq = expired.nth_kept(++passed);
+  for (auto from = downwards ? last : first; res.size() < size;) {
+    auto seq = downwards ? readable.newest(first - 1, from)
+                         : readable.oldest(from, last);
     if (!seq)
       return seq.error();
+    if (*seq < first || *seq > last)
+      break;
     res.push_back(*seq);
+    from = downwards ? *seq - 1 : *seq + 1;
   }
+  if (downwards)
+    std::ranges::reverse(res);
   return res;
 }
 
 /// Adds the values needed for the unread count of the user `own_of`: the user's
 /// own last message and the number of unread messages that have expired.
-result<void> add_reading(state& of, channel& in, expired_seqs& expired,
+result<void> add_reading(state& of, channel& in, readable_seqs& readable,
                          read_rows& to) {
   const auto& range = to.request->range;
   auto own = of.channels().last_of(in, range.own_of);
@@ -57,11 +61,10 @@ result<void> add_reading(state& of, channel& in, expired_seqs& expired,
   auto begun = !page.messages.empty() || !page.missing.empty();
   if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
     return {};
-  auto all = expired.kept_to(to.seqs.back());
-  auto read = all ? expired.kept_to(read_to) : all;
-  if (!read)
-    return read.error();
-  page.expired_unread = (to.seqs.back() - *all) - (read_to - *read);
+  auto unread = readable.count(read_to, to.seqs.back());
+  if (!unread)
+    return unread.error();
+  page.expired_unread = to.seqs.back() - read_to - *unread;
   return {};
 }
 
@@ -171,7 +174,8 @@ result<std::vector<std::string>> view_of(const fetch_unopened& what,
   return res;
 }
 
-result<channel_end> end_of(const channel_key& key, state& of) {
+result<channel_end> end_of(const channel_key& key, state& of,
+                           message_lifetimes* lifetimes) {
   auto found = of.channels().find(key.type, key.id);
   if (!found)
     return found.error();
@@ -179,7 +183,8 @@ result<channel_end> end_of(const channel_key& key, state& of) {
     return channel_end{};
   auto& in = **found;
   channel_end res{in.head.last_seq};
-  auto seq = expired_seqs{of.messages(), in.row}.last_kept(res.last_seq);
+  auto seq
+    = readable_seqs{of, in, lifetimes}.newest(in.row.hidden_to, res.last_seq);
   if (!seq)
     return seq.error();
   res.expired = res.last_seq - *seq;
@@ -204,7 +209,8 @@ result<channel_end> end_of(const channel_key& key, state& of) {
   return res;
 }
 
-result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
+result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
+                              message_lifetimes* lifetimes) {
   auto res = std::make_shared<read_rows>();
   res->request = what;
   auto& key = what->range.channel;
@@ -216,13 +222,13 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of) {
   auto& from = **found;
   res->last_seq = from.head.last_seq;
   what->so_far.hidden_to = from.row.hidden_to;
-  expired_seqs expired{of.messages(), from.row};
-  auto seqs = seqs_in(what->range, from, expired);
+  readable_seqs readable{of, from, lifetimes};
+  auto seqs = seqs_in(what->range, from, readable);
   if (!seqs)
     return seqs.error();
   res->seqs = *std::move(seqs);
   if (!what->range.own_of.empty())
-    if (auto done = add_reading(of, from, expired, *res); !done)
+    if (auto done = add_reading(of, from, readable, *res); !done)
       return done.error();
   for (auto seq : res->seqs) {
     auto pos = of.channels().locate(from, seq);

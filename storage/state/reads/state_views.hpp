@@ -8,6 +8,8 @@
 
 namespace jindou::storage {
 
+class message_lifetimes;
+
 /// Each `view_of` returns one replica's response to a read request.
 result<user_view> view_of(const fetch_user& what, replica_store& mine);
 result<channel_view> view_of(const fetch_channel& what, state& of);
@@ -18,13 +20,16 @@ result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
 
 /// Returns the last sequence number of a channel, and the id and storage
-/// position of its newest message that can still be read.
-result<channel_end> end_of(const channel_key& key, state& of);
+/// position of its newest message that can still be read. For `lifetimes`, see
+/// `readable_seqs`.
+result<channel_end> end_of(const channel_key& key, state& of,
+                           message_lifetimes* lifetimes = nullptr);
 
 /// Finds where the messages that a history request asks for are stored. The
 /// result has only applied messages that have not expired and that retention
 /// has not hidden from reads.
-result<read_rows_ptr> resolve(const history_request_ptr& what, state& of);
+result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
+                              message_lifetimes* lifetimes = nullptr);
 
 /// Returns the next log records to search for the last message of the user
 /// `range.own_of`, or null if no search is needed. A search is needed only for

@@ -5,6 +5,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
+#include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -98,6 +99,8 @@ result<void> applying::on(const command::append_message& x) {
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
   store(*to, x, hash);
+  if ((x.setting & wire::setting::stream) != 0)
+    begin_stream(x);
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "storage/state/rules/apply_retention.hpp"
 
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -50,6 +51,15 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
       return done;
   }
   return in.removal().drop_messages(of, to);
+}
+
+/// Deletes the streams and the origin of a removed message.
+result<void> drop_streamed(state& in, chan_t chan_no,
+                           const std::string& client_msg_no) {
+  if (client_msg_no.empty())
+    return {};
+  in.messages().drop_streams(chan_no, client_msg_no);
+  return drop_stream_origin(in, chan_no, client_msg_no);
 }
 
 } // namespace
@@ -107,8 +117,8 @@ result<void> applying::on(const command::messages_remove& x) {
   if (auto gone = remove_messages(state_, **found, x.to); !gone)
     return gone;
   for (const auto& client_msg_no : x.streamed)
-    if (!client_msg_no.empty())
-      state_.messages().drop_streams(x.chan_no, client_msg_no);
+    if (auto gone = drop_streamed(state_, x.chan_no, client_msg_no); !gone)
+      return gone;
   res_.changed = x.to - row.removed_to;
   row.removed_to = x.to;
   state_.channels().touch(**found);
@@ -133,8 +143,8 @@ result<void> applying::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (!x.client_msg_no.empty())
-    state_.messages().drop_streams(x.chan_no, x.client_msg_no);
+  if (auto gone = drop_streamed(state_, x.chan_no, x.client_msg_no); !gone)
+    return gone;
   res_.changed = 1;
   return drop_imported_id(state_, **found, x.seq, x.message_id);
 }

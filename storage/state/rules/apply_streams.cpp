@@ -1,6 +1,10 @@
+#include "messages/raft/feature_level.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
+#include <span>
 
 // Applies stream events. A stream event is one part of a streamed message, such
 // as the next words of a generated reply.
@@ -33,8 +37,20 @@ struct message_streams {
   bool another_runs = false;
 };
 
-bool is_delta(event_effect x) {
-  return x == event_effect::append || x == event_effect::replace;
+/// True if `x` is a delta whose text the stream already has at its offset.
+bool is_retried_delta(const command::event_put& x, const stream_state& old) {
+  const auto& text = x.event.text;
+  return x.offset && !text.empty() && *x.offset + text.size() <= old.text.size()
+         && std::ranges::equal(
+           text, std::span{old.text}.subspan(*x.offset, text.size()));
+}
+
+/// True if `x` names a message that is hidden or marked as expired.
+result<bool> has_lost_owner(state& in, channel& of,
+                            const command::event_put& x) {
+  if (x.owner_seq <= of.row.hidden_to)
+    return x.owner_seq != 0;
+  return expired_seqs{in.messages(), of.row}.contains(x.owner_seq);
 }
 
 bool changes_stream(const command::event_put& x, const stream_state& old) {
@@ -80,11 +96,31 @@ bool change_stream(const command::event_put& x, std::uint64_t time,
               <= stream_bytes_per_message_max;
 }
 
+/// Returns the reason why the event is rejected, or `errc::none`. As in v2, a
+/// delta without an offset for an ended stream is rejected only while another
+/// stream of the message is still open. Otherwise the delta is accepted and
+/// pushed, but the stored stream does not change.
+errc check_event(const command::event_put& x, const message_streams& all) {
+  if (changes_stream(x, all.own))
+    return x.offset && *x.offset != all.own.text.size() ? errc::invalid_argument
+                                                        : errc::none;
+  return is_delta(x.effect) && (all.another_runs || x.offset)
+           ? errc::not_allowed
+           : errc::none;
+}
+
 } // namespace
 
-/// Applies a stream event. As in v2, a delta for an ended stream is rejected
-/// only while another stream of the message is still open. Otherwise the delta
-/// is accepted and pushed, but the stored stream does not change.
+/// Records the origin of a streamed message that was just stored. Only messages
+/// from the HTTP API count, so that a client cannot take over the number of a
+/// message from the back end.
+void applying::begin_stream(const command::append_message& x) {
+  if (state_.mark().feature_level > first_feature_level
+      && (x.flags & command::append_flags::no_duplicate_check) != 0
+      && !x.client_msg_no.empty())
+    put_stream_origin(state_, res_.chan_no, x);
+}
+
 result<void> applying::on(const command::event_put& x) {
   if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
     return refuse(errc::invalid_argument);
@@ -94,16 +130,27 @@ result<void> applying::on(const command::event_put& x) {
   if (*to == nullptr)
     return refuse(errc::unavailable);
   res_.chan_no = (*to)->row.chan_no;
+  auto lost = has_lost_owner(state_, **to, x);
+  if (!lost)
+    return lost.error();
+  return *lost ? refuse(errc::not_found) : add_event(x);
+}
+
+/// Applies a stream event to the channel `res_.chan_no`.
+result<void> applying::add_event(const command::event_put& x) {
   auto stored = state_.messages().streams(res_.chan_no, x.client_msg_no);
   if (!stored)
     return stored.error();
   message_streams all{*std::move(stored), x.event.key};
-  if (changes_stream(x, all.own)) {
+  if (x.effect == event_effect::append)
+    res_.text_offset = static_cast<std::uint32_t>(all.own.text.size());
+  res_.duplicate = is_retried_delta(x, all.own);
+  if (auto e = check_event(x, all); e != errc::none && !res_.duplicate)
+    return refuse(e);
+  if (!res_.duplicate && changes_stream(x, all.own)) {
     if (!change_stream(x, head_.time, all))
       return refuse(errc::too_large);
     state_.messages().put_stream(res_.chan_no, {all.own, x.client_msg_no});
-  } else if (is_delta(x.effect) && all.another_runs) {
-    return refuse(errc::not_allowed);
   }
   res_.changed = all.own.seq;
   res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;

@@ -46,6 +46,7 @@ private:
   done on(const command::messages_remove& x);
   done on(const command::message_expire& x);
   done on(const command::log_trim& x);
+  done add_event(const command::event_put& x);
   done move_in(const command::append_message& x);
 
   done refuse(errc why) {
@@ -83,6 +84,7 @@ private:
   void repeats(const channel& to, message_seq seq, message_id id);
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);
+  void begin_stream(const command::append_message& x);
   void drop_list(channel& of, command::list list, std::uint64_t reset_id);
   void close_list_change(channel& of);
   void channel_changed(const channel_key& key);

@@ -1,4 +1,5 @@
 #include "messages/basics/hex.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/command.hpp"
 #include "tests/support/former_record.hpp"
@@ -153,6 +154,18 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
   EXPECT_EQ(command::op_count, 19U);
+}
+
+TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
+  command::event_put x;
+  auto plain = encoded(x).size();
+  x.owner_seq = 7;
+  EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain)), 7U);
+  EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
+  x.owner_seq = 0;
+  x.offset = 0;
+  EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain)), 1ULL << 32);
+  EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
 }
 
 TEST(command_test, refuses_every_shortened_and_every_lengthened_record) {

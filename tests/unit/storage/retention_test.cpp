@@ -1,3 +1,4 @@
+#include "messages/raft/feature_level.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/group_retention.hpp"
@@ -280,6 +281,28 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
   erase();
   EXPECT_EQ(on_disk("a"), 0);
   EXPECT_EQ(count("msg_event"), 1);
+}
+
+TEST_F(retention_test, leaves_no_origin_of_a_removed_streamed_message) {
+  node.replica().mark().feature_level = newest_feature_level;
+  follower->mark().feature_level = newest_feature_level;
+  terms.expire = true;
+  command::append_message x;
+  x.channel_type = 2;
+  x.flags = command::append_flags::no_duplicate_check;
+  x.setting = wire::setting::stream;
+  for (const std::string_view id : {"kept", "purged", "expired"}) {
+    x.channel_id = x.client_msg_no = id;
+    x.expire = id == "expired" ? 1 : 0;
+    run(x);
+  }
+  settle();
+  EXPECT_EQ(count("control"), 3);
+  purge("purged");
+  terms.now += 1'000;
+  settle();
+  EXPECT_EQ(count("control"), 1);
+  EXPECT_EQ(count("control WHERE name = 'origin/kept'"), 1);
 }
 
 TEST_F(retention_test, keeps_what_a_member_may_still_fetch) {

@@ -1,3 +1,4 @@
+#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -113,11 +114,14 @@ waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
 auto purge_channel(http_call& call, const channel_key& x) {
   call.order = "purge " + scope_in_words(x);
   proposal_list all;
-  all.add(x, command::messages_hide{x, 0, {}});
-  if (!is_command_channel(x.id)) {
-    channel_key commands{x.type, command_channel_id(x.id)};
-    all.add(commands, command::messages_hide{commands, 0, {}});
-  }
+  auto purge = [&](const channel_key& channel) {
+    all.add(channel, command::messages_hide{channel, 0, {}});
+    // Each node checks its own replica before it retries a RECV.
+    note_change(call, hash_of_key(channel));
+  };
+  purge(x);
+  if (!is_command_channel(x.id))
+    purge({x.type, command_channel_id(x.id)});
   return propose_all(call, std::move(all));
 }
 

@@ -2,6 +2,7 @@
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "messages/basics/channel_id.hpp"
 
@@ -73,7 +74,8 @@ waiting<result<accepted_message>> send_message(http_call& call,
   if (request.stream && !to_list) {
     stream_origin origin{std::move(channel), request.from_uid, got.message_id};
     call.renew_deadline();
-    auto kept = co_await keep_origin(call, request.client_msg_no, origin);
+    auto kept = co_await keep_origin(call, request.client_msg_no, origin,
+                                     request.flags.no_persist);
     if (!kept)
       co_return errc::unknown; // no refusal: the message stands
   }

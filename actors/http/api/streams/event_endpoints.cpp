@@ -1,14 +1,9 @@
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/messages/message_search.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
-#include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
-#include "messages/basics/channel_id.hpp"
-#include "messages/basics/id_generator.hpp"
-
-#include <chrono>
 
 // The endpoints for the stream events of messages. Every event, including a
 // delta, goes through the log. All nodes therefore push the events in the same
@@ -18,61 +13,14 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// For this long after a message is sent, v2 rejects events that use its
-/// `client_msg_no` in a different channel.
-constexpr std::chrono::minutes number_tied_for{10};
-
-bool is_recent(message_id id) {
-  using namespace std::chrono;
-  sys_time<milliseconds> made{milliseconds{id_generator::milliseconds_of(id)}};
-  return system_clock::now() - made < number_tied_for;
-}
-
-channel_key channel_meant(const command::event_put& x,
-                          std::string_view else_from) {
-  return stored_channel(x.channel, x.from_uid.empty() ? else_from : x.from_uid,
-                        channel_use::send);
-}
-
-/// Finds the message that an event belongs to. An event without a message is
-/// attributed to the system account.
-/// Errors: `not_found` if the `client_msg_no` belongs to a recent message in a
-/// different channel.
-waiting<result<stream_origin>> origin_of(http_call& call,
-                                         const command::event_put& x) {
-  auto kept = co_await read_origin(call, x.client_msg_no);
-  if (!kept)
-    co_return kept;
-  auto meant = channel_meant(x, kept->from_uid);
-  if (meant.type == kept->channel.type
-      && meant.id == without_command_suffix(kept->channel.id))
-    co_return kept;
-  stream_origin out;
-  out.from_uid = well_known::system_uid;
-  out.channel = channel_meant(x, out.from_uid);
-  if (kept->id == 0)
-    co_return out;
-  wanted_messages same_number;
-  same_number.channel = out.channel;
-  same_number.client_msg_nos.push_back(x.client_msg_no);
-  auto found = co_await find_messages(call, same_number);
-  if (!found)
-    co_return found.error();
-  if (!found->empty()) {
-    out.from_uid = found->front().body.from_uid;
-    out.id = found->front().body.message_id;
-  } else if (is_recent(kept->id)) {
-    co_return errc::not_found;
-  }
-  co_return out;
-}
-
 bad_request event_refusal(const http_call& call, errc e) {
   switch (e) {
   case errc::not_found:
-    return {"message event channel mismatch"};
+    return {"message not found"};
   case errc::not_allowed:
     return {"stream closed"};
+  case errc::invalid_argument:
+    return {"offset does not match the text of the stream"};
   case errc::too_large:
     return {"a message holds at most 256 event keys and 2 MiB of content"};
   default:
@@ -80,16 +28,42 @@ bad_request event_refusal(const http_call& call, errc e) {
   }
 }
 
-waiting<result<std::string, bad_request>> put_event(http_call& call,
-                                                    command::event_put x) {
+/// Completes `x` with the channel, sender, id and sequence number of its
+/// message. Rejects the event if that message may have been removed, because
+/// nothing would remove the event later.
+waiting<result<void, bad_request>> attach_event(http_call& call,
+                                                command::event_put& x) {
   auto origin = co_await origin_of(call, x);
+  if (!origin && origin.error() == errc::not_found)
+    co_return bad_request{"message event channel mismatch"};
   if (!origin)
     co_return event_refusal(call, origin.error());
+  auto owner = co_await owner_of(call, origin->channel, x.client_msg_no);
+  if (!owner)
+    co_return event_refusal(call, owner.error());
+  // The origin of a removed message is gone, and so its chat is unknown.
+  auto chat_unknown
+    = origin->from_uid == well_known::system_uid && origin->id == 0
+      && owner->seq == 0 && needs_origin(x)
+      && plain_event_type(x.event.event_type).starts_with("stream.");
+  if (owner->may_be_removed || chat_unknown)
+    co_return event_refusal(call, errc::not_found);
+  if (x.offset && !owner->checks_events)
+    co_return bad_request{"offset needs `upgrade finalize` in jindou-shell"};
+  if (owner->checks_events)
+    x.owner_seq = static_cast<std::uint32_t>(owner->seq);
   x.channel = origin->channel;
   if (x.from_uid.empty())
     x.from_uid = origin->from_uid;
   if (x.message_id == 0)
     x.message_id = origin->id;
+  co_return result<void, bad_request>{};
+}
+
+waiting<result<std::string, bad_request>> put_event(http_call& call,
+                                                    command::event_put x) {
+  if (auto attached = co_await attach_event(call, x); !attached)
+    co_return attached.error();
   co_await announce_event(call, x.channel, x.from_uid);
   proposal_list one;
   one.add(x.channel, x);
@@ -114,7 +88,16 @@ waiting<result<std::string>> sync_events(http_call& call,
   auto found = co_await ask_store(call, std::move(question));
   if (!found)
     co_return found.error();
-  co_return event_sync_json(request, std::move(found->front()));
+  auto& streams = found->front();
+  if (!streams.empty()) {
+    auto owner
+      = co_await owner_of(call, request.channel, request.client_msg_no);
+    if (!owner)
+      co_return owner.error();
+    if (owner->may_be_removed)
+      streams.clear();
+  }
+  co_return event_sync_json(request, std::move(streams));
 }
 
 } // namespace

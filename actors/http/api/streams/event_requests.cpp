@@ -83,6 +83,14 @@ void take_payload(command::event_put& x) {
     take_snapshot(json_member(x.payload, "snapshot"), to);
 }
 
+/// Returns nothing if the field is missing or null.
+std::optional<std::uint32_t> read_offset(json_fields& x) {
+  auto offset = static_cast<std::uint32_t>(x.number("offset", 0, INT32_MAX));
+  if (offset == 0 && x.json("offset", SIZE_MAX).empty())
+    return std::nullopt;
+  return offset;
+}
+
 command::event_put read_event(json_fields& x) {
   command::event_put out;
   out.channel = read_stored_channel(x);
@@ -137,6 +145,8 @@ command::event_put parse_event(json_fields& x) {
               "visibility must be public, private or restricted");
   need_plain_sender(x, out.channel.type, out.from_uid);
   take_payload(out);
+  if (out.effect == event_effect::append)
+    out.offset = read_offset(x);
   return out;
 }
 

@@ -1,7 +1,5 @@
 #include "actors/http/api/streams/stream_calls.hpp"
 
-#include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
 
@@ -13,10 +11,6 @@ namespace {
 
 constexpr std::size_t shown_stream_bytes_max = 16 << 20;
 constexpr std::size_t streamed_at_once = 128;
-
-std::string origin_note(const std::string& client_msg_no) {
-  return "stream/" + client_msg_no;
-}
 
 std::vector<const stored_message*>
 streamed_among(std::span<const stored_message> messages) {
@@ -62,27 +56,6 @@ read_streams(http_call& call, const channel_key& channel,
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
   }
-  co_return out;
-}
-
-waiting<result<void>> keep_origin(http_call& call,
-                                  const std::string& client_msg_no,
-                                  const stream_origin& x) {
-  auto note = channel_json(x.channel);
-  note.text("from_uid", x.from_uid).number("message_id", x.id);
-  return keep_note(call, origin_note(client_msg_no), note.end());
-}
-
-waiting<result<stream_origin>> read_origin(http_call& call,
-                                           const std::string& client_msg_no) {
-  auto note = co_await read_note(call, origin_note(client_msg_no));
-  if (!note)
-    co_return note.error();
-  json_fields x{*note};
-  stream_origin out;
-  out.channel = read_stored_channel(x);
-  out.from_uid = x.name("from_uid");
-  out.id = static_cast<message_id>(x.number("message_id", 0, INT64_MAX));
   co_return out;
 }
 

@@ -92,6 +92,8 @@ TEST_F(pusher_test, reaches_all_sessions_but_the_one_that_sent) {
   EXPECT_TRUE(phone->remembered.empty());
   ASSERT_EQ(web->remembered.size(), 1u) << "until it is acknowledged";
   EXPECT_EQ(web->remembered[0].id, 77u);
+  EXPECT_EQ(web->remembered[0].seq, content->items[0].stored.seq);
+  EXPECT_EQ(web->remembered[0].channel_id, content->channel.id);
   EXPECT_EQ(web->remembered[0].pushed_at_ms, 7'000);
 }
 

@@ -34,6 +34,7 @@ protected:
       if (answer_submits)
         accept(x);
     };
+    services->look_up = [this](const look_up_ptr& x) { look_ups.push_back(x); };
     services->forget = [this](std::string_view uid, const lease* who) {
       users->forget(uid, who);
     };
@@ -48,6 +49,7 @@ protected:
       self->send_exit(x.handle, caf::exit_reason::kill);
     settle();
     submitted_to.clear();
+    look_ups.clear();
     auto& ports = services->slots->groups.front();
     self->send_exit(ports.host, caf::exit_reason::kill);
     self->send_exit(ports.applier, caf::exit_reason::kill);
@@ -164,6 +166,7 @@ protected:
   metrics_ptr stats = std::make_shared<metrics>();
   script_ptr script = std::make_shared<replica_script>();
   std::shared_ptr<user_services> services;
+  std::vector<look_up_ptr> look_ups;
   std::shared_ptr<user_directory> users;
   std::vector<channel_delivery_ptr> submitted_to;
   bool answer_submits = true;

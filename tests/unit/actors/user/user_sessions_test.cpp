@@ -1,5 +1,6 @@
 // Several sessions of one uid: who ends whom, and what is pushed again.
 
+#include "messages/log/look_up.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
@@ -235,6 +236,8 @@ TEST_F(user_sessions_test, pushes_again_what_is_due_with_the_first_bytes) {
   remind();
   EXPECT_EQ(s->due_before_ms, now - 7'000);
   EXPECT_EQ(s->due_attempts_max, 3u);
+  ASSERT_EQ(look_ups.size(), 1U);
+  std::get<fetch_readable>(look_ups[0]->what).answer->answer(std::vector{true});
   auto again = s->all<wire::recv_frame>();
   ASSERT_EQ(again.size(), 1u);
   EXPECT_EQ(again[0].message_id, 5);
@@ -242,6 +245,36 @@ TEST_F(user_sessions_test, pushes_again_what_is_due_with_the_first_bytes) {
   EXPECT_FALSE(again[0].flags.dup);
   EXPECT_TRUE(other->all<wire::recv_frame>().empty());
   EXPECT_EQ(stats->value(counter::recvs_resent), 1u);
+}
+
+TEST_F(user_sessions_test, does_not_push_a_purged_message_again) {
+  know("u", "t");
+  auto s = log_in("u", "t");
+  for (const std::uint32_t seq : {3U, 4U}) {
+    byte_vector frame;
+    wire::recv_frame f;
+    f.message_seq = seq;
+    ASSERT_EQ(wire::encode(f, 5, frame), errc::none);
+    s->due.push_back({.id = seq,
+                      .frame = shared_bytes{std::move(frame)},
+                      .seq = seq,
+                      .channel_type = 2,
+                      .channel_id = "g"});
+  }
+  auto due = s->due;
+  remind();
+  ASSERT_EQ(look_ups.size(), 1U);
+  const auto& query = std::get<fetch_readable>(look_ups[0]->what);
+  EXPECT_EQ(query.messages.at(0).channel, (channel_key{2, "g"}));
+  EXPECT_EQ(query.messages.at(0).seq, 3U);
+  query.answer->answer(std::vector{false, true});
+  ASSERT_EQ(s->all<wire::recv_frame>().size(), 1U);
+  EXPECT_EQ(s->all<wire::recv_frame>()[0].message_seq, 4U);
+  s->due = due;
+  for (group_id group = 1; group <= limits::data_groups; ++group)
+    services->slots->cache_validity->publish(group, 0, false);
+  remind();
+  EXPECT_EQ(look_ups.size(), 1U) << "without a read lease, nothing is retried";
 }
 
 TEST_F(user_sessions_test, a_login_that_fails_inside_is_answered_with_15) {

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/message_lifetimes.hpp"
+
+namespace jindou::storage {
+
+/// The sequence numbers of one channel that reads may return. A message is
+/// readable unless retention has hidden it, it is marked as expired, or its
+/// lifetime has ended.
+/// Shape: use an object for one step of one request. Sequence numbers must not
+/// be above the channel's last one.
+/// Errors: those of the tables and of `message_lifetimes`.
+class readable_seqs {
+public:
+  /// If `lifetimes` is null, only the marks say which messages have expired.
+  readable_seqs(state& in, channel& of, message_lifetimes* lifetimes)
+      : in_(in),
+        of_(of),
+        lifetimes_(lifetimes),
+        expired_(in.messages(), of.row) {
+    // nop
+  }
+
+  result<bool> contains(message_seq seq);
+
+  /// Returns the newest readable message up to `seq`. If there is none above
+  /// `after`, returns a number that is at most `after`.
+  /// Shape: `after >= hidden_to`.
+  result<message_seq> newest(message_seq after, message_seq seq);
+
+  /// Returns the oldest readable message from `seq` on. If there is none up to
+  /// `last`, returns a number above `last`.
+  /// Shape: `seq > hidden_to`.
+  result<message_seq> oldest(message_seq seq, message_seq last);
+
+  /// Counts the readable messages above `after` up to `last`. Beyond the newest
+  /// `limits::history_rows_max` of them, it considers only the marks.
+  /// Shape: `hidden_to <= after <= last`.
+  result<message_seq> count(message_seq after, message_seq last);
+
+  /// Returns the newest message up to `last` that has not expired, after
+  /// skipping `n` of them, or 0. It is as exact as `count`.
+  result<message_seq> before_newest(message_seq last, message_seq n);
+
+private:
+  struct counted {
+    message_seq count = 0;
+    /// The messages up to this sequence number have not been counted.
+    message_seq rest = 0;
+  };
+
+  result<message_seq> skip_expired(message_seq seq, bool upwards);
+  result<counted> count_by_lifetime(message_seq after, message_seq last,
+                                    message_seq most);
+
+  state& in_;
+  channel& of_;
+  message_lifetimes* lifetimes_;
+  expired_seqs expired_;
+};
+
+} // namespace jindou::storage
