@@ -78,6 +78,18 @@ private:
   campaign aut_;
 };
 
+/// True if a campaign finds the mutant by one of `words`. A campaign ends at
+/// its first fault, and with some schedules a mutant shows another symptom
+/// first. For example, the members of a group can be missing after they were
+/// acknowledged. So the function tries several schedules.
+bool is_found(const std::string& mutant,
+              std::initializer_list<std::string_view> words) {
+  for (int i = 0; i < 10; ++i)
+    if (mutant_run{mutant}.finds(words))
+      return true;
+  return false;
+}
+
 } // namespace
 
 TEST(crash_test, keeps_everything_acknowledged_through_every_kill) {
@@ -99,17 +111,17 @@ TEST(crash_test, is_green_for_the_mutant_build_without_a_mutant) {
 }
 
 TEST(crash_test, turns_red_when_the_answer_comes_before_the_commit) {
-  EXPECT_TRUE(mutant_run{"ack-before-commit"}.finds({"is lost"}));
+  EXPECT_TRUE(is_found("ack-before-commit", {"is lost"}));
 }
 
 TEST(crash_test, turns_red_when_a_row_is_dropped) {
-  EXPECT_TRUE(mutant_run{"drop-row"}.finds(
-    {"is damaged", "cannot be read", "is lost", "is missing", "is gone"}));
+  EXPECT_TRUE(is_found("drop-row", {"is damaged", "cannot be read", "is lost",
+                                    "is missing", "is gone"}));
 }
 
 TEST(crash_test, turns_red_when_an_entry_is_applied_twice) {
-  EXPECT_TRUE(mutant_run{"apply-twice"}.finds(
-    {"stored twice", "was acknowledged", "has changed"}));
+  EXPECT_TRUE(is_found("apply-twice",
+                       {"stored twice", "was acknowledged", "has changed"}));
 }
 
 } // namespace jindou::crash
