@@ -34,14 +34,15 @@ bool is_acceptable(const roster& all, const peer_node& p, group_id group,
   return id != x->core.shared().id() && (all.list || members.size() < 2);
 }
 
-/// True if `list` has a place for this node's data directory.
+/// True if this node's data directory is a member by `list`, or can still
+/// become one. That includes a directory that waits for its replacement,
+/// because `member cancel` makes it a member again.
 bool has_place_for(const member_list& list, const member_options& own) {
   const auto* x = list.find(own.self);
   if (x == nullptr || x->state == member_state::lost)
     return false;
-  auto named = x->data_uuid == own.data_uuid;
-  return x->state == member_state::awaited ? !named
-                                           : named || x->data_uuid.empty();
+  return x->state == member_state::awaited || x->data_uuid.empty()
+         || x->data_uuid == own.data_uuid;
 }
 
 } // namespace

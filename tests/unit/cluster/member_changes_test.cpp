@@ -265,6 +265,19 @@ TEST_F(member_changes_test, cancels_a_replacement_before_the_new_node_arrives) {
   expect_members(3, "123");
 }
 
+TEST_F(member_changes_test, a_node_does_not_exit_for_a_cancelled_replacement) {
+  world.kill(3);
+  world.run(3'000);
+  ASSERT_EQ(world.change(1, {command_kind::replace, 3}), "");
+  const auto outdated = world[1].host->snapshot().list;
+  ASSERT_EQ(world.change(1, {command_kind::cancel, 3}), "");
+  world.start(3);
+  world[3].host->learn(outdated);
+  world.run(2'000);
+  EXPECT_FALSE(world[3].removed);
+  expect_members(3, "123");
+}
+
 TEST_F(member_changes_test, cancels_a_removal_that_has_begun) {
   ASSERT_EQ(world.change(1, {command_kind::remove, 3}), "");
   while (world.members(1, 0) == "123")
