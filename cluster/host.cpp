@@ -307,6 +307,10 @@ std::size_t host::unapplied_entries() const {
   return replicas_->unapplied_entries();
 }
 
+std::size_t host::peers_in_backoff() const {
+  return member_ ? member_->leads().waiting_peers() : 0;
+}
+
 const raft::core* host::core_of(group_id group) const {
   auto x = replicas_->find(group);
   return x != nullptr ? &x->core : nullptr;

@@ -137,6 +137,10 @@ public:
   /// Returns the core of a group, for checkers; null if it is not here.
   const raft::core* core_of(group_id group) const;
 
+  /// For checkers: the number of peers that must be up for longer before they
+  /// get leaderships back.
+  std::size_t peers_in_backoff() const;
+
   /// As of the last `flush`.
   raft_snapshot snapshot() const;
 

@@ -150,6 +150,12 @@ bool lead_placement::declines(const hosted_replica& x) const {
   return x.quarantined || is_learner(x) || catch_up_.failed(x.group());
 }
 
+std::size_t lead_placement::waiting_peers() const {
+  return std::ranges::count_if(roster_.peers, [this](const peer_node& p) {
+    return !members_[p.place].backoff.elapsed();
+  });
+}
+
 // -- ticks and flushes --------------------------------------------------------
 
 void lead_placement::tick() {

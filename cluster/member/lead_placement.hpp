@@ -49,6 +49,9 @@ public:
     return unfit_;
   }
 
+  /// Returns the number of peers whose `lead_backoff` has not elapsed.
+  std::size_t waiting_peers() const;
+
 private:
   struct of_group {
     lead_wish wish;

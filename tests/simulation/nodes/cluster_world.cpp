@@ -227,6 +227,7 @@ private:
   }
 
   void expect_quiet() {
+    const auto waiting = peers_in_backoff();
     // Wait for more than 4 s, after which a failed leadership transfer is
     // retried.
     settle(5000);
@@ -244,6 +245,10 @@ private:
     for (auto& x : machines_)
       x.frozen_until = time_.now() + 2500;
     time_.pass(4000);
+    // A member gets leaderships back when its backoff ends, which can be
+    // minutes after its last failure. Then the check starts again.
+    if (elections() != before && peers_in_backoff() < waiting)
+      return expect_quiet();
     require(elections() == before, "L4: the leaders stay");
     time_.mark("quiet at the end");
   }
@@ -280,6 +285,13 @@ private:
 
   std::size_t members() const {
     return env_.list ? env_.list->all.size() : plan_.nodes;
+  }
+
+  std::size_t peers_in_backoff() {
+    std::size_t res = 0;
+    for (auto& x : machines_)
+      res += x.up() ? x.host().peers_in_backoff() : 0;
+    return res;
   }
 
   std::uint64_t elections() const {
