@@ -191,6 +191,30 @@ bool awaits_first_join(const member_list& list, node_id node) {
          && listed->state == member_state::awaited;
 }
 
+/// True if `own` runs as a cluster of one node, although `other` has dialled it
+/// as a member that had another directory. This happens when a node that has
+/// only itself in `cluster.members` loses its disk.
+bool serves_in_place_of_member(const handshake& own, const handshake& other) {
+  if (!other.list || own.cluster_id != other.cluster_id || other.to != own.node
+      || (own.list && own.list->origin == other.list->origin))
+    return false;
+  const auto* listed = other.list->find(own.node);
+  const auto size = own.list ? own.list->all.size() : own.members.size();
+  return size == 1 && listed != nullptr && !listed->data_uuid.empty()
+         && listed->data_uuid != own.data_uuid;
+}
+
+std::string rollback_objection(const handshake& x, const handshake& witness) {
+  if (serves_in_place_of_member(x, witness))
+    return name_of(x.node)
+           + " has lost its data, and has started a new cluster. List all "
+             "members in its cluster.members"
+           + how_to_replace(x.node, true);
+  return is_rolled_back(x, witness)
+           ? rolled_back_text(x.node, witness.list != nullptr)
+           : "";
+}
+
 } // namespace
 
 std::string objection(const handshake& a, const handshake& b) {
@@ -199,10 +223,10 @@ std::string objection(const handshake& a, const handshake& b) {
   // This comes first, because a node that was rolled back can have created a
   // list that contradicts the cluster's.
   if (a.list || b.list) {
-    if (is_rolled_back(low, high))
-      return rolled_back_text(low.node, high.list != nullptr);
-    if (is_rolled_back(high, low))
-      return rolled_back_text(high.node, low.list != nullptr);
+    if (auto why = rollback_objection(low, high); !why.empty())
+      return why;
+    if (auto why = rollback_objection(high, low); !why.empty())
+      return why;
   }
   if (auto why = protocol_mismatch(low, high); !why.empty())
     return why;
@@ -253,6 +277,8 @@ std::string objection_to_successor(const handshake& own,
 }
 
 bool is_rolled_back(const handshake& own, const handshake& other) {
+  if (serves_in_place_of_member(own, other))
+    return true;
   if (!settings_mismatch(own, other).empty())
     return false;
   auto has_grown = [](auto& here, auto& there) {

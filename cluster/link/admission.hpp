@@ -28,9 +28,10 @@ std::string objection_to_successor(const handshake& own,
                                    const handshake& fresh,
                                    bool former_is_linked);
 
-/// Detects that a node runs on an older copy of its data directory, in which it
-/// is the only voter of a group. True if `other` knows that the group has had
-/// other members since. Any write that `own` acknowledged would then be lost.
+/// Detects that a node runs on an older copy of its data directory, or on a new
+/// one, in which it is the only voter of a group. True if `other` knows that
+/// the group has other members. Any write that `own` acknowledged would be
+/// lost.
 bool is_rolled_back(const handshake& own, const handshake& other);
 
 /// True if `own` may take over the member list of `other` even though the two

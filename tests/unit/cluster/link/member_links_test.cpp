@@ -155,6 +155,21 @@ TEST_F(member_links_test, ends_a_sole_voter_that_missed_a_membership) {
   EXPECT_TRUE(b.learned.empty());
 }
 
+TEST_F(member_links_test, ends_a_wiped_member_that_lists_only_itself) {
+  commit(b);
+  a.options.members = {1};
+  a.self.list = nullptr;
+  a.self.data_uuid = "new store";
+  a.start();
+  expect_refusal("node 1 has lost its data, and has started a new cluster");
+  EXPECT_EQ(a.notices.back().what, notice::kind::rolled_back);
+  // A node of another cluster has no say.
+  a.self.cluster_id = "another";
+  a.start();
+  expect_refusal("cluster.id differs");
+  EXPECT_EQ(a.notices.back().what, notice::kind::refused);
+}
+
 TEST_F(member_links_test, informs_a_removed_node_and_ignores_its_stale_view) {
   b.self.list = a.self.list;
   b.self.groups[1] = {.voters = 3, .members_at = 8, .applied_members_at = 8};
