@@ -1,5 +1,6 @@
 #include "cluster/snapshot.hpp"
 
+#include "cluster/node_name.hpp"
 #include "messages/peers/member_request.hpp"
 
 #include <algorithm>
@@ -59,16 +60,15 @@ std::string_view absence_of(const roster& all, const peer_node& p,
 /// Returns what the addition, replacement or removal of `x` is waiting for.
 std::string obstacle_of(const raft_snapshot::member& x,
                         const raft_snapshot& status) {
-  auto name = [](node_id node) { return "node " + std::to_string(node); };
   auto state = x.listed.state;
   if (state == member_state::active || state == member_state::lost
       || !x.copy.blocked.empty())
     return x.copy.blocked;
   if (state == member_state::awaited)
-    return name(x.listed.node())
+    return name_of(x.listed.node())
            + " has not connected with an empty data directory";
   if (state == member_state::joining && !x.alive)
-    return name(x.listed.node()) + " does not respond";
+    return name_of(x.listed.node()) + " does not respond";
   if (auto n
       = std::ranges::count(status.groups, 0U, &raft_snapshot::group::leader))
     return std::to_string(n) + " Raft groups have no leader";
@@ -82,8 +82,8 @@ std::string obstacle_of(const raft_snapshot::member& x,
     for (const auto& other : status.members)
       if (other.listed.state == member_state::awaited
           || (other.listed.state == member_state::joining && !other.alive))
-        return "it becomes a voter together with " + name(other.listed.node())
-               + ", which is not running";
+        return "it becomes a voter together with "
+               + name_of(other.listed.node()) + ", which is not running";
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/link/admission.hpp"
 
+#include "cluster/node_name.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <algorithm>

@@ -65,10 +65,6 @@ member_list_ptr newer_list(const member_list_ptr& known,
   return supersedes(other, known) ? other : known;
 }
 
-std::string name_of(node_id node) {
-  return "node " + std::to_string(node);
-}
-
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
   x.list = newer_list(now.list, x.list);
   for (auto& group : now.groups) {

@@ -85,9 +85,6 @@ bool have_common_protocol(const handshake& a, const handshake& b);
 member_list_ptr newer_list(const member_list_ptr& known,
                            const member_list_ptr& other);
 
-/// Returns the name of a node for messages, such as "node 3".
-std::string name_of(node_id node);
-
 /// Returns the handshake to send to node `to`: a copy of `x` with the current
 /// member list and the state of each Raft group, taken from `now`. The states
 /// of quarantined groups are not updated.

@@ -5,6 +5,7 @@
 #include "cluster/link/frame.hpp"
 #include "cluster/link/linked_member.hpp"
 #include "cluster/link/peer_transport.hpp"
+#include "cluster/node_name.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,6 +2,7 @@
 
 #include "cluster/link/frame.hpp"
 #include "cluster/link/linked_member.hpp"
+#include "cluster/node_name.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <algorithm>

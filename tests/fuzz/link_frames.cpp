@@ -1,5 +1,6 @@
 #include "cluster/link/frame.hpp"
 #include "cluster/link/peer_transport.hpp"
+#include "cluster/node_name.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <utility>
@@ -20,7 +21,7 @@ handshake handshake_of(node_id node) {
   x.node = node;
   x.to = 3 - node;
   x.cluster_id = "east";
-  x.data_uuid = name_of(node);
+  x.data_uuid = cluster::name_of(node);
   x.members = {1, 2, 3};
   x.groups = {{node, x.to, 3, 9, 7}, {node, 0, 1, 1, 0}};
   return x;
@@ -73,7 +74,9 @@ void run(byte_span input) {
 
 inputs seeds() {
   const member_list list{
-    2, name_of(1), {{{1, "a", 1}, 0}, {{3, "c", 1}, 1, member_state::awaited}}};
+    2,
+    cluster::name_of(1),
+    {{{1, "a", 1}, 0}, {{3, "c", 1}, 1, member_state::awaited}}};
   auto listed = handshake_of(3);
   listed.to = 1;
   listed.groups = {{}, {}};

@@ -1,6 +1,7 @@
 #include "cluster/link/basp/link_log.hpp"
 
 #include "cluster/log.hpp"
+#include "cluster/node_name.hpp"
 
 #include <chrono>
 

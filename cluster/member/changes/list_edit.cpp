@@ -1,5 +1,7 @@
 #include "cluster/member/changes/list_edit.hpp"
 
+#include "cluster/node_name.hpp"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -9,10 +11,6 @@ namespace jindou::cluster {
 namespace {
 
 using list_or_reason = result<member_list, std::string>;
-
-std::string node_name(node_id node) {
-  return "node " + std::to_string(node);
-}
 
 /// Returns why a Raft group would lack a working majority, or "". The voters on
 /// the nodes in `gone` are treated as removed.
@@ -33,8 +31,11 @@ std::string lack_of_majority(const raft_snapshot& cluster,
                + " no working majority";
     if (voters.empty())
       return res + ": no other member is a voter yet";
+    // Without a leader no replica is current, so `absent` says nothing.
+    if (group.leader == 0)
+      return res + ": it has no leader at the moment";
     for (auto x : absent)
-      res += (x == absent.front() ? ": " : ", ") + node_name(x)
+      res += (x == absent.front() ? ": " : ", ") + name_of(x)
              + " is down or behind";
     return res;
   }
@@ -63,7 +64,7 @@ list_or_reason first_list(const raft_snapshot& cluster, node_id without) {
   member_list res{1, {}, {}};
   for (const auto& x : cluster.members) {
     auto& to = res.all.emplace_back(x.listed);
-    auto name = node_name(to.node());
+    auto name = name_of(to.node());
     if (to.node() == without && x.alive)
       return name + " is running. Use --without only for a member that is lost";
     if (to.node() == without)
@@ -79,7 +80,7 @@ list_or_reason first_list(const raft_snapshot& cluster, node_id without) {
       res.origin = to.data_uuid;
   }
   if (without != 0 && res.find(without) == nullptr)
-    return node_name(without) + " is not a member";
+    return name_of(without) + " is not a member";
   if (auto why = lack_of_majority(cluster, {}); !why.empty())
     return why;
   return res;
@@ -92,7 +93,7 @@ std::string set_address(member_list& list, listed_member& x,
   for (const auto& other : list.all)
     if (other.node() != x.node() && other.address.host == to.host
         && other.address.port == to.port)
-      return node_name(other.node()) + " already has the address "
+      return name_of(other.node()) + " already has the address "
              + to_string(to);
   x.address = {x.node(), to.host, to.port};
   x.address_chosen = true;
@@ -120,11 +121,11 @@ std::string replace_member(const raft_snapshot& cluster, listed_member& x) {
     return m.listed.node() == x.node() && m.alive;
   });
   if (x.state == member_state::leaving)
-    return node_name(x.node()) + " is being removed";
+    return name_of(x.node()) + " is being removed";
   if (x.state == member_state::awaited)
     return {};
   if (running)
-    return node_name(x.node()) + " is running. Stop it first";
+    return name_of(x.node()) + " is running. Stop it first";
   x.replacing = x.replacing || x.state != member_state::joining;
   x.state = member_state::awaited;
   return {};
@@ -133,7 +134,7 @@ std::string replace_member(const raft_snapshot& cluster, listed_member& x) {
 std::string cancel_job(listed_member& x) {
   using enum member_state;
   if (x.state == active || x.state == lost)
-    return node_name(x.node()) + " is not being added, replaced or removed";
+    return name_of(x.node()) + " is not being added, replaced or removed";
   if (x.state == leaving) {
     x.state = x.data_uuid.empty() ? lost : joining;
   } else if (!std::exchange(x.replacing, false)) {
@@ -155,10 +156,10 @@ std::string edit_member(const raft_snapshot& cluster, member_list& list,
   if (x == nullptr)
     return request.kind == what::add
              ? add_member(list, request)
-             : node_name(request.node) + " is not a member";
+             : name_of(request.node) + " is not a member";
   if (request.kind == what::add
       && (x->state != member_state::awaited || x->replacing))
-    return node_name(request.node)
+    return name_of(request.node)
            + " is already a member. If its disk is lost, use `member replace`";
   if (request.kind == what::cancel)
     return cancel_job(*x);

@@ -2,6 +2,7 @@
 
 #include "cluster/link/frame.hpp"
 #include "cluster/link/peer_transport.hpp"
+#include "cluster/node_name.hpp"
 
 #include <gtest/gtest.h>
 
