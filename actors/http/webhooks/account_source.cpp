@@ -1,6 +1,7 @@
 #include "actors/http/webhooks/account_source.hpp"
 
 #include "actors/http/api/json/json_body.hpp"
+#include "actors/http/webhooks/verdicts.hpp"
 #include "actors/log.hpp"
 
 #include <utility>
@@ -28,7 +29,8 @@ void account_source::step(bool stopping) {
 bool account_source::take(const response& x) {
   if (!x.taken())
     return false;
-  http::json_fields body{x.body};
+  auto text = json_of_body(x.body);
+  http::json_fields body{text};
   auto uids = body.as_names();
   if (!body.good()) {
     if (!std::exchange(warned_, true))

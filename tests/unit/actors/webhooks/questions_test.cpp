@@ -26,6 +26,18 @@ TEST_F(account_source_test, keeps_using_the_last_valid_response) {
   EXPECT_TRUE(accounts->contains("b") && accounts->contains("c"));
 }
 
+TEST_F(account_source_test, reads_a_response_with_a_byte_order_mark) {
+  using namespace std::string_literals;
+  for (const auto& body :
+       {"\xef\xbb\xbf[\"\xc3\xa9\"]"s, "\xff\xfe[\0\"\0\xe9\0\"\0]\0"s,
+        "\xfe\xff\0[\0\"\0\xe9\0\"\0]"s}) {
+    auto accounts = std::make_shared<system_accounts>();
+    answer_body = body;
+    restart(std::make_unique<account_source>(services, accounts));
+    EXPECT_TRUE(accounts->contains("\xc3\xa9")) << body;
+  }
+}
+
 class veto_hook_test : public feed_world {
 protected:
   /// Asks the veto webhook whether two messages may be sent, lets the back end
@@ -51,6 +63,13 @@ TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
             (std::vector{errc::vetoed, errc::none}));
   EXPECT_EQ(count(counter::sends_vetoed), 1U);
   EXPECT_EQ(count(counter::sends_unjudged), 0U);
+}
+
+TEST_F(veto_hook_test, does_not_pass_a_veto_that_has_a_byte_order_mark) {
+  const std::string mark = "\xef\xbb\xbf";
+  for (const auto& marks : {mark, mark + "\r\n" + mark})
+    EXPECT_EQ(verdicts_after({200, marks + "[false,true]"}),
+              (std::vector{errc::vetoed, errc::none}));
 }
 
 TEST_F(veto_hook_test, applies_reloaded_veto_fail_open) {
