@@ -34,7 +34,7 @@ if(JINDOU_FUZZ) # the preset `fuzz` builds nothing else
   return()
 endif()
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
-find_package(CURL 7.85 REQUIRED)
+find_package(CURL 7.87 REQUIRED)
 find_package(GTest REQUIRED)
 find_library(JINDOU_SYSTEMD systemd REQUIRED)
 find_library(JINDOU_EDIT edit REQUIRED)
@@ -47,7 +47,7 @@ jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog)
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio
                            OpenSSL::SSL nlohmann_json::nlohmann_json
-                           prometheus-cpp::core)
+                           prometheus-cpp::core CURL::libcurl)
 jindou_embed(jindou_actors actors/http/api/openapi.json HEADER actors/http/api/openapi.hpp
              FUNCTION jindou::actors::http::openapi_text)
 jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)

@@ -21,10 +21,11 @@ jindou_test(tidy tidy LABELS tidy)
 jindou_test(e2e e2e MAY_USE jindou_messages LABELS e2e)
 jindou_test(crash crash MAY_USE jindou_test_stores jindou_asio LABELS e2e)
 
-# Preloaded into nodes by tests/e2e/disk_faults.test.mjs and tests/cluster.
+# Preloaded into nodes by tests/e2e and tests/cluster.
+add_library(bad_names MODULE e2e/preload/bad_names.cpp)
 add_library(failing_disk MODULE e2e/preload/failing_disk.cpp)
 add_library(bad_machine MODULE cluster/preload/bad_machine.cpp)
-foreach(preload failing_disk bad_machine)
+foreach(preload bad_names failing_disk bad_machine)
   target_compile_options(${preload} PRIVATE -Wall -Wextra -Wpedantic -Werror)
   target_link_libraries(${preload} PRIVATE ${CMAKE_DL_LIBS})
   set_target_properties(${preload} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY

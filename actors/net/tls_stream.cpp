@@ -111,24 +111,6 @@ tls_stream::verdict tls_stream::verdict_of(int returned) {
   }
 }
 
-void tls_stream::expect_server(const std::string& host) {
-  auto* ssl = ssl_.get();
-  if (ssl == nullptr)
-    return;
-  SSL_set_connect_state(ssl);
-  if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) == 1)
-    return; // an address is no server name
-  if (SSL_set1_host(ssl, host.c_str()) != 1
-      || SSL_set_tlsext_host_name(ssl, host.c_str()) != 1)
-    ssl_ = nullptr;
-}
-
-std::string tls_stream::handshake_fault() const {
-  auto code = ssl_ ? SSL_get_verify_result(ssl_.get()) : X509_V_OK;
-  return code == X509_V_OK ? "no handshake"
-                           : X509_verify_cert_error_string(code);
-}
-
 tls_stream::verdict tls_stream::shake_hands() {
   if (!ssl_)
     return verdict::broken;

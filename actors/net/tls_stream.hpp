@@ -35,13 +35,6 @@ public:
   tls_stream& operator=(const tls_stream&) = delete;
   ~tls_stream();
 
-  /// Makes this side the client, before the handshake. The certificate of the
-  /// other must be for `host`, a name or an IP address.
-  void expect_server(const std::string& host);
-
-  /// Says why such a handshake has failed.
-  std::string handshake_fault() const;
-
   /// Goes on with the handshake; `done` when it is complete.
   verdict shake_hands();
 

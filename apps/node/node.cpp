@@ -220,12 +220,14 @@ void node::impl::reload(const configs::options& fresh) {
     else
       wrong = ok.error().text;
   }
+  if (auto ok = back_end_.read_files(*config_); !ok)
+    wrong = ok.error().text;
   if (wrong.empty())
     spdlog::info(
       "[node-reloaded] node has reloaded its configuration and certificates");
   else
-    spdlog::error("[node-reload-failed] cannot reload a certificate, the "
-                  "previous one is still in use: {}",
+    spdlog::error("[node-reload-failed] cannot reload a certificate or a "
+                  "secret, the previous one is still in use: {}",
                   wrong);
 }
 

@@ -81,7 +81,7 @@ describe('webhooks', { concurrency: 4 }, () => {
     await talk();
     await eventually(() => /webhook-failed.*refused/.test(node.output), 'a line');
     await back.up();
-    for (const hows of [['hang', 500], ['reset', 201], [200], ['garbage', 302]]) {
+    for (const hows of [['hang', 500], ['reset', 404], [200], ['garbage', 302]]) {
       await node.kill();
       back.answer = (x) => hows[back.of(x.event).length % hows.length];
       const before = back.of('msg.notify').length;
@@ -172,7 +172,7 @@ describe('webhooks', { concurrency: 4 }, () => {
     await eventually(() => back.of('msg.notify').length > 4, 'tries');
     await eventually(async () => await dropped() === 1 && await lag() > 1, 'lag');
     assert.match(JSON.stringify(await ask(node, 'webhooks', 'look')),
-      /msg.notify[^}]*status 503, not 200/);
+      /msg.notify[^}]*status 503, not 2xx/);
     back.answer = () => 200;
     await back.hears('msg.notify', 'late');
     await eventually(async () => await lag() === 0, 'no lag');

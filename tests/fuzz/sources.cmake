@@ -12,7 +12,7 @@ endforeach()
 
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
-    actors/http/webhooks/client/response_reader.cpp actors/http/webhooks/client/url.cpp
+    actors/http/webhooks/client/http_request.cpp actors/http/webhooks/client/url.cpp
     actors/http/webhooks/verdicts.cpp
     actors/net/address_list.cpp actors/net/forwarded_client.cpp
     actors/channel/push_codec.cpp actors/gateway/inbox.cpp

@@ -1,10 +1,9 @@
-#include "actors/http/webhooks/client/response_reader.hpp"
-#include "actors/http/webhooks/client/url.hpp"
+#include "actors/http/webhooks/client/http_request.hpp"
 #include "actors/http/webhooks/verdicts.hpp"
 #include "tests/fuzz/target.hpp"
 
-// Fuzzes the parser of webhook responses, with the input split into pieces of
-// several sizes, and the parser of webhook URLs.
+// Fuzzes what the node itself parses of a webhook response, which is its body
+// and the location of a redirect, and the parser of webhook URLs.
 
 namespace jindou::fuzz {
 
@@ -12,24 +11,23 @@ namespace {
 
 namespace webhooks = actors::webhooks;
 
-void read_in_pieces(std::string_view text, std::size_t piece, bool head_only) {
-  webhooks::response_reader reader{head_only};
-  auto ended = false;
-  for (std::size_t at = 0; at < text.size() && !ended; at += piece)
-    ended = reader.take(text.substr(at, piece));
-  require(ended || !reader.keeps_alive());
-  auto x = reader.finish();
-  require((x.status == 0) != x.failure.empty());
-  require(x.body.size() <= (head_only ? 0 : text.size()));
-  if (auto verdicts = webhooks::read_verdicts(x.body, 2))
-    require(verdicts->size() == 2);
+void redirect_to(std::string_view location) {
+  constexpr std::size_t failure_bytes_max = 400;
+  webhooks::http_request request{*webhooks::parse_url("https://[::1]:8443/")};
+  webhooks::response x{.status = 307, .location = std::string{location}};
+  auto followed = webhooks::follow_redirect(request, x);
+  require(followed || (request.to.target == "/" && !x.failure.empty()));
+  require(request.to.origin() == "https://[::1]:8443");
+  require(x.failure.size() <= failure_bytes_max);
+  require(x.failure.find_first_of("\r\n?@") == std::string::npos);
 }
 
 void run(byte_span input) {
   auto text = as_text(input);
-  read_in_pieces(text, text.size(), false);
-  read_in_pieces(text, 1 + text.size() % 7, false);
-  read_in_pieces(text, 16, true);
+  require(webhooks::json_of_body(text).size() <= 3 * text.size());
+  if (auto verdicts = webhooks::read_verdicts(text, 2))
+    require(verdicts->size() == 2);
+  redirect_to(text);
   auto to = webhooks::parse_url(text);
   if (!to)
     return;
@@ -39,13 +37,11 @@ void run(byte_span input) {
 }
 
 inputs seeds() {
-  return {
-    bytes_of("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\n[true,false]"),
-    bytes_of(
-      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding"
-      ": chunked\r\n\r\n6;a=b\r\n[true,\r\n5\r\ntrue]\r\n0\r\nA: b\r\n\r\n"),
-    bytes_of("HTTP/1.0 500 Oh\r\nConnection: close\r\n\r\nsorry"),
-    bytes_of("https://me:p%40ss@[::1]:8443/hook?a=b#c")};
+  using namespace std::string_view_literals;
+  return {bytes_of("[true,false]"), bytes_of("\xef\xbb\xbf [true, true]\n"),
+          bytes_of("\xff\xfe[\0\"\0\xe9\0\"\0]\0"sv),
+          bytes_of("http://elsewhere/hook"),
+          bytes_of("https://me:p%40ss@[::1]:8443/hook?a=b#c")};
 }
 
 } // namespace

@@ -38,13 +38,13 @@ const std::map<std::string, names> may_use{
   {"cluster/link", {}},
   {"cluster/link/basp", {"caf", "openssl"}},
   {"cluster/raft", {}},
-  {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
+  {"actors/http", {"spdlog", "boost", "openssl", "prometheus", "curl"}},
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},
 };
 
 /// All libraries that somebody is not allowed to use.
-const names libraries{"caf",       "openssl", "nlohmann",   "spdlog",
-                      "sqlite3.h", "boost",   "prometheus", "CLI"};
+const names libraries{"caf",   "openssl",    "nlohmann", "spdlog", "sqlite3.h",
+                      "boost", "prometheus", "CLI",      "curl"};
 
 /// Decisions without actor, clock, socket or disk: std and messages only.
 const names pure_files{

@@ -43,17 +43,23 @@ struct response {
   /// The HTTP status, or 0 if no response was received.
   unsigned status = 0;
   std::string body = {};
-  /// The reason why no response was received. It never contains text from the
-  /// server.
+  /// The reason why no response was received, or why a redirect was not
+  /// followed. It quotes nothing from the server but the origin of a redirect.
   std::string failure = {};
   /// True if the request was not sent because too many requests were already
   /// waiting.
   bool crowded = false;
+  /// The absolute URL that a redirect names. It can contain secrets.
+  std::string location = {};
 
-  /// True if the back end accepted the request. As in v2, only status 200
-  /// counts, not 201 or 204.
+  /// True if the back end accepted the request, which any 2xx status means.
   bool taken() const {
-    return status == 200;
+    return status / 100 == 2;
+  }
+
+  /// True if the status is that of a redirect.
+  bool redirects() const {
+    return status / 100 == 3;
   }
 };
 

@@ -7,6 +7,17 @@
 
 namespace jindou::actors::webhooks {
 
+namespace {
+
+std::string failure_text(const response& x) {
+  if (x.status == 0)
+    return x.failure;
+  return "status " + std::to_string(x.status) + ", "
+         + (x.failure.empty() ? "not 2xx" : x.failure);
+}
+
+} // namespace
+
 hook_health::hook_health(const destinations& all, metrics_ptr stats)
     : stats_(std::move(stats)) {
   for (std::size_t i = 0; i < hook_count; ++i)
@@ -27,10 +38,8 @@ void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
   }
   ++shown.failed;
   stats_->add(counter::webhook_requests_failed);
-  shown.last_failure = x.status == 0
-                         ? x.failure
-                         : "status " + std::to_string(x.status) + ", not 200";
-  if (!warnings.admit(now_ms))
+  shown.last_failure = failure_text(x);
+  if (!warnings.admit(x.redirects() ? x.status : 0, now_ms))
     return;
   warned = true;
   log().warn("[webhook-failed] {} request to {} failed: {}", shown.name,

@@ -30,7 +30,9 @@ public:
 private:
   struct entry {
     webhook_state shown;
-    log_limit warnings{60'000};
+    /// The kind is the status of a redirect, or 0 for any other failure. So an
+    /// outage does not hide a redirect, which needs a change of the options.
+    log_limits<unsigned> warnings{60'000};
     bool warned = false;
   };
 

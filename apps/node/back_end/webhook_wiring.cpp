@@ -12,6 +12,7 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
+#include <unistd.h>
 
 namespace jindou::app {
 
@@ -171,24 +172,39 @@ result<void, start_error> back_end::open(const parts& of) {
   return {};
 }
 
-result<void, start_error> back_end::open_client(const parts& of,
-                                                webhooks::destinations all) {
-  if (auto& path = of.config->webhook.secret_file; !path.empty()) {
-    auto secret = secret_of({"webhook secret", path});
-    if (!secret)
+result<void, start_error>
+back_end::open_client(const parts& of, const webhooks::destinations& all) {
+  // Only a start creates the secret. After a reload, the back end would reject
+  // the signatures of a secret that it does not know.
+  if (const auto& path = of.config->webhook.secret_file; !path.empty())
+    if (auto secret = secret_of({"webhook secret", path}); !secret)
       return secret.error();
-    all.secret = *std::move(secret);
+  uses_tls_
+    = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
+  client_ = std::make_unique<webhooks::http_client>(of.config, all, health_);
+  return read_files(*of.config);
+}
+
+result<void, start_error>
+back_end::read_files(const option_values& chosen) const {
+  if (!client_)
+    return {};
+  result<void, start_error> res;
+  if (const auto& path = chosen.webhook.secret_file; !path.empty()) {
+    // `secret_of` also checks the permissions, but would create a missing file.
+    auto* read = access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
+    if (auto secret = read({"webhook secret", path}))
+      client_->sign_with(*std::move(secret));
+    else
+      res = secret.error();
   }
-  actors::tls_context_ptr trust;
-  if (std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; })) {
-    auto loaded = actors::load_trust(of.config->webhook.ca_file);
-    if (!loaded)
-      return start_error{configs::exit_config, "webhook: " + loaded.error()};
-    trust = *std::move(loaded);
-  }
-  client_ = std::make_unique<webhooks::http_client>(of.config, std::move(all),
-                                                    std::move(trust), health_);
-  return {};
+  if (!uses_tls_)
+    return res;
+  auto trust = actors::load_trust(chosen.webhook.ca_file);
+  if (!trust)
+    return start_error{configs::exit_config, "webhook: " + trust.error()};
+  client_->verify_with(*std::move(trust));
+  return res;
 }
 
 void back_end::attach(actors::user_services& to) const {

@@ -47,6 +47,10 @@ public:
   /// Errors: an invalid URL, secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
+  /// Reads the secret file and the CA file, and uses them for later requests.
+  /// Errors: a file is missing or invalid. Its previous content stays in use.
+  result<void, start_error> read_files(const option_values& chosen) const;
+
   /// Connects the back end to the rest of the node. The first two overloads
   /// give the user actors and the channel actors their back-end callbacks, and
   /// must be called before `build_chains`. The third makes the state of the
@@ -62,13 +66,14 @@ public:
   void close();
 
 private:
-  result<void, start_error> open_client(const parts& of,
-                                        actors::webhooks::destinations all);
+  result<void, start_error>
+  open_client(const parts& of, const actors::webhooks::destinations& all);
 
   std::shared_ptr<actors::webhooks::hook_health> health_;
   std::unique_ptr<actors::webhooks::http_client> client_;
   std::unique_ptr<actors::webhooks::reporter> reporter_;
   actors::veto_fun veto_;
+  bool uses_tls_ = false;
 };
 
 } // namespace jindou::app

@@ -1,18 +1,15 @@
 #include "apps/node/commands/backup_commands.hpp"
 
+#include "actors/http/webhooks/client/transfer.hpp"
+#include "actors/steady_ms.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "configs/address.hpp"
 #include "configs/command_line.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/copies/restore.hpp"
 #include "storage/copies/shrink.hpp"
-
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
 
 #include <charconv>
 #include <chrono>
@@ -27,10 +24,9 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
-namespace beast_http = boost::beast::http;
+namespace webhooks = actors::webhooks;
 
-constexpr auto answer_time_max = 10s;
-constexpr std::streamsize answer_bytes_max = 1 << 20;
+constexpr std::int64_t answer_ms_max = 10'000;
 
 int complain(const std::string& text) {
   std::fprintf(stderr, "jindou-node: %s\n", text.c_str());
@@ -134,47 +130,24 @@ private:
   int depth_ = 0;
 };
 
-using http_answer = beast_http::response<beast_http::string_body>;
-
-/// Sends a request that asks for the end of the connection, and reads up to it.
-result<http_answer, refusal> round_trip(const std::string& address,
-                                        const std::string& request) {
-  namespace ip = boost::asio::ip;
-  auto to = configs::parse_address(address); // checked by configs
-  boost::system::error_code wrong;
-  ip::tcp::iostream socket;
-  socket.expires_after(answer_time_max);
-  socket.connect(ip::tcp::endpoint{ip::make_address(to->ip, wrong), to->port});
-  if (!socket)
-    return refusal{"cannot connect to a node at " + address + ": "
-                   + socket.error().message()};
-  if (!(socket << request << std::flush))
-    return refusal{"the node at " + address + " closed the connection"};
-  std::string bytes(answer_bytes_max, '\0');
-  bytes.resize(static_cast<std::size_t>(
-    socket.read(bytes.data(), answer_bytes_max).gcount()));
-  beast_http::response_parser<beast_http::string_body> parser;
-  parser.eager(true);
-  parser.put(boost::asio::const_buffer{bytes.data(), bytes.size()}, wrong);
-  if (!parser.is_header_done())
-    return refusal{"the server at " + address + " is not a jindou node"};
-  return parser.release();
-}
-
-/// One request to the running node.
+/// One request to the running node: a POST if it has a body, or else a GET.
 result<flat_object, refusal> ask(const configs::options& chosen,
                                  const std::string& token,
-                                 const std::string& method_path,
-                                 const std::string& body) {
+                                 std::optional<std::string> body) {
   auto& address = chosen.monitor.addr;
-  auto got
-    = round_trip(address, method_path + " HTTP/1.1\r\nHost: " + address
-                            + "\r\nConnection: close\r\ntoken: " + token
-                            + "\r\nContent-Length: "
-                            + std::to_string(body.size()) + "\r\n\r\n" + body);
-  if (!got)
-    return got.error();
-  auto status = got->result_int();
+  auto to = webhooks::parse_url("http://" + address + "/backup");
+  if (!to)
+    return refusal{"cannot connect to a node at " + address + ": monitor.addr "
+                   + std::string{to.error()}};
+  auto got = webhooks::fetch(
+    {.to = *std::move(to),
+     .headers = {"token: " + token, "Content-Type: application/json"},
+     .body = std::move(body),
+     .deadline_ms = actors::steady_ms() + answer_ms_max});
+  auto status = got.status;
+  if (status == 0)
+    return refusal{"cannot connect to a node at " + address + ": "
+                   + got.failure};
   if (status == 401)
     return refusal{"the node does not accept this manager token"};
   if (status == 404)
@@ -182,7 +155,7 @@ result<flat_object, refusal> ask(const configs::options& chosen,
       "the server at " + address
       + " cannot make backups. It may be an older version of jindou"};
   flat_object said;
-  if (!said.read(got->body()))
+  if (!said.read(got.body))
     return refusal{"the node responded with HTTP status "
                    + std::to_string(status)};
   if (status != 200)
@@ -220,7 +193,7 @@ int follow(const configs::options& chosen, const std::string& token,
   progress_line line;
   for (;;) {
     std::this_thread::sleep_for(100ms);
-    auto state = ask(chosen, token, "GET /backup", {});
+    auto state = ask(chosen, token, std::nullopt);
     if (!state)
       return complain(state.error().text);
     auto at = state->text_of("state");
@@ -257,7 +230,7 @@ int backup_to(const configs::options& chosen) {
   auto token = token_of(chosen);
   if (!token)
     return complain(token.error().text);
-  auto begun = ask(chosen, *token, "POST /backup", body);
+  auto begun = ask(chosen, *token, body);
   if (!begun)
     return complain(begun.error().text);
   return follow(chosen, *token, dir);

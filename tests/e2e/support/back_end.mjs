@@ -15,7 +15,8 @@ export class BackEnd {
 
   /**
    * Decides the response to a request. It returns a status code, an object as
-   * the body of a 200 response, or 'hang', 'reset' or 'garbage'.
+   * the body of a 200 response, or 'hang', 'reset' or 'garbage'. It can also
+   * write to the socket of the request itself, and then return 'hang'.
    */
   answer = () => 200;
 
@@ -58,14 +59,14 @@ export class BackEnd {
       body: JSON.parse(text), socket };
     this.requests.push(x);
     const how = await this.answer(x);
-    x.taken = how === 200 || typeof how === 'object';
+    const status = typeof how === 'object' ? 200 : how;
+    x.taken = status >= 200 && status < 300;
     if (how === 'reset')
       socket.destroy();
     else if (how === 'garbage')
       socket.end('SSH-2.0-OpenSSH\r\n\r\n');
     else if (how !== 'hang')
-      res.writeHead(x.taken ? 200 : how, { location: '/elsewhere' })
-        .end(JSON.stringify(how));
+      res.writeHead(status, { location: '/elsewhere' }).end(JSON.stringify(how));
   }
 
   of(event) {

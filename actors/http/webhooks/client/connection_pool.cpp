@@ -10,6 +10,10 @@ namespace {
 /// The interval at which waiting requests are checked against their deadlines.
 constexpr std::int64_t expiry_interval_ms = 10;
 
+std::size_t body_bytes_of(const connection_pool::request& x) {
+  return x.what->body ? x.what->body->size() : 0;
+}
+
 } // namespace
 
 connection_pool::connection_pool(dial_fun dial, std::size_t connections_max)
@@ -20,8 +24,13 @@ connection_pool::connection_pool(dial_fun dial, std::size_t connections_max)
 void connection_pool::add(request x) {
   if (waiting_.size() >= waiting_max || waiting_bytes_ >= waiting_bytes_max)
     return x.done({.failure = "too many requests wait", .crowded = true});
-  waiting_bytes_ += x.text.size();
+  waiting_bytes_ += body_bytes_of(x);
   waiting_.push_back(std::move(x));
+}
+
+void connection_pool::retire_connections() {
+  for (auto& x : slots_)
+    x.retired = true;
 }
 
 std::int64_t connection_pool::step(std::int64_t now_ms) {
@@ -30,10 +39,10 @@ std::int64_t connection_pool::step(std::int64_t now_ms) {
   slots_.remove_if([](auto& x) { return !x.current && x.line->closed(); });
   expire_waiting(now_ms);
   for (; !waiting_.empty(); waiting_.pop_front()) {
-    auto* free = slot_for(*waiting_.front().to);
+    auto* free = slot_for(waiting_.front().what->to);
     if (free == nullptr)
       break;
-    waiting_bytes_ -= waiting_.front().text.size();
+    waiting_bytes_ -= body_bytes_of(waiting_.front());
     free->current = std::move(waiting_.front());
     begin(*free);
   }
@@ -45,19 +54,14 @@ std::int64_t connection_pool::step(std::int64_t now_ms) {
 
 void connection_pool::settle(slot& x, std::int64_t now_ms) {
   auto answer = std::exchange(x.answer, std::nullopt);
-  if (answer && answer->status == 0 && std::exchange(x.reused, false)) {
-    // The server may have closed the idle connection just as the request was
-    // sent. Retry once on a new connection.
-    x.line = dial_(*x.current->to);
-    return begin(x);
-  }
   if (!answer && now_ms >= x.until_ms) {
     x.line->close();
     answer = {.failure = "no answer in time"};
   }
+  if (x.retired && (answer || !x.current))
+    x.line->close();
   if (!answer || !x.current)
     return;
-  x.reused = true;
   x.until_ms = now_ms + idle_ms_max;
   std::exchange(x.current, std::nullopt)->done(*std::move(answer));
 }
@@ -67,9 +71,9 @@ void connection_pool::expire_waiting(std::int64_t now_ms) {
     return;
   next_expiry_ms_ = now_ms + expiry_interval_ms;
   std::erase_if(waiting_, [&](const request& x) {
-    if (now_ms < x.deadline_ms)
+    if (now_ms < x.what->deadline_ms)
       return false;
-    waiting_bytes_ -= x.text.size();
+    waiting_bytes_ -= body_bytes_of(x);
     x.done({.failure = "no connection was free in time"});
     return true;
   });
@@ -94,12 +98,12 @@ connection_pool::slot* connection_pool::slot_for(const url& to) {
     res->line->close();
     slots_.remove_if([res](auto& x) { return &x == res; });
   }
-  return &slots_.emplace_back(slot{std::move(origin), dial_(to), {}, {}});
+  return &slots_.emplace_back(slot{std::move(origin), {}, dial_(to), {}});
 }
 
 void connection_pool::begin(slot& x) {
-  x.until_ms = x.current->deadline_ms;
-  x.line->exchange(x.current->text,
+  x.until_ms = x.current->what->deadline_ms;
+  x.line->exchange(*x.current->what,
                    [&x](response answer) { x.answer = std::move(answer); });
 }
 

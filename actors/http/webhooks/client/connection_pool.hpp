@@ -1,8 +1,6 @@
 #pragma once
 
-#include "actors/http/webhooks/client/url.hpp"
-#include "actors/http/webhooks/hook.hpp"
-#include "messages/basics/bytes.hpp"
+#include "actors/http/webhooks/client/http_request.hpp"
 
 #include <deque>
 #include <list>
@@ -18,7 +16,8 @@ public:
 
   /// Sends `request` and passes the response to `done`. A new connection
   /// connects first. `done` may be called before this function returns.
-  virtual void exchange(shared_bytes request, response_fun done) = 0;
+  /// `request` must stay valid until then, or until `close`.
+  virtual void exchange(const http_request& request, response_fun done) = 0;
 
   /// Closes the connection. No callback is called afterwards.
   virtual void close() = 0;
@@ -42,16 +41,18 @@ public:
   using dial_fun = std::function<std::shared_ptr<connection>(const url&)>;
 
   struct request {
-    /// The destination. It must outlive the pool.
-    const url* to = nullptr;
-    shared_bytes text;
-    std::int64_t deadline_ms = 0;
+    std::shared_ptr<const http_request> what;
     response_fun done;
   };
 
   connection_pool(dial_fun dial, std::size_t connections_max);
 
+  /// Queues a request. The callback of an earlier request may call it if that
+  /// request has received a response.
   void add(request x);
+
+  /// Closes all current connections, each as soon as it is idle.
+  void retire_connections();
 
   /// Completes finished and expired requests, and starts waiting ones. Returns
   /// the number of milliseconds after which it must be called again if no other
@@ -61,16 +62,16 @@ public:
 private:
   struct slot {
     std::string origin;
-    std::shared_ptr<connection> line;
     std::optional<request> current;
+    std::shared_ptr<connection> line;
     std::optional<response> answer;
     /// The deadline of the current request or, without a request, the time at
     /// which the idle connection is closed.
     std::int64_t until_ms = 0;
-    bool reused = false;
+    bool retired = false;
   };
 
-  void settle(slot& x, std::int64_t now_ms);
+  static void settle(slot& x, std::int64_t now_ms);
   void expire_waiting(std::int64_t now_ms);
   slot* slot_for(const url& to);
   static void begin(slot& x);

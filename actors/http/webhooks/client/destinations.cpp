@@ -2,7 +2,6 @@
 
 #include "actors/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"
-#include "messages/wire/base64.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
@@ -41,13 +40,6 @@ std::optional<url> with_event(std::optional<url> x, hook event) {
   return x;
 }
 
-std::string basic_line(const std::string& field, const url& of) {
-  if (of.credentials.empty())
-    return {};
-  return field + ": Basic " + wire::base64_encode(as_bytes(of.credentials))
-         + "\r\n";
-}
-
 /// Returns the `X-Jindou-Signature` header. The signature also covers the time,
 /// so that the receiver can reject replayed requests.
 std::string signature_line(std::string_view secret, const std::string& time,
@@ -58,7 +50,7 @@ std::string signature_line(std::string_view secret, const std::string& time,
        reinterpret_cast<const unsigned char*>(text.data()), text.size(),
        mac.data(), nullptr);
   return "X-Jindou-Signature: t=" + time
-         + ",v1=" + hex_of(std::as_bytes(std::span{mac})) + "\r\n";
+         + ",v1=" + hex_of(std::as_bytes(std::span{mac}));
 }
 
 } // namespace
@@ -101,30 +93,14 @@ bool destinations::empty() const {
   return std::ranges::none_of(urls, [](auto& x) { return x.has_value(); });
 }
 
-std::string destinations::post_head(const url& to, std::string_view body,
-                                    std::int64_t now) const {
-  auto host = to.authority();
-  if (to.port == (to.tls ? 443 : 80))
-    host.resize(host.rfind(':'));
-  // With TLS the request goes through a tunnel, and the proxy does not see it.
-  auto to_proxy = proxy && !to.tls;
-  auto res = "POST " + (to_proxy ? "http://" + host : "") + to.target
-             + " HTTP/1.1\r\nHost: " + host
-             + "\r\nUser-Agent: jindou\r\nContent-Type: application/json\r\n"
-             + "Content-Length: " + std::to_string(body.size()) + "\r\n"
-             + basic_line("Authorization", to);
-  if (to_proxy)
-    res += basic_line("Proxy-Authorization", *proxy);
+http_request destinations::request_for(hook which, std::string body,
+                                       std::int64_t now) const {
+  http_request res{
+    *urls[index_of(which)], proxy, {"Content-Type: application/json"}};
   if (!secret.empty())
-    res += signature_line(secret, std::to_string(now), body);
-  return res + "\r\n";
-}
-
-std::string destinations::tunnel_head(const url& to) const {
-  if (!proxy || !to.tls)
-    return {};
-  return "CONNECT " + to.authority() + " HTTP/1.1\r\nHost: " + to.authority()
-         + "\r\n" + basic_line("Proxy-Authorization", *proxy) + "\r\n";
+    res.headers.push_back(signature_line(secret, std::to_string(now), body));
+  res.body = std::move(body);
+  return res;
 }
 
 } // namespace jindou::actors::webhooks

@@ -1,16 +1,15 @@
 #pragma once
 
-#include "actors/http/webhooks/client/url.hpp"
-#include "actors/http/webhooks/hook.hpp"
+#include "actors/http/webhooks/client/http_request.hpp"
 #include "messages/options.hpp"
 
 #include <optional>
 
 namespace jindou::actors::webhooks {
 
-/// Holds the URLs of the webhooks and builds the HTTP request headers. All
-/// addresses come from the options. Environment variables and responses, such
-/// as redirects, never change them. Pure.
+/// Holds the URLs of the webhooks and builds their requests. All origins come
+/// from the options. Environment variables and responses, such as redirects,
+/// never change them. Pure.
 struct destinations {
   /// The URL of each hook, indexed by `hook`. The query of an event URL already
   /// contains the event name.
@@ -30,14 +29,10 @@ struct destinations {
 
   bool empty() const;
 
-  /// Returns the request line and the headers for a POST of `body`.
+  /// Returns the signed request that posts `body` to an enabled hook.
   /// Units: `now` is in seconds since 1970.
-  std::string post_head(const url& to, std::string_view body,
-                        std::int64_t now) const;
-
-  /// Returns the CONNECT request that asks the proxy for a tunnel to `to`, or
-  /// "" if no tunnel is needed.
-  std::string tunnel_head(const url& to) const;
+  http_request request_for(hook which, std::string body,
+                           std::int64_t now) const;
 };
 
 } // namespace jindou::actors::webhooks

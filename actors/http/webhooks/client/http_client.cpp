@@ -1,22 +1,21 @@
 #include "actors/http/webhooks/client/http_client.hpp"
 
-#include "actors/http/webhooks/client/socket_connection.hpp"
+#include "actors/http/webhooks/client/curl_connection.hpp"
 #include "actors/steady_ms.hpp"
 
+#include <algorithm>
 #include <ctime>
 
 namespace jindou::actors::webhooks {
 
 http_client::http_client(shared_options config, destinations all,
-                         tls_context_ptr tls_context,
                          std::shared_ptr<hook_health> health)
     : config_(std::move(config)),
       all_(std::move(all)),
       health_(std::move(health)),
-      pool_([this, tls = std::move(tls_context)](
-              const url& to) { return make_connection(loop_, all_, to, tls); },
+      pool_([this](const url& to) { return connect(to); },
             config_->webhook.pool_size) {
-  loop_.start("webhook-http", [this] { return pool_.step(steady_ms()); });
+  loop_.start("webhook-http", [this] { return step(); });
 }
 
 http_client::~http_client() {
@@ -27,24 +26,51 @@ post_fun http_client::poster() {
   return [this, run = loop_.entrance()](hook which, std::string body,
                                         response_fun done) {
     run([this, which, text = std::move(body), f = std::move(done)]() mutable {
-      post(which, text, std::move(f));
+      post(which, std::move(text), std::move(f));
     });
   };
 }
 
-void http_client::post(hook which, std::string_view body, response_fun done) {
-  auto& to = *all_.urls[index_of(which)];
-  auto text = std::make_shared<std::string>(
-    all_.post_head(to, body, std::time(nullptr)));
-  text->append(body);
+void http_client::sign_with(std::string secret) {
+  loop_.entrance()([this, x = std::move(secret)] { all_.secret = x; });
+}
+
+void http_client::verify_with(tls_context_ptr trust) {
+  loop_.entrance()([this, x = std::move(trust)] {
+    trust_ = x;
+    pool_.retire_connections();
+  });
+}
+
+void http_client::post(hook which, std::string body, response_fun done) {
+  auto request = std::make_shared<http_request>(
+    all_.request_for(which, std::move(body), std::time(nullptr)));
   auto time = which == hook::veto ? config_->webhook.veto_timeout
                                   : config_->webhook.timeout;
-  auto noted = [this, which, f = std::move(done)](response x) {
-    health_->note(which, x, steady_ms());
-    f(std::move(x));
-  };
-  pool_.add({&to, shared_bytes{text, as_bytes(*text).data(), text->size()},
-             steady_ms() + whole_ms(time), std::move(noted)});
+  request->deadline_ms = steady_ms() + whole_ms(time);
+  send(which, request, std::move(done));
+}
+
+void http_client::send(hook which, const std::shared_ptr<http_request>& request,
+                       response_fun done) {
+  auto on_response
+    = [this, which, request, f = std::move(done)](response x) mutable {
+        if (follow_redirect(*request, x))
+          return send(which, request, std::move(f));
+        health_->note(which, x, steady_ms());
+        f(std::move(x));
+      };
+  pool_.add({request, std::move(on_response)});
+}
+
+std::shared_ptr<connection> http_client::connect(const url& to) {
+  return make_connection(runner_, hosts_[to.origin()], trust_);
+}
+
+std::int64_t http_client::step() {
+  // The pool comes first, because it starts transfers.
+  auto wait_ms = pool_.step(steady_ms());
+  return std::min(wait_ms, runner_.step(steady_ms()));
 }
 
 } // namespace jindou::actors::webhooks

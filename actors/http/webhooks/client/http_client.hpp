@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/client/connection_pool.hpp"
-#include "actors/http/webhooks/event_loop.hpp"
+#include "actors/http/webhooks/client/transfer_runner.hpp"
 #include "actors/http/webhooks/hook_health.hpp"
 #include "actors/net/tls_context.hpp"
 
@@ -12,7 +12,7 @@ namespace jindou::actors::webhooks {
 class http_client {
 public:
   http_client(shared_options config, destinations all,
-              tls_context_ptr tls_context, std::shared_ptr<hook_health> health);
+              std::shared_ptr<hook_health> health);
   ~http_client();
 
   /// Returns a function that posts requests from any thread. The callbacks run
@@ -20,15 +20,30 @@ public:
   /// all requests.
   post_fun poster();
 
+  /// Signs all requests that are posted later with `secret`. Thread-safe.
+  void sign_with(std::string secret);
+
+  /// Verifies the servers of all later HTTPS requests against the CA
+  /// certificates in `trust`. Connections that were verified against the
+  /// previous certificates finish their request and are closed. Thread-safe.
+  void verify_with(tls_context_ptr trust);
+
 private:
-  void post(hook which, std::string_view body, response_fun done);
+  void post(hook which, std::string body, response_fun done);
+  void send(hook which, const std::shared_ptr<http_request>& request,
+            response_fun done);
+  std::shared_ptr<connection> connect(const url& to);
+  std::int64_t step();
 
   shared_options config_;
   destinations all_;
+  tls_context_ptr trust_;
   std::shared_ptr<hook_health> health_;
+  /// The key is the origin of a configured URL.
+  std::map<std::string, host_memory> hosts_;
+  // Each of these uses the previous one until it is destroyed.
   event_loop loop_;
-  // Declared after `loop_`, so that the sockets are destroyed before their
-  // loop.
+  transfer_runner runner_{loop_};
   connection_pool pool_;
 };
 

@@ -9,7 +9,7 @@ namespace jindou::actors::webhooks {
 class connection_pool_test : public testing::Test {
 protected:
   struct fake_connection final : connection {
-    void exchange(shared_bytes, response_fun f) override {
+    void exchange(const http_request&, response_fun f) override {
       done = std::move(f);
     }
 
@@ -26,9 +26,9 @@ protected:
   };
 
   void ask(const url& to, std::int64_t deadline_ms = 1'000) {
-    pool.add({&to, {}, deadline_ms, [this](response x) {
-                responses.push_back(std::move(x));
-              }});
+    const http_request what{.to = to, .deadline_ms = deadline_ms};
+    pool.add({std::make_shared<http_request>(what),
+              [this](response x) { responses.push_back(std::move(x)); }});
     pool.step(0);
   }
 
@@ -60,15 +60,19 @@ TEST_F(connection_pool_test, shares_its_connections_by_origin) {
   EXPECT_EQ(responses.size(), 3U);
 }
 
-TEST_F(connection_pool_test, retries_once_if_a_reused_connection_was_closed) {
+TEST_F(connection_pool_test, closes_a_retired_connection_after_its_request) {
+  ask(a);
   ask(a);
   answer(0, 200);
+  pool.retire_connections();
   ask(a);
-  answer(0, 0);
-  EXPECT_EQ(responses.size(), 1U);
-  answer(1, 0);
-  EXPECT_EQ(responses.size(), 2U);
-  EXPECT_EQ(lines.size(), 2U);
+  EXPECT_TRUE(lines[0]->ended);
+  EXPECT_FALSE(lines[1]->ended);
+  answer(1, 200);
+  EXPECT_TRUE(lines[1]->ended);
+  answer(2, 200);
+  EXPECT_FALSE(lines[2]->ended);
+  EXPECT_EQ(responses.size(), 3U);
 }
 
 TEST_F(connection_pool_test, answers_by_the_deadline_and_closes_what_is_idle) {
