@@ -145,12 +145,19 @@ void channel_state::on_delivery(const channel_delivery_ptr& x) {
 void channel_state::on_news(const channel_news& x) {
   if (x.request != 0)
     told_request_ = x.request;
-  follower_.take(x, [&](std::size_t place) -> connection_id {
+  auto origin_of = [&](std::size_t place) -> connection_id {
     for (auto& one : in_flight_)
       if (one->request == x.request && place < one->first + one->ends.size())
         return one->origin;
     return 0;
-  });
+  };
+  try {
+    follower_.take(x, origin_of);
+  } catch (const std::exception&) {
+    if (x.pushed)
+      follower_.pushes.close_receivers(follower_.lists, nullptr);
+    throw;
+  }
   note_if_made_up();
 }
 

@@ -255,6 +255,8 @@ void channel_state::try_again_or_set_aside(std::unique_ptr<distribution> x,
     "quarantined it: {}. Use `quarantine ls` in jindou-shell to inspect it.",
     why);
   services_->stats->add(counter::events_quarantined, x->size);
+  if (x->done && x->pushed) // It is stored, so only the push has failed.
+    follower_.pushes.close_receivers(follower_.lists, x->receivers);
   auto bytes = x->from->answered() ? byte_vector{} : x->frames_of_items();
   services_->quarantine(
     {fmt::format("channel {}:{}", follower_.key().type, follower_.key().id),

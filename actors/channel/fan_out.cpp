@@ -1,5 +1,6 @@
 #include "actors/channel/fan_out.hpp"
 
+#include "actors/push/lost_push.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
@@ -36,6 +37,12 @@ void keep_those_here(std::vector<subscriber_set::part>& parts,
   subscriber_set here{all.parts().size()};
   here.assign_in_place(std::move(uids));
   std::ranges::copy(here.parts(), parts.begin());
+}
+
+void give_up(const channel_services& services, const push_batch& x) {
+  services.stats->add(counter::deliveries_lost);
+  if (services.sessions)
+    close_for_sync(*services.sessions, x);
 }
 
 } // namespace
@@ -104,6 +111,17 @@ void fan_out::push_to(const std::shared_ptr<const push_content>& content,
       push_in_pieces({content, parts[i], nullptr, first_lane_ + i});
 }
 
+void fan_out::close_receivers(channel_lists& of,
+                              const subscriber_set::part& given) {
+  auto unknown = std::make_shared<const push_content>();
+  if (given)
+    return give_up(*services_, {unknown, given, nullptr});
+  for (auto& x : of.listeners(false))
+    give_up(*services_, {unknown, x.uids, x.sessions});
+  for (auto& x : of.receivers(false))
+    give_up(*services_, {unknown, x, nullptr});
+}
+
 /// Splits the receivers of a push into smaller pushes for the same pusher
 /// actor, so that no single push blocks that actor for long. This is needed for
 /// long messages, and for a receiver list that has grown but cannot be spread
@@ -139,6 +157,8 @@ void fan_out::push_part(push_batch part, std::int64_t places) {
         if (e == errc::none)
           return;
         services->traces->push_full(*x.content);
+        if (e != errc::stopping)
+          give_up(*services, x);
         // The push was dropped, so count its receivers as offline in the
         // metrics. Sessions that subscribed with SUB are not counted.
         if (!x.only)

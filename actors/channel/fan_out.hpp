@@ -52,6 +52,10 @@ public:
   void push_to(const std::shared_ptr<const push_content>& content,
                const std::vector<subscriber_set::part>& parts);
 
+  /// Disconnects the receivers of the channel, or the `given` receivers if that
+  /// is not null. Call it if a failure may have cost them a push.
+  void close_receivers(channel_lists& of, const subscriber_set::part& given);
+
   bool has_gathered() const {
     return gathered_ != nullptr;
   }

@@ -25,6 +25,24 @@ peer::batch push_batch_of(node_id node, std::uint64_t epoch, peer::record x) {
   return {node, epoch, peer::service::push, {std::move(x)}};
 }
 
+/// True if the receivers of `x` can fetch a part of it from the store.
+bool can_be_synced(const remote_push& x) {
+  return x.receivers && std::ranges::any_of(x.content->items, [](auto& item) {
+           return item.stored.seq != 0;
+         });
+}
+
+void disconnect_all(const auto& disconnect, node_id node,
+                    std::span<const std::string> uids) {
+  for (auto& uid : uids)
+    disconnect(node, uid);
+}
+
+void count_dropped_push(metrics& stats) {
+  stats.add(counter::remote_pushes_dropped);
+  stats.add(counter::deliveries_lost);
+}
+
 } // namespace
 
 push_relay::push_relay(push_relay_options options)
@@ -32,16 +50,48 @@ push_relay::push_relay(push_relay_options options)
   // nop
 }
 
+/// The presence service has seen the new link first, so it knows the sessions
+/// of the node again.
 void push_relay::on_link(const peer::link_state& x) {
+  for (auto& lost : update_link(x))
+    disconnect_all(options_.disconnect, x.node, *lost.receivers);
+}
+
+/// If a broken link is up again, returns the pushes that it may have lost.
+std::vector<push_relay::stored_push>
+push_relay::update_link(const peer::link_state& x) {
+  auto now = options_.steady_ms();
   std::lock_guard guard{mx_};
-  if (!x.up || links_[x.node].epoch != x.epoch)
-    links_.erase(x.node);
+  auto old = links_.find(x.node);
+  if (old != links_.end() && (!x.up || old->second.epoch != x.epoch)) {
+    links_.erase(old);
+    down_since_ms_[x.node] = now;
+  }
   if (!x.up)
-    return;
+    return {};
   auto& to = links_[x.node];
   to.epoch = x.epoch;
   to.open = x.open[static_cast<std::size_t>(peer::lane::request)];
   to.upgraded = x.upgraded;
+  auto down = down_since_ms_.extract(x.node);
+  if (!down)
+    return {};
+  return {std::ranges::lower_bound(sent_, down.mapped() - in_transit_ms, {},
+                                   &stored_push::sent_ms),
+          sent_.end()};
+}
+
+void push_relay::remember(const remote_push& x) {
+  const std::lock_guard guard{mx_};
+  auto now = options_.steady_ms();
+  while (!sent_.empty()
+         && (sent_uids_ > sent_uids_max
+             || sent_.front().sent_ms < now - sent_memory_ms)) {
+    sent_uids_ -= 1 + sent_.front().receivers->size();
+    sent_.pop_front();
+  }
+  sent_.push_back({now, x.receivers});
+  sent_uids_ += 1 + x.receivers->size();
 }
 
 void push_relay::link::pause_if_late(std::int64_t now_ms) {
@@ -136,6 +186,9 @@ std::vector<node_id> push_relay::nodes_for(const channel_key& x) {
 /// pieces. Duplicate uids are removed first, so that a uid cannot appear in two
 /// pieces.
 void push_relay::send_to_receivers(const remote_push& x) {
+  auto stored = can_be_synced(x);
+  if (stored)
+    remember(x);
   std::map<node_id, std::vector<std::string>> by_node;
   for (auto& uid : *x.receivers)
     for (auto node : options_.nodes_of(uid))
@@ -148,23 +201,28 @@ void push_relay::send_to_receivers(const remote_push& x) {
       for (std::size_t bytes = 0;
            n < left.size() && bytes < limits::push_bytes_max; ++n)
         bytes += sizeof(std::uint32_t) + left[n].size();
-      send_to(node,
-              shared_bytes{encode_push(*x.content, x.after, left.first(n))});
+      shared_bytes body{encode_push(*x.content, x.after, left.first(n))};
+      if (!send_to(node, std::move(body)) && stored)
+        disconnect_all(options_.disconnect, node, left.first(n));
       left = left.subspan(n);
     }
   }
 }
 
-void push_relay::send_to(node_id node, shared_bytes body) {
+/// Returns false if the push was dropped.
+bool push_relay::send_to(node_id node, shared_bytes body) {
   std::unique_lock guard{mx_};
   auto i = links_.find(node);
-  if (i == links_.end() || !i->second.open)
-    return options_.stats->add(counter::remote_pushes_dropped);
+  if (i == links_.end() || !i->second.open) {
+    count_dropped_push(*options_.stats);
+    return false;
+  }
   auto epoch = i->second.epoch;
   guard.unlock();
   options_.stats->add(counter::remote_pushes);
   options_.send({push_batch_of(
     node, epoch, {push_record_kind, peer::lane::request, std::move(body)})});
+  return true;
 }
 
 void push_relay::on_batch(const peer::batch& x) {
@@ -178,23 +236,30 @@ void push_relay::on_batch(const peer::batch& x) {
 }
 
 void push_relay::receive(byte_span body) {
-  auto bytes = body.size();
-  if (*waiting_bytes_ + bytes > options_.waiting_bytes_max)
-    return options_.stats->add(counter::remote_pushes_dropped);
   // Copy the body. A view into it would keep the whole received frame in
   // memory.
   auto x = decode_push(shared_bytes{byte_vector{body.begin(), body.end()}});
   if (!x)
-    return options_.stats->add(counter::remote_pushes_dropped);
-  *waiting_bytes_ += bytes;
-  auto ended = [waiting = waiting_bytes_, stats = options_.stats,
-                bytes](channel_batch&, errc outcome) {
+    return count_dropped_push(*options_.stats);
+  auto bytes = body.size();
+  auto fits = (*waiting_bytes_ += bytes) <= options_.waiting_bytes_max;
+  auto ended = [waiting = waiting_bytes_, stats = options_.stats, bytes,
+                disconnect = options_.disconnect,
+                to_sync = can_be_synced(*x) ? x->receivers : nullptr](
+                 channel_batch&, errc outcome) {
     *waiting -= bytes;
-    if (outcome != errc::none)
-      stats->add(counter::remote_pushes_dropped);
+    if (outcome == errc::none)
+      return;
+    count_dropped_push(*stats);
+    if (to_sync)
+      disconnect_all(disconnect, 0, *to_sync);
   };
-  options_.deliver(std::make_shared<channel_delivery>(
-    channel_batch{*std::move(x)}, 1, std::move(ended)));
+  auto push = std::make_shared<channel_delivery>(channel_batch{*std::move(x)},
+                                                 1, std::move(ended));
+  if (fits)
+    options_.deliver(push);
+  else
+    push->answer(errc::busy);
 }
 
 } // namespace jindou::actors

@@ -5,6 +5,7 @@
 #include "messages/pools/channel.hpp"
 
 #include <atomic>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -27,18 +28,32 @@ struct push_relay_options {
   /// waiting pushes, because they would then block Raft proposals too. So they
   /// need their own limit.
   std::size_t waiting_bytes_max = 32 << 20;
+  /// Closes the sessions that `uid` has on a node, so that its clients
+  /// reconnect and sync. Node 0 is this node.
+  std::function<void(node_id, std::string_view uid)> disconnect
+    = [](node_id, std::string_view) {};
 };
 
 /// Forwards between nodes the pushes that the Raft log does not replicate:
 /// messages that are not stored (noPersist) and messages with explicit
 /// receivers. It sends local pushes to other nodes and passes received pushes
 /// to the channel actors. Delivery is best effort. A push is dropped and
-/// counted if flow control blocks the link or a queue is full. Thread-safe.
+/// counted if flow control blocks the link or a queue is full. If it contains
+/// a stored message, its receivers are disconnected, so that they sync. Other
+/// messages cannot be synced. Thread-safe.
 class push_relay {
 public:
   /// After a node has confirmed too late, it is not asked again for this long.
   /// So a slow node delays senders for only a small share of the time.
   static constexpr std::int64_t slow_node_pause_ms = 5'000;
+
+  /// A push can be lost if it was sent this long before its link went down. A
+  /// link is closed after 3 s of silence.
+  static constexpr std::int64_t in_transit_ms = 5'000;
+  /// The limits for remembering the receivers of stored pushes. A node that has
+  /// no link for longer does not keep its sessions.
+  static constexpr std::int64_t sent_memory_ms = 35'000;
+  static constexpr std::size_t sent_uids_max = 100'000;
 
   explicit push_relay(push_relay_options options);
 
@@ -73,9 +88,16 @@ private:
     void pause_if_late(std::int64_t now_ms);
   };
 
+  struct stored_push {
+    std::int64_t sent_ms = 0;
+    std::shared_ptr<const std::vector<std::string>> receivers;
+  };
+
+  std::vector<stored_push> update_link(const peer::link_state& x);
+  void remember(const remote_push& x);
   std::vector<node_id> nodes_for(const channel_key& x);
   void send_to_receivers(const remote_push& x);
-  void send_to(node_id node, shared_bytes body);
+  bool send_to(node_id node, shared_bytes body);
   void receive(byte_span body);
   void on_confirm_request(const peer::batch& from, byte_span body) const;
   void on_confirmation(const peer::batch& from, byte_span body);
@@ -83,6 +105,10 @@ private:
   push_relay_options options_;
   std::mutex mx_;
   std::map<node_id, link> links_;
+  /// When each broken link went down.
+  std::map<node_id, std::int64_t> down_since_ms_;
+  std::deque<stored_push> sent_;
+  std::size_t sent_uids_ = 0;
   std::uint64_t last_request_ = 0;
   std::shared_ptr<std::atomic<std::size_t>> waiting_bytes_
     = std::make_shared<std::atomic<std::size_t>>(0);

@@ -1,6 +1,7 @@
 #include "actors/push/pusher.hpp"
 
 #include "actors/log.hpp"
+#include "actors/push/lost_push.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -72,8 +73,8 @@ std::string pusher_state::on_status() const {
 
 // -- helpers ------------------------------------------------------------------
 
-/// What throws gets a second chance; then this session does without and the
-/// others get theirs.
+/// What throws gets a second chance; then this session is closed and the others
+/// get theirs.
 void pusher_state::try_push(const push_batch& x, const session_ptr& to,
                             const session_identity& who, totals& sum) {
   for (auto failed = false;; failed = true)
@@ -83,6 +84,8 @@ void pusher_state::try_push(const push_batch& x, const session_ptr& to,
       self_->lease()->faults.fetch_add(1, std::memory_order_relaxed);
       if (failed) {
         pushed_to_.push_back({to->id(), traces::push::set_aside});
+        options_.stats->add(counter::deliveries_lost);
+        close_for_sync(*to);
         return set_aside(x, who, e.what(), sum);
       }
       options_.stats->add(counter::events_retried, x.content->items.size());

@@ -23,8 +23,8 @@ public:
   pusher_pool(const pusher_pool&) = delete;
   ~pusher_pool();
 
-  /// Hands a part of a fan-out to its worker, or answers `errc::busy`: then it
-  /// takes the off-line path. Any thread.
+  /// Hands a part of a fan-out to its worker, or answers `errc::busy`: then its
+  /// receivers are disconnected. Any thread.
   void push(const push_delivery_ptr& x);
 
   /// Sum of the batches that wait.

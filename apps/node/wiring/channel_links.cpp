@@ -39,6 +39,20 @@ void load_accounts(const std::shared_ptr<actors::system_accounts>& to,
                    make_reply<std::vector<list_member>>(add)}));
 }
 
+/// Closes the sessions of `uid` on one node without a DISCONNECT. The request
+/// travels in the control lane, which flow control never blocks.
+void disconnect_at(const actors::online_users& online, node_id node,
+                   std::string_view uid) {
+  actors::kick_request x{.uid = std::string{uid}, .why = wire::reason::unknown};
+  if (node == 0)
+    return online.kick_here(x);
+  for (auto& device : online.devices(uid))
+    if (device.node() == node) {
+      x.connection = device.connection;
+      online.kick(x, make_reply<void>([](const result<void>&) {}));
+    }
+}
+
 void report_accounts(const result<void>& loaded) {
   if (!loaded)
     spdlog::warn("[no-system-accounts] cannot load system accounts: {}. Only "
@@ -52,11 +66,15 @@ void link_pushes(actors::channel_services& to,
                  cluster::link::transport_port& peers,
                  const std::shared_ptr<actors::change_router>& router,
                  const actors::online_users& online) {
-  auto relay = std::make_shared<actors::push_relay>(actors::push_relay_options{
+  actors::push_relay_options options{
     peers.sender(),
     [online](std::string_view uid) { return online.other_nodes(uid); },
     [router](const channel_delivery_ptr& x) { router->on_push(x); }, to.stats,
-    to.steady_ms});
+    to.steady_ms};
+  options.disconnect = [online](node_id node, std::string_view uid) {
+    disconnect_at(online, node, uid);
+  };
+  auto relay = std::make_shared<actors::push_relay>(std::move(options));
   peers.subscribe(peer::service::push,
                   {[relay](const peer::link_state& x) { relay->on_link(x); },
                    [relay](const peer::batch& x) { relay->on_batch(x); }});

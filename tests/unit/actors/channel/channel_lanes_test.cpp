@@ -1,4 +1,5 @@
 #include "actors/http/api/channels/channel_requests.hpp"
+#include "actors/session/session_table.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
@@ -111,6 +112,34 @@ TEST_F(channel_lanes_test, who_finds_the_pushers_full_is_pushed_to_off_line) {
   EXPECT_EQ(sent->items[0].verdict, errc::none) << "it is stored";
   EXPECT_EQ(sent->items[1].verdict, errc::none);
   EXPECT_EQ(stats->value(counter::pushes_parked), 6u);
+}
+
+TEST_F(channel_lanes_test,
+       a_dropped_push_does_not_leave_its_receivers_unaware) {
+  auto table = std::make_shared<session_table>();
+  shared->sessions = table;
+  std::vector<std::shared_ptr<test::recording_session>> all;
+  for (const auto* uid : {"a", "a", "b", "stranger"}) {
+    all.push_back(
+      std::make_shared<test::recording_session>(all.size() + 1, io));
+    session_identity who;
+    who.uid = uid;
+    all.back()->establish(who);
+    table->add(all.back());
+  }
+  group(g, {"a", "b"});
+  hold_pushes = true;
+  settled(send("a", g, {message("x")}, false, event_type::distribute, all[0]));
+  held_pushes.at(0)->answer(errc::busy);
+  const decltype(all[0]->closes) without_disconnect_frame{{0, ""}};
+  EXPECT_TRUE(all[0]->closes.empty()) << "it has sent the message";
+  EXPECT_EQ(all[1]->closes, without_disconnect_frame);
+  EXPECT_EQ(all[2]->closes, without_disconnect_frame);
+  EXPECT_TRUE(all[3]->closes.empty());
+  EXPECT_EQ(stats->value(counter::deliveries_lost), 1U);
+  shared->push = [](const auto&) { throw std::runtime_error{"no memory"}; };
+  settled(send("a", g, {message("y")}));
+  EXPECT_FALSE(all[0]->closes.empty());
 }
 
 TEST_F(channel_lanes_test, a_long_message_is_pushed_to_few_at_once) {

@@ -33,7 +33,7 @@ protected:
     remote_push x{to, std::make_shared<push_content>(), nullptr, 7};
     x.content->channel = to;
     x.content->channel_id = "as sent";
-    add_item(*x.content, {shared_bytes{bytes}, message, 3, 4});
+    add_item(*x.content, {shared_bytes{bytes}, message, seq, 4});
     if (!receivers.empty())
       x.receivers = std::make_shared<const names>(receivers);
     sent.clear();
@@ -70,15 +70,21 @@ protected:
 
   metrics_ptr stats = std::make_shared<metrics>();
   std::int64_t now = 0;
+  message_seq seq = 3;
+  /// The node and the uid of each disconnect.
+  names closed;
   std::vector<peer::batch> sent;
   std::vector<channel_delivery_ptr> delivered;
-  push_relay aut{{[this](const auto& xs) { sent.push_back(xs.at(0)); },
-                  [](std::string_view uid) {
-                    return uid[0] == '1' ? nodes{}
-                                         : nodes{uid[0] == '2' ? 2U : 3U};
-                  },
-                  [this](const auto& x) { delivered.push_back(x); }, stats,
-                  [this] { return now; }, 1 << 20}};
+  push_relay aut{
+    {[this](const auto& xs) { sent.push_back(xs.at(0)); },
+     [](std::string_view uid) {
+       return uid[0] == '1' ? nodes{} : nodes{uid[0] == '2' ? 2U : 3U};
+     },
+     [this](const auto& x) { delivered.push_back(x); }, stats,
+     [this] { return now; }, 1 << 20,
+     [this](node_id node, std::string_view uid) {
+       closed.push_back(std::to_string(node) + ' ' + std::string{uid});
+     }}};
 };
 
 TEST_F(push_relay_test, sends_a_group_message_unchanged_to_all_nodes) {
@@ -127,6 +133,32 @@ TEST_F(push_relay_test, drops_received_pushes_above_the_size_limit) {
   delivered[0]->answer(errc::none);
   send({2, "g"}, {}, large);
   EXPECT_EQ(delivered.size(), 2u);
+}
+
+TEST_F(push_relay_test, disconnects_the_receivers_of_a_dropped_stored_push) {
+  aut.on_link({2, 5, true, 1, {}, {true, true, false, true}});
+  send({8, "t"}, {"2a", "3b"});
+  EXPECT_EQ(closed, names{"2 2a"});
+  delivered.at(0)->answer(errc::busy);
+  send({8, "t"}, {"3c"}, std::string(600'000, 'x'));
+  send({8, "t"}, {"3d"}, std::string(600'000, 'x'));
+  EXPECT_EQ(closed, (names{"2 2a", "0 3b", "0 3d"}));
+  seq = 0;
+  send({8, "t"}, {"2e"});
+  EXPECT_EQ(closed.size(), 3U) << "a noPersist message cannot be synced";
+  EXPECT_EQ(stats->value(counter::deliveries_lost), 4U);
+}
+
+TEST_F(push_relay_test, disconnects_who_missed_a_stored_push_on_a_broken_link) {
+  send({8, "t"}, {"2early"});
+  now += push_relay::in_transit_ms + 1;
+  send({8, "t"}, {"2transit"});
+  aut.on_link({2, 5, false});
+  send({8, "t"}, {"1unknown"});
+  EXPECT_EQ(closed, names{});
+  aut.on_link({2, 6, true});
+  aut.on_link({2, 6, true, 1, {}, {true, true, true, true}});
+  EXPECT_EQ(closed, (names{"2 2transit", "2 1unknown"}));
 }
 
 TEST_F(push_relay_test, drops_a_push_that_is_truncated_at_any_byte) {

@@ -175,6 +175,9 @@ TEST_F(pusher_test, goes_on_behind_a_session_that_fails_twice) {
   bad->failures = 2;
   auto content = content_of(channel_type::group, "x");
   push(content, {"a", "b"});
+  EXPECT_EQ(bad->closes.size(), 1u);
+  EXPECT_TRUE(good->closes.empty());
+  EXPECT_EQ(stats->value(counter::deliveries_lost), 1u);
   EXPECT_EQ(recvs(*bad), 0u);
   EXPECT_EQ(recvs(*good), 1u);
   EXPECT_EQ(recvs(*other), 1u);
