@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/log/apply_observer.hpp"
 
 #include <utility>
 
@@ -25,6 +26,11 @@ void change_router::watch_replacements(replacement_watcher x) {
   replacement_watchers_.push_back(std::move(x));
 }
 
+void change_router::observe(std::shared_ptr<apply_observer> x) {
+  owned_observer_ = std::move(x);
+  observer_ = owned_observer_.get();
+}
+
 void change_router::close() {
   std::lock_guard guard{mx_};
   pools_ = nullptr;
@@ -44,6 +50,8 @@ void change_router::on_command(const command::any& x, bool replayed) {
 }
 
 void change_router::on_replaced(group_id group) {
+  if (auto* x = observer())
+    x->on_replaced(group);
   std::unique_lock guard{mx_};
   for (auto& one : replacement_watchers_)
     one(group);

@@ -5,6 +5,7 @@
 #include "messages/log/applied_listener.hpp"
 
 #include <array>
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -35,6 +36,13 @@ public:
 
   /// Registers `x` to be called for every later call of `on_replaced`.
   void watch_replacements(replacement_watcher x);
+
+  /// Sets the result of `observer`. Call it at most once.
+  void observe(std::shared_ptr<apply_observer> x);
+
+  apply_observer* observer() const override {
+    return observer_;
+  }
 
   /// Releases the pools and the watchers, which hold references to the applier.
   /// The router does not call them again.
@@ -67,6 +75,8 @@ private:
 
   std::mutex mx_;
   std::shared_ptr<const pools> pools_;
+  std::shared_ptr<apply_observer> owned_observer_;
+  std::atomic<apply_observer*> observer_{nullptr};
   std::vector<watcher> watchers_;
   std::vector<replacement_watcher> replacement_watchers_;
   /// For each slot, the `lists_mark_of` its version at the last replacement.

@@ -39,16 +39,11 @@ struct online_session {
   online_device device;
 };
 
-/// Reports that a session of this node has logged in or has ended.
+/// Reports that a session has logged in or has ended.
 struct online_change {
   std::string_view uid;
   online_device device;
   bool online = false;
-  /// The number of the user's sessions on this node and all linked nodes after
-  /// the change. `of_flag` counts those with the same device flag, and `total`
-  /// counts all.
-  std::size_t of_flag = 0;
-  std::size_t total = 0;
 };
 
 /// A request to close some sessions of a user. `session::close` explains `why`,

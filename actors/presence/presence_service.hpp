@@ -29,6 +29,13 @@ struct presence_options {
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
 };
 
+/// The callbacks that learn the changes of sessions on other nodes, in order.
+/// They run under the lock of `presence_service` and must not block.
+struct presence_watcher {
+  std::function<void(node_id, const presence_update&)> on_update;
+  std::function<void(node_id)> on_link_down;
+};
+
 /// Lets the nodes of a cluster share which users are online. It connects the
 /// logic in `presence_state` to the local user actors and to the network.
 /// Thread-safe. It is not an actor, because lookups need a lock anyway, and
@@ -41,6 +48,9 @@ public:
   static constexpr std::chrono::milliseconds confirm_time{500};
 
   explicit presence_service(presence_options options);
+
+  /// Sets the watcher. Call it before the first link is up.
+  void watch(presence_watcher x);
 
   /// Announces a new session to the other nodes. The session must already be in
   /// the session table. Completes `known` when every connected node has
@@ -86,6 +96,7 @@ private:
   presence_options options_;
   mutable std::mutex mx_;
   presence_state state_;
+  presence_watcher watcher_;
   /// For each connected node, the number (epoch) that identifies the current
   /// link. Each new link gets a new number, so data from an earlier link can be
   /// ignored.

@@ -9,8 +9,6 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
-#include <algorithm>
-
 namespace jindou::actors {
 
 bool user_services::is_visitor(std::string_view uid) const {
@@ -22,13 +20,7 @@ void user_services::report(const session& x, bool is_online) const {
   if (!on_online)
     return;
   auto who = x.identity();
-  auto all = online.devices(who->uid);
-  auto alike = std::ranges::count(all, who->device_flag, &online_device::flag);
-  on_online({who->uid,
-             {x.id(), who->device_flag, who->level},
-             is_online,
-             static_cast<std::size_t>(alike),
-             all.size()});
+  on_online({who->uid, {x.id(), who->device_flag, who->level}, is_online});
 }
 
 void user_services::build_chains() {
@@ -142,8 +134,9 @@ step user_state::establish(login& x) {
   session->establish(std::move(x.who));
   self.sessions_.add(session);
   self.services_->sessions->add(session);
-  welcome_when_known(*self.services_, x, std::move(connack));
+  // A message that is sent after the CONNACK must find the user online.
   self.services_->report(*session, true);
+  welcome_when_known(*self.services_, x, std::move(connack));
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);

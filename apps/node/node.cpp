@@ -121,10 +121,12 @@ result<void, start_error> node::impl::open_store() {
 result<void, start_error> node::impl::open_back_end() {
   proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
   back_end::parts of{
-    config_,   stats_,  replicas_->slots(), replicas_->applier(),
-    proposer_, online_, wall_clock_ms,      nullptr};
-  if (peers_)
+    config_,   stats_,         replicas_->slots(), replicas_->applier(),
+    proposer_, change_router_, wall_clock_ms,      nullptr};
+  if (peers_) {
     of.cluster = [host = replicas_->host()] { return host->snapshot(); };
+    of.presence = presence_->parts()->presence;
+  }
   auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);

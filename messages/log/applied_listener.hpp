@@ -8,6 +8,8 @@
 
 namespace jindou {
 
+class apply_observer;
+
 /// Receives notifications about the log entries that the applier applies,
 /// regardless of which node proposed them. The calls follow the order of each
 /// group's log, and come before the entry counts as applied on this node. They
@@ -35,6 +37,12 @@ public:
   /// new replica, and has raised the versions of the group's slots.
   virtual void on_replaced(group_id) {
     // nop
+  }
+
+  /// Returns the observer that sees entries before they are applied, or null.
+  /// An observer lives as long as this listener.
+  virtual apply_observer* observer() const {
+    return nullptr;
   }
 };
 

@@ -50,12 +50,13 @@ test('three nodes report', async (t) => {
     texts.map((x, i) => `${x} ${1 + i % 3}`));
   });
 
-  await t.test('each login once, with the devices of all nodes', async () => {
+  await t.test('each login, with the devices of all nodes', async () => {
     await logIn(t, cluster.node(3), 'master1');
     const entries = () => back.taken('user.onlinestatus');
     await eventually(() => entries().some((x) => /^master1-1-1-\d+-1-2$/.test(x)),
       'the second device');
-    assert.equal(entries().length, 5);
+    // A node can repeat an entry to correct its own.
+    assert.equal(new Set(entries()).size, 5);
   });
 
   await t.test('all webhooks that a node had not sent before it died', async () => {
@@ -63,6 +64,10 @@ test('three nodes report', async (t) => {
     const untold = await round('untold');
     const dead = (await eventually(() => back.of('msg.offline')
       .find((x) => untold.includes(textOf(x.body))), 'a try')).body.source_id;
+    // A read waits until the node has applied the messages of the channel.
+    for (const node of cluster.nodes)
+      await Promise.all(channels.map((id) => node.must('/channel/messagesync',
+        { login_uid: 'away', channel_id: id, channel_type: 2 })));
     await cluster.kill(dead);
     for (const node of cluster.nodes.filter((x) => x.running))
       await eventually(async () =>
@@ -70,9 +75,12 @@ test('three nodes report', async (t) => {
           .body.every?.((x) => x.device_flag !== 0), 'the loss to be noticed');
     const later = await round('later');
     back.answer = () => 200;
-    assert.deepEqual(await listsOf([...untold, ...later]),
-      [`away,master${dead},slave`]);
+    assert.deepEqual(await listsOf(untold), ['away,slave']);
+    assert.deepEqual(await listsOf(later), [`away,master${dead},slave`]);
     await back.hears('msg.notify', ...untold, ...later);
     assert.ok(inOrder(back.taken('msg.notify')));
+    await eventually(() => back.taken('user.onlinestatus')
+      .findLast((x) => x.startsWith(`master${dead}-0-`))
+      .startsWith(`master${dead}-0-0-`), 'the logout', 30_000);
   });
 });

@@ -144,6 +144,47 @@ describe('webhooks', { concurrency: 4 }, () => {
     assert.equal(back.of('user.onlinestatus').length, back.requests.length);
   });
 
+  it('name who was offline at a message, unless it is purged', async (t) => {
+    const [back, node] = await pair(t, '--webhook.timeout=60s');
+    const [team, gone] = ['team', 'gone']
+      .map((id) => ({ channel_id: id, channel_type: 2 }));
+    for (const x of [team, gone])
+      await node.must('/channel', { ...x, subscribers: ['ben', 'cat', 'dan'] });
+    const ben = await logIn(t, node, 'ben', 1);
+    // The first requests have no response yet, so that no later one is on its
+    // way during the changes.
+    const release = [];
+    back.answer = (x) => (x.event === 'msg.offline'
+      ? new Promise((done) => { release.push(done); }) : 200);
+    await say(node, 'secret', 'gone', 2);
+    await say(node, 'hello', 'team', 2);
+    await eventually(() => release.length === 2, 'the first attempts');
+    ben.close();
+    await logIn(t, node, 'cat', 1);
+    await node.must('/channel/subscriber_remove', { ...team, subscribers: ['dan'] });
+    await node.must('/channel/subscriber_add', { ...team, subscribers: ['eve'] });
+    await node.must('/channel/purge', gone);
+    await eventually(() => back.taken('user.onlinestatus').length === 3, 'logout');
+    back.answer = () => 200;
+    release.forEach((done) => done(503));
+    const [hello] = await back.hears('msg.offline', 'hello');
+    assert.deepEqual(hello.to_uids.sort(), ['cat', 'dan']);
+    await eventually(async () => await metricOf(node,
+      'jindou_webhook_lag_seconds{event="msg.offline"}') === 0, 'no lag');
+    assert.deepEqual(back.taken('msg.offline').map(textOf), ['hello']);
+  });
+
+  it('report the sessions lost in a crash after the next start', async (t) => {
+    const [back, node] = await pair(t);
+    await logIn(t, node, 'ann');
+    const entries = () => back.taken('user.onlinestatus');
+    await eventually(() => entries().length === 1, 'the login');
+    await node.kill();
+    await node.run();
+    await eventually(() => entries().length === 2, 'the logout');
+    assert.match(entries().join(' '), /^ann-1-1-(\d+)-1-1 ann-1-0-\1-0-0$/);
+  });
+
   it('compress long lists, and have an address for agents', async (t) => {
     const agents = await BackEnd.start(t);
     const [back, node] = await pair(t, '--channel.subscriber-compress-of-count=1',

@@ -3,7 +3,7 @@ set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    member_records presence_updates raft_records wk_yaml
+    member_records presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
@@ -20,6 +20,7 @@ set(decoders
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
     actors/http/api/conversations/conversation_list.cpp
+    actors/http/webhooks/presence/session_records.cpp
     actors/http/api/messages/history_page.cpp
     actors/http/api/json/json_body.cpp
     actors/http/api/json/message_json.cpp

@@ -27,6 +27,7 @@ extern const target json_frames;
 extern const target json_text;
 extern const target json_stream;
 extern const target presence_updates;
+extern const target session_journals;
 extern const target proxy;
 extern const target remote_pushes;
 extern const target websocket_stream;

@@ -38,8 +38,16 @@ struct feed_services {
   /// Returns a version number that increases when the member lists of the
   /// channel change.
   std::function<std::uint64_t(const channel_key&)> version_of;
-  /// Returns true if the user has a master device online on any node.
-  std::function<bool(std::string_view)> has_master;
+  /// Reads up to which sequence number a purge or retention has hidden the
+  /// messages of a channel.
+  std::function<void(channel_key, reply_ptr<message_seq>)> read_hidden_to;
+  /// Returns true if `leads` is true for the Raft group of this user.
+  std::function<bool(std::string_view)> leads_user;
+  /// Returns true while this node has contact to a majority of the cluster. It
+  /// is empty on a single node.
+  std::function<bool()> has_majority;
+  /// The path of the `session_journal`.
+  std::string session_file;
   /// Runs a task on the thread that sends the webhooks. The callbacks of `post`
   /// also run on that thread.
   executor run;

@@ -1,7 +1,9 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
+#include "actors/channel/permission.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -13,6 +15,31 @@ namespace {
 
 constexpr std::size_t offline_page_size = 256;
 constexpr std::int64_t offline_sweep_ms = 1'000;
+
+/// The history is kept this much longer than `webhook.retry-time`, because the
+/// age of a message comes from the wall clock of another node.
+constexpr std::int64_t history_slack_ms = 60'000;
+
+/// Returns the channel whose subscribers receive the messages of `x`.
+channel_key list_owner_of(const channel_key& x) {
+  return {x.type, std::string{without_command_suffix(x.id)}};
+}
+
+/// Adds the receivers that the id of a channel names: the two users of a person
+/// channel, or a visitor.
+void add_named_receivers(const channel_key& x,
+                         std::vector<std::string_view>& uids) {
+  auto add = [&uids](std::string_view uid) {
+    if (!uid.empty() && std::ranges::find(uids, uid) == uids.end())
+      uids.push_back(uid);
+  };
+  if (x.type != channel_type::person)
+    return add(permission::guest_of(x.type, x.id));
+  if (auto ends = split_channel_id(x.id)) {
+    add(ends->first);
+    add(ends->second);
+  }
+}
 
 /// Returns the memory that a pending `msg.offline` request needs for its
 /// receivers. A subscriber list is shared with its channel, so only its
@@ -30,15 +57,22 @@ std::size_t held_bytes_of(const channel_key& channel, const uid_parts& parts) {
 } // namespace
 
 offline_feed::offline_feed(const feed_services& services,
-                           const std::vector<log_cursor>& at_start)
+                           const std::vector<log_cursor>& at_start,
+                           session_ledger* sessions, delivery_history* history)
     : services_(services),
+      sessions_(*sessions),
+      history_(*history),
       positions_(services, hook::offline, at_start),
       lists_(services) {
-  // nop
+  sessions->on_master_change = [history](std::string_view uid, bool had) {
+    history->add_master_change(uid, had);
+  };
 }
 
 void offline_feed::step(bool stopping) {
   auto now = services_.steady_ms();
+  history_.advance(now, whole_ms(services_.config->webhook.retry_time)
+                          + history_slack_ms);
   if (now >= next_sweep_ms_) {
     next_sweep_ms_ = now + offline_sweep_ms;
     std::erase_if(fresh_, [this](auto& x) { return shed(*x); });
@@ -80,7 +114,9 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
   res->from_uid = x.body.from_uid;
   res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
   res->sent_ms = static_cast<std::int64_t>(x.time);
-  res->stored = x.seq != 0;
+  if (x.body.expire != 0)
+    res->expires_ms = res->sent_ms + std::int64_t{x.body.expire} * 1'000;
+  res->seq = x.seq;
   res->bytes = sizeof(report) + res->json.size();
   return res;
 }
@@ -96,6 +132,7 @@ void offline_feed::add(const push_content& content,
     }
     auto x = report_of(content.channel, content.channel_id, item.stored);
     x->receivers = receivers;
+    x->delivered = history_.now();
     x->bytes += held_bytes_of(content.channel, receivers);
     keep(x);
   }
@@ -173,32 +210,81 @@ offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
 }
 
 void offline_feed::begin(const report_ptr& x) {
-  if (!x->in)
-    return post(x, x->receivers);
+  if (!x->in) {
+    std::vector<std::string_view> uids;
+    for (auto& part : x->receivers)
+      uids.insert(uids.end(), part->begin(), part->end());
+    return prepare(x, std::move(uids), x->delivered);
+  }
+  if (x->channel.type == channel_type::person)
+    return on_subscribers(x, {});
   ++in_flight_;
-  lists_.find(x->channel, [this, x](const result<uid_parts>& found) {
+  lists_.find(list_owner_of(x->channel), [this, x](const auto& found) {
     --in_flight_;
     if (!found)
       on_failure(x, 0);
     else if (!shed(*x))
-      post(x, *found);
+      on_subscribers(x, **found);
   });
 }
 
-/// Sends the `msg.offline` request if at least one receiver is offline. As in
-/// v2, if only the sender is offline, the request is sent with an empty list.
-void offline_feed::post(const report_ptr& x, const uid_parts& receivers) {
+/// Derives the receivers of a message from a later list of subscribers, by
+/// undoing the changes since its delivery. If the history does not reach back
+/// that far, the stored time of joining still excludes later members.
+void offline_feed::on_subscribers(const report_ptr& x,
+                                  const std::vector<list_member>& members) {
+  auto owner = list_owner_of(x->channel);
+  auto known = history_.delivery_of(x->in->group, x->index);
+  auto when = known.value_or(0);
+  if (!known && x->pause.failures() == 0)
+    services_.stats->add(counter::webhook_offline_inexact);
+  auto changed = history_.changed_since(owner, when);
   std::vector<std::string_view> uids;
-  for (auto& part : receivers)
-    for (auto& uid : *part)
-      if (uid != well_known::system_uid && !services_.has_master(uid))
-        uids.emplace_back(uid);
+  for (auto& one : members)
+    if (!changed.contains(one.uid)
+        && (known || static_cast<std::int64_t>(one.since) <= x->sent_ms))
+      uids.emplace_back(one.uid);
+  for (auto [uid, subscribed] : changed)
+    if (subscribed && owner.type != channel_type::person)
+      uids.push_back(uid);
+  add_named_receivers(owner, uids);
+  prepare(x, std::move(uids), when);
+}
+
+/// Sends the `msg.offline` request if one of the receivers `uids` was offline
+/// and the message can still be read. As in v2, if only the sender was offline,
+/// the request is sent with an empty list.
+void offline_feed::prepare(const report_ptr& x,
+                           std::vector<std::string_view> uids,
+                           delivery_history::moment when) {
+  std::erase_if(uids, [&](std::string_view uid) {
+    auto had = history_.had_master(uid, when);
+    return uid == well_known::system_uid
+           || (had ? *had : sessions_.has_master(uid));
+  });
   if (uids.empty())
     return finish(*x);
   std::erase(uids, x->from_uid);
-  auto body = offline_body(
+  auto body = std::make_shared<std::string>(offline_body(
     x->json, uids, services_.config->channel.subscriber_compress_of_count,
-    services_.node);
+    services_.node));
+  if (x->seq == 0)
+    return post(x, std::move(*body));
+  auto on_read = [this, x, body](const result<message_seq>& hidden_to) {
+    --in_flight_;
+    if (!hidden_to)
+      on_failure(x, 0);
+    else if (x->seq <= *hidden_to)
+      finish(*x);
+    else if (!shed(*x))
+      post(x, std::move(*body));
+  };
+  ++in_flight_;
+  services_.read_hidden_to(x->channel,
+                           services_.reply_to<message_seq>(std::move(on_read)));
+}
+
+void offline_feed::post(const report_ptr& x, std::string body) {
   services_.post(hook::offline, std::move(body), [this, x](const response& r) {
     --in_flight_;
     if (!r.taken())
@@ -222,7 +308,7 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
     pause_.fail(now, backoff::of_receiver_ms);
   // A message that is not stored, such as a typing indicator, is useless later
   // and is not retried.
-  if (!x->stored || (bad_body && logged_bytes_ >= bytes_max)) {
+  if (x->seq == 0 || (bad_body && logged_bytes_ >= bytes_max)) {
     services_.stats->add(counter::webhook_offline_dropped);
     return finish(*x);
   }
@@ -232,16 +318,17 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
 
 // -- finishing reports --------------------------------------------------------
 
-/// Discards a pending request if its message is older than `webhook.retry-time`
-/// or this node no longer leads the message's Raft group. Returns true if the
-/// request was discarded.
+/// Discards a pending request if its message has expired or is older than
+/// `webhook.retry-time`, or if this node no longer leads the message's Raft
+/// group. Returns true if the request was discarded.
 bool offline_feed::shed(const report& x) {
-  if (x.in && note_loss(*x.in)) {
+  auto now = services_.now_ms();
+  if ((x.in && note_loss(*x.in))
+      || (now >= x.expires_ms && services_.config->retention.expire_on)) {
     finish(x);
     return true;
   }
-  auto age_ms = services_.now_ms() - x.sent_ms;
-  if (age_ms <= whole_ms(services_.config->webhook.retry_time))
+  if (now - x.sent_ms <= whole_ms(services_.config->webhook.retry_time))
     return false;
   services_.stats->add(counter::webhook_offline_dropped);
   finish(x);

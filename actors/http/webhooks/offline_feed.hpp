@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/presence/delivery_history.hpp"
+#include "actors/http/webhooks/presence/session_ledger.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
 #include "messages/pools/push.hpp"
 
@@ -10,11 +12,11 @@
 namespace jindou::actors::webhooks {
 
 /// Sends the `msg.offline` webhook. It makes one request (a report) for each
-/// message that has a receiver with no master device online. Several requests
-/// run in parallel, and the offline receivers are determined again for each
-/// attempt. A failed report waits in memory while later ones are sent. The
-/// saved log position does not pass its message until the back end accepts the
-/// report or the report expires.
+/// message that had a receiver with no master device online at its delivery.
+/// Several requests run in parallel. A failed report waits in memory while
+/// later ones are sent. The saved log position does not pass its message until
+/// the back end accepts the report, the report expires or the message is
+/// removed.
 class offline_feed final : public feed {
 public:
   /// The memory limit for pending `msg.offline` requests. It applies separately
@@ -23,7 +25,8 @@ public:
   static constexpr std::size_t bytes_max = 4 << 20;
 
   offline_feed(const feed_services& services,
-               const std::vector<log_cursor>& at_start);
+               const std::vector<log_cursor>& at_start,
+               session_ledger* sessions, delivery_history* history);
 
   /// Queues `msg.offline` requests for messages that are not in the Raft log,
   /// or whose receivers are not in the log.
@@ -59,11 +62,15 @@ private:
     std::string json;
     /// The wall-clock time at which the message was sent.
     std::int64_t sent_ms = 0;
-    bool stored = false;
+    /// The wall-clock time at which the message expires.
+    std::int64_t expires_ms = INT64_MAX;
+    /// It is 0 if the message is not stored.
+    message_seq seq = 0;
     std::size_t bytes = 0;
-    /// The receivers of a message that was passed to `add`. A message that was
-    /// read from the log has its location there instead (`in` and `index`).
+    /// The receivers and the delivery of a message that was passed to `add`. A
+    /// message from the log has its location there instead (`in` and `index`).
     uid_parts receivers;
+    delivery_history::moment delivered = 0;
     std::shared_ptr<window> in;
     record::log_index index = 0;
     backoff pause;
@@ -79,13 +86,19 @@ private:
   bool shed(const report& x);
   report_ptr next(std::int64_t now_ms);
   void begin(const report_ptr& x);
-  void post(const report_ptr& x, const uid_parts& receivers);
+  void on_subscribers(const report_ptr& x,
+                      const std::vector<list_member>& members);
+  void prepare(const report_ptr& x, std::vector<std::string_view> uids,
+               delivery_history::moment when);
+  void post(const report_ptr& x, std::string body);
   void on_failure(const report_ptr& x, unsigned status);
   void finish(const report& x);
   bool note_loss(window& x) const;
   void advance(const window& x, bool had_messages);
 
   const feed_services& services_;
+  const session_ledger& sessions_;
+  delivery_history& history_;
   log_positions positions_;
   receiver_lists lists_;
   std::map<group_id, std::shared_ptr<window>> windows_;

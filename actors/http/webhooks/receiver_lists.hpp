@@ -12,23 +12,23 @@ namespace jindou::actors::webhooks {
 /// copying.
 using uid_parts = std::vector<std::shared_ptr<const std::vector<std::string>>>;
 
-/// Finds and caches the receivers of a channel's messages, using the channel id
-/// and the subscribers in the applied state. A subscriber list is read once and
-/// reused until it changes.
+/// Reads and caches the subscribers of channels from the applied state. A list
+/// is read once and reused until it changes.
 class receiver_lists {
 public:
   /// The number of subscribers per read. A read blocks the applier for about
   /// 0.2 ms.
   static constexpr std::size_t page_size = 500;
 
-  using found_fun = std::function<void(const result<uid_parts>&)>;
+  using list_ptr = std::shared_ptr<const std::vector<list_member>>;
+  using found_fun = std::function<void(const result<list_ptr>&)>;
 
   explicit receiver_lists(const feed_services& services) : services_(services) {
     // nop
   }
 
-  /// Calls `found` once with the receivers of `channel`. If no read is needed,
-  /// it does so before this function returns.
+  /// Calls `found` once with the subscribers of `channel`. If no read is
+  /// needed, it does so before this function returns.
   void find(const channel_key& channel, found_fun found);
 
 private:
@@ -36,7 +36,8 @@ private:
   using key = std::tuple<std::uint8_t, std::string, std::uint64_t>;
 
   struct entry {
-    uid_parts parts;
+    std::shared_ptr<std::vector<list_member>> members
+      = std::make_shared<std::vector<list_member>>();
     /// The callbacks that wait for this list. It is non-empty exactly while the
     /// list is being read.
     std::vector<found_fun> askers;

@@ -68,11 +68,14 @@ reporter::reporter(feed_services services, const destinations& all,
     if (!all.has(which))
       add<position_eraser>(which, which, groups);
     else if (which == hook::offline)
-      offline_ = add<offline_feed>(which, groups);
+      offline_ = add<offline_feed>(which, groups, &sessions_, &history_);
     else
       add<notify_feed>(which, which, groups);
   if (all.has(hook::online_status))
-    status_ = add<status_feed>(hook::online_status);
+    add<status_feed>(hook::online_status, &sessions_);
+  if (all.has(hook::online_status) || all.has(hook::offline))
+    presence_
+      = std::make_shared<presence_inlet>(services_.run, sessions_, history_);
   if (all.has(hook::data_source)) {
     accounts_ = std::make_shared<system_accounts>();
     add<account_source>(hook::data_source, accounts_);
@@ -96,6 +99,7 @@ void reporter::drain(reply_ptr<void> done) {
 }
 
 std::int64_t reporter::step() {
+  sessions_.advance(services_.steady_ms());
   for (auto& [which, x] : feeds_) {
     x->step(stopping_);
     health_->note(which, x->backlog());
@@ -108,18 +112,6 @@ std::int64_t reporter::step() {
   return std::min(
     poll_interval_ms,
     whole_ms(services_.config->webhook.msg_notify_event_push_interval));
-}
-
-reporter::online_fun reporter::online_listener() const {
-  if (status_ == nullptr)
-    return nullptr;
-  inlet way{services_, counter::webhook_status_dropped};
-  return [way, to = status_](online_change x) {
-    way.pass(1, x.uid.size(), [to, x, uid = std::string{x.uid}]() mutable {
-      x.uid = uid;
-      to->add(x);
-    });
-  };
 }
 
 reporter::unlogged_fun reporter::unlogged_listener() const {

@@ -1,15 +1,14 @@
 #pragma once
 
 #include "actors/http/webhooks/hook_health.hpp"
+#include "actors/http/webhooks/presence/presence_inlet.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
-#include "actors/presence/online_users.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/pools/push.hpp"
 
 namespace jindou::actors::webhooks {
 
 class offline_feed;
-class status_feed;
 
 /// For each webhook that reads the Raft logs: where each log ended at startup,
 /// and how far the webhook had processed it.
@@ -40,14 +39,18 @@ public:
     return accounts_;
   }
 
-  using online_fun = std::function<void(const online_change&)>;
+  /// Returns the entrance for changes of sessions and subscribers, or null if
+  /// no enabled hook needs them. It may outlive the reporter.
+  const std::shared_ptr<presence_inlet>& presence() const {
+    return presence_;
+  }
+
   using unlogged_fun
     = std::function<void(std::shared_ptr<const push_content>, uid_parts)>;
 
-  /// These functions return the callbacks through which actors pass events to
-  /// the feeds. A callback can be called from any thread and may outlive the
-  /// reporter. It is empty if its hook is disabled.
-  online_fun online_listener() const;
+  /// Returns the callback through which channel actors pass messages to
+  /// `msg.offline`. It can be called from any thread and may outlive the
+  /// reporter. It is empty if the hook is disabled.
   unlogged_fun unlogged_listener() const;
 
 private:
@@ -61,9 +64,11 @@ private:
   feed_services services_;
   std::shared_ptr<hook_health> health_;
   std::shared_ptr<system_accounts> accounts_;
+  session_ledger sessions_;
+  delivery_history history_;
+  std::shared_ptr<presence_inlet> presence_;
   std::map<hook, std::unique_ptr<feed>> feeds_;
   offline_feed* offline_ = nullptr;
-  status_feed* status_ = nullptr;
   reply_ptr<void> awaited_;
   bool stopping_ = false;
 };

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace jindou::actors::webhooks {
 
@@ -16,41 +17,82 @@ namespace {
 /// counting retries.
 constexpr std::size_t status_requests_max = 8;
 
+/// A longer gap between two steps means that the process was suspended. That
+/// time does not count as contact to the other nodes.
+constexpr std::int64_t step_gap_ms_max = 1'000;
+
 } // namespace
 
-void status_feed::add(const online_change& x) {
+status_feed::status_feed(const feed_services& services,
+                         session_ledger* sessions)
+    : services_(services),
+      entries_(*sessions, services.has_majority != nullptr,
+               {[this](const status_entry& x) { return add(x); },
+                [this] { return bytes_ < bytes_max / 2; },
+                services.leads_user}),
+      journal_(services.session_file),
+      last_step_ms_(services.steady_ms()) {
+  entries_.take_over(journal_.compact(last_step_ms_));
+  sessions->on_change = [this](const online_change& x, auto whose) {
+    if (x.online && whose == session_ledger::duty::this_node)
+      journal_.add(x);
+    if (!entries_.on_change(x, whose))
+      services_.stats->add(counter::webhook_status_dropped);
+  };
+}
+
+bool status_feed::add(const status_entry& x) {
   while (bytes_ >= bytes_max && !failed_.empty()) {
     for (auto& old : failed_.begin()->second)
       forget(old, counter::webhook_status_dropped);
     failed_.erase(failed_.begin());
   }
-  if (bytes_ >= bytes_max)
-    return services_.stats->add(counter::webhook_status_dropped);
-  auto rest
-    = fmt::format("-{}-{:d}-{}-{}-{}", x.device.flag, x.online,
-                  shown_connection_id(x.device.connection), x.of_flag, x.total);
-  fresh_.push_back(
-    {std::string{x.uid}, std::move(rest), services_.steady_ms()});
+  auto& device = x.change.device;
+  entry fresh{std::string{x.change.uid},
+              fmt::format("-{}-{:d}-{}-{}-{}", device.flag, x.change.online,
+                          shown_connection_id(device.connection), x.of_flag,
+                          x.total),
+              services_.steady_ms()};
+  if (!x.change.online && device.node() == services_.node)
+    fresh.own_logout = device.connection;
+  if (bytes_ >= bytes_max) {
+    settle(fresh, counter::webhook_status_dropped);
+    return false;
+  }
+  fresh_.push_back(std::move(fresh));
   bytes_ += fresh_.back().bytes();
   ++times_[fresh_.back().since_ms];
   ++size_;
+  return true;
 }
 
 void status_feed::step(bool stopping) {
   auto now = services_.steady_ms();
+  auto gap = std::min(now - std::exchange(last_step_ms_, now), step_gap_ms_max);
   expire(now);
+  // Without a majority, this node does not know whether its users have moved to
+  // other nodes. The majority reports the loss of its sessions meanwhile.
+  auto in_contact = !services_.has_majority || services_.has_majority();
+  if (in_contact)
+    entries_.advance(contact_ms_ += gap);
+  if (in_contact || stopping)
+    send_due(stopping, now);
+  journal_.flush(false, now);
+}
+
+void status_feed::send_due(bool stopping, std::int64_t now_ms) {
   while (!fresh_.empty() && in_flight_ < status_requests_max
-         && (stopping || now >= next_push_ms_)) {
+         && (stopping || now_ms >= next_push_ms_)) {
     auto entries = take_fresh();
     if (entries.size() < batch_max)
       next_push_ms_
-        = now
+        = now_ms
           + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
     if (entries.empty())
       break;
     post(std::move(entries), false);
   }
-  if (!failed_.empty() && !retrying_ && !stopping && pause_.over(now))
+  if (!failed_.empty() && !retrying_ && !stopping && pause_.over(now_ms))
     retry();
 }
 
@@ -82,6 +124,7 @@ void status_feed::retry() {
 }
 
 void status_feed::post(batch entries, bool again) {
+  journal_.flush(true, services_.steady_ms());
   auto body = http::json_array(
     entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
   for (auto& x : entries)
@@ -134,11 +177,18 @@ void status_feed::expire(std::int64_t now_ms) {
 }
 
 void status_feed::forget(const entry& x, counter as) {
-  services_.stats->add(as);
+  settle(x, as);
+  entries_.on_finished(x.uid);
   bytes_ -= x.bytes();
   --size_;
   if (--times_[x.since_ms] == 0)
     times_.erase(x.since_ms);
+}
+
+void status_feed::settle(const entry& x, counter as) {
+  services_.stats->add(as);
+  if (x.own_logout != 0)
+    journal_.add({x.uid, {x.own_logout}, false});
 }
 
 webhook_backlog status_feed::backlog() const {

@@ -2,7 +2,8 @@
 
 #include "actors/http/webhooks/backoff.hpp"
 #include "actors/http/webhooks/feed.hpp"
-#include "actors/presence/online_users.hpp"
+#include "actors/http/webhooks/presence/session_journal.hpp"
+#include "actors/http/webhooks/presence/status_entries.hpp"
 
 #include <deque>
 #include <map>
@@ -16,7 +17,8 @@ namespace jindou::actors::webhooks {
 /// entries and never block them. Order is kept only among the entries of one
 /// user, so that a delayed "online" cannot arrive after a later "offline". A
 /// new entry therefore waits for the response to the user's previous request,
-/// and is sent together with that user's failed entries.
+/// and is sent together with that user's failed entries. `status_entries`
+/// decides which entries there are.
 class status_feed final : public feed {
 public:
   /// The memory limit for status changes that wait to be sent. It is enough for
@@ -24,11 +26,9 @@ public:
   static constexpr std::size_t bytes_max = 16 << 20;
   static constexpr std::size_t batch_max = 1'000;
 
-  explicit status_feed(const feed_services& services) : services_(services) {
-    // nop
-  }
-
-  void add(const online_change& x);
+  /// Reports the changes of `sessions`, and the sessions that the previous
+  /// process has lost.
+  status_feed(const feed_services& services, session_ledger* sessions);
 
   void step(bool stopping) override;
 
@@ -48,6 +48,8 @@ private:
     /// The part of the status text that follows the uid.
     std::string rest;
     std::int64_t since_ms = 0;
+    /// The connection, if this is the logout of a session of this node.
+    connection_id own_logout = 0;
 
     std::size_t bytes() const {
       return sizeof(entry) + uid.size() + rest.size();
@@ -55,6 +57,8 @@ private:
   };
   using batch = std::vector<entry>;
 
+  bool add(const status_entry& x);
+  void send_due(bool stopping, std::int64_t now_ms);
   batch take_fresh();
   void take_failed(const std::string& uid, batch& to);
   void retry();
@@ -62,8 +66,14 @@ private:
   void on_response(batch entries, bool taken);
   void expire(std::int64_t now_ms);
   void forget(const entry& x, counter as);
+  void settle(const entry& x, counter as);
 
   const feed_services& services_;
+  status_entries entries_;
+  session_journal journal_;
+  /// The time for which this node has had contact to a majority.
+  std::int64_t contact_ms_ = 0;
+  std::int64_t last_step_ms_;
   std::deque<entry> fresh_;
   std::map<std::string, batch> failed_;
   /// The users whose status change has been sent and has no response yet.

@@ -1,17 +1,21 @@
 #include "apps/node/back_end/webhook_wiring.hpp"
 
+#include "actors/channel/change_router.hpp"
 #include "actors/http/webhooks/client/http_client.hpp"
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
+#include "actors/presence/presence_service.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/command_line.hpp"
+#include "messages/log/look_up.hpp"
 
 #include <caf/send.hpp>
 
 #include <algorithm>
+#include <cstdio>
 #include <unistd.h>
 
 namespace jindou::app {
@@ -36,6 +40,48 @@ bool copies_history(const raft_snapshot& x, node_id self, group_id group) {
   return own != x.groups.end() && !own->members.empty()
          && std::ranges::count(own->members, raft::member{own->replica, self})
               == 0;
+}
+
+std::string session_file_of(const back_end::parts& of) {
+  return of.config->node.data_dir + "/online-sessions";
+}
+
+/// Adds the services that only `msg.offline` and `user.onlinestatus` use.
+void add_presence_services(webhooks::feed_services& x,
+                           const back_end::parts& of) {
+  x.read_hidden_to = [to = of.applier](channel_key key,
+                                       reply_ptr<message_seq> answer) {
+    auto on_view = [done = std::move(answer)](result<retention_view> got) {
+      done->answer(got ? result<message_seq>{got->hidden_to}
+                       : result<message_seq>{got.error()});
+    };
+    caf::anon_send(
+      to, std::make_shared<look_up>(look_up{fetch_retention{
+            std::move(key), make_reply<retention_view>(std::move(on_view))}}));
+  };
+  x.leads_user = [slots = of.slots, leads = x.leads](std::string_view uid) {
+    return leads(slots->group_of_hash(hash_of_user(uid)));
+  };
+  if (of.cluster)
+    x.has_majority = [slots = of.slots] {
+      for (group_id g = 0; g < slots->groups.size(); ++g)
+        if (slots->cache_validity->has_read_lease(g))
+          return true;
+      return false;
+    };
+  x.session_file = session_file_of(of);
+}
+
+/// Connects the applier and the other nodes to the presence of the webhooks.
+void connect_presence(const back_end::parts& of,
+                      const std::shared_ptr<webhooks::presence_inlet>& to,
+                      bool reports_offline) {
+  if (reports_offline)
+    of.router->observe(to);
+  if (to && of.presence)
+    of.presence->watch(
+      {[to](node_id from, const auto& x) { to->on_update(from, x); },
+       [to](node_id node) { to->on_link_down(node); }});
 }
 
 webhooks::feed_services feed_services_of(const back_end::parts& of) {
@@ -76,7 +122,7 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.version_of = [known = of.slots->cache_validity](const channel_key& key) {
     return known->version_of(slot_of(hash_of_channel(key.type, key.id)));
   };
-  x.has_master = [all = of.online](auto uid) { return all.has_master(uid); };
+  add_presence_services(x, of);
   return x;
 }
 
@@ -145,6 +191,8 @@ result<void, start_error> back_end::open(const parts& of) {
       .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
   add_webhook_gauges(*of.stats, health_);
+  if (!all->has(hook::online_status))
+    std::remove(session_file_of(of).c_str());
   if (all->empty() && positions->empty())
     return {};
   auto services = feed_services_of(of);
@@ -157,6 +205,7 @@ result<void, start_error> back_end::open(const parts& of) {
     veto_ = webhooks::make_veto(of.config, of.stats, services.post);
   reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
                                                    *positions, health_);
+  connect_presence(of, reporter_->presence(), all->has(hook::offline));
   // A cluster member cannot save positions before it has links. It need not,
   // because the reporter already knows where the logs ended.
   if (of.cluster) {
@@ -209,8 +258,10 @@ back_end::read_files(const option_values& chosen) const {
 
 void back_end::attach(actors::user_services& to) const {
   to.veto = veto_;
-  if (reporter_)
-    to.on_online = reporter_->online_listener();
+  if (reporter_ && reporter_->presence())
+    to.on_online = [inlet = reporter_->presence()](const auto& x) {
+      inlet->on_own_change(x);
+    };
 }
 
 void back_end::attach(actors::channel_services& to) const {

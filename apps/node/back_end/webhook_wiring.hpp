@@ -2,7 +2,6 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/alerts/watch.hpp"
-#include "actors/presence/online_users.hpp"
 #include "actors/user/user_options.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "apps/node/wiring/proposer.hpp"
@@ -10,6 +9,11 @@
 
 #include <chrono>
 #include <memory>
+
+namespace jindou::actors {
+class change_router;
+class presence_service;
+} // namespace jindou::actors
 
 namespace jindou::actors::webhooks {
 class hook_health;
@@ -31,10 +35,12 @@ public:
     slot_map_ptr slots;
     applier_actor applier;
     std::shared_ptr<http_proposer> proposer;
-    actors::online_users online;
+    std::shared_ptr<actors::change_router> router;
     std::function<std::int64_t()> now_ms;
     /// Returns the status of the Raft host. It is null on a single node.
     std::function<std::shared_ptr<const raft_snapshot>()> cluster;
+    /// It is null on a single node.
+    std::shared_ptr<actors::presence_service> presence = nullptr;
   };
 
   back_end();

@@ -1,6 +1,7 @@
 #include "storage/state/applier/applier_requests.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "storage/state/applier/entry_preview.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/rules/apply.hpp"
 
@@ -82,6 +83,7 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   auto& to = replicas_[i];
   std::uint64_t stored = 0;
   auto before = x.next();
+  auto* observer = options_.listener ? options_.listener->observer() : nullptr;
   while (!x.done() && checkpoints_.state_checkpoint_if_due(i)) {
     if (change_notifier::due_before_next(x)) {
       answer(order, queues_[i].parts);
@@ -89,6 +91,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
         return false;
     }
     const auto& item = x.order()->items[x.next()];
+    if (observer != nullptr)
+      preview_entry(to, x.order()->group, item.record.span(), *observer);
     changed_slots_.clear();
     auto done = apply(to, item.record.span(), item.pos, changed_slots_);
     if (!done) {

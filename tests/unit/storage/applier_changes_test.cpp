@@ -1,9 +1,33 @@
+#include "messages/log/apply_observer.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 #include <gtest/gtest.h>
 
 namespace jindou::storage {
 namespace {
+
+/// Writes down each call. A uid that joins has a "+", one that leaves a "-".
+struct recording_observer : apply_observer {
+  void before_message(group_id, record::log_index index) override {
+    calls.emplace_back("message");
+    last_index = index;
+  }
+
+  void before_change(subscriber_change x) override {
+    auto& text = calls.emplace_back(x.channel.id);
+    for (auto& uid : x.joining)
+      text += " +" + uid;
+    for (auto& uid : x.leaving)
+      text += " -" + uid;
+  }
+
+  void on_replaced(group_id) override {
+    // nop
+  }
+
+  std::vector<std::string> calls;
+  record::log_index last_index = 0;
+};
 
 /// Records the notifications that the channel actors would receive.
 struct recording_listener : applied_listener {
@@ -16,6 +40,11 @@ struct recording_listener : applied_listener {
     commands.emplace_back(command::op_of(x), replayed);
   }
 
+  apply_observer* observer() const override {
+    return previews.get();
+  }
+
+  std::unique_ptr<recording_observer> previews;
   std::vector<channel_news> notifications;
   std::vector<std::pair<command::op, bool>> commands;
 };
@@ -50,6 +79,22 @@ protected:
   std::vector<channel_news>& notifications = listener->notifications;
   channel_key g{2, "g"};
 };
+
+TEST_F(applier_changes_test, previews_who_really_joins_or_leaves) {
+  listener->previews = std::make_unique<recording_observer>();
+  listen();
+  auto x = order({command::members_add{g, members, false, {"a", "b"}},
+                  message("g", "1"),
+                  command::members_add{g, members, false, {"b", "c"}},
+                  command::members_add{g, command::list::deny, false, {"x"}},
+                  command::members_remove{g, members, {"a", "x"}},
+                  command::members_add{g, members, true, {"d", "c", "d"}},
+                  command::members_clear{g, members}});
+  send(x);
+  EXPECT_EQ(listener->previews->calls, (names{"g +a +b", "message", "g +c",
+                                              "g -a", "g +d -b", "g -c -d"}));
+  EXPECT_EQ(listener->previews->last_index, x->first + 1);
+}
 
 TEST_F(applier_changes_test, sends_only_the_response_to_a_whole_proposal) {
   listen();

@@ -127,11 +127,12 @@ TEST_F(user_member_test, is_kicked_by_a_later_login_on_another_node) {
   EXPECT_EQ(s->closes, (closes{{12, "login in other device"}}));
 }
 
-TEST_F(user_member_test, counts_the_devices_of_all_nodes) {
-  std::vector<std::size_t> counts;
-  services->on_online = [&](const online_change& x) {
-    counts.insert(counts.end(), {x.online ? 1U : 0U, x.of_flag, x.total});
-  };
+TEST_F(user_member_test, reports_own_and_remote_sessions_to_the_webhooks) {
+  std::vector<bool> own;
+  services->on_online = [&](auto& x) { own.push_back(x.online); };
+  std::size_t remote = 0;
+  services->member->presence->watch(
+    {[&](node_id, auto& x) { remote += x.changes.size(); }, nullptr});
   link();
   EXPECT_FALSE(services->online.has_master("u"));
   receive_login(1);
@@ -139,7 +140,8 @@ TEST_F(user_member_test, counts_the_devices_of_all_nodes) {
   deliver("u", log_in("u", "t"), {session_closed{}});
   deliver("u", log_in("u", "wrong"), {session_closed{}});
   settle();
-  EXPECT_EQ(counts, (std::vector<std::size_t>{1, 1, 3, 0, 0, 2}));
+  EXPECT_EQ(own, (std::vector{true, false}));
+  EXPECT_EQ(remote, 2U);
   EXPECT_TRUE(services->online.has_master("u"));
   EXPECT_EQ(services->online.other_nodes("u"), std::vector<node_id>{2});
 }

@@ -21,11 +21,13 @@ feed_world::feed_world() {
     std::vector<list_member> page;
     for (auto& uid : subscribers[key.id])
       if (uid > after && page.size() < limit)
-        page.push_back({uid});
+        page.push_back({uid, joined_ms[uid]});
     answer->answer(std::move(page));
   };
   services.version_of = [this](auto&) { return list_version; };
-  services.has_master = [this](auto uid) { return masters.contains(uid); };
+  services.read_hidden_to = [this](const auto& key, const auto& answer) {
+    answer->answer(message_seq{hidden_to[key.id]});
+  };
   services.run = [this](auto f) { tasks_.push_back(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };

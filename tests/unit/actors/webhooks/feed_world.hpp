@@ -67,7 +67,8 @@ protected:
   std::map<std::string, std::set<std::string>> subscribers;
   std::uint64_t list_version = 0;
   std::size_t list_reads = 0;
-  std::set<std::string, std::less<>> masters;
+  std::map<std::string, std::uint64_t> joined_ms;
+  std::map<std::string, message_seq> hidden_to;
   /// The status that the back end returns. A body with a string that starts
   /// with "bad" gets `status_of_bad` instead.
   unsigned status = 200;

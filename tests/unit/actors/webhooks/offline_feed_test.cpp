@@ -1,4 +1,5 @@
 #include "actors/http/webhooks/offline_feed.hpp"
+#include "actors/http/webhooks/presence/presence_inlet.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 
 namespace jindou::actors::webhooks {
@@ -10,15 +11,54 @@ protected:
   }
 
   void start() {
-    restart(std::make_unique<offline_feed>(services, logs_now(hook::offline)));
+    sessions = {};
+    history = delivery_history{history_bytes_max};
+    inlet = std::make_unique<presence_inlet>([](const auto& f) { f(); },
+                                             sessions, history);
+    restart(std::make_unique<offline_feed>(services, logs_now(hook::offline),
+                                           &sessions, &history));
+  }
+
+  logged_message& deliver(const char* number, channel_key to, group_id in = 1) {
+    inlet->before_message(in, logs[in].entries.size() + 1);
+    return store(in, number, std::move(to));
+  }
+
+  static online_device phone_at(node_id node) {
+    return {connection_id_of(node, 1, 1), 0, device_level::master};
+  }
+
+  void phone(std::string_view uid, bool online) const {
+    inlet->on_own_change({uid, phone_at(1), online});
+  }
+
+  void change_members(const texts& joining, const texts& leaving) {
+    inlet->before_change({team, joining, leaving});
+    for (auto& uid : joining) {
+      subscribers[team.id].insert(uid);
+      joined_ms[uid] = static_cast<std::uint64_t>(now);
+    }
+    for (auto& uid : leaving)
+      subscribers[team.id].erase(uid);
+    ++list_version;
+  }
+
+  /// Returns the sorted receivers in the accepted report of a message.
+  texts named_in(const char* number) const {
+    for (auto& x : taken)
+      if (x["client_msg_no"] == number) {
+        auto res = x["to_uids"].get<texts>();
+        std::ranges::sort(res);
+        return res;
+      }
+    return {"no report"};
   }
 
   texts receivers_of(channel_key to) {
     taken.clear();
-    store(1, "m", std::move(to));
+    deliver("m", std::move(to));
     pass(100);
-    return taken.empty() ? texts{"no report"}
-                         : taken[0]["to_uids"].get<texts>();
+    return named_in("m");
   }
 
   void add_unlogged(const char* number, message_seq seq,
@@ -33,6 +73,11 @@ protected:
       x, {std::make_shared<texts>(texts{"ben"})});
   }
 
+  const channel_key team{channel_type::group, "team"};
+  std::size_t history_bytes_max = delivery_history::default_bytes_max;
+  session_ledger sessions;
+  delivery_history history;
+  std::unique_ptr<presence_inlet> inlet;
   /// A payload whose JSON takes a quarter of `offline_feed::bytes_max`.
   const std::string large = std::string(offline_feed::bytes_max / 16 * 3, 'x');
 };
@@ -41,7 +86,8 @@ TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   using namespace channel_type;
   subscribers["g"] = {"____system", "ann", "ben", "cat"};
   subscribers["eve"] = {"cat", "eve"};
-  masters = {"ben"};
+  phone("ben", true);
+  sessions.apply_own({"cat", {9, 1, device_level::slave}, true});
   EXPECT_EQ(receivers_of({group, "g"}), texts{"cat"});
   EXPECT_EQ(receivers_of({group, "g____cmd"}), texts{"cat"});
   EXPECT_EQ(receivers_of({visitors, "eve"}), (texts{"cat", "eve"}));
@@ -49,7 +95,7 @@ TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   EXPECT_EQ(receivers_of({person, "ann@cat____cmd"}), texts{"cat"});
   EXPECT_EQ(receivers_of({agent, "ann@bot"}), texts{"no report"});
   EXPECT_EQ(receivers_of({person, "ann@ben"}), texts{});
-  masters.insert("ann");
+  phone("ann", true);
   EXPECT_EQ(receivers_of({person, "ann@ben"}), texts{"no report"});
 }
 
@@ -66,16 +112,123 @@ TEST_F(offline_feed_test, reads_a_list_in_pages_and_once_until_it_changes) {
   EXPECT_EQ(receivers_of(g), texts{"new"});
 }
 
-TEST_F(offline_feed_test, checks_who_is_offline_at_each_attempt) {
-  subscribers["g"] = {"ben", "cat"};
-  masters = {"ben"};
+TEST_F(offline_feed_test, later_logins_and_logouts_do_not_change_a_report) {
+  change_members({"ben", "cat"}, {});
   status = 500;
-  receivers_of({channel_type::group, "g"});
-  masters = {"cat"};
+  phone("ben", true);
+  deliver("first", team);
+  add_unlogged("listed", 1);
+  phone("ben", false);
+  phone("cat", true);
+  deliver("second", team);
+  phone("cat", false);
+  pass(200'000);
+  phone("ben", true);
   status = 200;
+  pass(6'000);
+  EXPECT_EQ(named_in("first"), texts{"cat"});
+  EXPECT_EQ(named_in("second"), texts{"ben"});
+  EXPECT_EQ(named_in("listed"), texts{"no report"});
+}
+
+TEST_F(offline_feed_test, names_the_members_at_the_message_behind_a_backlog) {
+  status = 500;
+  for (int i = 0; i < 4; ++i)
+    store(1, "backlog").stored.body.payload = large;
+  pass(100);
+  change_members({"ben", "cat"}, {});
+  deliver("first", team);
+  change_members({"dan"}, {"ben"});
+  deliver("command", {team.type, "team____cmd"}, 2);
+  change_members({"ben"}, {"cat", "dan"});
+  deliver("third", team);
+  change_members({"eve"}, {"ben"});
+  hidden_to["ann@ben"] = 100;
+  status = 200;
+  pass(3'000);
+  EXPECT_EQ(named_in("first"), (texts{"ben", "cat"}));
+  EXPECT_EQ(named_in("command"), (texts{"cat", "dan"}));
+  EXPECT_EQ(named_in("third"), texts{"ben"});
+}
+
+TEST_F(offline_feed_test, a_new_leader_knows_who_was_online_on_a_dead_node) {
+  change_members({"ben", "cat"}, {});
+  logs[1].led = false;
+  inlet->on_update(2, {true, true, 0, {presence_row{"ben", phone_at(2)}}});
+  deliver("before", team);
+  inlet->on_link_down(2);
+  deliver("after", team);
   pass(1'000);
-  ASSERT_EQ(taken.size(), 1U);
-  EXPECT_EQ(taken[0]["to_uids"].get<texts>(), texts{"ben"});
+  sessions.advance(session_ledger::grace_ms);
+  logs[1].led = true;
+  pass(1'000);
+  EXPECT_EQ(named_in("before"), texts{"cat"});
+  EXPECT_EQ(named_in("after"), (texts{"ben", "cat"}));
+}
+
+TEST_F(offline_feed_test, after_a_crash_names_all_who_were_and_are_members) {
+  change_members({"ben", "cat"}, {});
+  phone("ben", true);
+  status = 500;
+  deliver("m", team);
+  pass(100);
+  change_members({"dan"}, {});
+  start();
+  phone("cat", true);
+  status = 200;
+  pass(2'000);
+  EXPECT_EQ(named_in("m"), (texts{"ben", "cat"}));
+  EXPECT_EQ(count(counter::webhook_offline_inexact), 1U);
+}
+
+TEST_F(offline_feed_test, forgets_the_oldest_changes_at_the_limits) {
+  history_bytes_max = 2'000;
+  start();
+  auto old = deliver("old", team).index;
+  for (int i = 0; i < 50; ++i)
+    phone("ben", i % 2 == 0);
+  auto recent = deliver("recent", team).index;
+  phone("ben", true);
+  EXPECT_FALSE(history.delivery_of(1, old));
+  EXPECT_EQ(history.delivery_of(1, recent), 50U);
+  pass(400'000);
+  EXPECT_FALSE(history.delivery_of(1, recent));
+}
+
+TEST_F(offline_feed_test, does_not_use_the_history_of_a_replaced_replica) {
+  auto index = deliver("m", team).index;
+  inlet->on_replaced(1);
+  EXPECT_FALSE(history.delivery_of(1, index));
+  EXPECT_TRUE(history.delivery_of(1, deliver("later", team).index));
+}
+
+TEST_F(offline_feed_test, does_not_send_the_text_of_a_purged_message) {
+  status = 500;
+  auto seq = store(1, "retried").stored.seq;
+  add_unlogged("listed", 1);
+  pass(100);
+  hidden_to = {{"ann@ben", seq}, {"t", 1}};
+  store(1, "kept");
+  status = 200;
+  pass(3'000);
+  EXPECT_EQ(delivered(), texts{"kept"});
+  EXPECT_EQ(tested->backlog().lag_ms, 0);
+  EXPECT_EQ(count(counter::webhook_offline_dropped), 0U);
+}
+
+TEST_F(offline_feed_test, does_not_send_the_text_of_an_expired_message) {
+  for (auto expire_on : {false, true}) {
+    test::edit(services.config)->retention.expire_on = expire_on;
+    taken.clear();
+    status = 500;
+    store(1, "short").stored.body.expire = 2;
+    store(1, "long").stored.body.expire = 60;
+    pass(2'000);
+    status = 200;
+    pass(6'000);
+    EXPECT_EQ(named_in("long"), texts{"ben"});
+    EXPECT_EQ(named_in("short"), texts{expire_on ? "no report" : "ben"});
+  }
 }
 
 TEST_F(offline_feed_test, tries_for_five_minutes_and_counts_what_it_drops) {

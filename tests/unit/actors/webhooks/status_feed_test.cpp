@@ -6,13 +6,19 @@ namespace jindou::actors::webhooks {
 class status_feed_test : public feed_world {
 protected:
   status_feed_test() {
-    restart(std::make_unique<status_feed>(services));
+    restart(std::make_unique<status_feed>(services, &sessions));
   }
 
   void change(std::string_view uid, bool online) {
-    std::size_t n = online ? 1 : 0;
-    static_cast<status_feed&>(*tested).add({uid, {7, 2}, online, n, n + 1});
+    // Another device is online, so that the two counts differ.
+    auto on_change = std::exchange(sessions.on_change, nullptr);
+    sessions.apply_own({uid, {8, 1}, true});
+    sessions.apply_own({uid, {7, 2}, !online});
+    sessions.on_change = on_change;
+    sessions.apply_own({uid, {7, 2}, online});
   }
+
+  session_ledger sessions;
 };
 
 TEST_F(status_feed_test, lets_later_logins_pass_a_batch_that_hangs_or_fails) {

@@ -1,0 +1,113 @@
+#include "actors/http/webhooks/presence/session_journal.hpp"
+
+#include "actors/http/webhooks/presence/session_records.hpp"
+#include "actors/log.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <fcntl.h>
+#include <system_error>
+#include <unistd.h>
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// Opens a file, calls `use` with its descriptor and closes it. Returns false
+/// and keeps `errno` if a step fails.
+template <class F>
+bool with_file(const std::string& path, int flags, const F& use) {
+  auto fd = ::open(path.c_str(), flags | O_CLOEXEC, 0600);
+  if (fd < 0)
+    return false;
+  auto ok = use(fd);
+  auto code = errno;
+  ::close(fd);
+  errno = code;
+  return ok;
+}
+
+bool read_to_end(int fd, byte_vector& out) {
+  byte_vector block(64 << 10);
+  for (;;) {
+    auto n = ::read(fd, block.data(), block.size());
+    if (n <= 0)
+      return n == 0;
+    out.insert(out.end(), block.begin(), block.begin() + n);
+  }
+}
+
+bool write_at(int fd, std::size_t offset, byte_span bytes) {
+  while (!bytes.empty()) {
+    auto n = ::pwrite(fd, bytes.data(), bytes.size(), off_t(offset));
+    if (n <= 0)
+      return false;
+    offset += static_cast<std::size_t>(n);
+    bytes = bytes.subspan(static_cast<std::size_t>(n));
+  }
+  return true;
+}
+
+/// Replaces a file atomically.
+bool replace_file(const std::string& path, byte_span bytes) {
+  auto draft = path + ".new";
+  auto fill = [&](int fd) { return write_at(fd, 0, bytes) && fsync(fd) == 0; };
+  return with_file(draft, O_WRONLY | O_CREAT | O_TRUNC, fill)
+         && std::rename(draft.c_str(), path.c_str()) == 0;
+}
+
+} // namespace
+
+std::vector<online_session> session_journal::compact(std::int64_t now_ms) {
+  if (path_.empty())
+    return {};
+  byte_vector old;
+  auto read
+    = with_file(path_, O_RDONLY, [&](int fd) { return read_to_end(fd, old); })
+      || errno == ENOENT;
+  auto res = open_sessions_in(old);
+  byte_vector fresh;
+  for (auto& x : res)
+    append_session_record(fresh, {x.uid, x.device, true});
+  auto replaced = read && replace_file(path_, fresh);
+  size_ = compacted_size_ = replaced ? fresh.size() : old.size();
+  auto folder = path_.substr(0, path_.rfind('/') + 1) + '.';
+  if (!replaced
+      || !with_file(folder, O_RDONLY, [](int fd) { return fsync(fd) == 0; }))
+    warn(now_ms);
+  return res;
+}
+
+void session_journal::add(const online_change& x) {
+  if (path_.empty())
+    return;
+  append_session_record(pending_, x);
+  has_unsynced_login_ = has_unsynced_login_ || x.online;
+}
+
+/// After a failed write, the next one overwrites the incomplete record.
+void session_journal::flush(bool durable, std::int64_t now_ms) {
+  auto sync = durable && std::exchange(has_unsynced_login_, false);
+  if (pending_.empty() && !sync)
+    return;
+  auto bytes = std::exchange(pending_, {});
+  auto append = [&](int fd) {
+    return write_at(fd, size_, bytes) && (!sync || fdatasync(fd) == 0);
+  };
+  if (!with_file(path_, O_WRONLY | O_CREAT, append))
+    return warn(now_ms);
+  size_ += bytes.size();
+  if (size_ > 2 * compacted_size_ + slack_bytes)
+    compact(now_ms);
+}
+
+void session_journal::warn(std::int64_t now_ms) {
+  auto why = std::generic_category().message(errno);
+  if (warnings_.admit(now_ms))
+    log().warn("[sessions-not-saved] cannot update {}: {}. After a crash, "
+               "user.onlinestatus may not report all logouts.",
+               path_, why);
+}
+
+} // namespace jindou::actors::webhooks

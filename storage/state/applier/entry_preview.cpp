@@ -1,0 +1,90 @@
+#include "storage/state/applier/entry_preview.hpp"
+
+#include "messages/log/command.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr auto subscriber_list = command::list::subscriber;
+
+/// Returns the channel's number, or 0 if the channel does not exist.
+chan_t number_of_channel(state& of, const channel_key& key) {
+  auto found = of.channels().find(key.type, key.id);
+  return found && *found != nullptr ? (*found)->row.chan_no : 0;
+}
+
+/// Returns those of `uids` that are subscribers, or those that are not.
+std::vector<std::string> select_subscribers(state& of, const channel_key& key,
+                                            std::vector<std::string> uids,
+                                            bool subscribed) {
+  auto chan_no = number_of_channel(of, key);
+  std::erase_if(uids, [&](const std::string& uid) {
+    if (chan_no == 0)
+      return subscribed;
+    auto has = of.lists().has(chan_no, subscriber_list, uid);
+    return !has || *has != subscribed;
+  });
+  return uids;
+}
+
+subscriber_change replacement_by(state& of, const channel_key& key,
+                                 std::vector<std::string> uids) {
+  std::vector<std::string> old;
+  if (auto chan_no = number_of_channel(of, key); chan_no != 0)
+    if (auto list = of.lists().list(chan_no, subscriber_list))
+      old = *std::move(list);
+  std::ranges::sort(uids);
+  uids.erase(std::ranges::unique(uids).begin(), uids.end());
+  subscriber_change res{key};
+  std::ranges::set_difference(uids, old, std::back_inserter(res.joining));
+  std::ranges::set_difference(old, uids, std::back_inserter(res.leaving));
+  return res;
+}
+
+subscriber_change subscriber_change_of(state& of, const command::any& x) {
+  if (auto* add = std::get_if<command::members_add>(&x);
+      add != nullptr && add->list == subscriber_list) {
+    if (add->reset)
+      return replacement_by(of, add->channel, add->uids);
+    return {add->channel,
+            select_subscribers(of, add->channel, add->uids, false)};
+  }
+  if (auto* remove = std::get_if<command::members_remove>(&x);
+      remove != nullptr && remove->list == subscriber_list)
+    return {remove->channel,
+            {},
+            select_subscribers(of, remove->channel, remove->uids, true)};
+  if (auto* clear = std::get_if<command::members_clear>(&x);
+      clear != nullptr && clear->list == subscriber_list)
+    return replacement_by(of, clear->channel, {});
+  return {};
+}
+
+} // namespace
+
+void preview_entry(state& of, group_id group, byte_span entry,
+                   apply_observer& to) {
+  using command::op;
+  auto head = record::peek(entry);
+  if (head.kind != record::kind::command)
+    return;
+  auto code = static_cast<op>(head.op);
+  if (code == op::append_message)
+    return to.before_message(group, head.index);
+  if (code != op::members_add && code != op::members_remove
+      && code != op::members_clear)
+    return;
+  auto decoded = command::decode(entry);
+  if (!decoded)
+    return;
+  auto change = subscriber_change_of(of, *decoded);
+  if (!change.joining.empty() || !change.leaving.empty())
+    to.before_change(std::move(change));
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,37 @@
+#include "actors/http/webhooks/presence/session_records.hpp"
+#include "tests/fuzz/target.hpp"
+
+// Fuzzes the journal of online sessions. The open sessions must stay the same
+// when they are written and read again.
+
+namespace jindou::fuzz {
+
+namespace {
+
+using namespace actors::webhooks;
+
+byte_vector compacted_journal(byte_span input) {
+  byte_vector res;
+  for (auto& x : open_sessions_in(input))
+    append_session_record(res, {x.uid, x.device, true});
+  return res;
+}
+
+void run(byte_span input) {
+  auto once = compacted_journal(input);
+  require(once.size() <= input.size() && compacted_journal(once) == once);
+}
+
+inputs seeds() {
+  byte_vector x;
+  append_session_record(x, {"ann", {1, 2}, true});
+  append_session_record(x, {"ben", {2, 0}, true});
+  append_session_record(x, {"ann", {1, 2}, false});
+  return {x};
+}
+
+} // namespace
+
+const target session_journals{"session_journals", run, seeds};
+
+} // namespace jindou::fuzz
