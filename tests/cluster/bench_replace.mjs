@@ -78,22 +78,26 @@ async function backUp(node) {
   }
 }
 
-/** Returns the duration, and the growth of each node's memory at its peak. */
+/**
+ * Returns the duration, and each member's memory before and at its peak. The new
+ * node is compared with the lost one, because any node with this data needs the
+ * page cache and the records that detect duplicates.
+ */
 async function replace(cluster) {
+  const before = cluster.nodes.map(residentMb);
   const lost = cluster.node(3);
   await lost.stop();
   for (const name of readdirSync(lost.dataFolder))
     rmSync(join(lost.dataFolder, name), { recursive: true });
   await ask(cluster.node(1), 'member replace 3');
   await lost.run();
-  const before = cluster.nodes.map(residentMb);
-  const growth = before.map(() => 0);
+  const peak = before.map(() => 0);
   const timer = setInterval(() => cluster.nodes.forEach((x, i) => {
-    growth[i] = Math.max(growth[i], residentMb(x) - before[i]);
+    peak[i] = Math.max(peak[i], residentMb(x));
   }), 100);
   const took = await seconds(() => cluster.node(1).ready(true, hour))
     .finally(() => clearInterval(timer));
-  return { took, growth };
+  return { took, before, peak };
 }
 
 const cluster = await Cluster.plan(['--auth.token-auth-on=false',
@@ -104,14 +108,15 @@ try {
   const stored = await metric(first, 'jindou_messages_stored_total');
   const refused = await metric(first, 'jindou_sends_refused_total');
   const backup = await underLoad(cluster, () => backUp(cluster.node(2)));
-  const { took, growth } = await underLoad(cluster, () => replace(cluster));
+  const { took, before, peak } = await underLoad(cluster, () => replace(cluster));
   console.table({
     messages: stored,
     'store, MB': statSync(join(first.dataFolder, 'store.db')).size / 2 ** 20 | 0,
     'backup, s': backup.toFixed(1),
     'replacement, s': took.toFixed(1),
     'replacement / backup': (took / backup).toFixed(2),
-    'memory growth of nodes 1 to 3, MB': growth.map(Math.round).join(', '),
+    'memory of nodes 1 to 3 before, MB': before.map(Math.round).join(', '),
+    'memory of nodes 1 to 3 at the peak, MB': peak.map(Math.round).join(', '),
     'rejected SENDs': await metric(first, 'jindou_sends_refused_total') - refused,
   });
 } finally {
