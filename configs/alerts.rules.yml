@@ -1,16 +1,31 @@
 # Prometheus alert rules for a jindou node. The node also evaluates the same rules
-# itself. Its log and the `alerts` command of jindou-shell use the same names.
+# itself, except for JindouNodeDown. Its log and the `alerts` command of jindou-shell
+# use the same names.
 # docs/operate/monitoring.md says what to do about each alert.
 #
 # Rules about a momentary state use its median over a minute. `for` alone would never
 # fire for a state that comes and goes.
+#
+# At a scrape interval of one minute, the range [1m] holds too few samples. The part
+# after `or` then uses the last samples, so the rules work with intervals up to 90 s.
 groups:
   - name: jindou
     rules:
+      - alert: JindouNodeDown
+        # A target is a node if its job says so, or if it was one in the last day.
+        expr: >-
+          up{job=~".*jindou.*"} == 0
+          or (up == 0 and on (job, instance) last_over_time(jindou_build_info[1d]))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the node is down or Prometheus cannot reach it
       - alert: JindouEventsSlow
         expr: >-
           histogram_quantile(0.99, sum by (instance, pool, event, le)
-          (rate(jindou_event_duration_seconds_bucket[1m]))) > 0.1
+          (rate(jindou_event_duration_seconds_bucket[1m])
+          or irate(jindou_event_duration_seconds_bucket[3m]))) > 0.1
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -19,11 +34,14 @@ groups:
             latency is {{ $value | humanizeDuration }}, above 100 ms
       - alert: JindouQueueFull
         expr: >-
-          label_replace(increase(jindou_user_queue_full_total[1m]),
+          label_replace(increase(jindou_user_queue_full_total[1m])
+          or 60 * irate(jindou_user_queue_full_total[3m]),
           "pool", "user", "", "") > 10
-          or label_replace(increase(jindou_channel_queue_full_total[1m]),
+          or label_replace(increase(jindou_channel_queue_full_total[1m])
+          or 60 * irate(jindou_channel_queue_full_total[3m]),
           "pool", "channel", "", "") > 10
-          or label_replace(increase(jindou_pusher_queue_full_total[1m]),
+          or label_replace(increase(jindou_pusher_queue_full_total[1m])
+          or 60 * irate(jindou_pusher_queue_full_total[3m]),
           "pool", "pusher", "", "") > 10
         labels: {severity: critical}
         annotations:
@@ -32,8 +50,10 @@ groups:
             batches found a full queue within a minute, more than 10
       - alert: JindouHandlerErrors
         expr: >-
-          rate(jindou_handler_errors_total[1m])
-          > 0.01 * rate(jindou_handler_events_total[1m])
+          (rate(jindou_handler_errors_total[1m])
+          or irate(jindou_handler_errors_total[3m]))
+          > 0.01 * (rate(jindou_handler_events_total[1m])
+          or irate(jindou_handler_events_total[3m]))
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -42,7 +62,8 @@ groups:
             {{ $labels.instance }}: more than 1 % of its events fail
       - alert: JindouRateDropped
         expr: >-
-          sum by (instance, pool) (rate(jindou_event_duration_seconds_count[1m]))
+          sum by (instance, pool) (rate(jindou_event_duration_seconds_count[1m])
+          or irate(jindou_event_duration_seconds_count[3m]))
           < 0.5 * (sum by (instance, pool)
           (rate(jindou_event_duration_seconds_count[10m] offset 1m)) > 10)
         for: 1m
@@ -63,9 +84,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }}: the daily backup failed, is suspect or is overdue
+            {{ $labels.instance }}: a daily backup failed or is suspect, corrupt, gone or
+            overdue
       - alert: JindouRetentionHeld
-        expr: quantile_over_time(0.5, jindou_retention_held_groups[1m]) > 0
+        expr: >-
+          (quantile_over_time(0.5, jindou_retention_held_groups[1m])
+          or jindou_retention_held_groups) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -78,7 +102,9 @@ groups:
           summary: >-
             {{ $labels.instance }}: corrupt messages: {{ $value }}. See the node's log.
       - alert: JindouMemberMissing
-        expr: quantile_over_time(0.5, jindou_cluster_incomplete[1m]) > 0
+        expr: >-
+          (quantile_over_time(0.5, jindou_cluster_incomplete[1m])
+          or jindou_cluster_incomplete) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -93,7 +119,9 @@ groups:
             {{ $labels.instance }}: node {{ $labels.member }} stopped responding at
             least 3 times in 5 minutes
       - alert: JindouMemberJobStuck
-        expr: quantile_over_time(0.5, jindou_member_job_stuck[1m]) > 0
+        expr: >-
+          (quantile_over_time(0.5, jindou_member_job_stuck[1m])
+          or jindou_member_job_stuck) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -108,14 +136,18 @@ groups:
           summary: >-
             {{ $labels.instance }}: the upgrade is not finalized. Run `upgrade status`.
       - alert: JindouGroupsLeaderless
-        expr: quantile_over_time(0.5, jindou_raft_groups_leaderless[1m]) > 0
+        expr: >-
+          (quantile_over_time(0.5, jindou_raft_groups_leaderless[1m])
+          or jindou_raft_groups_leaderless) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: >-
             {{ $labels.instance }}: some Raft groups have no leader
       - alert: JindouNodeLagging
-        expr: quantile_over_time(0.5, jindou_raft_lag_entries[1m]) > 100000
+        expr: >-
+          (quantile_over_time(0.5, jindou_raft_lag_entries[1m])
+          or jindou_raft_lag_entries) > 100000
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -128,7 +160,9 @@ groups:
           summary: >-
             {{ $labels.instance }}: replicas have reached different states
       - alert: JindouClockAhead
-        expr: quantile_over_time(0.5, jindou_clock_ahead[1m]) > 0
+        expr: >-
+          (quantile_over_time(0.5, jindou_clock_ahead[1m])
+          or jindou_clock_ahead) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -143,10 +177,14 @@ groups:
             {{ $value | humanizeDuration }} behind, more than 60 s
       - alert: JindouWebhookLosing
         expr: >-
-          increase(jindou_webhook_notify_dropped_total[1m])
-          + increase(jindou_webhook_offline_dropped_total[1m])
-          + increase(jindou_webhook_status_dropped_total[1m])
-          + increase(jindou_sends_unjudged_total[1m]) > 0
+          (increase(jindou_webhook_notify_dropped_total[1m])
+          or 60 * irate(jindou_webhook_notify_dropped_total[3m]))
+          + (increase(jindou_webhook_offline_dropped_total[1m])
+          or 60 * irate(jindou_webhook_offline_dropped_total[3m]))
+          + (increase(jindou_webhook_status_dropped_total[1m])
+          or 60 * irate(jindou_webhook_status_dropped_total[3m]))
+          + (increase(jindou_sends_unjudged_total[1m])
+          or 60 * irate(jindou_sends_unjudged_total[3m])) > 0
         labels: {severity: warning}
         annotations:
           summary: >-

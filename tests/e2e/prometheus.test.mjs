@@ -61,6 +61,15 @@ test('each alert rule fires in its intended situation', async () => {
   await run(promtool, ['test', 'rules', file('prometheus/alerts.test.yml')]);
 });
 
+test('each alert rule fires at a scrape interval of one minute', async () => {
+  const slow = file('prometheus/slow_scrapes.test.yml');
+  const tested = await readFile(slow, 'utf8');
+  const rules = await readFile(file('../../configs/alerts.rules.yml'), 'utf8');
+  for (const [, name] of rules.matchAll(/alert: (\w+)/g))
+    assert.ok(tested.includes(`"${name}"`), `${name} is not tested`);
+  await run(promtool, ['test', 'rules', slow]);
+});
+
 test('rules and dashboard ask for metrics that exist', async (t) => {
   // Both files use metrics that only a cluster member has.
   const cluster = await Cluster.start();

@@ -248,3 +248,27 @@ tests:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
               summary: "n1: 4 webhook events or veto results were lost within a minute"
+
+  - name: nodes that are down, beside other targets
+    interval: 15s
+    input_series:
+      - series: up{job="jindou",instance="never"}
+        values: 0x20
+      - series: up{job="jindou",instance="restarted"}
+        values: 1x17 0 0 0
+      - series: up{job="pods",instance="n1"}
+        values: 1x4 0x15
+      - series: jindou_build_info{job="pods",instance="n1",version="0.3.0"}
+        values: 1x4 stale
+      - series: up{job="pods",instance="another-program"}
+        values: 0x20
+    alert_rule_test:
+      - alertname: JindouNodeDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: jindou, instance: never}
+            exp_annotations:
+              summary: "never: the node is down or Prometheus cannot reach it"
+          - exp_labels: {severity: critical, job: pods, instance: n1}
+            exp_annotations:
+              summary: "n1: the node is down or Prometheus cannot reach it"

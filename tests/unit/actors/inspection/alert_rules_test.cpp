@@ -159,5 +159,6 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
   EXPECT_EQ(ours.size(), 18u);
+  EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

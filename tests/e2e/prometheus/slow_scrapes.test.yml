@@ -1,0 +1,83 @@
+# Checks that every alert rule fires at Prometheus's default intervals. The samples
+# are 61 s apart, because real scrapes do not fall on both ends of a range.
+rule_files: [../../../configs/alerts.rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: everything is wrong
+    interval: 61s
+    input_series:
+      - series: up{job="jindou",instance="n2"}
+        values: 0x20
+      - series: jindou_event_duration_seconds_bucket{instance="n1",pool="user",event="OnSend",le="0.1"}
+        values: 0+950x20
+      - series: jindou_event_duration_seconds_bucket{instance="n1",pool="user",event="OnSend",le="0.2"}
+        values: 0+1000x20
+      - series: jindou_event_duration_seconds_bucket{instance="n1",pool="user",event="OnSend",le="+Inf"}
+        values: 0+1000x20
+      - series: jindou_event_duration_seconds_count{instance="n1",pool="user",event="OnSend"}
+        values: 0+6000x12 72600+600x7
+      - series: jindou_user_queue_full_total{instance="n1"}
+        values: 0+20x20
+      - series: jindou_handler_events_total{instance="n1"}
+        values: 0+100x20
+      - series: jindou_handler_errors_total{instance="n1"}
+        values: 0+2x20
+      - series: jindou_queue_longest{instance="n1"}
+        values: 801x20
+      - series: jindou_queue_limit{instance="n1"}
+        values: 1000x20
+      - series: jindou_backup_missing{instance="n1"}
+        values: 1x20
+      - series: jindou_retention_held_groups{instance="n1"}
+        values: 1x20
+      - series: jindou_messages_damaged{instance="n1"}
+        values: 1x20
+      - series: jindou_cluster_incomplete{instance="n1"}
+        values: 1x20
+      - series: jindou_member_outages_total{instance="n1"}
+        values: 0+1x20
+      - series: jindou_member_job_stuck{instance="n1"}
+        values: 1x20
+      - series: jindou_upgrade_due{instance="n1"}
+        values: 1x20
+      - series: jindou_raft_groups_leaderless{instance="n1"}
+        values: 1x20
+      - series: jindou_raft_lag_entries{instance="n1"}
+        values: 100001x20
+      - series: jindou_raft_digests_differing_total{instance="n1"}
+        values: 1x20
+      - series: jindou_clock_ahead{instance="n1"}
+        values: 1x20
+      - series: jindou_webhook_lag_seconds{instance="n1"}
+        values: 61x20
+      - series: jindou_webhook_notify_dropped_total{instance="n1"}
+        values: 0x20
+      - series: jindou_webhook_offline_dropped_total{instance="n1"}
+        values: 0+1x20
+      - series: jindou_webhook_status_dropped_total{instance="n1"}
+        values: 0x20
+      - series: jindou_sends_unjudged_total{instance="n1"}
+        values: 0x20
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="JindouNodeDown"}', value: 1}
+          - {labels: '{alertname="JindouEventsSlow"}', value: 1}
+          - {labels: '{alertname="JindouQueueFull"}', value: 1}
+          - {labels: '{alertname="JindouHandlerErrors"}', value: 1}
+          - {labels: '{alertname="JindouRateDropped"}', value: 1}
+          - {labels: '{alertname="JindouQueueFilling"}', value: 1}
+          - {labels: '{alertname="JindouBackupMissing"}', value: 1}
+          - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
+          - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}
+          - {labels: '{alertname="JindouMemberMissing"}', value: 1}
+          - {labels: '{alertname="JindouMemberUnstable"}', value: 1}
+          - {labels: '{alertname="JindouMemberJobStuck"}', value: 1}
+          - {labels: '{alertname="JindouUpgradeNotFinalized"}', value: 1}
+          - {labels: '{alertname="JindouGroupsLeaderless"}', value: 1}
+          - {labels: '{alertname="JindouNodeLagging"}', value: 1}
+          - {labels: '{alertname="JindouReplicasDiffer"}', value: 1}
+          - {labels: '{alertname="JindouClockAhead"}', value: 1}
+          - {labels: '{alertname="JindouWebhookLagging"}', value: 1}
+          - {labels: '{alertname="JindouWebhookLosing"}', value: 1}
