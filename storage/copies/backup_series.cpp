@@ -1,15 +1,16 @@
 #include "storage/copies/backup_series.hpp"
 
-#include "storage/copies/copy_manifest.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <ctime>
 #include <filesystem>
 #include <functional>
+#include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
 
@@ -20,24 +21,47 @@ namespace {
 constexpr auto series_time_format = "%Y-%m-%dT%H%M%SZ";
 constexpr std::string_view suspect_suffix = ".doubtful";
 
-/// True if the backup in `dir` was made by an unrelated store, as decided by
-/// `store_lineage::owns`.
-result<bool> is_foreign_copy(const std::string& dir, std::int64_t begun,
-                             const store_lineage& store) {
-  auto path = copy_store_path(dir);
-  if (std::error_code code; !std::filesystem::exists(path, code) && !code)
-    return false;
-  auto db
-    = connection::open({.path = path, .read_only = true, .immutable = true});
+result<store_lineage> lineage_of_copy(const std::string& dir) {
+  auto db = connection::open(
+    {.path = copy_store_path(dir), .read_only = true, .immutable = true});
   if (!db)
     return db.error();
   start_report found;
   if (auto done = read_identity(*db, found); !done)
     return done.error();
-  return !store.owns(lineage_of(found), begun);
+  return lineage_of(found);
+}
+
+/// A file that cannot be examined does not count as absent.
+bool is_absent(const std::string& path) {
+  std::error_code code;
+  return !std::filesystem::exists(path, code) && !code;
+}
+
+std::string stamp_of_file(const std::string& path) {
+  struct stat x {};
+  if (::stat(path.c_str(), &x) != 0)
+    return "error " + std::to_string(errno) + ';';
+  return std::to_string(x.st_ino) + ' ' + std::to_string(x.st_size) + ' '
+         + std::to_string(x.st_ctim.tv_sec) + ' '
+         + std::to_string(x.st_ctim.tv_nsec) + ';';
+}
+
+std::string damage_text(const error& x) {
+  if (x.os_errno == 0)
+    return x.context;
+  return x.context + ": " + std::generic_category().message(x.os_errno);
 }
 
 } // namespace
+
+bool backup_series::entry::is_good() const {
+  return whole && made_by == owner::own && !suspect && damage.empty();
+}
+
+bool backup_series::entry::is_unverified() const {
+  return whole && made_by != owner::foreign && verified == 0;
+}
 
 backup_series::backup_series(std::string dir, node_id node, store_lineage store)
     : dir_(std::move(dir)),
@@ -65,27 +89,104 @@ backup_series::newest_first(std::int64_t now) const {
     if (rest == nullptr || (*rest != '\0' && rest != suspect_suffix)
         || ::timegm(&begun) > now || i->is_symlink(code))
       continue;
-    // A backup that cannot be inspected is left out of the list, so it is
-    // neither counted nor removed.
-    auto whole = std::filesystem::exists(copy_manifest_path(i->path()), code);
-    auto foreign = whole ? is_foreign_copy(i->path(), ::timegm(&begun), store_)
-                         : result<bool>{false};
-    if (!code && foreign)
-      res.push_back(
-        {i->path(), ::timegm(&begun), whole, *rest != '\0', *foreign});
+    auto manifest = copy_manifest_path(i->path());
+    res.push_back({.path = i->path(),
+                   .begun = ::timegm(&begun),
+                   .suspect = *rest != '\0',
+                   .whole = !is_absent(manifest),
+                   .stamp = stamp_of_file(manifest)
+                            + stamp_of_file(copy_store_path(i->path()))});
   }
   std::ranges::sort(res, std::greater{}, &entry::begun);
   return res;
 }
 
-backup_series::newest backup_series::look(std::int64_t now) const {
-  newest res;
-  for (const auto& x : newest_first(now)) {
-    if (x.whole && !x.foreign) {
+/// Finds out which store has made a complete backup. A backup of this store
+/// stays one, because corruption can change the name of the store in it.
+void backup_series::inspect(entry& x) const {
+  auto lineage = lineage_of_copy(x.path);
+  if (!lineage)
+    x.damage = damage_text(lineage.error());
+  else if (x.made_by != owner::own)
+    x.made_by = store_.owns(*lineage, x.begun) ? owner::own : owner::foreign;
+  if (is_absent(copy_store_path(x.path)))
+    x.made_by = owner::own; // It holds no data that a removal could lose.
+}
+
+std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
+  auto before = std::exchange(known_, newest_first(now));
+  std::vector<loss> res;
+  for (const auto& x : before)
+    if (x.is_good() && is_absent(copy_manifest_path(x.path)))
+      res.push_back({x.path, x.begun, {}});
+  for (auto& x : known_) {
+    auto found = std::ranges::find(before, x.path, &entry::path);
+    const auto old = found == before.end() ? entry{} : *found;
+    if (old.stamp == x.stamp) {
+      x = old;
+    } else if (x.whole) {
+      x.made_by = old.made_by;
+      inspect(x);
+      if (!x.damage.empty() && old.damage.empty())
+        res.push_back({x.path, x.begun, x.damage});
+    }
+  }
+  return res;
+}
+
+void backup_series::expect(std::string path, std::int64_t begun) {
+  known_.insert(known_.begin(),
+                {std::move(path), begun, false, true, owner::own});
+}
+
+void backup_series::expire(std::int64_t time) {
+  for (auto& x : known_)
+    if (x.verified < time)
+      x.verified = 0;
+}
+
+bool backup_series::has_unverified() const {
+  return std::ranges::any_of(known_, &entry::is_unverified);
+}
+
+std::optional<backup_series::loss>
+backup_series::verify_next(std::int64_t now, const progress_fun& go_on) {
+  auto x = std::ranges::find_if(known_, &entry::is_unverified);
+  if (x == known_.end())
+    return std::nullopt;
+  auto cancelled = false;
+  auto sound = verify_copy(x->path, [&](auto done, auto total) {
+    cancelled = !go_on(done, total);
+    return !cancelled;
+  });
+  if (cancelled)
+    return std::nullopt;
+  x->verified = now;
+  // The earlier error may have been temporary, so a backup can recover.
+  auto was_sound = std::exchange(x->damage, {}).empty();
+  if (sound) {
+    x->made_by = owner::unknown;
+    inspect(*x);
+  } else {
+    x->damage = damage_text(sound.error());
+  }
+  if (!was_sound || x->damage.empty())
+    return std::nullopt;
+  return loss{x->path, x->begun, x->damage};
+}
+
+backup_series::summary backup_series::look() const {
+  summary res;
+  for (const auto& x : known_) {
+    if (!x.whole)
+      continue;
+    if (!x.damage.empty()) {
+      res.corrupt.push_back(x.path);
+    } else if (x.made_by == owner::own) {
       res.whole = std::max(res.whole, x.begun);
       res.good = std::max(res.good, x.suspect ? 0 : x.begun);
-    } else if (x.foreign && !x.suspect && res.good == 0
-               && res.foreign.empty()) {
+      res.good_count += x.suspect ? 0 : 1;
+    } else if (!x.suspect && res.good == 0 && res.foreign.empty()) {
       res.foreign = x.path;
     }
   }
@@ -101,20 +202,29 @@ result<void> backup_series::mark_suspect(const std::string& path) {
   return sync_folder(std::filesystem::path{path}.parent_path());
 }
 
-result<void> backup_series::prune(std::size_t keep, std::int64_t now) const {
+result<void> backup_series::prune(std::size_t keep) {
   result<void> res;
-  std::size_t whole = 0;
-  std::size_t good = 0;
   // If the newest reliable backup belongs to another store, that store may be
   // writing an unfinished backup right now. In that case, only backups that are
   // marked as suspect are removed.
-  auto newcomer = !look(now).foreign.empty();
-  for (const auto& x : newest_first(now)) {
-    if (x.foreign || (newcomer && !x.suspect))
-      continue;
-    if (x.whole && (x.suspect ? whole : good) < keep) {
-      ++whole;
-      good += x.suspect ? 0 : 1;
+  auto newcomer = !look().foreign.empty();
+  auto verified = !has_unverified();
+  // The numbers of newer backups that stay: the good ones, those that are good
+  // or suspect, and all including the corrupt ones.
+  std::array<std::size_t, 3> newer{};
+  auto stays = [&](const entry& x) {
+    if ((newcomer && !x.suspect)
+        || (x.whole && (x.made_by != owner::own || !verified)))
+      return true;
+    auto rank = std::max(x.suspect ? 1 : 0, x.damage.empty() ? 0 : 2);
+    if (!x.whole || newer[rank] >= keep)
+      return false;
+    std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });
+    return true;
+  };
+  for (auto& x : std::exchange(known_, {})) {
+    if (stays(x)) {
+      known_.push_back(std::move(x));
       continue;
     }
     drop_copy(x.path);

@@ -1,10 +1,12 @@
 #pragma once
 
 #include "storage/copies/copy_identity.hpp"
+#include "storage/copies/copy_manifest.hpp"
 #include "storage/error.hpp"
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,8 +15,9 @@ namespace jindou::storage {
 /// Manages the scheduled backups of one node in one directory. It recognizes
 /// them by their names, such as `node-1-2026-12-25T030000Z`. It never touches
 /// other files in the directory, or complete backups that another store has
-/// made under the same node id. A backup is *good* if it is complete and not
-/// marked as suspect.
+/// made under the same node id. A backup is *good* if it is complete, not
+/// marked as suspect and not known to be corrupt.
+/// Shape: the node is not making a backup during `scan` and `prune`.
 /// Units: times are seconds since 1970.
 class backup_series {
 public:
@@ -24,43 +27,84 @@ public:
   /// `suspect` (it may be incomplete or corrupt), the path ends in `.doubtful`.
   std::string path_at(std::int64_t now, bool suspect) const;
 
-  /// The start times of this store's newest complete backup (`whole`) and of
-  /// its newest complete backup that is not marked as suspect (`good`). A time
-  /// is 0 if there is no such backup.
-  struct newest {
+  /// A backup that can no longer be restored.
+  struct loss {
+    std::string path;
+    std::int64_t begun = 0;
+    /// What is corrupt or unreadable. Empty if the backup is gone.
+    std::string damage;
+  };
+
+  /// Reads the directory, and inspects the backups that are new or changed.
+  /// Returns each loss once. Backups dated after `now` are ignored, because
+  /// they were named while the clock was wrong.
+  std::vector<loss> scan(std::int64_t now);
+
+  /// Records a good backup that was just made, so that the next `scan` notices
+  /// if it is already gone.
+  void expect(std::string path, std::int64_t begun);
+
+  /// Makes the verifications before `time` count no longer.
+  void expire(std::int64_t time);
+
+  /// True if the checksum of a backup still has to be verified.
+  bool has_unverified() const;
+
+  /// Verifies the checksum of the newest unverified backup. If `go_on` returns
+  /// false, the backup stays unverified.
+  std::optional<loss> verify_next(std::int64_t now, const progress_fun& go_on);
+
+  /// What is known about this store's backups.
+  struct summary {
+    /// The start times of the newest backup that is complete and not corrupt,
+    /// and of the newest good one. A time is 0 if there is no such backup.
     std::int64_t whole = 0, good = 0;
+    std::size_t good_count = 0;
     /// The path of the newest good backup in the directory if another store
     /// made it. Otherwise empty.
     std::string foreign;
+    /// The paths of the corrupt or unreadable backups, newest first.
+    std::vector<std::string> corrupt;
   };
 
-  /// Finds the newest backups. Backups dated after `now` are ignored, because
-  /// they were named while the clock was wrong.
-  newest look(std::int64_t now) const;
+  summary look() const;
 
   /// Marks a backup as suspect by adding `.doubtful` to its name. This is for a
   /// backup that may lack messages or was made from a corrupt store. `prune`
   /// never removes a good backup in favor of a suspect one.
   static result<void> mark_suspect(const std::string& path);
 
-  /// Removes unfinished backups, and each backup for which `keep` newer ones
-  /// exist. Backups that are marked as suspect never cause the removal of an
-  /// unmarked one.
-  /// Shape: this node is not making a backup during the call.
-  result<void> prune(std::size_t keep, std::int64_t now) const;
+  /// Removes unfinished backups. If all backups are verified, it also removes
+  /// each one for which `keep` newer ones exist that are at least as reliable.
+  /// It never removes a backup that is too corrupt to name its store.
+  result<void> prune(std::size_t keep);
 
 private:
+  enum class owner : std::uint8_t { own, foreign, unknown };
+
   struct entry {
     std::string path;
     std::int64_t begun = 0;
-    bool whole = false, suspect = false, foreign = false;
+    bool suspect = false, whole = false;
+    owner made_by = owner::unknown;
+    /// Changes when a file of the backup is written, replaced or removed.
+    std::string stamp = {};
+    std::string damage = {};
+    /// When the checksum was last verified, or 0.
+    std::int64_t verified = 0;
+
+    bool is_good() const;
+    bool is_unverified() const;
   };
 
   std::vector<entry> newest_first(std::int64_t now) const;
+  void inspect(entry& x) const;
 
   std::string dir_;
   std::string prefix_;
   store_lineage store_;
+  /// The result of the last scan, newest first.
+  std::vector<entry> known_;
 };
 
 } // namespace jindou::storage

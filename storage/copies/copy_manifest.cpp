@@ -129,13 +129,17 @@ result<void> read_copy(const std::string& path, const copy_manifest& wanted,
                  + (found->bytes == wanted.bytes ? ", changed" : "")};
 }
 
-result<copy_manifest> verify_copy(const std::string& dir) {
+result<copy_manifest> verify_copy(const std::string& dir,
+                                  const progress_fun& progress) {
   auto res = read_manifest(dir);
   if (!res)
     return res;
   auto same
-    = read_copy(copy_store_path(dir), *res,
-                [](byte_span, std::uint64_t) { return result<void>{}; });
+    = read_copy(copy_store_path(dir), *res, [&](byte_span, std::uint64_t sum) {
+        return !progress || progress(sum, res->bytes)
+                 ? result<void>{}
+                 : error{fault::io, 0, 0, "the verification was cancelled"};
+      });
   return same ? res : same.error();
 }
 

@@ -53,7 +53,9 @@ result<void> read_copy(const std::string& path, const copy_manifest& wanted,
                        const chunk_fun& each);
 
 /// Does both, and nothing with the bytes.
-result<copy_manifest> verify_copy(const std::string& dir);
+/// Errors: also `fault::io` when `progress` returns false.
+result<copy_manifest> verify_copy(const std::string& dir,
+                                  const progress_fun& progress = {});
 
 /// Makes the directory of a backup, for its owner alone; an empty one will do.
 /// Errors: `fault::foreign` if something lies in it, `readonly`, `io`.

@@ -111,10 +111,7 @@ result<void> begin(const std::string& path, const std::string& data_dir) {
 }
 
 /// The store gets its name last.
-result<void> finish(data_folder& folder, const std::string& backup_dir,
-                    const std::string& data_dir) {
-  if (auto done = copy_secrets(backup_dir, data_dir); !done)
-    return done;
+result<void> finish(data_folder& folder, const std::string& data_dir) {
   if (auto done = folder.leave_sign(); !done)
     return done;
   auto from = folder.restoring_path();
@@ -141,9 +138,12 @@ result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
   auto uuid = adopt(path, to);
   if (!uuid)
     return uuid.error();
-  if (done = finish(folder, backup_dir, data_dir); !done)
+  auto differing = restore_secrets(backup_dir, data_dir);
+  if (!differing)
+    return differing.error();
+  if (done = finish(folder, data_dir); !done)
     return done.error();
-  return restored_store{*uuid, manifest->bytes};
+  return restored_store{*uuid, manifest->bytes, *differing};
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "storage/copies/copy_manifest.hpp"
 
 #include <string>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -11,6 +12,8 @@ namespace jindou::storage {
 struct restored_store {
   std::string data_uuid;
   std::uint64_t bytes = 0;
+  /// The secret files that were already there and differ from the backup.
+  std::vector<std::string> differing_secrets = {};
 };
 
 /// Makes the store of a data directory from a backup: the same messages, a new

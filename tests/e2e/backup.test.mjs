@@ -1,7 +1,7 @@
 // A backup of a running node under load, and what is restored from it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync,
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync,
   writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -152,6 +152,20 @@ test('after a restore clients are shown what is new to them', async () => {
   } finally {
     await other.discard();
   }
+});
+
+test('a restore brings back the webhook secret', async (t) => {
+  const [first, second] = [new NodeProcess(), new NodeProcess()];
+  t.after(() => Promise.all([first.discard(), second.discard()]));
+  const secretOf = (x) => join(x.dataFolder, 'signing');
+  first.options = [`--webhook.secret-file=${secretOf(first)}`];
+  writeFileSync(secretOf(first), 'known to the back end', { mode: 0o440 });
+  await first.run();
+  const dir = join(folder, 'signed');
+  assert.equal((await run(`--node.data-dir=${first.dataFolder}`,
+    `--monitor.addr=${first.monitor}`, '--backup-to', dir)).code, 0);
+  assert.equal((await restore(dir, second.dataFolder)).code, 0);
+  assert.equal(readFileSync(secretOf(second), 'utf8'), 'known to the back end');
 });
 
 test('a backup says why it cannot be made', async () => {

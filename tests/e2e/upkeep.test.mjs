@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync,
-  rmSync, writeFileSync } from 'node:fs';
+  rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
@@ -19,15 +19,16 @@ const day = (n, node = 1) => `node-${node}-2020-01-0${n}T030000Z`;
 after(() => rmSync(folder, { recursive: true }));
 
 /**
- * Creates a backup directory that holds earlier backups with these names.
- * Returns it together with the node options that use it.
+ * Creates a backup directory that holds a backup of `node` under each of these
+ * names. Returns it together with the node options that use it.
  */
-function series(...names) {
+async function series(node, ...names) {
   const dir = mkdtempSync(join(folder, 'series'));
-  for (const name of names) {
-    mkdirSync(join(dir, name));
-    writeFileSync(join(dir, name, 'backup.txt'), '');
-  }
+  if (node)
+    assert.equal((await verb(`--node.data-dir=${node.dataFolder}`,
+      `--monitor.addr=${node.monitor}`, '--backup-to', `${dir}.made`)).code, 0);
+  for (const name of names)
+    cpSync(`${dir}.made`, join(dir, name), { recursive: true });
   return { dir, list: () => readdirSync(dir).sort(),
     options: [`--backup.dir=${dir}`, '--backup.keep=2',
       `--backup.time=${(new Date().getHours() + 12) % 24}:00`] };
@@ -37,6 +38,12 @@ async function started(t, ...options) {
   const node = await NodeProcess.start(...options);
   t.after(() => node.discard());
   return node;
+}
+
+async function restart(node, options) {
+  await node.stop();
+  node.options = options;
+  await node.run();
 }
 
 /**
@@ -55,10 +62,11 @@ const backedUp = (node) =>
 
 describe('a node', { concurrency: true }, () => {
   test('makes up for a missed backup, once, and removes its own', async (t) => {
+    const node = await started(t);
     const { dir, list, options } =
-      series('mine', day(1), day(2), `${day(1)}.keep`, day(1, 2));
+      await series(node, 'mine', day(1), day(2), `${day(1)}.keep`, day(1, 2));
     mkdirSync(join(dir, day(3))); // an unfinished backup
-    const node = await started(t, ...options);
+    await restart(node, options);
     await backedUp(node);
     await eventually(() => !list().includes(day(1)), 'the oldest to go');
     const names = list();
@@ -72,8 +80,9 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('keeps its old backups and alerts if the disk is too full', async (t) => {
-    const { list, options } = series(day(1), day(2));
-    const node = await started(t, ...options, '--backup.free-bytes-min=1048576G');
+    const node = await started(t);
+    const { list, options } = await series(node, day(1), day(2));
+    await restart(node, [...options, '--backup.free-bytes-min=1048576G']);
     await eventually(() => /backup-failed.*backup.free-bytes-min/
       .test(node.output) && /JindouBackupMissing/.test(node.output)
       && list().length === 2, 'the alert', 60_000);
@@ -81,25 +90,41 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('never replaces a good backup with a corrupt one', async (t) => {
-    const { list, options } = series(day(1), day(2), `${day(3)}.doubtful`,
-      `${day(4)}.doubtful`);
     const node = await started(t);
+    const { list, options } = await series(node, day(1), day(2),
+      `${day(3)}.doubtful`, `${day(4)}.doubtful`);
     await say(node, 'precious');
     await node.stop();
     damage(node.dataFolder, 'precious');
     await node.run();
     await node.history('ann', 'ben', 1);
-    await node.stop();
-    node.options = options;
-    await node.run();
+    await restart(node, options);
     await eventually(() => list()[2] === `${day(4)}.doubtful`, 'it', 60_000);
     assert.deepEqual(list().slice(0, 2), [day(1), day(2)]);
     assert.match(list()[3], /doubtful$/);
     await metric(node, 'jindou_backup_missing', (x) => x === 1);
   });
 
+  test('keeps a sound backup, and notices corrupt and lost ones', async (t) => {
+    const node = await started(t);
+    await say(node, 'precious');
+    const { dir, list, options } = await series(node, day(1), day(2), day(3));
+    damage(join(dir, day(3)), 'precious');
+    await restart(node, options);
+    await eventually(() => !list().includes(day(1)), 'the rotation', 60_000);
+    assert.deepEqual(list().slice(0, 2), [day(2), day(3)]);
+    await eventually(() =>
+      node.output.includes(`backup ${join(dir, day(3))} is corrupt`), 'the line');
+    await metric(node, 'jindou_backups{state="corrupt"', (x) => x === 1);
+    await metric(node, 'jindou_backup_missing', (x) => x === 1);
+    renameSync(dir, `${dir}.away`);
+    await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);
+    await metric(node, 'jindou_backup_missing', (x) => x === 1);
+    await eventually(() => /backup-gone/.test(node.output), 'the warning');
+  });
+
   test('that began empty displaces no backup, a restored one does', async (t) => {
-    const { dir, list, options } = series();
+    const { dir, list, options } = await series();
     const node = new NodeProcess([options[0], options[2], '--backup.keep=1',
       '--cluster.id=same', '--cluster.groups=1', '--storage.reserve-bytes=0']);
     t.after(() => node.discard());
@@ -113,7 +138,8 @@ describe('a node', { concurrency: true }, () => {
         assert.equal((await verb(`--node.data-dir=${node.dataFolder}`,
           '--restore-from', join(dir, backup))).code, 0);
       await node.run();
-      await backedUp(node);
+      if (n !== 2)
+        await backedUp(node);
       await eventually(() => backup ? !list().includes(backup)
         : n === 1 || /backup-foreign/.test(node.output), `the end of day ${n}`);
       await metric(node, 'jindou_backup_missing', (x) => x === Number(n === 2));
@@ -131,7 +157,7 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('of three backs up what came while it was away', async (t) => {
-    const { dir, list, options } = series();
+    const { dir, list, options } = await series();
     const cluster = await Cluster.start('--cluster.groups=2');
     t.after(() => cluster.discard());
     await cluster.node(3).stop();

@@ -43,11 +43,20 @@ void backup_plan::failed(std::int64_t now, std::string why) {
   fault_ = std::move(why);
 }
 
+void backup_plan::lost(std::int64_t begun, std::int64_t now, std::string why) {
+  if (is_newest(begun)) {
+    whole_ = 0;
+    return failed(now, std::move(why));
+  }
+  lost_ = now;
+  loss_ = std::move(why);
+}
+
 std::string backup_plan::fault(std::int64_t now) const {
   auto hours = (now - good_) / 3'600;
   if (fault_.empty() && hours >= backup_late_hours)
     return "no good daily backup for " + std::to_string(hours) + " hours";
-  return fault_;
+  return fault_.empty() && now - lost_ < backup_retry_s ? loss_ : fault_;
 }
 
 } // namespace jindou::app

@@ -20,11 +20,21 @@ public:
 
   bool due(std::int64_t now) const;
 
+  /// True if the last complete backup started at `begun`.
+  bool is_newest(std::int64_t begun) const {
+    return begun == whole_;
+  }
+
   /// Records a complete backup that started at `begun`. `warning` says why the
   /// backup may be unsafe to restore, and is empty for a good backup.
   void made(std::int64_t begun, std::string warning);
 
   void failed(std::int64_t now, std::string why);
+
+  /// Records that the backup that started at `begun` is gone or corrupt. The
+  /// loss of the newest backup counts as a failure, so it is made again. Any
+  /// other loss is a problem for an hour.
+  void lost(std::int64_t begun, std::int64_t now, std::string why);
 
   /// Returns a description of the current backup problem, or "" if there is
   /// none.
@@ -38,6 +48,9 @@ private:
   std::int64_t good_;
   std::int64_t failed_ = 0;
   std::string fault_;
+  // The last loss of an older backup, and its time.
+  std::string loss_;
+  std::int64_t lost_ = 0;
 };
 
 } // namespace jindou::app

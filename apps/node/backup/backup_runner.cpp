@@ -143,7 +143,7 @@ void backup_runner::end(backup_state::step at) {
     then_(last);
   std::lock_guard guard{mutex_};
   state_.at = at;
-  if (last.good())
+  if (last.good() && !then_)
     last_good_ = wall_clock();
 }
 
@@ -163,7 +163,7 @@ storage::result<void> backup_runner::make(const std::string& dir) {
   catch_up();
   if (auto done = copy(dir); !done)
     return done;
-  if (auto done = storage::copy_secrets(data_dir_, dir); !done)
+  if (auto done = storage::save_secrets(data_dir_, secrets_, dir); !done)
     return done;
   auto sealed = storage::seal_copy(
     dir, wall_clock(), [this](std::uint64_t done, std::uint64_t total) {

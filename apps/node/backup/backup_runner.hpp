@@ -7,6 +7,7 @@
 #include <mutex>
 #include <string>
 #include <thread>
+#include <vector>
 
 namespace jindou::app {
 
@@ -63,13 +64,20 @@ public:
     groups_ = groups;
   }
 
+  /// Names the secret files. A backup holds those that lie in the data
+  /// directory. Call it before the first backup.
+  void include_secrets(std::vector<std::string> paths) {
+    secrets_ = std::move(paths);
+  }
+
   /// Begins a backup into an absolute path. Returns why not; empty: it has
   /// begun. Any thread; does not block. It leaves `free_min` bytes of its disk,
   /// and tells `then` how it has ended, in its thread.
   std::string start(const std::string& dir, std::uint64_t free_min = 0,
                     std::function<void(const backup_state&)> then = {});
 
-  /// When the last good one of this process ended; 0: none has.
+  /// When the last good one of this process ended; 0: none has. A backup with
+  /// a `then` does not count, because its caller keeps track of it.
   /// Units: ms since 1970.
   std::uint64_t last_good() const;
 
@@ -97,6 +105,7 @@ private:
   std::function<std::string()> damage_;
   std::function<void(barrier_ptr)> barrier_;
   std::size_t groups_ = 0;
+  std::vector<std::string> secrets_;
   mutable std::mutex mutex_;
   backup_state state_;
   std::uint64_t last_good_ = 0;

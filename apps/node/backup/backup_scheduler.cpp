@@ -7,9 +7,20 @@
 #include <algorithm>
 #include <chrono>
 #include <ctime>
+#include <limits>
 #include <utility>
 
 namespace jindou::app {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The pause after each MiB of a verification. It limits the reads to 125 MiB
+/// per second, because the backups may be on the disk of the store.
+constexpr auto verification_pause = 8ms;
+
+} // namespace
 
 backup_scheduler::backup_scheduler(shared_options config,
                                    storage::store_lineage store,
@@ -19,13 +30,9 @@ backup_scheduler::backup_scheduler(shared_options config,
       backups_(backups),
       serves_(std::move(serves)),
       series_(config_->backup.dir, config_->node.id, std::move(store)) {
-  thread_ = std::thread{[this, stopped = stop_.get_future()] {
-    for (std::chrono::milliseconds pause{0};
-         stopped.wait_for(pause) != std::future_status::ready;) {
-      look();
-      auto busy = plan_ && plan_->due(std::time(nullptr));
-      pause = std::chrono::milliseconds{busy ? 250 : 10'000};
-    }
+  thread_ = std::thread{[this] {
+    while (stopped_.wait_for(step()) != std::future_status::ready)
+      continue;
   }};
 }
 
@@ -40,35 +47,86 @@ void backup_scheduler::stop() {
   thread_.join();
 }
 
-void backup_scheduler::look() {
-  std::int64_t now = std::time(nullptr);
-  if (!plan_ && !config_->backup.dir.empty()) {
-    auto newest = series_.look(now);
-    good_before_start_ = newest.good;
+std::chrono::milliseconds backup_scheduler::step() {
+  const std::int64_t now = std::time(nullptr);
+  if (under_way_.valid()
+      && under_way_.wait_for(0s) == std::future_status::ready)
+    end_backup(under_way_.get(), now);
+  if (!under_way_.valid() && !config_->backup.dir.empty()) {
+    scan(now);
+    if (plan_->due(now) && serves_())
+      begin_backup(now);
+  }
+  publish(now);
+  if (!under_way_.valid() && (prune_due_ || series_.has_unverified())) {
+    verify_and_prune(now);
+    return 0ms;
+  }
+  return plan_ && plan_->due(now) ? 250ms : 10'000ms;
+}
+
+void backup_scheduler::scan(std::int64_t now) {
+  auto losses = series_.scan(now);
+  if (!plan_) {
+    auto found = series_.look();
     plan_.emplace(*configs::time_of_day::parse(config_->backup.time),
-                  newest.whole, newest.good, now);
+                  found.whole, found.good, now);
   }
-  if (under_way_.valid()) {
-    if (under_way_.wait_for(std::chrono::seconds{0})
-        == std::future_status::ready)
-      end_backup(under_way_.get(), now);
-  } else if (plan_ && plan_->due(now) && serves_()) {
-    begin_backup(now);
+  for (const auto& x : losses)
+    note(x, now);
+}
+
+/// Verifies one backup per call, so that each result is published at once and
+/// a due backup does not wait for all of them.
+void backup_scheduler::verify_and_prune(std::int64_t now) {
+  if (!series_.has_unverified()) {
+    prune_due_ = false;
+    return prune(config_->backup.keep);
   }
+  auto go_on = [this](std::uint64_t, std::uint64_t) {
+    return stopped_.wait_for(verification_pause) != std::future_status::ready;
+  };
+  if (auto loss = series_.verify_next(now, go_on))
+    note(*loss, now);
+}
+
+void backup_scheduler::note(const storage::backup_series::loss& x,
+                            std::int64_t now) {
+  if (x.damage.empty())
+    spdlog::warn("[backup-gone] the daily backup {} is gone, but the node has "
+                 "not removed it. Check the disk of backup.dir.",
+                 x.path);
+  else
+    spdlog::error("[backup-corrupt] the daily backup {} is corrupt or "
+                  "unreadable: {}. Check the disk of backup.dir, and delete "
+                  "this backup.",
+                  x.path, x.damage);
+  // `publish` reports a corrupt backup for as long as it exists.
+  if (x.damage.empty() || plan_->is_newest(x.begun))
+    plan_->lost(x.begun, now,
+                x.path + (x.damage.empty() ? " is gone" : " is corrupt"));
+}
+
+void backup_scheduler::publish(std::int64_t now) {
   auto next = last();
   if (auto size = storage::size_of_store(config_->node.data_dir))
     next.size = *size;
-  auto good = std::max(good_before_start_,
+  auto found = series_.look();
+  auto good = std::max(found.good,
                        static_cast<std::int64_t>(backups_.last_good() / 1'000));
   next.backup_age_s = good == 0 ? -1 : std::max<std::int64_t>(now - good, 0);
   next.backup_fault = plan_ ? plan_->fault(now) : "";
+  if (next.backup_fault.empty() && !found.corrupt.empty())
+    next.backup_fault = found.corrupt.front() + " is corrupt";
+  next.backups_good = found.good_count;
+  next.backups_corrupt = found.corrupt.size();
   last_ = std::make_shared<const report>(std::move(next));
 }
 
 void backup_scheduler::begin_backup(std::int64_t now) {
   // Remove unfinished backups first. After a crash they can fill the disk space
-  // that the new backup needs.
-  prune(now);
+  // that the new backup needs. Complete ones stay until the new one has ended.
+  prune(std::numeric_limits<std::size_t>::max());
   auto ended = std::make_shared<std::promise<backup_state>>();
   auto outcome = ended->get_future();
   // This callback marks a finished backup as suspect if it may be corrupt or
@@ -86,7 +144,7 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   // If the newest good backup belongs to another store, mark the new backup as
   // suspect. The node may have started with an empty data directory, and an
   // operator who restores the newest good backup must not get that store.
-  foreign_ = series_.look(now).foreign;
+  foreign_ = series_.look().foreign;
   auto path = series_.path_at(now, !foreign_.empty());
   // `start` fails while a manual backup is running. The daily backup is then
   // tried again at the next check.
@@ -110,11 +168,16 @@ void backup_scheduler::end_backup(const backup_state& x, std::int64_t now) {
   else
     plan_->made(begun_,
                 x.behind ? "the last daily backup may lack messages" : "");
-  prune(now);
+  if (x.good() && foreign_.empty())
+    series_.expect(x.dir, begun_);
+  // A backup can decay without a change of its files' times. Failed backups are
+  // retried every hour, which is too often to read all backups again.
+  series_.expire(x.at == backup_state::step::done ? now + 1 : now - 86'400);
+  prune_due_ = true;
 }
 
-void backup_scheduler::prune(std::int64_t now) const {
-  if (auto done = series_.prune(config_->backup.keep, now); !done)
+void backup_scheduler::prune(std::size_t keep) {
+  if (auto done = series_.prune(keep); !done)
     spdlog::warn("[backup-not-removed] cannot remove an old backup: {}",
                  words_of(done.error()));
 }
@@ -137,10 +200,19 @@ void backup_scheduler::add_gauges(metrics& to) const {
            "Age in seconds of the last good backup, daily or manual. -1 if no "
            "good backup is known.",
            "", [this] { return static_cast<double>(last().backup_age_s); });
+  for (auto state : {std::pair{"good", &report::backups_good},
+                     {"corrupt", &report::backups_corrupt}})
+    to.gauge("jindou_backups",
+             "Number of daily backups in backup.dir. The label state is good, "
+             "or corrupt for those that are unreadable or do not match their "
+             "checksum.",
+             "state=\"" + std::string{state.first} + '"', [this, state] {
+               return static_cast<double>(last().*state.second);
+             });
   to.gauge("jindou_backup_missing",
-           "1 if the last daily backup failed or is suspect, or if there has "
-           "been no good daily backup for 30 hours. Otherwise 0, also when "
-           "daily backups are off.",
+           "1 if the last daily backup failed or is suspect, if a daily backup "
+           "is corrupt or has disappeared, or if there has been no good daily "
+           "backup for 30 hours. Otherwise 0, also when daily backups are off.",
            "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
 }
 

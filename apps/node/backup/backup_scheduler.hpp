@@ -8,6 +8,8 @@
 #include "storage/store_size.hpp"
 
 #include <atomic>
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <future>
@@ -18,9 +20,9 @@
 
 namespace jindou::app {
 
-/// Makes the daily backups that the `[backup]` options configure, removes old
-/// backups, and measures the size of the store. It has its own thread, because
-/// all of this work blocks on disk I/O.
+/// Makes the daily backups that the `[backup]` options configure, verifies
+/// them, removes old ones, and measures the size of the store. It has its own
+/// thread, because all of this work blocks on disk I/O.
 class backup_scheduler {
 public:
   /// The store size and backup status. They can be up to 10 seconds old.
@@ -31,6 +33,8 @@ public:
     /// A description of the problem with the daily backups, or "" if there is
     /// none.
     std::string backup_fault;
+    /// The numbers of good and of corrupt daily backups.
+    std::size_t backups_good = 0, backups_corrupt = 0;
   };
 
   /// A backup starts only while `serves` returns true. A cluster member that is
@@ -51,10 +55,15 @@ public:
   void add_gauges(metrics& to) const;
 
 private:
-  void look();
+  /// Returns the time until the next call.
+  std::chrono::milliseconds step();
+  void scan(std::int64_t now);
+  void verify_and_prune(std::int64_t now);
+  void note(const storage::backup_series::loss& x, std::int64_t now);
+  void publish(std::int64_t now);
   void begin_backup(std::int64_t now);
   void end_backup(const backup_state& x, std::int64_t now);
-  void prune(std::int64_t now) const;
+  void prune(std::size_t keep);
 
   shared_options config_;
   backup_runner& backups_;
@@ -67,10 +76,12 @@ private:
   /// empty otherwise. If it is set, the running backup is marked as suspect,
   /// because this node may have started with the wrong data.
   std::string foreign_;
-  std::int64_t good_before_start_ = 0;
+  /// True from the end of a backup until the old ones are removed.
+  bool prune_due_ = false;
   std::atomic<std::shared_ptr<const report>> last_{
     std::make_shared<const report>()};
   std::promise<void> stop_;
+  std::future<void> stopped_ = stop_.get_future();
   std::thread thread_;
 };
 

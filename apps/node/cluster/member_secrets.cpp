@@ -2,7 +2,9 @@
 
 #include "messages/basics/hash.hpp"
 
+#include <algorithm>
 #include <fstream>
+#include <iterator>
 #include <unistd.h>
 #include <utility>
 
@@ -27,6 +29,18 @@ secret_files secret_files_of(const option_values& x) {
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
            {"webhook secret", x.webhook.secret_file}}};
+}
+
+std::vector<std::string> secret_paths_of(const option_values& x) {
+  std::vector res{x.http.manager_token_file, x.gateway.tls_cert_file,
+                  x.gateway.tls_key_file,    x.cluster.tls_cert_file,
+                  x.cluster.tls_key_file,    x.cluster.tls_ca_file,
+                  x.inspection.cert_file,    x.inspection.key_file,
+                  x.inspection.ca_file,      x.webhook.ca_file};
+  std::ranges::transform(secret_files_of(x), std::back_inserter(res),
+                         &secret_file::path);
+  std::erase(res, "");
+  return res;
 }
 
 member_secrets::member_secrets(secret_files files, const std::string& data_dir)

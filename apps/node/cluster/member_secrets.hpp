@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace jindou::app {
 
@@ -14,6 +15,10 @@ namespace jindou::app {
 using secret_files = std::array<secret_file, std::tuple_size_v<secret_set>>;
 
 secret_files secret_files_of(const option_values& x);
+
+/// Returns the paths of all secret files that the options name. These include
+/// the TLS keys, and the certificates without which the keys are useless.
+std::vector<std::string> secret_paths_of(const option_values& x);
 
 /// The secret files of a cluster member. The class records which of them the
 /// node has generated itself, because only those may be replaced when it joins

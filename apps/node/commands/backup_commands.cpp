@@ -255,6 +255,15 @@ int restore_from(const configs::options& chosen) {
   std::printf("restored %llu bytes into %s as %s\n",
               static_cast<unsigned long long>(done->bytes), dir.c_str(),
               done->data_uuid.c_str());
+  for (const auto& x : done->differing_secrets)
+    complain("kept " + x
+             + ", which differs from the backup. If other programs use the "
+               "secret of the backup, copy it over this file");
+  const auto& signing = chosen.webhook.secret_file;
+  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
+    complain(signing
+             + " is missing. Put the webhook secret there, or the node creates "
+               "a new one that your back end does not know");
   return configs::exit_ok;
 }
 

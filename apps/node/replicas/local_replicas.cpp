@@ -1,6 +1,7 @@
 #include "apps/node/replicas/local_replicas.hpp"
 
 #include "actors/barrier_port.hpp"
+#include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
 #include "apps/node/replicas/replica_options.hpp"
@@ -97,6 +98,7 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   x->backups_ = std::make_unique<backup_runner>(
     store_options.dir, config->storage.free_bytes_min, x->writer_,
     std::move(copies), [of = x.get()] { return of->condition().damage(); });
+  x->backups_->include_secrets(secret_paths_of(*config));
   auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;

@@ -41,6 +41,20 @@ TEST_F(backup_plan_test, tries_again_an_hour_after_a_failure) {
   EXPECT_EQ(plan.fault(today + 31 * hour), "");
 }
 
+TEST_F(backup_plan_test, replaces_the_newest_backup_an_hour_after_its_loss) {
+  plan.lost(today, today + hour, "gone");
+  EXPECT_FALSE(plan.due(today + 2 * hour - 1));
+  EXPECT_TRUE(plan.due(today + 2 * hour));
+  EXPECT_EQ(plan.fault(today + 3 * hour), "gone");
+}
+
+TEST_F(backup_plan_test, reports_the_loss_of_an_older_backup_for_an_hour) {
+  plan.lost(today - 24 * hour, today, "gone");
+  EXPECT_EQ(plan.fault(today + hour - 1), "gone");
+  EXPECT_EQ(plan.fault(today + hour), "");
+  EXPECT_FALSE(plan.due(today + hour));
+}
+
 TEST_F(backup_plan_test, reports_an_overdue_or_suspect_backup) {
   EXPECT_EQ(plan.fault(today + 30 * hour), "no good daily backup for 30 hours");
   EXPECT_EQ(backup_plan(at, today, 0, today).fault(today),

@@ -1,0 +1,112 @@
+#include "storage/copies/backup_series.hpp"
+#include "storage/copies/secret_copies.hpp"
+#include "storage/sqlite.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+
+namespace jindou::storage {
+
+namespace {
+
+class backup_series_test : public testing::Test {
+protected:
+  static constexpr std::int64_t now = 100;
+
+  /// Makes a backup whose store holds only its identity and some padding.
+  void make(std::int64_t begun) const {
+    auto dir = path(begun);
+    ASSERT_TRUE(make_copy_folder(dir));
+    auto db = connection::open({.path = copy_store_path(dir), .create = true});
+    ASSERT_TRUE(db->run("PRAGMA synchronous=OFF;"
+                        "CREATE TABLE store_meta(name, value);"
+                        "INSERT INTO store_meta VALUES ('data_uuid', 'own');"
+                        "CREATE TABLE log AS SELECT zeroblob(20000)"));
+    ASSERT_TRUE(seal_copy(dir, 1, go_on));
+  }
+
+  void spoil(std::int64_t begun, std::streamoff offset) const {
+    std::fstream{copy_store_path(path(begun))}.seekp(offset) << "rubbish";
+  }
+
+  std::string path(std::int64_t begun) const {
+    return series.path_at(begun, false);
+  }
+
+  /// Returns the start times of the backups that remain, as digits.
+  std::string rotate(std::size_t keep) {
+    series.scan(now);
+    while (series.has_unverified())
+      series.verify_next(now, go_on);
+    EXPECT_TRUE(series.prune(keep));
+    std::string res;
+    for (int i = 1; i < 10; ++i)
+      res += std::filesystem::exists(path(i)) ? std::to_string(i) : "";
+    return res;
+  }
+
+  test::temp_folder folder;
+  backup_series series{folder.path(), 1, {"own", "own"}};
+  progress_fun go_on = [](auto, auto) { return true; };
+};
+
+} // namespace
+
+TEST_F(backup_series_test, removed_a_sound_backup_and_kept_corrupt_ones) {
+  for (int i : {1, 2, 3, 4, 5})
+    make(i);
+  spoil(3, 15'000);
+  spoil(4, 0);
+  EXPECT_EQ(rotate(2), "2345");
+  EXPECT_EQ(series.look().corrupt, (std::vector{path(4), path(3)}));
+  EXPECT_EQ(series.look().good_count, 2U);
+  make(6);
+  EXPECT_EQ(rotate(2), "456") << "backup 4 may belong to another store";
+}
+
+TEST_F(backup_series_test, removes_no_complete_backup_before_verification) {
+  make(1);
+  make(2);
+  series.scan(now);
+  series.verify_next(now, [](auto, auto) { return false; });
+  ASSERT_TRUE(series.prune(1));
+  EXPECT_EQ(series.look().good_count, 2U);
+  EXPECT_EQ(rotate(1), "2");
+  series.expire(now + 1);
+  EXPECT_TRUE(series.has_unverified());
+}
+
+TEST_F(backup_series_test, reports_each_loss_once_but_not_its_own_removals) {
+  for (int i : {1, 2, 3})
+    make(i);
+  EXPECT_EQ(rotate(2), "23");
+  std::filesystem::remove_all(path(3));
+  std::filesystem::resize_file(copy_store_path(path(2)), 0);
+  auto losses = series.scan(now);
+  ASSERT_EQ(losses.size(), 2U);
+  EXPECT_EQ(losses[0].path, path(3));
+  EXPECT_EQ(losses[0].damage, "");
+  EXPECT_NE(losses[1].damage, "");
+  EXPECT_EQ(series.look().good, 0);
+  EXPECT_FALSE(series.verify_next(now, go_on));
+  EXPECT_TRUE(series.scan(now).empty());
+  series.expect(path(4), 4);
+  EXPECT_EQ(series.scan(now).size(), 1U);
+}
+
+TEST_F(backup_series_test, removes_a_backup_with_secrets_in_subdirectories) {
+  const test::temp_folder data;
+  std::filesystem::create_directories(data / "a/b");
+  std::ofstream{data / "a/b/hook"} << "signing";
+  make(1);
+  make(2);
+  ASSERT_TRUE(save_secrets(data.path(), {data / "a/b/hook"}, path(1)));
+  ASSERT_TRUE(std::filesystem::exists(path(1) + "/a/b/hook"));
+  EXPECT_EQ(rotate(1), "2");
+}
+
+} // namespace jindou::storage
