@@ -39,7 +39,7 @@ configuration:
   --SECTION.KEY=VALUE  Set one option. This overrides the file.
 
 commands (each one exits instead of running a node):
-  --check-config       Check the configuration file and the arguments.
+  --check-config       Check the options and the files that they name.
   --dump-config        Print the resulting value of every option, in the format
                        of a configuration file.
   --manual             Print a configuration file with the description and the

@@ -150,26 +150,48 @@ verdict check_section(const option_sections::backup& x) {
   return {};
 }
 
+/// True if a listener on `wide` also takes the connections to `other`.
+bool covers(const address& wide, const address& other) {
+  auto is_v4 = other.ip.find(':') == std::string::npos;
+  return wide.port != 0 && wide.port == other.port
+         && (wide.ip == other.ip || wide.ip == "::"
+             || (wide.ip == "0.0.0.0" && is_v4));
+}
+
 verdict distinct_listeners(const options& x) {
   auto all = addresses_to_listen_at(x);
   for (std::size_t i = 0; i < all.size(); ++i)
-    for (std::size_t j = 0; j < i; ++j)
-      if (all[i].second == all[j].second && !all[i].second.empty()
-          && parse_address(all[i].second)->port != 0)
+    for (std::size_t j = 0; j < i; ++j) {
+      auto one = parse_address(all[i].second);
+      auto other = parse_address(all[j].second);
+      if (one && other && (covers(*one, *other) || covers(*other, *one)))
         return about(std::string{all[i].first},
                      "must differ from " + std::string{all[j].first});
+    }
+  return {};
+}
+
+/// Returns the address of the cluster port, or "" on a single node.
+std::string cluster_listener(const options& x) {
+  for (const auto& member : peer::configured_members(x))
+    if (member.node == x.node.id)
+      return x.cluster.listen_addr.empty() ? peer::to_string(member)
+                                           : x.cluster.listen_addr;
   return {};
 }
 
 } // namespace
 
 listen_addresses addresses_to_listen_at(const options& x) {
-  return {{{"gateway.tcp-addr", x.gateway.tcp_addr},
-           {"gateway.ws-addr", x.gateway.ws_addr},
-           {"gateway.tls-addr", x.gateway.tls_addr},
-           {"gateway.wss-addr", x.gateway.wss_addr},
-           {"http.addr", x.http.addr},
-           {"monitor.addr", x.monitor.addr}}};
+  return {
+    {{"gateway.tcp-addr", x.gateway.tcp_addr},
+     {"gateway.ws-addr", x.gateway.ws_addr},
+     {"gateway.tls-addr", x.gateway.tls_addr},
+     {"gateway.wss-addr", x.gateway.wss_addr},
+     {"http.addr", x.http.addr},
+     {"monitor.addr", x.monitor.addr},
+     {x.cluster.listen_addr.empty() ? "cluster.members" : "cluster.listen-addr",
+      cluster_listener(x)}}};
 }
 
 std::string to_string(const config_error& x) {

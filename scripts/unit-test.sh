@@ -87,6 +87,12 @@ await_other "$before"
 systemctl stop jindou-node
 [ "$(systemctl show -p Result --value jindou-node)" = success ]
 
+# A wrong configuration fails the start, and the unit does not retry it.
+printf '\n[rates]\nuser = 1\n' >>/etc/jindou/node.conf
+if systemctl start jindou-node; then false; fi
+[ "$(systemctl show -p ActiveState --value jindou-node)" = failed ]
+cp /var/tmp/good.conf /etc/jindou/node.conf
+
 # An upgrade restarts it, a removal stops it and leaves the messages.
 systemctl start jindou-node
 before=$(pid)

@@ -2,13 +2,12 @@
 
 #include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/net/address_list.hpp"
-#include "actors/net/tls_context.hpp"
-#include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"
 #include "apps/node/start/start_advice.hpp"
+#include "apps/node/start/start_check.hpp"
 #include "configs/command_line.hpp"
 #include "configs/log_format.hpp"
 #include "configs/logging.hpp"
@@ -25,7 +24,6 @@
 #include <optional>
 #include <sys/stat.h>
 #include <thread>
-#include <unistd.h>
 #include <variant>
 
 namespace jindou::app {
@@ -41,49 +39,10 @@ void warn(const std::string& text) {
   std::fprintf(stderr, "warning: %s\n", visible(text).c_str());
 }
 
-/// True if one of `files` is a systemd credential that cannot be read now.
-/// Prints a warning in that case. systemd provides credentials only when it
-/// starts the unit, so a configuration check before a restart or during a
-/// reload cannot read them.
-bool has_unseen_credential(std::initializer_list<std::string> files) {
-  auto* found = std::ranges::find_if(files, [](const std::string& x) {
-    return x.starts_with("/run/credentials/") && access(x.c_str(), R_OK) != 0;
-  });
-  if (found != files.end())
-    warn("the credential '" + *found
-         + "' is not checked, because systemd provides it only when it starts "
-           "the unit");
-  return found != files.end();
-}
-
-result<void, configs::config_error>
-check_certificates(const configs::options& x) {
-  if (!has_unseen_credential({x.cluster.tls_cert_file, x.cluster.tls_key_file,
-                              x.cluster.tls_ca_file})) {
-    auto peers = load_peer_tls(x);
-    if (!peers)
-      return peers.error();
-    if (auto warning = certificate_warning(peers->get()); !warning.empty())
-      warn(warning);
-  }
-  auto& gateway = x.gateway;
-  if ((gateway.tls_addr.empty() && gateway.wss_addr.empty())
-      || has_unseen_credential({gateway.tls_cert_file, gateway.tls_key_file}))
-    return {};
-  auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);
-  if (!tls)
-    return explained(tls.error(), x);
-  if (auto validity = actors::validity_of(**tls); validity.over)
-    warn("gateway.tls-cert-file: the certificate '" + gateway.tls_cert_file
-         + "' expired on " + validity.until + ", so clients will reject it");
-  return {};
-}
-
 /// Validates the options that the configuration loader cannot check itself: the
 /// proxy addresses and the webhook URLs. `only_checked` is true if the node
-/// will not start. In that case, the function also checks the TLS files and
-/// prints warnings to standard error. A real start loads the TLS files itself,
-/// because a problem with them can be temporary.
+/// will not start. In that case, the function also makes the checks of a start,
+/// and prints warnings to standard error.
 /// Errors: the option and its problem. The loader adds the file and line.
 result<void, configs::config_error> check_further(const configs::options& x,
                                                   bool only_checked) {
@@ -104,7 +63,7 @@ result<void, configs::config_error> check_further(const configs::options& x,
     return {};
   for (auto& warning : option_warnings(x))
     warn(warning);
-  return check_certificates(x);
+  return preview_start(x, warn);
 }
 
 /// Returns the signals that stop the node: SIGTERM and SIGINT.
@@ -244,6 +203,8 @@ private:
   static constexpr int restarts_max = 3;
 
   result<void, start_error> start() {
+    if (auto good = check_before_start(chosen_); !good)
+      return start_error{configs::exit_config, good.error().text};
     auto started = node::start(chosen_);
     if (!started)
       return started.error();

@@ -14,6 +14,12 @@ public:
   ///         `fault::full`, `fault::io`.
   static result<data_folder> open(const std::string& path);
 
+  /// Refers to a directory without creating or locking it. Call only const
+  /// functions on the result.
+  static data_folder unlocked(std::string path) {
+    return data_folder{std::move(path)};
+  }
+
   data_folder(data_folder&& x) noexcept;
   data_folder& operator=(data_folder&& x) noexcept;
   ~data_folder();

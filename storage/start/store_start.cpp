@@ -13,13 +13,13 @@
 #include "storage/start/data_folder.hpp"
 #include "storage/start/first_rows.hpp"
 #include "storage/start/member_check.hpp"
+#include "storage/start/start_checks.hpp"
 #include "storage/start/start_rows.hpp"
 #include "storage/start/tail_scan.hpp"
 #include "storage/start/tombstone_scan.hpp"
 #include "storage/state/formats/block.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <sys/random.h>
 
@@ -76,21 +76,6 @@ result<void> make_store(connection& db, const store_options& x) {
   return {};
 }
 
-result<void> check_identity(connection& db, const store_options& x,
-                            start_report& found) {
-  if (auto done = read_identity(db, found); !done || x.any_owner)
-    return done;
-  if (x.config->node.id != found.node_id)
-    return error{fault::foreign, 0, 0,
-                 "the store belongs to node " + std::to_string(found.node_id)
-                   + ", but node.id is " + std::to_string(x.config->node.id)};
-  if (!x.config->cluster.id.empty() && x.config->cluster.id != found.cluster_id)
-    return error{fault::foreign, 0, 0,
-                 "the store belongs to cluster " + found.cluster_id
-                   + ", but cluster.id is " + x.config->cluster.id};
-  return {};
-}
-
 result<void> bring_up_to_date(connection& db, std::int64_t found,
                               const store_options& x) {
   auto tx = transaction::begin(db);
@@ -124,14 +109,6 @@ result<void> empty_log(connection& db) {
   if (!emptied)
     return emptied.error();
   return emptied->log_frames == 0 ? result<void>{} : db.write_log_again();
-}
-
-error gone(const std::string& path, const std::string& sign) {
-  return {fault::gone, 0, 0,
-          path + " is missing or empty, but " + sign
-            + " shows that a store existed here. Mount its disk, restore a "
-              "backup, or remove "
-            + sign + " to start with an empty store"};
 }
 
 // -- reading ------------------------------------------------------------------
@@ -221,39 +198,6 @@ result<void> count_boot(connection& db, start_report& report) {
   return {};
 }
 
-result<void> check_members(const store_options& x, const start_report& found) {
-  auto why = misfit_of(found, peer::configured_ids(*x.config));
-  if (x.any_owner || why.empty())
-    return {};
-  return error{fault::membership, 0, 0, std::move(why)};
-}
-
-// -- space --------------------------------------------------------------------
-
-/// A new store is not begun where it could not go on, nor in place of one that
-/// was to be restored.
-result<void> check_space(const data_folder& folder, const store_options& x) {
-  std::error_code ignored;
-  if (std::filesystem::exists(folder.restoring_path(), ignored))
-    return error{fault::foreign, 0, 0,
-                 "a restore into this directory was interrupted or failed. Run "
-                 "the restore again, or remove the file store.restoring"};
-  if (folder.has_store() || !x.sign.empty())
-    return {}; // `open_store` says what is missing
-  auto free = folder.free_bytes();
-  if (!free)
-    return free.error();
-  auto wanted
-    = x.config->storage.free_bytes_min + x.config->storage.reserve_bytes;
-  if (x.config->storage.free_bytes_min == 0 || *free >= wanted)
-    return {};
-  return error{fault::full, 0, 0,
-               std::to_string(*free >> 20)
-                 + " MiB are free, but a new store needs "
-                 + std::to_string(wanted >> 20)
-                 + " MiB (storage.free-bytes-min and storage.reserve-bytes)"};
-}
-
 } // namespace
 
 result<std::string> random_name() {
@@ -278,14 +222,14 @@ result<connection> open_store(const std::string& path, const store_options& x,
                               .cache_kib = x.config->storage.cache_kib,
                               .busy_timeout = start_patience});
   if (!db && !is_new && db.error().what == fault::gone)
-    return gone(path, x.sign);
+    return store_gone(path, x.sign);
   if (!db)
     return db;
   auto found = schema::check(*db);
   if (!found)
     return found.error();
   if (*found == 0 && !is_new)
-    return gone(path, x.sign);
+    return store_gone(path, x.sign);
   if (auto done = db->use_wal(); !done)
     return done.error();
   if (x.pages_max != 0)

@@ -36,8 +36,14 @@ TEST(service_test, said_that_a_faulty_file_was_reloaded) {
   EXPECT_TRUE(ends_with(first, file));
 }
 
-TEST(service_test, checks_the_file_before_a_start_as_before_a_reload) {
-  EXPECT_EQ(setting("ExecStartPre"), setting("ExecReload"));
+TEST(service_test, restarted_for_ever_with_a_wrong_configuration) {
+  EXPECT_EQ(setting("ExecStartPre"), "") << "its exit code prevents no restart";
+  EXPECT_TRUE(contains(setting("RestartPreventExitStatus"), "78"));
+  // The limit applies only if this many starts fit into the interval.
+  ASSERT_EQ(setting("StartLimitIntervalSec"), "2h");
+  EXPECT_LT(std::stoi(setting("StartLimitBurst"))
+              * std::stoi(setting("RestartSec")),
+            2 * 3'600);
 }
 
 } // namespace

@@ -70,10 +70,11 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   auto store_options = store_options_of(config);
   auto store = storage::log_store::open(store_options, *report);
   if (!store)
-    return store_fault(store_options.dir, store.error());
+    return open_fault(store_options.dir, store.error());
   std::unique_ptr<local_replicas> x{new local_replicas};
-  x->peers_ = std::move(peers);
-  x->listener_ = std::move(listener);
+  x->peers_ = std::move(others.peers);
+  x->listener_ = std::move(others.listener);
+  x->memory_ = std::move(others.memory);
   x->node_ = report->node_id;
   x->boot_ = report->boot_id;
   x->ids_ = std::make_shared<id_generator>(x->node_, newest_log_time(*report));

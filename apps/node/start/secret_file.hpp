@@ -19,8 +19,8 @@ struct secret_file {
 
 /// Returns the secret from its file. If the file does not exist, creates it
 /// with a random secret, readable only by its owner.
-/// Errors: exit code 78 if the content is invalid or other users can access the
-/// file, and exit code 1 if a system call fails.
+/// Errors: exit code 78 if the content is invalid or users outside the file's
+/// group can access it, and exit code 1 if a system call fails.
 result<std::string, start_error> secret_of(const secret_file& x);
 
 /// Returns 24 random bytes as hex, or "" if the random number generator fails.

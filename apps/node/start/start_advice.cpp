@@ -19,9 +19,8 @@ std::string errno_words(int error) {
 /// Returns the name of the option whose address appears in the "cannot listen"
 /// error `why`, or "" for any other error.
 std::string listener_in(const std::string& why, const configs::options& x) {
-  for (auto [key, address] : configs::addresses_to_listen_at(x))
-    if (!address.empty()
-        && why.starts_with("cannot listen on " + std::string{address}))
+  for (const auto& [key, address] : configs::addresses_to_listen_at(x))
+    if (!address.empty() && why.starts_with("cannot listen on " + address))
       return std::string{key};
   return {};
 }

@@ -79,4 +79,13 @@ start_error store_fault(const std::string& dir, const storage::error& e) {
   return {code_of(e.what), text};
 }
 
+start_error open_fault(const std::string& dir, const storage::error& e) {
+  auto res = store_fault(dir, e);
+  if (e.what == fault::membership
+      || (e.what == fault::foreign
+          && e.context.starts_with("the store belongs")))
+    res.code = configs::exit_config;
+  return res;
+}
+
 } // namespace jindou::app

@@ -66,9 +66,17 @@ TEST_F(secret_file_test, takes_one_that_was_written_by_hand) {
   EXPECT_EQ(*got, "a token");
 }
 
+TEST_F(secret_file_test, rejected_one_that_its_group_can_access) {
+  write("secret\n");
+  for (auto mode : {0440, 0660}) {
+    fs::permissions(path, static_cast<fs::perms>(mode));
+    EXPECT_EQ(refusal(), "taken");
+  }
+}
+
 TEST_F(secret_file_test, refuses_one_that_others_can_read) {
   write("secret\n");
-  fs::permissions(path, fs::perms::group_read, fs::perm_options::add);
+  fs::permissions(path, fs::perms::others_read, fs::perm_options::add);
   EXPECT_NE(refusal().find("chmod 600"), std::string::npos);
 }
 
