@@ -1,9 +1,8 @@
 #include "configs/node_config.hpp"
 
+#include "configs/resources.hpp"
 #include "messages/basics/errc_caf.hpp"
 
-#include <algorithm>
-#include <unistd.h>
 #include <utility>
 
 namespace jindou::configs {
@@ -22,10 +21,7 @@ void node_config::set_scheduler() {
 }
 
 std::size_t scheduler_threads(const option_sections::scheduler& x) {
-  if (x.max_threads > 0)
-    return x.max_threads;
-  return static_cast<std::size_t>(
-    std::max(1L, ::sysconf(_SC_NPROCESSORS_ONLN)));
+  return x.max_threads > 0 ? x.max_threads : own_resources().cores;
 }
 
 } // namespace jindou::configs

@@ -26,7 +26,7 @@ private:
   options chosen_;
 };
 
-/// Returns how many threads run actors: the option, or one per core.
+/// Returns how many threads run actors: the option, or one per usable core.
 std::size_t scheduler_threads(const option_sections::scheduler& x);
 
 } // namespace jindou::configs

@@ -45,6 +45,8 @@ verdict has_files_for_tls(const option_sections::gateway& x) {
 verdict check_section(const option_sections::node& x) {
   if (x.data_dir.empty())
     return about("node.data-dir", "must not be empty");
+  if (x.memory_bytes_max != 0 && x.memory_bytes_max < 64 * option_sections::mib)
+    return about("node.memory-bytes-max", "must be 0 or at least 64M");
   return {};
 }
 

@@ -36,6 +36,8 @@ session_load client_session::load() const {
 void client_session::start() {
   boost::system::error_code ec; // a socket that is gone shows at its first read
   socket_->set_option(asio::ip::tcp::no_delay{true}, ec);
+  if (loop_->options().memory->note(0) == memory_gate::level::critical)
+    return shed();
   loop_->watch(self());
   follow(handshake_->start());
 }
@@ -68,9 +70,17 @@ void client_session::on_readable() {
   loop_->stats().add(counter::bytes_in, x.bytes);
   if (ending)
     return arm_read(); // only to see the end
+  auto memory = loop_->options().memory->note(x.bytes);
   if (handshake_)
-    return follow(handshake_->take(buffer.first(x.bytes)));
-  auto reaction = link_.input.add(buffer.first(x.bytes), last_input_ms_);
+    follow(handshake_->take(buffer.first(x.bytes)));
+  else
+    take_input(buffer.first(x.bytes));
+  if (memory == memory_gate::level::critical && holds_large_input())
+    shed();
+}
+
+void client_session::take_input(std::span<std::byte> bytes) {
+  auto reaction = link_.input.add(bytes, last_input_ms_);
   bulk_
     = phase_ == phase::open
       && (pace_.is_often(last_input_ms_) || link_.input.is_backlog(version_));
@@ -334,58 +344,6 @@ void client_session::shut() {
   loop_->forget(*this);
   on_closed();
   loop_->state().gate.leave(link_.counted); // last: `gateway::join` waits
-}
-
-// -- time limits --------------------------------------------------------------
-
-bool client_session::sweep(std::int64_t now_ms) {
-  auto grace = loop_->options().close_grace.count();
-  auto over = now_ms >= deadline_ms_;
-  if (phase_ == phase::open) {
-    leaving_&& over ? wind_up() : sweep_open(now_ms);
-    return leaving_ && phase_ == phase::open;
-  }
-  if (handshake_) {
-    sweep_handshake(now_ms);
-  } else if (over && phase_ == phase::connecting && !identity()) {
-    deadline_ms_ = now_ms + grace; // says it once
-    refuse_login(errc::unknown);
-  } else if (now_ms >= deadline_ms_ + (phase_ == phase::draining ? 0 : grace)) {
-    shut(); // its user failed before the CONNACK, or it does not read or end
-  } else if (over && phase_ == phase::closing) {
-    end_now();
-  }
-  return phase_ != phase::closed;
-}
-
-/// Has a last look at the socket: a node that is short of processor time comes
-/// late itself, and what has arrived counts.
-void client_session::sweep_handshake(std::int64_t now_ms) {
-  if (now_ms < handshake_->deadline_ms())
-    return;
-  auto before = handshake_->reached();
-  on_readable();
-  if (handshake_ && handshake_->reached() == before)
-    time_out("login timeout");
-}
-
-void client_session::sweep_open(std::int64_t now_ms) {
-  if (!window_.is_waiting() && !in_line_
-      && now_ms - last_input_ms_ > whole_ms(loop_->config().conn_idle_time))
-    return time_out("idle timeout");
-  auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
-  if (link_.transport.websocket && quiet_ms > 0
-      && now_ms - last_output_ms_ >= quiet_ms
-      && !link_.stream.has_unwritten()) {
-    byte_vector ping; // or a proxy in between takes the connection for dead
-    websocket::append_control(websocket::opcode::ping, {}, ping);
-    say(std::move(ping));
-  }
-}
-
-void client_session::time_out(std::string_view why) {
-  loop_->complain(counter::connections_timed_out, link_.transport, why);
-  shut();
 }
 
 } // namespace jindou::actors

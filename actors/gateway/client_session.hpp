@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string_view>
 
 namespace jindou::actors {
@@ -77,6 +78,7 @@ private:
 
   void arm_read();
   void on_readable();
+  void take_input(std::span<std::byte> bytes);
   void on_no_bytes(byte_stream::verdict why);
   void follow(client_handshake::step x);
   void react(client_input::reaction x);
@@ -94,6 +96,8 @@ private:
   void wind_up();
   void end_now();
   void drop_backlog();
+  bool holds_large_input() const;
+  void shed();
   void finish();
   void sweep_handshake(std::int64_t now_ms);
   void sweep_open(std::int64_t now_ms);

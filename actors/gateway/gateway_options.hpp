@@ -6,6 +6,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/user.hpp"
@@ -44,6 +45,8 @@ struct gateway_options {
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  /// Decides whether the node has memory for more load.
+  memory_gate_ptr memory = std::make_shared<memory_gate>();
 };
 
 } // namespace jindou::actors

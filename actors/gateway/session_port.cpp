@@ -12,9 +12,6 @@ namespace jindou::actors {
 
 namespace {
 
-/// The maximum number of queued bytes for a client that has not logged in.
-constexpr std::size_t before_login_bytes_max = 16 << 10;
-
 /// Returns the SENDACK for a SEND that did not reach the user actor.
 wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
                                wire::reason why) {
@@ -24,6 +21,13 @@ wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
   ack.client_seq = f.client_seq;
   ack.reason = static_cast<std::uint8_t>(why);
   return ack;
+}
+
+/// True for an event that takes memory for longer than its own handling.
+bool adds_load(const user_event& x) {
+  return std::holds_alternative<wire::send_frame>(x)
+         || std::holds_alternative<sub_request>(x)
+         || std::holds_alternative<connect_request>(x);
 }
 
 } // namespace
@@ -207,77 +211,6 @@ void session_port::queue_last_frames(guard_type guard, shared_bytes frames,
   wake_io_thread(std::move(guard));
 }
 
-// -- to the client ------------------------------------------------------------
-
-session_port::requested_actions
-session_port::take(std::vector<shared_bytes>& to) {
-  std::unique_lock guard{mx_};
-  outbox_.take(to);
-  auto res = std::exchange(actions_, {});
-  // If a session is kicked while its CONNACK waits for other nodes, postpone
-  // the close. The client then gets the CONNACK before the DISCONNECT.
-  if (!outbox_.is_open() && !ending_)
-    actions_.close_after = std::exchange(res.close_after, std::nullopt);
-  // After an overflow, also drop the frames that wait for the CONNACK.
-  if (res.overflow)
-    outbox_.drop_waiting();
-  guard.unlock();
-  if (res.refused != errc::none)
-    loop_->complain(transport().remote_address, "login failed", res.refused,
-                    uid_);
-  if (res.complaint != errc::none)
-    loop_->complain(transport().remote_address, "invalid SEND", res.complaint,
-                    uid_);
-  return res;
-}
-
-void session_port::take_last(std::vector<shared_bytes>& to) {
-  std::lock_guard guard{mx_};
-  ending_ = true;
-  outbox_.take(to);
-}
-
-bool session_port::bypass(const shared_bytes& block) {
-  std::unique_lock guard{mx_};
-  auto most = loop_->config().outbox_bytes_max;
-  if (!has_identity_)
-    most = std::min(most, before_login_bytes_max);
-  auto too_much = outbox_.weight() + block.size() > most;
-  // If the outbox is full and holds a DISCONNECT, drop only the new bytes, so
-  // that the client still receives the DISCONNECT.
-  if (too_much && queued_last_)
-    return false;
-  outbox_.bypass(block);
-  // The outbox overflows here if a client sends pings but never reads pongs.
-  if (too_much && !ending_)
-    overflow(std::move(guard));
-  return true;
-}
-
-void session_port::written(std::size_t bytes, std::size_t blocks) {
-  std::lock_guard guard{mx_};
-  outbox_.written(bytes, blocks);
-}
-
-void session_port::begin_end(bool serve_on, bool drop_waiting) {
-  std::lock_guard guard{mx_};
-  ending_ = !serve_on || actions_.overflow;
-  if (drop_waiting)
-    outbox_.drop_waiting();
-}
-
-void session_port::on_closed() {
-  std::unique_lock guard{mx_};
-  ending_ = true;
-  outbox_ = {};
-  unacked_ = unacked{};
-  guard.unlock();
-  if (has_identity_)
-    loop_->options().traces->note(trace_event::closed, id_, uid_);
-  if (asked_user_)
-    report_closed();
-}
-
 // -- to the user actor --------------------------------------------------------
 
 bool session_port::ask_login(client_input::parsed_connect x) {
@@ -327,6 +260,11 @@ void session_port::deliver(user_batch x, std::int64_t read_us) {
       static_cast<session_port&>(*batch.from).on_failure(batch, outcome);
   };
   loop_->options().traces->read(id_, x, read_us);
+  if (loop_->options().memory->last() != memory_gate::level::normal
+      && std::ranges::any_of(x.events, adds_load)) {
+    loop_->stats().add(counter::memory_rejections);
+    return on_failure(x, errc::busy);
+  }
   loop_->options().deliver(
     std::make_shared<user_delivery>(std::move(x), events, answer));
 }

@@ -51,6 +51,8 @@ void sweeper_state::start(sweeper_options options) {
 template <class Directory>
 void sweeper_state::sweep(const Directory& dir, std::string_view pool,
                           std::chrono::nanoseconds idle_time, bool remind_all) {
+  if (options_.memory->last() != memory_gate::level::normal)
+    idle_time = passing_time;
   dir.for_each([&](const std::string& key, const auto& ref) {
     auto quiet = now_ns_ - ref.lease->last_active_ns.load();
     auto waits = ref.lease->depth() > 0;
@@ -87,6 +89,7 @@ void sweeper_state::on_tick() {
     next_scan_ns_
       = now_ns_ + options_.config->message_retry.scan_interval.count();
   overdue_.clear();
+  options_.memory->measure();
   sweep(*options_.users, "user", options_.config->user.idle_time, scan);
   sweep(*options_.channels, "channel", options_.config->channel.idle_time,
         false);

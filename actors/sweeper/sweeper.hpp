@@ -5,6 +5,7 @@
 #include "actors/push/pusher_pool.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/options.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -28,6 +29,8 @@ struct sweeper_options {
   metrics_ptr stats;
   /// Looks at the metrics now and then; may be null.
   std::shared_ptr<inspection::watch> watching = nullptr;
+  /// Is measured at each tick. Idle actors leave early if memory is low.
+  memory_gate_ptr memory = std::make_shared<memory_gate>();
 };
 
 class sweeper_state {

@@ -1,4 +1,5 @@
 #include "apps/node/node_impl.hpp"
+#include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
@@ -50,7 +51,7 @@ using namespace std::chrono_literals;
 // -- start --------------------------------------------------------------------
 
 result<void, start_error> node::impl::build() {
-  look_at_open_files();
+  look_at_resources();
   if (auto ok = open_store(); !ok)
     return ok;
   if (peers_)
@@ -73,7 +74,12 @@ result<void, start_error> node::impl::build() {
   return {};
 }
 
-void node::impl::look_at_open_files() {
+void node::impl::look_at_resources() {
+  memory_ = make_memory_gate(configs::memory_limit(*config_));
+  spdlog::info("[node-resources] node runs its actors on {} threads and may "
+               "use {} MiB of memory",
+               configs::scheduler_threads(config_->scheduler),
+               memory_->limit() >> 20);
   open_files_ = raise_open_files();
   if (config_->gateway.connections_max > client_files(open_files_))
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
@@ -85,8 +91,8 @@ void node::impl::look_at_open_files() {
 
 result<void, start_error> node::impl::open_store() {
   system_ = std::make_unique<caf::actor_system>(caf_config_);
-  auto replicas
-    = local_replicas::open(*system_, config_, stats_, peers_, change_router_);
+  auto replicas = local_replicas::open(*system_, config_, stats_,
+                                       {peers_, change_router_, memory_});
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
@@ -201,7 +207,8 @@ node::request node::impl::poll() {
   return requested_;
 }
 
-void node::impl::reload(const configs::options& fresh) {
+void node::impl::reload(const configs::options& given) {
+  auto fresh = configs::fitted_to_memory(given, memory_->limit());
   for (auto& x : configs::changes(*config_, fresh)) {
     if (x.live)
       spdlog::info("[option-changed] node now uses {} = {}, was {}", x.name,

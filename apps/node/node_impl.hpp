@@ -21,6 +21,7 @@
 #include "apps/node/wiring/proposer.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
+#include "configs/resources.hpp"
 #include "configs/version.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/type_ids.hpp"
@@ -38,7 +39,9 @@ namespace jindou::app {
 class node::impl final : public node_core {
 public:
   explicit impl(const configs::options& chosen)
-      : node_core(chosen), caf_config_(chosen) {
+      : node_core(
+        configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
+        caf_config_(chosen) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
 
@@ -51,7 +54,7 @@ public:
   void announce() const;
   std::string ports() const;
   request poll();
-  void reload(const configs::options& fresh);
+  void reload(const configs::options& given);
   bool lives();
   std::string not_ready() const;
 
@@ -83,7 +86,7 @@ private:
   void add_gauges();
   void add_known_gauges();
   void add_pool_gauges();
-  void look_at_open_files();
+  void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
   bool serves_with_peers() const;
   bool wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;

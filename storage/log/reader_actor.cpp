@@ -72,12 +72,21 @@ jindou::result<history> reader_state::read(const read_rows& x) {
   JINDOU_ASSERT(x.positions.size() == x.seqs.size());
   if (x.positions.size() > limits::history_rows_max)
     return errc::too_large;
-  auto bytes = limits::history_bytes_max;
+  auto& memory = *options_.memory;
+  if (memory.last() != memory_gate::level::normal) {
+    options_.counters->add(counter::memory_rejections);
+    return errc::busy;
+  }
+  auto bytes = scaled_to_memory(limits::history_bytes_max, memory.limit());
   for (auto& m : x.request->so_far.messages)
     bytes -= std::min(bytes, m.record.size());
   auto records = options_.store->records(x.positions, bytes);
   if (!records)
     return errc_of(records.error());
+  std::size_t read_bytes = 0;
+  for (const auto& one : *records)
+    read_bytes += one.size();
+  memory.note(read_bytes);
   auto res = history_of(x.request->range.channel, x.seqs, *records);
   res.last_seq = x.last_seq;
   res.own_seq = x.own_seq;

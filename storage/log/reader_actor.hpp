@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/actors.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "storage/log/reader.hpp"
 #include "storage/start/damage_list.hpp"
@@ -22,6 +23,8 @@ struct reader_options {
   std::function<void(const error&)> fatal;
   /// Where damaged messages are named.
   std::shared_ptr<damage_list> damage = std::make_shared<damage_list>();
+  /// Decides whether the node has memory for more load.
+  memory_gate_ptr memory = std::make_shared<memory_gate>();
 };
 
 /// Memory of a READER.

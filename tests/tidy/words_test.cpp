@@ -105,6 +105,8 @@ const std::vector<exception> exceptions{
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",
    "io threads count connections together"},
+  {"messages/memory_gate.hpp", "std::mutex",
+   "the threads that read input take turns to measure the memory"},
   {"actors/gateway/io_loop.hpp", "std::mutex",
    "users and pushers name sessions that the io thread flushes"},
   {"apps/move/api_client.cpp", "sleep_for",

@@ -25,7 +25,7 @@ struct member::parts final : app::node_core {
   parts(process& in, const member_options& options)
       : node_core(options.config), life(in), broken(options.broken) {
     auto opened = app::local_replicas::open(in.system(), config_, stats_,
-                                            peers_, change_router_);
+                                            {peers_, change_router_});
     if (!opened)
       throw std::runtime_error{opened.error().text};
     replicas_ = *std::move(opened);

@@ -161,13 +161,18 @@ waiting<bool> http_connection::serve_one() {
   if (what.handler) {
     if (what.open && !is_small_body())
       co_return co_await write_status(413);
-    ec = co_await read_body();
+    auto gated = port_ == http_port::api && !what.open;
+    ec = co_await read_body(gated);
+    if (ec == asio::error::no_memory)
+      co_return co_await write(reject_for_memory(), false);
     if (ec)
       co_return co_await refuse(ec);
     unwatch();
     receiving_ = false;
     asked.body = parser_->get().body();
     what.answer = co_await what.handler(asked);
+    if (gated && !can_keep(what.answer))
+      what.answer = reject_for_memory();
   }
   // An unread body would be taken for the next request.
   auto keep = parser_->keep_alive() && parser_->is_done();
@@ -201,8 +206,10 @@ waiting<http_connection::error_code> http_connection::read_head() {
   co_return ec;
 }
 
-waiting<http_connection::error_code> http_connection::read_body() {
+waiting<http_connection::error_code> http_connection::read_body(bool gated) {
   error_code ec;
+  if (gated && lacks_memory())
+    co_return asio::error::no_memory;
   if (parser_->is_done())
     co_return ec;
   watch(shared_.options.times.body);
@@ -215,6 +222,8 @@ waiting<http_connection::error_code> http_connection::read_body() {
     ec = parse_buffer();
     if (ec == wire_http::error::need_more)
       ec = co_await read_some(beast::read_size(buffer_, buffer_bytes_max));
+    if (!ec && gated && lacks_memory())
+      co_return asio::error::no_memory;
   }
   co_return ec;
 }

@@ -67,13 +67,18 @@ private:
   waiting<bool> wait_for_request();
   waiting<bool> serve_one();
   waiting<error_code> read_head();
-  waiting<error_code> read_body();
+  /// If `gated`, the read ends with `no_memory` while memory is low.
+  /// Probes, metrics and backups are not gated.
+  waiting<error_code> read_body(bool gated);
   waiting<error_code> read_some(std::size_t bytes_max);
   error_code parse_buffer();
   http_request request() const;
   bool is_small_body();
 
   // -- answers ----------------------------------------------------------------
+  bool lacks_memory() const;
+  bool can_keep(const http_answer& answer) const;
+  http_answer reject_for_memory();
   std::string head_of(const http_answer& answer, bool keep_alive) const;
   void note_refusal(const http_answer& answer);
   waiting<bool> write(http_answer answer, bool keep_alive);

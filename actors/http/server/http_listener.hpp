@@ -2,6 +2,7 @@
 
 #include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 
@@ -43,6 +44,8 @@ struct server_options {
   std::size_t connections_max = 1'024;
   time_limits times;
   metrics_ptr counters;
+  /// Decides whether the node has memory for more load.
+  memory_gate_ptr memory = std::make_shared<memory_gate>();
 };
 
 /// The HTTP side of a node: two ports and the one thread that serves them.

@@ -2,6 +2,7 @@
 
 #include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
+#include "configs/resources.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
@@ -18,7 +19,6 @@
 #include <future>
 #include <optional>
 #include <string>
-#include <unistd.h>
 
 namespace jindou::app {
 
@@ -66,12 +66,12 @@ void print_checksum(const storage::result<storage::copy_manifest>& x,
 }
 
 /// Speeds up the store check by loading a file into the kernel's page cache, up
-/// to half the size of the physical memory. SQLite checks single pages from the
+/// to half of the memory that it may use. SQLite checks single pages from the
 /// end of the file backwards, which is much slower than sequential reads. Read
 /// errors are ignored here, because SQLite reports them.
 void read_ahead(storage::plain_file& file) {
   auto left
-    = std::int64_t{::sysconf(_SC_PHYS_PAGES)} / 2 * ::sysconf(_SC_PAGESIZE);
+    = static_cast<std::int64_t>(configs::own_resources().memory_bytes / 2);
   for (byte_vector chunk(256 << 10); left > 0; left -= std::ssize(chunk))
     if (auto n = file.read(chunk); !n || *n == 0)
       return;

@@ -166,6 +166,15 @@ void node::impl::add_gauges() {
       "Number of open client connections on this node, including those that "
       "have not logged in.",
       "", [=, this] { return as_double(gateway_->connection_count()); });
+  add("jindou_memory_limit_bytes",
+      "Bytes of memory that the node may use: the lowest of "
+      "node.memory-bytes-max, the limit of its cgroup and the memory of the "
+      "machine.",
+      "", [=, this] { return as_double(memory_->limit()); });
+  add("jindou_memory_used_bytes",
+      "Bytes of memory that count toward jindou_memory_limit_bytes, without "
+      "the page cache. The node rejects load before it reaches the limit.",
+      "", [=, this] { return as_double(memory_->used()); });
   add("jindou_recv_bytes",
       "Bytes of memory held by messages that wait to be sent to clients or "
       "wait for a RECVACK.",

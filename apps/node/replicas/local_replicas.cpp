@@ -63,9 +63,7 @@ health_of(const storage::start_report& found) {
 
 result<std::unique_ptr<local_replicas>, start_error>
 local_replicas::open(caf::actor_system& system, const shared_options& config,
-                     metrics_ptr stats,
-                     std::shared_ptr<cluster::link::transport_port> peers,
-                     std::shared_ptr<applied_listener> listener) {
+                     metrics_ptr stats, replica_neighbours others) {
   auto report = std::make_shared<storage::start_report>();
   auto store_options = store_options_of(config);
   auto store = storage::log_store::open(store_options, *report);
@@ -119,7 +117,7 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
       spawn_detached(system, storage::reading,
                      storage::reader_options{
                        std::make_shared<storage::reader>(*std::move(reader)),
-                       stats, store_failed, damage_}));
+                       stats, store_failed, damage_, memory_}));
   }
   if (peers_) {
     auto spawned = spawn_snapshot_reader(system, store_options);

@@ -10,6 +10,7 @@
 #include "messages/basics/id_generator.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/applied_listener.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
@@ -37,6 +38,14 @@ struct host_requests {
   std::atomic<bool> removed{false};
 };
 
+/// The other parts of the node that the replicas use.
+struct replica_neighbours {
+  /// Null on a single node.
+  std::shared_ptr<cluster::link::transport_port> peers = nullptr;
+  std::shared_ptr<applied_listener> listener = nullptr;
+  memory_gate_ptr memory = std::make_shared<memory_gate>();
+};
+
 /// The replicas of this node: store, log writer, readers, applier
 /// and raft host, introduced to each other.
 class local_replicas {
@@ -44,8 +53,7 @@ public:
   /// Opens the data directory and spawns all. A node alone settles, too.
   static result<std::unique_ptr<local_replicas>, start_error>
   open(caf::actor_system& system, const shared_options& config,
-       metrics_ptr stats, std::shared_ptr<cluster::link::transport_port> peers,
-       std::shared_ptr<applied_listener> listener = nullptr);
+       metrics_ptr stats, replica_neighbours others);
 
   /// Waits for what needs no other node, and gives a new cluster its slots.
   result<void, start_error> settle(caf::actor_system& system,
@@ -155,6 +163,7 @@ private:
   /// Null on a node alone.
   std::shared_ptr<cluster::link::transport_port> peers_;
   std::shared_ptr<applied_listener> listener_;
+  memory_gate_ptr memory_;
   std::shared_ptr<cluster::host_port> host_port_;
   std::shared_ptr<host_requests> requests_ = std::make_shared<host_requests>();
   cluster::link::handshake first_handshake_;

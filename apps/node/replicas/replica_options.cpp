@@ -3,6 +3,8 @@
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "cluster/slot_table.hpp"
+#include "configs/resources.hpp"
+#include "messages/memory_gate.hpp"
 #include "storage/log/log_writer.hpp"
 
 #include <spdlog/spdlog.h>
@@ -44,6 +46,8 @@ storage::store_options store_options_of(const shared_options& config) {
   storage::store_options x;
   x.config = config;
   x.dir = config->node.data_dir;
+  x.reader_cache_kib = static_cast<std::uint32_t>(
+    scaled_to_memory(x.reader_cache_kib, configs::memory_limit(*config)));
   return x;
 }
 
@@ -99,6 +103,10 @@ applier_options_of(const shared_options& config,
   storage::applier_options x;
   x.config = config;
   x.state.path = config->node.data_dir + "/store.db";
+  auto memory = configs::memory_limit(*config);
+  x.state.cache_kib
+    = static_cast<std::uint32_t>(scaled_to_memory(x.state.cache_kib, memory));
+  x.state.clean_bytes_max = scaled_to_memory(x.state.clean_bytes_max, memory);
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
   x.cache_validity = std::move(versions);
@@ -113,6 +121,11 @@ cluster::raft_host_options host_options_of(
   cluster::raft_host_options x;
   x.groups = restored_groups(report);
   x.limits.window = window_of(*config);
+  // Half of the limit must still hold the flushes that can be under way.
+  x.limits.unapplied_bytes_max
+    = std::max(scaled_to_memory(x.limits.unapplied_bytes_max,
+                                configs::memory_limit(*config)),
+               2 * limits::flushes_in_flight_max * limits::flush_bytes_max);
   x.limits.level = newest_feature_level;
   x.metrics = std::move(stats);
   x.fatal = host_failed;

@@ -21,6 +21,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };
   x.stats = stats_;
+  x.memory = memory_;
   x.traces = traces_;
   return x;
 }
@@ -185,6 +186,7 @@ actors::http::http_options node::impl::http_options_of() {
   if (config_->demo.on)
     x.demo_folder = find_demo();
   x.counters = stats_;
+  x.memory = memory_;
   x.traces = traces_;
   x.node = node_functions_of();
   if (member_)

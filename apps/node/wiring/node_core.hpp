@@ -11,6 +11,7 @@
 #include "apps/node/cluster/member_presence.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "cluster/link/transport_port.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <cstdint>
@@ -43,6 +44,8 @@ protected:
   shared_options config_;
   std::string token_;
   metrics_ptr stats_ = std::make_shared<metrics>();
+  /// Has no limit in a simulation, whose nodes share one process.
+  memory_gate_ptr memory_ = std::make_shared<memory_gate>();
   actors::traces_ptr traces_
     = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
   // Raises the alerts that warn the operator of problems. Null until the store

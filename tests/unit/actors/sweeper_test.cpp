@@ -1,6 +1,7 @@
 #include "actors/sweeper/sweeper.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/caught_lines.hpp"
+#include "tests/support/fake_memory.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
 namespace jindou::actors {
@@ -23,7 +24,8 @@ protected:
     times.message_retry.scan_interval = 2s;
     times.scheduler.handler_time = 1s;
     aut = sys.spawn(sweeper, sweeper_options{users, channels, pushers,
-                                             shared_options{times}, stats});
+                                             shared_options{times}, stats,
+                                             nullptr, memory.gate()});
     settle();
   }
 
@@ -65,6 +67,7 @@ protected:
   }
 
   test::caught_lines lines;
+  test::fake_memory memory;
   std::shared_ptr<jindou::lease> lease;
   std::shared_ptr<channel_directory> channels
     = make_channel_directory(sys, 100, stats, nullptr);
@@ -101,6 +104,17 @@ TEST_F(sweeper_test, counts_the_next_turn_again) {
   pass(1s);
   EXPECT_EQ(overdue(), 3U);
   EXPECT_EQ(lines.with("[turn-overdue]").size(), 3U);
+}
+
+TEST_F(sweeper_test, removes_idle_actors_early_while_memory_is_low) {
+  call_bob();
+  for (auto mib : {std::uint64_t{0}, test::fake_memory::high_mib}) {
+    memory.use(mib);
+    for (int i = 0; i < 3; ++i)
+      pass(1s);
+    EXPECT_EQ(lease_of("bob") != nullptr, mib == 0);
+  }
+  EXPECT_TRUE(lease_of("ann"));
 }
 
 TEST_F(sweeper_test, watches_pushers_too) {

@@ -1,6 +1,7 @@
 #include "messages/metrics/counter.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "tests/support/actor_fixture.hpp"
+#include "tests/support/fake_memory.hpp"
 #include "tests/support/store_driver.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -32,9 +33,9 @@ protected:
   void ask(std::vector<position> positions, const channel_key& channel,
            reply_ptr<history> answer) {
     auto aut = sys.spawn(
-      reading,
-      reader_options{store, counters,
-                     [this](auto& x) { failures.push_back(x.what); }, damage});
+      reading, reader_options{store, counters,
+                              [this](auto& x) { failures.push_back(x.what); },
+                              damage, memory.gate()});
     auto q = std::make_shared<read_rows>();
     for (std::size_t i = 0; i < positions.size(); ++i)
       q->seqs.push_back(i + 1);
@@ -62,6 +63,7 @@ protected:
   std::shared_ptr<reader> store;
   metrics_ptr counters = std::make_shared<metrics>();
   std::vector<fault> failures;
+  test::fake_memory memory;
   std::shared_ptr<damage_list> damage = std::make_shared<damage_list>();
 };
 
@@ -71,6 +73,13 @@ std::string payload(const shared_bytes& rec) {
 }
 
 } // namespace
+
+TEST_F(reader_test, rejects_history_reads_while_memory_is_low) {
+  memory.use(test::fake_memory::high_mib);
+  EXPECT_EQ(ask({1}).error(), errc::busy);
+  memory.use(0);
+  EXPECT_TRUE(ask({1}));
+}
 
 TEST_F(reader_test, returns_records_in_the_order_asked) {
   std::vector<position> wanted{3, 1};

@@ -155,7 +155,8 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
                           const element& x, const history& found,
                           std::string& out) {
   auto show = x.show;
-  if (out.size() > messages_bytes_max)
+  if (out.size()
+      > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
   auto shown = std::span{found.messages}.last(
     std::min<std::size_t>(show.count, found.messages.size()));

@@ -1,0 +1,85 @@
+// The limits of time and memory after which a `client_session` is closed.
+
+#include "actors/gateway/client_session.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// The unparsed input that a connection may keep while memory is low. It is
+/// about as much as an idle user takes.
+constexpr std::size_t low_memory_input_bytes = 4 << 10;
+
+/// After this time without input, an incomplete frame counts as stalled.
+constexpr std::int64_t stalled_input_ms = 5'000;
+
+} // namespace
+
+bool client_session::holds_large_input() const {
+  return link_.input.size() > low_memory_input_bytes;
+}
+
+/// Closes the connection to free its memory. The client connects again.
+void client_session::shed() {
+  loop_->complain(counter::memory_rejections, link_.transport,
+                  "the node is low on memory");
+  shut();
+}
+
+bool client_session::sweep(std::int64_t now_ms) {
+  auto grace = loop_->options().close_grace.count();
+  auto over = now_ms >= deadline_ms_;
+  if (phase_ == phase::open) {
+    leaving_&& over ? wind_up() : sweep_open(now_ms);
+    return leaving_ && phase_ == phase::open;
+  }
+  if (handshake_) {
+    sweep_handshake(now_ms);
+  } else if (over && phase_ == phase::connecting && !identity()) {
+    deadline_ms_ = now_ms + grace; // says it once
+    refuse_login(errc::unknown);
+  } else if (now_ms >= deadline_ms_ + (phase_ == phase::draining ? 0 : grace)) {
+    shut(); // its user failed before the CONNACK, or it does not read or end
+  } else if (over && phase_ == phase::closing) {
+    end_now();
+  }
+  return phase_ != phase::closed;
+}
+
+/// Has a last look at the socket: a node that is short of processor time comes
+/// late itself, and what has arrived counts.
+void client_session::sweep_handshake(std::int64_t now_ms) {
+  if (now_ms < handshake_->deadline_ms())
+    return;
+  auto before = handshake_->reached();
+  on_readable();
+  if (handshake_ && handshake_->reached() == before)
+    time_out("login timeout");
+}
+
+void client_session::sweep_open(std::int64_t now_ms) {
+  if (!window_.is_waiting() && !in_line_
+      && now_ms - last_input_ms_ > whole_ms(loop_->config().conn_idle_time))
+    return time_out("idle timeout");
+  if (loop_->options().memory->last() != memory_gate::level::normal
+      && holds_large_input() && now_ms - last_input_ms_ > stalled_input_ms)
+    return shed();
+  auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
+  if (link_.transport.websocket && quiet_ms > 0
+      && now_ms - last_output_ms_ >= quiet_ms
+      && !link_.stream.has_unwritten()) {
+    byte_vector ping; // or a proxy in between takes the connection for dead
+    websocket::append_control(websocket::opcode::ping, {}, ping);
+    say(std::move(ping));
+  }
+}
+
+void client_session::time_out(std::string_view why) {
+  loop_->complain(counter::connections_timed_out, link_.transport, why);
+  shut();
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,87 @@
+// The functions with which the I/O thread empties the outbox of a
+// `session_port`.
+
+#include "actors/gateway/session_port.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// The maximum number of queued bytes for a client that has not logged in.
+constexpr std::size_t before_login_bytes_max = 16 << 10;
+
+} // namespace
+
+session_port::requested_actions
+session_port::take(std::vector<shared_bytes>& to) {
+  std::unique_lock guard{mx_};
+  outbox_.take(to);
+  auto res = std::exchange(actions_, {});
+  // If a session is kicked while its CONNACK waits for other nodes, postpone
+  // the close. The client then gets the CONNACK before the DISCONNECT.
+  if (!outbox_.is_open() && !ending_)
+    actions_.close_after = std::exchange(res.close_after, std::nullopt);
+  // After an overflow, also drop the frames that wait for the CONNACK.
+  if (res.overflow)
+    outbox_.drop_waiting();
+  guard.unlock();
+  if (res.refused != errc::none)
+    loop_->complain(transport().remote_address, "login failed", res.refused,
+                    uid_);
+  if (res.complaint != errc::none)
+    loop_->complain(transport().remote_address, "invalid SEND", res.complaint,
+                    uid_);
+  return res;
+}
+
+void session_port::take_last(std::vector<shared_bytes>& to) {
+  std::lock_guard guard{mx_};
+  ending_ = true;
+  outbox_.take(to);
+}
+
+bool session_port::bypass(const shared_bytes& block) {
+  std::unique_lock guard{mx_};
+  auto most = loop_->config().outbox_bytes_max;
+  if (!has_identity_)
+    most = std::min(most, before_login_bytes_max);
+  auto too_much = outbox_.weight() + block.size() > most;
+  // If the outbox is full and holds a DISCONNECT, drop only the new bytes, so
+  // that the client still receives the DISCONNECT.
+  if (too_much && queued_last_)
+    return false;
+  outbox_.bypass(block);
+  // The outbox overflows here if a client sends pings but never reads pongs.
+  if (too_much && !ending_)
+    overflow(std::move(guard));
+  return true;
+}
+
+void session_port::written(std::size_t bytes, std::size_t blocks) {
+  std::lock_guard guard{mx_};
+  outbox_.written(bytes, blocks);
+}
+
+void session_port::begin_end(bool serve_on, bool drop_waiting) {
+  std::lock_guard guard{mx_};
+  ending_ = !serve_on || actions_.overflow;
+  if (drop_waiting)
+    outbox_.drop_waiting();
+}
+
+void session_port::on_closed() {
+  std::unique_lock guard{mx_};
+  ending_ = true;
+  outbox_ = {};
+  unacked_ = unacked{};
+  guard.unlock();
+  if (has_identity_)
+    loop_->options().traces->note(trace_event::closed, id_, uid_);
+  if (asked_user_)
+    report_closed();
+}
+
+} // namespace jindou::actors

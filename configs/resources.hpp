@@ -1,0 +1,36 @@
+#pragma once
+
+#include "messages/options.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+namespace jindou::configs {
+
+/// The processor cores and the memory that a process may use.
+struct resources {
+  std::size_t cores = 1;
+  std::uint64_t memory_bytes = 0;
+  /// The directory of the cgroup that sets `memory_bytes`, or "" if none does.
+  std::string memory_group = {};
+};
+
+/// Lowers `machine` to the limits of the process's cgroups (version 1 or 2) and
+/// of their parents. A CPU quota is rounded up to whole cores. Files that are
+/// missing or invalid are ignored.
+/// Shape: `root` is the directory that holds `proc` and `sys`.
+resources within_cgroups(resources machine, const std::string& root);
+
+/// Returns what this process may use, given its CPU affinity and its cgroups.
+/// The values are read at the first call.
+const resources& own_resources();
+
+/// Returns the memory limit of a node with the options `x`, in bytes.
+std::uint64_t memory_limit(const option_values& x);
+
+/// Lowers the options for caches and buffers so that they fit into `limit`
+/// bytes. An option that differs from its default stays as it is.
+option_values fitted_to_memory(option_values x, std::uint64_t limit);
+
+} // namespace jindou::configs

@@ -1,0 +1,89 @@
+#include "configs/options.hpp"
+#include "configs/resources.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+namespace jindou::configs {
+
+namespace {
+
+class resources_test : public testing::Test {
+protected:
+  static constexpr std::uint64_t machine_bytes = 64ULL << 30;
+
+  void write(const std::string& name, const std::string& text) const {
+    const std::filesystem::path path = root / ("sys/fs/cgroup/" + name);
+    std::filesystem::create_directories(path.parent_path());
+    std::ofstream{path} << text << '\n';
+  }
+
+  resources found_in(const std::string& groups) const {
+    std::filesystem::create_directories(root / "proc/self");
+    std::ofstream{root / "proc/self/cgroup"} << groups;
+    return within_cgroups({16, machine_bytes}, root.path());
+  }
+
+  test::temp_folder root;
+};
+
+} // namespace
+
+TEST_F(resources_test, takes_the_lowest_limit_of_a_group_and_its_parents) {
+  write("pod/cpu.max", "250000 100000");
+  write("pod/memory.max", "268435456");
+  write("pod/a:b/cpu.max", "max 100000");
+  write("pod/a:b/memory.max", "536870912");
+  write("other/memory.max", "1000");
+  auto x = found_in("0::/pod/a:b\n");
+  EXPECT_EQ(x.cores, 3U);
+  EXPECT_EQ(x.memory_bytes, 256U << 20);
+  EXPECT_EQ(x.memory_group, root / "sys/fs/cgroup/pod");
+}
+
+TEST_F(resources_test, finds_the_group_of_a_container_at_the_mount_point) {
+  write("cpu.max", "10000 100000");
+  write("memory.max", "268435456");
+  auto x = found_in("0::/\n");
+  EXPECT_EQ(x.cores, 1U);
+  EXPECT_EQ(x.memory_bytes, 256U << 20);
+}
+
+TEST_F(resources_test, reads_cgroups_of_version_1) {
+  write("cpu,cpuacct/cpu.cfs_quota_us", "200000");
+  write("cpu,cpuacct/cpu.cfs_period_us", "100000");
+  write("memory/memory.limit_in_bytes", "9223372036854771712");
+  write("memory/docker/memory.limit_in_bytes", "268435456");
+  auto x = found_in("4:memory:/docker/x\n3:cpu,cpuacct:/docker/x\n0::/\n");
+  EXPECT_EQ(x.cores, 2U);
+  EXPECT_EQ(x.memory_bytes, 256U << 20);
+}
+
+TEST_F(resources_test, ignores_limits_that_are_absent_invalid_or_too_high) {
+  write("cpu.max", "6400000 100000");
+  write("memory.max", "max");
+  write("a/cpu.max", "100000 0");
+  write("a/cpu.cfs_quota_us", "-1");
+  write("a/memory.max", "99999999999999999999999");
+  auto x = found_in("0::/a\nrubbish");
+  EXPECT_EQ(x.cores, 16U);
+  EXPECT_EQ(x.memory_bytes, machine_bytes);
+  EXPECT_EQ(x.memory_group, "");
+}
+
+TEST_F(resources_test, lowers_only_defaults_and_only_in_little_memory) {
+  options given;
+  EXPECT_TRUE(fitted_to_memory(given, machine_bytes) == given);
+  given.storage.cache_kib = 100'000;
+  const options x{fitted_to_memory(given, 256 << 20), {}};
+  EXPECT_EQ(x.storage.cache_kib, 100'000U);
+  EXPECT_EQ(x.storage.dedupe_records, 32'768U);
+  EXPECT_EQ(x.gateway.recv_bytes_max, 32U << 20);
+  EXPECT_EQ(x.http.body_bytes_max, 4U << 20);
+  EXPECT_TRUE(validate(x));
+}
+
+} // namespace jindou::configs
