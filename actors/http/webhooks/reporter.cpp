@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/reporter.hpp"
 
 #include "actors/http/webhooks/account_source.hpp"
-#include "actors/http/webhooks/notify_feed.hpp"
+#include "actors/http/webhooks/notify/notify_feed.hpp"
 #include "actors/http/webhooks/offline_feed.hpp"
 #include "actors/http/webhooks/status_feed.hpp"
 #include "messages/metrics/counter.hpp"

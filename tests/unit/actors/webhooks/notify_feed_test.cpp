@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/notify_feed.hpp"
+#include "actors/http/webhooks/notify/notify_feed.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 
 namespace jindou::actors::webhooks {

@@ -1,4 +1,4 @@
-#include "actors/http/webhooks/notify_feed.hpp"
+#include "actors/http/webhooks/notify/notify_feed.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
