@@ -4,6 +4,7 @@
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/recording/skipped_messages.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
@@ -81,6 +82,9 @@ struct node_parts {
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;
+  /// Lists, resends or drops the messages that `msg.notify` has skipped. It is
+  /// empty if that webhook is disabled.
+  std::function<void(skipped_request)> skipped;
   /// Returns the reason why the node is not ready for traffic, or an empty
   /// string if it is ready.
   std::function<std::string()> not_ready;

@@ -12,6 +12,8 @@ struct webhook_backlog {
   std::uint64_t waiting = 0;
   /// The age of the oldest waiting item.
   std::int64_t lag_ms = 0;
+  /// The number of channels that wait behind a message that failed.
+  std::uint64_t channels_held = 0;
 };
 
 /// The delivery status of one webhook on this node.

@@ -37,6 +37,8 @@ struct log_cursor {
 
 /// A message that got its sequence number from the log entry `index`. It is
 /// never a duplicate or a rejected message.
+/// Shape: `stored.body.chan_no` is set, also if the entry names its channel by
+/// type and id.
 struct logged_message {
   group_id group = 0;
   record::log_index index = 0;

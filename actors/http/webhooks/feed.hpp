@@ -6,6 +6,7 @@
 #include "messages/log/log_page.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/pools/history.hpp"
 
 namespace jindou::actors::webhooks {
 
@@ -26,6 +27,7 @@ struct feed_services {
   /// it joins the cluster or rebuilds its replica.
   std::function<bool(group_id)> copies = [](group_id) { return false; };
   std::function<void(log_page_request_ptr)> read_log;
+  std::function<void(history_range, reply_ptr<history>)> read_history;
   /// Stores a named value in a Raft group, which replicates it.
   std::function<void(group_id, std::string name, std::string value,
                      reply_ptr<void>)>

@@ -1,7 +1,6 @@
 #include "actors/http/webhooks/log_positions.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -13,6 +12,10 @@ namespace {
 /// this threshold an idle node would write forever.
 constexpr record::log_index unsaved_entries_max = 10'000;
 
+/// A saved value grows with its held channels. Each of these many bytes delays
+/// the next save by one interval, which limits the growth of the log.
+constexpr std::size_t saved_bytes_per_interval = 2'048;
+
 } // namespace
 
 std::string position_name(hook which) {
@@ -22,9 +25,12 @@ std::string position_name(hook which) {
 log_positions::log_positions(const feed_services& services, hook which,
                              const std::vector<log_cursor>& at_start)
     : services_(services), name_(position_name(which)), random_(services.node) {
-  for (auto& x : at_start)
+  groups_.reserve(at_start.size());
+  for (auto& x : at_start) {
+    groups_.push_back(x.group);
     // A replica that cannot be read now is usable only after it is rebuilt.
     places_[x.group] = {.begin = x.applied, .copied = x.applied == 0};
+  }
 }
 
 void log_positions::step(bool at_once) {
@@ -45,7 +51,8 @@ void log_positions::step(bool at_once) {
     } else if (x.is != place::role::reports) {
       x.is = place::role::asks;
       unknown.push_back({.group = group, .wanted = false});
-    } else if ((in_turn || x.stored == 0) && save_pause_.over(now)) {
+    } else if ((in_turn || x.stored == 0) && save_pause_.over(now)
+               && (at_once || now >= x.next_save_ms)) {
       save(group, x);
     }
   }
@@ -78,46 +85,58 @@ void log_positions::on_loaded(const log_cursor& x) {
     return;
   to.is = place::role::reports;
   to.applied = x.applied;
-  to.stored = 0;
-  std::from_chars(x.value.data(), x.value.data() + x.value.size(), to.stored);
-  to.stored = std::min(to.stored, x.applied);
-  to.passed = std::max(to.passed, to.stored);
+  auto saved = log_progress::decode(x.value, x.applied);
+  to.stored = saved.passed;
+  to.done.merge(saved);
   // Without a saved position, the applied index is no valid start. Messages
   // can be acknowledged before the first leader has saved its position.
-  if (to.passed == 0)
-    to.passed = to.begin;
+  if (to.done.passed == 0)
+    to.done.passed = to.begin;
   if (to.stored == 0)
-    to.due = to.passed;
+    to.due = to.done.passed;
 }
 
 void log_positions::save(group_id group, place& x) {
-  if (x.saving || x.stored >= x.due)
+  if (x.saving || !x.needs_save())
     return;
   auto done = services_.reply_to<void>(
-    [this, &x, index = x.passed](result<void> outcome) {
+    [this, &x, index = x.done.passed,
+     changes = x.held_changes](result<void> outcome) {
       x.saving = false;
-      if (outcome)
-        x.stored = index;
-      else
-        save_pause_.fail(services_.steady_ms(), save_interval_ms);
+      if (!outcome)
+        return save_pause_.fail(services_.steady_ms(), save_interval_ms);
+      x.stored = index;
+      x.held_changes_stored = changes;
     });
   x.saving = true;
-  services_.put_value(group, name_, std::to_string(x.passed), std::move(done));
+  auto value = x.done.encode();
+  auto delay
+    = static_cast<std::int64_t>(value.size() / saved_bytes_per_interval);
+  x.next_save_ms = services_.steady_ms() + delay * save_interval_ms;
+  services_.put_value(group, name_, std::move(value), std::move(done));
 }
 
 std::vector<log_cursor> log_positions::cursors() {
   std::vector<log_cursor> res;
   for (auto& [group, x] : places_)
     if (x.is == place::role::reports)
-      res.push_back({group, x.passed});
+      res.push_back({group, x.done.passed});
   // Return the Raft groups in random order. If the order only rotated, a busy
   // group would nearly always be read before the next group and delay it.
   std::shuffle(res.begin(), res.end(), random_);
   return res;
 }
 
+bool log_positions::reports(group_id group) const {
+  return places_.at(group).is == place::role::reports;
+}
+
 bool log_positions::leads(group_id group) const {
-  return places_.at(group).is == place::role::reports && services_.leads(group);
+  return reports(group) && services_.leads(group);
+}
+
+void log_positions::note_held(group_id group) {
+  ++places_.at(group).held_changes;
 }
 
 void log_positions::saw(const log_page& page) {
@@ -128,15 +147,15 @@ void log_positions::saw(const log_page& page) {
 void log_positions::pass(group_id group, record::log_index index,
                          bool had_messages) {
   auto& x = places_.at(group);
-  x.passed = std::max(x.passed, index);
-  if (had_messages || x.passed > x.stored + unsaved_entries_max)
-    x.due = x.passed;
+  x.done.passed = std::max(x.done.passed, index);
+  if (had_messages || x.done.passed > x.stored + unsaved_entries_max)
+    x.due = x.done.passed;
 }
 
 bool log_positions::saved() const {
   return std::ranges::none_of(places_, [](auto& one) {
     auto& x = one.second;
-    return x.is == place::role::reports && x.stored < x.due;
+    return x.is == place::role::reports && x.needs_save();
   });
 }
 
@@ -149,8 +168,8 @@ bool log_positions::started() const {
 std::uint64_t log_positions::entries_behind() const {
   std::uint64_t res = 0;
   for (auto& [group, x] : places_)
-    if (x.is == place::role::reports && x.applied > x.passed)
-      res += x.applied - x.passed;
+    if (x.is == place::role::reports)
+      res += x.applied - std::min(x.applied, x.done.complete_to());
   return res;
 }
 

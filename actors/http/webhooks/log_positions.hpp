@@ -2,6 +2,7 @@
 
 #include "actors/http/webhooks/backoff.hpp"
 #include "actors/http/webhooks/feed.hpp"
+#include "actors/http/webhooks/notify/log_progress.hpp"
 
 #include <map>
 #include <random>
@@ -39,7 +40,30 @@ public:
   /// this node sends. The groups are in a new random order each time.
   std::vector<log_cursor> cursors();
 
+  /// Returns all Raft groups that store messages.
+  const std::vector<group_id>& groups() const {
+    return groups_;
+  }
+
+  /// True if this node led the group at the last `step`, and has loaded its
+  /// position.
+  bool reports(group_id group) const;
+
+  /// True if `reports` is true and this node still leads the group.
   bool leads(group_id group) const;
+
+  /// Returns what is reported of a group. After a change to its held channels,
+  /// call `note_held`.
+  log_progress& progress(group_id group) {
+    return places_.at(group).done;
+  }
+
+  const log_progress& progress(group_id group) const {
+    return places_.at(group).done;
+  }
+
+  /// Requests a save of the group, because its held channels have changed.
+  void note_held(group_id group);
 
   /// Records the applied index of each Raft group from a log read. It is used
   /// to compute how many entries the webhook still has to process.
@@ -63,14 +87,23 @@ private:
   struct place {
     enum class role : std::uint8_t { follows, asks, reports };
     role is = role::follows;
-    record::log_index begin = 0, passed = 0, applied = 0;
+    record::log_index begin = 0, applied = 0;
+    log_progress done = {};
     /// `stored` is the log index that was last saved as the webhook's progress,
     /// or 0 if there is none. `due` is the index that should be saved. A save
     /// is needed while `stored` is less than `due`.
     record::log_index stored = 0, due = 0;
+    /// These count the changes of the held channels, and the saved ones.
+    std::uint64_t held_changes = 0, held_changes_stored = 0;
+    /// A long value is saved less often, and not again before this time.
+    std::int64_t next_save_ms = 0;
     bool saving = false;
     /// True if `begin` must be read again, because the node has copied history.
     bool copied = false;
+
+    bool needs_save() const {
+      return stored < due || held_changes_stored < held_changes;
+    }
   };
 
   void load(std::vector<log_cursor> groups);
@@ -80,6 +113,7 @@ private:
   const feed_services& services_;
   std::string name_;
   std::map<group_id, place> places_;
+  std::vector<group_id> groups_;
   std::minstd_rand random_;
   bool loading_ = false;
   /// The retry delays after the store has failed to load or save a position.

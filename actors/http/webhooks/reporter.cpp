@@ -64,13 +64,14 @@ reporter::reporter(feed_services services, const destinations& all,
            run([fun = std::move(f), got = std::move(x)] { fun(got); });
          });
   };
+  open_skipped_list(all, positions);
   for (auto& [which, groups] : positions)
     if (!all.has(which))
       add<position_eraser>(which, which, groups);
     else if (which == hook::offline)
       offline_ = add<offline_feed>(which, groups, &sessions_, &history_);
     else
-      add<notify_feed>(which, which, groups);
+      add<notify_feed>(which, which, groups, std::ref(*skipped_));
   if (all.has(hook::online_status))
     add<status_feed>(hook::online_status, &sessions_);
   if (all.has(hook::online_status) || all.has(hook::offline))
@@ -80,6 +81,29 @@ reporter::reporter(feed_services services, const destinations& all,
     accounts_ = std::make_shared<system_accounts>();
     add<account_source>(hook::data_source, accounts_);
   }
+}
+
+void reporter::open_skipped_list(const destinations& all,
+                                 const start_positions& positions) {
+  std::vector<hook> enabled;
+  for (auto which : {hook::notify, hook::agent})
+    if (all.has(which))
+      enabled.push_back(which);
+  if (enabled.empty())
+    return;
+  const auto& logs = positions.at(enabled.front());
+  std::vector<group_id> groups(logs.size());
+  std::ranges::transform(logs, groups.begin(), &log_cursor::group);
+  skipped_ = std::make_unique<skipped_list>(services_, std::move(groups),
+                                            std::move(enabled));
+}
+
+std::function<void(skipped_request)> reporter::skipped_commands() const {
+  if (!skipped_)
+    return nullptr;
+  return [run = services_.run, to = skipped_.get()](skipped_request x) {
+    run([to, request = std::move(x)] { to->run(request); });
+  };
 }
 
 reporter::~reporter() {

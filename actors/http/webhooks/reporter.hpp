@@ -3,12 +3,14 @@
 #include "actors/http/webhooks/hook_health.hpp"
 #include "actors/http/webhooks/presence/presence_inlet.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
+#include "actors/recording/skipped_messages.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/pools/push.hpp"
 
 namespace jindou::actors::webhooks {
 
 class offline_feed;
+class skipped_list;
 
 /// For each webhook that reads the Raft logs: where each log ended at startup,
 /// and how far the webhook had processed it.
@@ -53,11 +55,17 @@ public:
   /// reporter. It is empty if the hook is disabled.
   unlogged_fun unlogged_listener() const;
 
+  /// Returns the function through which the shell reaches the list of skipped
+  /// messages. The same rules apply as for `unlogged_listener`.
+  std::function<void(skipped_request)> skipped_commands() const;
+
 private:
   class inlet;
 
   template <class Feed, class... Args>
   Feed* add(hook which, const Args&... args);
+  void open_skipped_list(const destinations& all,
+                         const start_positions& positions);
   std::int64_t step();
 
   event_loop loop_;
@@ -67,6 +75,7 @@ private:
   session_ledger sessions_;
   delivery_history history_;
   std::shared_ptr<presence_inlet> presence_;
+  std::unique_ptr<skipped_list> skipped_;
   std::map<hook, std::unique_ptr<feed>> feeds_;
   offline_feed* offline_ = nullptr;
   reply_ptr<void> awaited_;

@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/webhook_view.hpp"
 
+#include "actors/inspection/alerts/skipped_view.hpp"
 #include "actors/inspection/node_parts.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -33,13 +34,15 @@ table webhook_table(const std::vector<webhook_state>& hooks,
                  {"lag", kind::duration},
                  {"requests", kind::number},
                  {"failed", kind::number},
-                 {"last_failure"}};
+                 {"last_failure"},
+                 {"held", kind::number}};
   res.rows.reserve(hooks.size());
   for (auto& x : hooks)
     res.rows.push_back(
       {std::string{x.name}, x.origin, std::to_string(x.backlog.waiting),
        digits(std::chrono::milliseconds{x.backlog.lag_ms}),
-       std::to_string(x.requests), std::to_string(x.failed), x.last_failure});
+       std::to_string(x.requests), std::to_string(x.failed), x.last_failure,
+       std::to_string(x.backlog.channels_held)});
   return res;
 }
 
@@ -63,9 +66,25 @@ void find_webhook_faults(std::vector<alert>& to, const tally& minute,
 void add_webhooks_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "webhooks";
-  x.sentence = "Show the backlog and failures of each webhook";
+  x.admin_arguments = {"resend", "drop"};
+  x.usage = "[status|skipped|resend ID|resend all|drop ID|drop all]";
+  x.sentence = "Show the state of the webhooks, or resend skipped messages";
   x.example = "webhooks";
-  x.run = [of](const request&, const reply_ptr<table>& answer) {
+  x.forms
+    = {{"status", "Show the backlog and failures of each webhook", "webhooks"},
+       {"skipped", "List the messages that msg.notify has skipped",
+        "webhooks skipped"},
+       {"resend ID|all", "Send skipped messages to the back end again",
+        "webhooks resend all"},
+       {"drop ID|all",
+        "Remove skipped messages from the list without sending them",
+        "webhooks drop all"}};
+  x.arguments_max = 2;
+  x.complete = first_words_of(x.forms);
+  x.run = [of](const request& asked, const reply_ptr<table>& answer) {
+    const auto& words = asked.arguments;
+    if (!words.empty() && (words.size() > 1 || words[0] != "status"))
+      return run_skipped_command(of, asked, answer);
     answer->answer(webhook_table(of.watching->webhooks(), *of.stats));
   };
   to.add(std::move(x));

@@ -84,6 +84,25 @@ void connect_presence(const back_end::parts& of,
        [to](node_id node) { to->on_link_down(node); }});
 }
 
+void add_store_calls(webhooks::feed_services& x, const back_end::parts& of) {
+  x.read_log = [to = of.applier](log_page_request_ptr what) {
+    caf::anon_send(to, std::move(what));
+  };
+  x.read_history = [to = of.applier](history_range range, auto answer) {
+    caf::anon_send(to, std::make_shared<history_request>(
+                         history_request{std::move(range), std::move(answer)}));
+  };
+  x.put_value = [by = of.proposer](group_id group, std::string name,
+                                   std::string value, reply_ptr<void> done) {
+    auto on_reply = [to = std::move(done)](const auto& got) {
+      to->answer(got ? result<void>{} : result<void>{got.error()});
+    };
+    by->propose_to(
+      group, {command::control_put{std::move(name), std::move(value)}},
+      make_reply<std::vector<command::applied>>(std::move(on_reply)));
+  };
+}
+
 webhooks::feed_services feed_services_of(const back_end::parts& of) {
   webhooks::feed_services x;
   x.config = of.config;
@@ -101,18 +120,7 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
     x.copies = [status = of.cluster, self = x.node](group_id group) {
       return copies_history(*status(), self, group);
     };
-  x.read_log = [to = of.applier](log_page_request_ptr what) {
-    caf::anon_send(to, std::move(what));
-  };
-  x.put_value = [by = of.proposer](group_id group, std::string name,
-                                   std::string value, reply_ptr<void> done) {
-    auto on_reply = [to = std::move(done)](const auto& got) {
-      to->answer(got ? result<void>{} : result<void>{got.error()});
-    };
-    by->propose_to(
-      group, {command::control_put{std::move(name), std::move(value)}},
-      make_reply<std::vector<command::applied>>(std::move(on_reply)));
-  };
+  add_store_calls(x, of);
   x.read_subscribers = [to = of.applier](channel_key key, std::string after,
                                          std::size_t limit, auto answer) {
     caf::anon_send(to, std::make_shared<fetch_members>(fetch_members{
@@ -174,6 +182,11 @@ void add_webhook_gauges(metrics& to,
       "delivered to a webhook. The label event is the webhook, such as "
       "msg.notify.",
       [](backlog x) { return static_cast<double>(x.lag_ms) / 1e3; });
+  add("jindou_webhook_channels_held",
+      "Number of channels whose messages wait on this node because the back "
+      "end did not accept an earlier one. The label event is the webhook, "
+      "such as msg.notify.",
+      [](backlog x) { return static_cast<double>(x.channels_held); });
 }
 
 } // namespace
@@ -276,6 +289,11 @@ void back_end::attach(actors::channel_services& to) const {
 
 void back_end::attach(actors::inspection::watch& to) const {
   to.look_at([of = health_] { return of->states(); });
+}
+
+std::function<void(actors::skipped_request)>
+back_end::skipped_commands() const {
+  return reporter_ ? reporter_->skipped_commands() : nullptr;
 }
 
 void back_end::drain(std::chrono::steady_clock::time_point deadline) const {

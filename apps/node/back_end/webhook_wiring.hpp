@@ -2,6 +2,7 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/recording/skipped_messages.hpp"
 #include "actors/user/user_options.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "apps/node/wiring/proposer.hpp"
@@ -64,6 +65,10 @@ public:
   void attach(actors::user_services& to) const;
   void attach(actors::channel_services& to) const;
   void attach(actors::inspection::watch& to) const;
+
+  /// Returns the function through which the shell reaches the messages that
+  /// `msg.notify` has skipped. It is empty if that webhook is disabled.
+  std::function<void(actors::skipped_request)> skipped_commands() const;
 
   /// Waits up to 2 seconds for webhook requests in flight, and saves how far
   /// each webhook has got. So no event is sent twice after a graceful shutdown.

@@ -99,6 +99,7 @@ inspection::node_parts node::impl::node_parts_of() {
                                    backup_scheduler_->last().backup_age_s};
   };
   x.quarantine = replicas_->quarantine_orders();
+  x.skipped = back_end_.skipped_commands();
   x.watching = watch_;
   x.slots = replicas_->slots();
   x.ask_status = [asker = system_->spawn<caf::hidden>(status_asker)](

@@ -95,6 +95,7 @@ result<void> name_row(state& of, const log_page_request::row& x, log_page& to) {
   auto seq = seq_of_row(of, **in, x);
   if (!seq)
     return seq.error();
+  body->chan_no = (*in)->row.chan_no;
   auto time = record::peek(x.record.span()).time;
   to.messages.push_back(
     {x.group, x.index, (*in)->row.key, {x.record, *body, *seq, time}});

@@ -43,6 +43,7 @@ TEST_F(log_paging_test, has_what_was_stored_with_its_channel_and_seq) {
   ASSERT_EQ(answers.at(0)->results.back().seq, 1U);
   EXPECT_EQ(next(9, 5), "");
   EXPECT_EQ(next(2), "g1 h1 ");
+  EXPECT_EQ(page.messages.at(1).stored.body.chan_no, 2U);
   EXPECT_TRUE(page.more);
   EXPECT_EQ(next(9), "g2 ");
   EXPECT_FALSE(page.more);

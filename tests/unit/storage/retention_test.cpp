@@ -334,7 +334,7 @@ TEST_F(retention_test, waits_for_a_member_behind_the_trimmed_log) {
 
 TEST_F(retention_test, keeps_messages_that_a_webhook_has_not_sent) {
   fill(1, 10);
-  run(command::control_put{"webhook x", "6"});
+  run(command::control_put{"webhook x", "6 40 1:6"});
   run(command::control_put{"webhook y", "21"});
   purge("a");
   settle();

@@ -1,8 +1,7 @@
+// Chooses and reads the pages of `msg.notify`. notify_requests.cpp sends them.
+
 #include "actors/http/webhooks/notify/notify_feed.hpp"
 
-#include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
-#include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -10,162 +9,262 @@
 namespace jindou::actors::webhooks {
 
 notify_feed::notify_feed(const feed_services& services, hook which,
-                         const std::vector<log_cursor>& at_start)
+                         const std::vector<log_cursor>& at_start,
+                         skipped_list& skipped)
     : services_(services),
       which_(which),
-      positions_(services, which, at_start) {
+      positions_(services, which, at_start),
+      skipped_(skipped) {
   // nop
 }
 
 void notify_feed::step(bool stopping) {
   positions_.step(stopping);
-  std::erase_if(arrears_, [&](auto& x) { return !positions_.leads(x.first); });
-  auto now = services_.steady_ms();
-  if (busy_ || stopping || !pause_.over(now))
+  std::erase_if(unreported_,
+                [&](auto& x) { return !positions_.leads(x.first); });
+  if (page_)
+    leave_out_lost_groups();
+  if (busy_)
     return;
-  auto retry = due_retry(now);
-  auto look = now >= next_look_ms_;
-  if (!retry && !look)
-    return;
-  // If a retry and a poll for new messages are both waiting, take turns between
-  // them.
-  retried_last_ = retry && !(look && retried_last_);
-  read(retried_last_ ? retry : std::nullopt, now);
-}
-
-bool notify_feed::has_failed(group_id group) const {
-  auto i = arrears_.find(group);
-  return i != arrears_.end() && i->second.pause.failures() != 0;
-}
-
-/// Returns the Raft group whose failed request should be retried next: the one
-/// whose retry delay ended first. Returns no value if no delay has ended.
-std::optional<group_id> notify_feed::due_retry(std::int64_t now_ms) const {
-  std::optional<group_id> res;
-  for (auto& [group, x] : arrears_)
-    if (x.pause.failures() != 0 && x.pause.over(now_ms)) {
-      res = group;
-      now_ms = x.pause.until_ms();
-    }
-  return res;
-}
-
-void notify_feed::read(std::optional<group_id> alone, std::int64_t now_ms) {
-  auto& chosen = services_.config->webhook;
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors = positions_.cursors();
-  if (x->page.cursors.empty())
-    return;
-  for (auto& one : x->page.cursors)
-    one.wanted = alone ? one.group == *alone : !has_failed(one.group);
-  auto halvings = alone ? arrears_[*alone].pause.failures() : 0;
-  x->messages_max = std::max<std::size_t>(
-    1, chosen.msg_notify_event_count_per_push >> halvings);
-  if (!alone) {
-    if (now_ms < next_push_ms_)
-      x->messages_min = x->messages_max;
-    else
-      next_push_ms_ = now_ms + whole_ms(chosen.msg_notify_event_push_interval);
-    next_look_ms_ = std::min(next_push_ms_, now_ms + poll_interval_ms);
-  }
-  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
-    busy_ = false;
-    if (page)
-      on_page(*std::move(page));
-    else
-      pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
-  });
-  busy_ = true;
-  services_.read_log(std::move(x));
-}
-
-bool notify_feed::is_mine(const logged_message& x) const {
-  auto for_agents = x.channel.type == channel_type::agent
-                    && !services_.config->webhook.agent_http_addr.empty();
-  return for_agents == (which_ == hook::agent);
-}
-
-void notify_feed::on_page(log_page page) {
-  positions_.saw(page);
-  if (page.more)
-    next_look_ms_ = next_push_ms_ = 0;
-  batch sent;
-  sent.cursors = std::move(page.cursors);
-  sent.damaged = page.damaged;
-  std::erase_if(page.messages, [this](auto& x) { return !is_mine(x); });
-  if (page.messages.empty())
-    return pass(sent);
-  sent.size = page.messages.size();
-  sent.id = page.messages.front().stored.body.message_id;
-  for (auto& x : page.messages)
-    if (sent.counts[x.group]++ == 0)
-      arrears_[x.group].oldest_ms = static_cast<std::int64_t>(x.stored.time);
-  auto body = http::json_array(page.messages, [](const logged_message& x) {
-    return http::message_json(x.channel, x.stored);
-  });
-  services_.post(which_, std::move(body),
-                 [this, x = std::move(sent)](const response& answer) {
-                   on_response(x, answer);
-                 });
-  busy_ = true;
-}
-
-void notify_feed::on_response(const batch& x, const response& answer) {
-  busy_ = false;
-  if (answer.taken()) {
-    services_.stats->add(counter::webhook_reports, x.size);
-    pause_ = {};
-    return pass(x);
+  if (page_) {
+    filter_page();
+    if (page_->unsent.empty())
+      close_page();
   }
   auto now = services_.steady_ms();
-  pause_.fail(now, backoff::of_receiver_ms);
-  if (gives_up(x, answer))
-    return pass(x);
-  for (auto& [group, late] : arrears_)
-    if (x.counts.contains(group))
-      late.pause.fail(now, backoff::of_report_ms);
-}
-
-/// Counts a rejection and returns true if the message is to be dropped because
-/// it has reached `webhook.refusals-max`. Only an error status for a request
-/// with exactly one message counts. Statuses 429 and 502 to 504 do not count,
-/// because they mean that the back end is busy or down.
-bool notify_feed::gives_up(const batch& x, const response& answer) {
-  auto late = arrears_.find(x.counts.begin()->first);
-  auto away = answer.status == 0 || answer.status == 429
-              || (answer.status >= 502 && answer.status <= 504);
-  if (x.size != 1 || away || late == arrears_.end())
-    return false;
-  auto refusals = ++late->second.refusals;
-  auto most = services_.config->webhook.refusals_max;
-  if (most == 0 || refusals < most)
-    return false;
-  log().warn("[webhook-gave-up] {} skipped message {} because the back end "
-             "rejected it {} times (webhook.refusals-max)",
-             name_of(which_), x.id, refusals);
-  services_.stats->add(counter::webhook_notify_dropped);
-  return true;
-}
-
-void notify_feed::pass(const batch& x) {
-  services_.stats->add(counter::webhook_notify_dropped, x.damaged);
-  for (auto& one : x.cursors) {
-    if (!one.wanted)
-      continue;
-    positions_.pass(one.group, one.passed, one.had_messages);
-    if (one.passed >= one.applied)
-      arrears_.erase(one.group);
-    else if (auto i = arrears_.find(one.group); i != arrears_.end())
-      i->second = {i->second.oldest_ms, {}, 0};
+  if (stopping || !pause_.over(now))
+    return;
+  if (page_)
+    return send();
+  for (unsigned i = 0; i < purposes && !busy_; ++i) {
+    turn_ = (turn_ + 1) % purposes;
+    start_read(static_cast<purpose>(turn_), now);
   }
 }
 
 webhook_backlog notify_feed::backlog() const {
   webhook_backlog res{positions_.entries_behind()};
   auto now = services_.now_ms();
-  for (auto& [group, x] : arrears_)
+  for (const auto& [group, x] : unreported_)
     res.lag_ms = std::max(res.lag_ms, now - x.oldest_ms);
+  for (auto group : positions_.groups()) {
+    if (!positions_.reports(group))
+      continue;
+    const auto& held = positions_.progress(group).held;
+    res.channels_held += held.size();
+    for (const auto& [number, x] : held)
+      if (x.oldest_ms != 0)
+        res.lag_ms = std::max(res.lag_ms, now - x.oldest_ms);
+  }
   return res;
+}
+
+rejection::context notify_feed::context() const {
+  return {services_.steady_ms(), accepted_,
+          services_.config->webhook.refusals_max};
+}
+
+std::size_t notify_feed::request_size() const {
+  return size_.value(services_.config->webhook.msg_notify_event_count_per_push);
+}
+
+held_channel* notify_feed::held_of(const logged_message& x) {
+  auto& held = positions_.progress(x.group).held;
+  auto i = held.find(x.stored.body.chan_no);
+  return i == held.end() ? nullptr : &i->second;
+}
+
+bool notify_feed::open_page::covers(group_id group) const {
+  return std::ranges::find(ends, group, &log_cursor::group) != ends.end();
+}
+
+/// Another leader can change the progress of a group. The open page must not
+/// move that progress afterwards, even if this node leads the group again.
+void notify_feed::leave_out_lost_groups() {
+  std::erase_if(page_->ends,
+                [this](auto& x) { return !positions_.leads(x.group); });
+}
+
+// -- choosing a page ----------------------------------------------------------
+
+/// Starts to read a page for the given purpose, if one is due.
+void notify_feed::start_read(purpose why, std::int64_t now_ms) {
+  if (why == purpose::poll)
+    return poll(now_ms);
+  if (!held_pause_.over(now_ms))
+    return;
+  if (why == purpose::retry)
+    return retry(now_ms);
+  catch_up();
+}
+
+void notify_feed::poll(std::int64_t now_ms) {
+  if (now_ms < next_look_ms_)
+    return;
+  auto x = std::make_shared<log_page_request>();
+  x->page.cursors = positions_.cursors();
+  if (x->page.cursors.empty())
+    return;
+  for (auto& one : x->page.cursors)
+    if (auto i = unreported_.find(one.group); i != unreported_.end())
+      one.wanted = i->second.pause.over(now_ms);
+  x->messages_max = request_size();
+  if (now_ms < next_push_ms_)
+    x->messages_min = x->messages_max;
+  else
+    next_push_ms_
+      = now_ms
+        + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
+  next_look_ms_ = std::min(next_push_ms_, now_ms + poll_interval_ms);
+  read(purpose::poll, std::move(x));
+}
+
+/// Reads the blocking message whose retry has been due for the longest time.
+void notify_feed::retry(std::int64_t now_ms) {
+  if (skipped_.adding())
+    return;
+  auto at = context();
+  auto only_urgent = !retry_pause_.over(now_ms);
+  auto earliest_ms = now_ms + 1;
+  held_channel* chosen = nullptr;
+  group_id chosen_group = 0;
+  for (auto group : positions_.groups()) {
+    if (!positions_.reports(group))
+      continue;
+    for (auto& [number, x] : positions_.progress(group).held) {
+      x.selected = false;
+      if (!x.blocked || x.blocked->due_ms(at) >= earliest_ms
+          || (only_urgent && !x.blocked->is_urgent(at)))
+        continue;
+      earliest_ms = x.blocked->due_ms(at);
+      chosen = &x;
+      chosen_group = group;
+    }
+  }
+  if (chosen == nullptr)
+    return;
+  chosen->selected = true;
+  read_held(purpose::retry, {chosen_group, chosen->passed}, 1);
+}
+
+/// Reads the log of the next group again, for all of its held channels that are
+/// not blocked.
+void notify_feed::catch_up() {
+  const auto& groups = positions_.groups();
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    catch_up_turn_ = (catch_up_turn_ + 1) % groups.size();
+    auto group = groups[catch_up_turn_];
+    if (!positions_.reports(group))
+      continue;
+    auto& progress = positions_.progress(group);
+    if (progress.release())
+      positions_.note_held(group);
+    auto from = progress.passed;
+    for (auto& [number, x] : progress.held) {
+      x.selected = !x.blocked;
+      if (x.selected)
+        from = std::min(from, x.passed);
+    }
+    if (from < progress.passed) {
+      // Most messages of the page usually belong to other channels.
+      return read_held(purpose::catch_up, {group, from}, 4 * request_size());
+    }
+  }
+}
+
+// -- reading a page -----------------------------------------------------------
+
+void notify_feed::read_held(purpose why, log_cursor from,
+                            std::size_t messages_max) {
+  auto x = std::make_shared<log_page_request>();
+  x->page.cursors.push_back(std::move(from));
+  x->messages_max = messages_max;
+  read(why, std::move(x));
+}
+
+void notify_feed::read(purpose why, log_page_request_ptr x) {
+  auto from = x->page.cursors.front().passed;
+  x->answer = services_.reply_to<log_page>([=, this](result<log_page> page) {
+    busy_ = false;
+    auto now = services_.steady_ms();
+    if (why == purpose::poll && !page)
+      return pause_.fail(now, backoff::of_receiver_ms);
+    if (why != purpose::poll && (!page || page->cursors.front().passed == from))
+      return held_pause_.fail(now, backoff::of_receiver_ms);
+    on_page(why, *std::move(page));
+  });
+  busy_ = true;
+  services_.read_log(std::move(x));
+}
+
+void notify_feed::on_page(purpose why, log_page page) {
+  positions_.saw(page);
+  std::erase_if(page.cursors, [](auto& x) { return !x.wanted; });
+  std::erase_if(page.messages, [this](auto& x) {
+    return notify_hook_of(x.channel, *services_.config) != which_;
+  });
+  page_ = {why, std::move(page.cursors), std::move(page.messages), page.damaged,
+           request_size()};
+  leave_out_lost_groups();
+  filter_page();
+  if (why == purpose::poll && page.more)
+    next_look_ms_ = next_push_ms_ = 0;
+  // Go backward, so that the oldest message of a group or channel is the last.
+  for (auto i = page_->unsent.size(); i-- > 0;) {
+    const auto& x = page_->unsent[i];
+    auto& oldest_ms = why == purpose::poll ? unreported_[x.group].oldest_ms
+                                           : held_of(x)->oldest_ms;
+    oldest_ms = static_cast<std::int64_t>(x.stored.time);
+  }
+}
+
+/// Removes the messages that the open page is not, or no longer, meant to send.
+void notify_feed::filter_page() {
+  std::erase_if(page_->unsent, [this](const logged_message& x) {
+    if (!page_->covers(x.group))
+      return true;
+    auto* held = held_of(x);
+    if (page_->read_for != purpose::poll)
+      return held == nullptr || !held->selected || x.index <= held->passed
+             || x.index > positions_.progress(x.group).passed;
+    if (held != nullptr)
+      held->last = std::max(held->last, x.index);
+    return held != nullptr;
+  });
+}
+
+/// Moves the positions to the end of the page, which has no unsent messages.
+void notify_feed::close_page() {
+  if (page_->failed_after && !page_->single_failed && !page_->ends.empty())
+    size_.lower(page_->request_size);
+  if (page_->read_for == purpose::poll)
+    services_.stats->add(counter::webhook_notify_dropped, page_->damaged);
+  for (const auto& end : page_->ends) {
+    if (page_->read_for != purpose::poll) {
+      pass_selected(end);
+      continue;
+    }
+    positions_.pass(end.group, end.passed, end.had_messages);
+    if (end.passed >= end.applied)
+      unreported_.erase(end.group);
+    else if (auto i = unreported_.find(end.group); i != unreported_.end())
+      i->second.pause = {};
+  }
+  page_.reset();
+}
+
+void notify_feed::pass_selected(const log_cursor& end) {
+  auto& progress = positions_.progress(end.group);
+  auto changed = false;
+  for (auto& [number, x] : progress.held) {
+    if (!x.selected)
+      continue;
+    x.passed = std::max(x.passed, std::min(end.passed, progress.passed));
+    x.blocked.reset();
+    changed = true;
+  }
+  if (progress.release() || changed)
+    positions_.note_held(end.group);
 }
 
 } // namespace jindou::actors::webhooks

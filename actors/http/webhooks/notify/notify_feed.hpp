@@ -1,24 +1,25 @@
 #pragma once
 
 #include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/notify/batch_size.hpp"
+#include "actors/http/webhooks/notify/skipped_list.hpp"
 
 #include <optional>
 
 namespace jindou::actors::webhooks {
 
-/// Sends the `msg.notify` webhook. It reads messages from the Raft logs in
-/// batches (pages) and has one request in flight at a time. If a request fails,
-/// its page is read again later. So an unreachable back end costs no memory
-/// except for the log positions.
+/// Sends the `msg.notify` webhook. It reads one page of messages from the Raft
+/// logs at a time, and has one request in flight. So an unreachable back end
+/// costs no memory except for that page and the log positions.
 ///
-/// The Raft groups of a failed page are retried separately, with half as many
-/// messages after each failure. A message that the back end cannot process
-/// therefore blocks only its own group.
+/// If a request fails, the page is sent in smaller and smaller requests. Either
+/// the size was the cause, or a single message fails. The channel of that
+/// message is then held (`log_progress`), and the other channels continue.
 class notify_feed final : public feed {
 public:
   /// Shape: `which` is `hook::notify` or `hook::agent`.
   notify_feed(const feed_services& services, hook which,
-              const std::vector<log_cursor>& at_start);
+              const std::vector<log_cursor>& at_start, skipped_list& skipped);
 
   void step(bool stopping) override;
 
@@ -27,56 +28,106 @@ public:
   }
 
   bool drained() const override {
-    return !busy_ && positions_.saved();
+    return !busy_ && !skipped_.adding() && positions_.saved();
   }
 
   webhook_backlog backlog() const override;
 
 private:
-  /// The retry state of a Raft group with messages that the back end has not
-  /// accepted yet.
-  struct arrears {
-    /// The wall-clock time of the oldest unreported message.
-    std::int64_t oldest_ms = 0;
-    backoff pause;
-    /// How often the back end rejected the group's first message when it was
-    /// the only message in the request.
-    std::uint32_t refusals = 0;
+  /// The purposes for which a page is read. They take turns.
+  enum class purpose : std::uint8_t {
+    /// New messages of all channels that are not held.
+    poll,
+    /// The message that blocks one held channel.
+    retry,
+    /// The messages of the held channels of one group that are not blocked.
+    catch_up,
   };
+  static constexpr unsigned purposes = 3;
 
-  /// Describes the messages in one webhook request, as far as is needed to
-  /// handle its response.
-  struct batch {
-    std::vector<log_cursor> cursors;
-    /// The number of messages in the request for each Raft group.
-    std::map<group_id, std::size_t> counts;
-    std::size_t size = 0;
+  /// The page that is being sent.
+  struct open_page {
+    purpose read_for = purpose::poll;
+    /// Where the page ends in each group. The messages of a group that is
+    /// removed from here are not sent, and are read again later.
+    std::vector<log_cursor> ends;
+    /// The messages that are neither accepted nor left to a held channel.
+    std::vector<logged_message> unsent;
     std::size_t damaged = 0;
-    /// The id of the first message.
-    message_id id = 0;
+    /// The maximum number of messages in the next request.
+    std::size_t request_size = 0;
+    /// Set by a failed request, to the number of accepted requests before it.
+    /// Cleared when a single message explains the failure.
+    std::optional<std::uint64_t> failed_after = {};
+    bool single_failed = false;
+
+    bool covers(group_id group) const;
   };
 
-  bool has_failed(group_id group) const;
-  std::optional<group_id> due_retry(std::int64_t now_ms) const;
-  void read(std::optional<group_id> alone, std::int64_t now_ms);
-  bool is_mine(const logged_message& x) const;
-  void on_page(log_page page);
-  void on_response(const batch& x, const response& answer);
-  bool gives_up(const batch& x, const response& answer);
-  void pass(const batch& x);
+  /// The state of a Raft group with new messages that are not reported yet.
+  struct unreported {
+    /// The wall-clock time of the oldest of these messages.
+    std::int64_t oldest_ms = 0;
+    /// Delays the group if a message fails and no more channels can be held.
+    backoff pause;
+  };
+
+  rejection::context context() const;
+  std::size_t request_size() const;
+  held_channel* held_of(const logged_message& x);
+  void leave_out_lost_groups();
+
+  void start_read(purpose why, std::int64_t now_ms);
+  void poll(std::int64_t now_ms);
+  void retry(std::int64_t now_ms);
+  void catch_up();
+  void read_held(purpose why, log_cursor from, std::size_t messages_max);
+  void read(purpose why, log_page_request_ptr x);
+  void on_page(purpose why, log_page page);
+  void filter_page();
+  void close_page();
+  void pass_selected(const log_cursor& end);
+
+  void send();
+  void on_accepted(std::size_t count);
+  held_channel* pass_held(group_id group, std::uint32_t chan_no,
+                          record::log_index index);
+  void on_failed(std::size_t count, const response& answer);
+  bool hold(const logged_message& x);
+  rejection first_rejection(const logged_message& x,
+                            const held_channel& in) const;
+  void block(const logged_message& x, const response& answer);
+  bool may_log();
+  void skip(const logged_message& x, unsigned status, const rejection& state);
 
   const feed_services& services_;
   hook which_;
   log_positions positions_;
-  std::map<group_id, arrears> arrears_;
-  backoff pause_;
+  skipped_list& skipped_;
+  std::map<group_id, unreported> unreported_;
+  std::optional<open_page> page_;
+  batch_size size_;
+  /// `pause_` delays everything, `held_pause_` all reads for held channels, and
+  /// `retry_pause_` the retries that are not urgent.
+  backoff pause_, held_pause_, retry_pause_;
   /// `next_look_ms_` is the time of the next poll of the log. Before
   /// `next_push_ms_`, only a full batch of messages is sent. After that time, a
   /// batch of any size is sent.
   std::int64_t next_look_ms_ = 0;
   std::int64_t next_push_ms_ = 0;
+  std::int64_t sent_ms_ = 0;
+  /// The number of accepted requests, and the wall-clock time of the last one.
+  std::uint64_t accepted_ = 0;
+  std::int64_t accepted_ms_ = 0;
+  /// The number of messages that failed alone since the last accepted request,
+  /// without the retries.
+  std::size_t singles_failed_ = 0;
+  /// The number of lines that the log can still take until `log_until_ms_`.
+  std::size_t log_lines_ = 0;
+  std::int64_t log_until_ms_ = 0;
+  std::size_t catch_up_turn_ = 0;
+  unsigned turn_ = 0;
   bool busy_ = false;
-  bool retried_last_ = false;
 };
 
 } // namespace jindou::actors::webhooks

@@ -38,6 +38,9 @@ logged_message& feed_world::store(group_id group, std::string number,
   auto& x = logs[group].entries.emplace_back();
   x.group = group;
   x.stored.seq = x.index = logs[group].entries.size();
+  x.stored.body.chan_no
+    = channel_numbers_.try_emplace(to, channel_numbers_.size() + 1)
+        .first->second;
   x.channel = std::move(to);
   x.stored.time = static_cast<std::uint64_t>(now);
   x.stored.body.from_uid = "ann";
@@ -109,6 +112,8 @@ void feed_world::post(const std::string& body, const response_fun& done) {
   ++requests;
   response x{body.find("\"bad") == body.npos ? status : status_of_bad,
              answer_body};
+  if (body.size() > body_bytes_max)
+    x.status = 413;
   if (x.taken())
     taken.push_back(json::parse(body));
   if (x.status == hang)

@@ -73,6 +73,8 @@ protected:
   /// with "bad" gets `status_of_bad` instead.
   unsigned status = 200;
   unsigned status_of_bad = 500;
+  /// A larger body gets status 413.
+  std::size_t body_bytes_max = SIZE_MAX;
   std::string answer_body;
   std::size_t requests = 0;
   std::vector<json> taken;
@@ -84,6 +86,7 @@ private:
 
   std::deque<std::function<void()>> tasks_;
   std::deque<std::string> numbers_;
+  std::map<channel_key, std::uint32_t> channel_numbers_;
 };
 
 } // namespace jindou::actors::webhooks

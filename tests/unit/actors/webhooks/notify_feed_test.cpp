@@ -1,21 +1,8 @@
-#include "actors/http/webhooks/notify/notify_feed.hpp"
-#include "tests/unit/actors/webhooks/feed_world.hpp"
+#include "tests/unit/actors/webhooks/notify_world.hpp"
 
 namespace jindou::actors::webhooks {
 
-class notify_feed_test : public feed_world {
-protected:
-  void start(hook which = hook::notify) {
-    restart(std::make_unique<notify_feed>(services, which, logs_now(which)));
-  }
-
-  texts store_many(group_id group, std::size_t n) {
-    texts res(n);
-    for (std::size_t i = 0; i < n; ++i)
-      store(group, res[i] = std::to_string(i));
-    return res;
-  }
-};
+class notify_feed_test : public notify_world {};
 
 TEST_F(notify_feed_test, begins_at_the_end_of_the_log_and_saves_that_at_once) {
   store(1, "old");
@@ -49,7 +36,7 @@ TEST_F(notify_feed_test, sends_everything_in_order_after_a_long_outage) {
   pass(60'000);
   EXPECT_LE(requests, 60U);
   EXPECT_EQ(tested->backlog().lag_ms, 3'600'000);
-  EXPECT_EQ(tested->backlog().waiting, 150U);
+  EXPECT_GE(tested->backlog().waiting, 150U);
   status = 200;
   pass(8'000);
   EXPECT_EQ(delivered(), all);
@@ -114,11 +101,11 @@ TEST_F(notify_feed_test, applies_reloaded_limit_of_rejections) {
   for (auto number : {"before", "bad", "behind"})
     store(1, number);
   pass(60'000);
-  store(2, "elsewhere");
+  say("other", "elsewhere", 2);
   pass(1'500);
   EXPECT_EQ(delivered(), (texts{"before", "elsewhere"}));
-  test::edit(services.config)->webhook.refusals_max = 3;
   status_of_bad = 0;
+  test::edit(services.config)->webhook.refusals_max = 3;
   pass(10'000);
   EXPECT_EQ(delivered().size(), 2U) << "no answer is no refusal";
   for (auto status : {429U, 502U, 503U, 504U}) {
@@ -131,6 +118,31 @@ TEST_F(notify_feed_test, applies_reloaded_limit_of_rejections) {
   pass(10'000);
   EXPECT_EQ(delivered(), (texts{"before", "elsewhere", "behind"}));
   EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
+}
+
+TEST_F(notify_feed_test, remembers_the_batch_size_that_worked) {
+  start();
+  body_bytes_max = 10'000;
+  auto all = store_many(1, 3'000);
+  pass(500);
+  EXPECT_EQ(delivered(), all);
+  EXPECT_LE(requests - taken.size(), 5U);
+  EXPECT_LE(taken.size(), 130U);
+  body_bytes_max = SIZE_MAX;
+  store_many(1, 5'000);
+  pass(500);
+  EXPECT_EQ(taken.at(taken.size() - 2).size(), 100U) << "it grows again";
+}
+
+TEST_F(notify_feed_test, keeps_the_batch_size_after_a_rejected_message) {
+  start();
+  say("stuck", "bad");
+  store_many(1, 99);
+  pass(500);
+  taken.clear();
+  store_many(1, 100);
+  pass(500);
+  EXPECT_EQ(taken.size(), 1U);
 }
 
 TEST_F(notify_feed_test, goes_on_while_the_disk_is_full_and_saves_later) {

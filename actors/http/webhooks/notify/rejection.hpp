@@ -1,0 +1,96 @@
+#pragma once
+
+#include "actors/http/webhooks/backoff.hpp"
+#include "actors/http/webhooks/hook.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+namespace jindou::actors::webhooks {
+
+/// True if a failed request says nothing about its messages. There was no
+/// response, or the status means that the back end is busy or down.
+inline bool is_outage(const response& x) {
+  return x.status == 0 || x.status == 429
+         || (x.status >= 502 && x.status <= 504);
+}
+
+/// Decides when to retry and when to skip a message that failed as the only
+/// message of a request. Pure.
+///
+/// A back end whose database is down rejects every message, and such messages
+/// must not be skipped quickly. So a message is *confirmed* as the cause only
+/// when the back end has accepted another request since its first failure.
+class rejection {
+public:
+  /// The state of the feed at the time of a call.
+  struct context {
+    std::int64_t now_ms = 0;
+    /// The number of requests that the back end has accepted so far.
+    std::uint64_t accepted = 0;
+    /// The option `webhook.refusals-max`.
+    std::uint32_t refusals_max = 0;
+  };
+
+  /// `accepted` is `context::accepted` at the first failure of the message.
+  explicit rejection(std::uint64_t accepted) : accepted_before_(accepted) {
+    // nop
+  }
+
+  /// Records a failed request that was sent at `sent_ms`.
+  void fail(const response& x, std::int64_t sent_ms, const context& at) {
+    failed_ms_ = at.now_ms;
+    pause_.fail(at.now_ms, backoff::of_report_ms);
+    due_ms_ = pause_.until_ms();
+    counted_ = !is_outage(x);
+    if (counted_)
+      ++refusals_;
+    if (!is_confirmed(at))
+      return;
+    if (counted_)
+      ++confirmed_refusals_;
+    // Other channels wait during a retry. If the message makes the back end
+    // hang, its retries get at most a fifth of the time.
+    due_ms_ = std::max(due_ms_, at.now_ms + (4 * (at.now_ms - sent_ms)));
+  }
+
+  bool is_confirmed(const context& at) const {
+    return at.accepted > accepted_before_;
+  }
+
+  /// True if the message is retried quickly, because it is about to be skipped.
+  bool is_urgent(const context& at) const {
+    return counted_ && at.refusals_max != 0 && is_confirmed(at);
+  }
+
+  /// Returns the time of the next retry.
+  std::int64_t due_ms(const context& at) const {
+    return is_urgent(at) ? failed_ms_ + urgent_pause_ms : due_ms_;
+  }
+
+  /// True if the message is to be skipped after the failure just recorded.
+  bool is_final(const context& at) const {
+    return counted_ && at.refusals_max != 0
+           && (refusals_ >= at.refusals_max
+               || confirmed_refusals_ >= confirmed_refusals_max);
+  }
+
+  std::uint32_t refusals() const {
+    return refusals_;
+  }
+
+private:
+  /// These retries take about 2 seconds. A back end that fails half of its
+  /// requests at random fails all of them for one message in 65,536.
+  static constexpr std::uint32_t confirmed_refusals_max = 16;
+  static constexpr std::int64_t urgent_pause_ms = 100;
+
+  std::uint64_t accepted_before_;
+  backoff pause_;
+  std::int64_t failed_ms_ = 0, due_ms_ = 0;
+  std::uint32_t refusals_ = 0, confirmed_refusals_ = 0;
+  /// True if the last failure was not an outage.
+  bool counted_ = false;
+};
+
+} // namespace jindou::actors::webhooks
