@@ -51,9 +51,8 @@ void log_positions::step(bool at_once) {
     } else if (x.is != place::role::reports) {
       x.is = place::role::asks;
       unknown.push_back({.group = group, .wanted = false});
-    } else if ((in_turn || x.stored == 0) && save_pause_.over(now)
-               && (at_once || now >= x.next_save_ms)) {
-      save(group, x);
+    } else if ((in_turn || x.stored == 0) && save_pause_.over(now)) {
+      save(group, x, at_once);
     }
   }
   if (!unknown.empty() && !loading_ && load_pause_.over(now))
@@ -96,8 +95,9 @@ void log_positions::on_loaded(const log_cursor& x) {
     to.due = to.done.passed;
 }
 
-void log_positions::save(group_id group, place& x) {
-  if (x.saving || !x.needs_save())
+void log_positions::save(group_id group, place& x, bool at_once) {
+  if (x.saving || !x.needs_save()
+      || (!at_once && services_.steady_ms() < x.next_save_ms))
     return;
   auto done = services_.reply_to<void>(
     [this, &x, index = x.done.passed,

@@ -108,7 +108,7 @@ private:
 
   void load(std::vector<log_cursor> groups);
   void on_loaded(const log_cursor& x);
-  void save(group_id group, place& x);
+  void save(group_id group, place& x, bool at_once);
 
   const feed_services& services_;
   std::string name_;

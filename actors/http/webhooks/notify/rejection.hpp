@@ -9,9 +9,10 @@
 namespace jindou::actors::webhooks {
 
 /// True if a failed request says nothing about its messages. There was no
-/// response, or the status means that the back end is busy or down.
+/// response, or the status means that the back end is busy, is down or has
+/// moved.
 inline bool is_outage(const response& x) {
-  return x.status == 0 || x.status == 429
+  return x.status == 0 || x.redirects() || x.status == 429
          || (x.status >= 502 && x.status <= 504);
 }
 

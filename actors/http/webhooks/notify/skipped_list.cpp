@@ -149,27 +149,34 @@ void skipped_list::add(group_id group, skipped_message x,
 // -- shell commands -----------------------------------------------------------
 
 void skipped_list::run(const skipped_request& x) {
-  auto lists = x.what == skipped_request::action::list;
-  if (!lists && job_)
-    return x.answer->answer(errc::busy);
-  if (!lists)
-    job_ = std::make_unique<job>(job{x});
-  read(groups_, [this, x, lists](parts found) {
-    skipped_report report;
-    for (auto& one : found) {
-      report.groups_unreadable += one.readable ? 0 : 1;
-      if (x.id != 0)
-        std::erase_if(one.entries, [&](const auto& y) { return y.id != x.id; });
-      if (lists)
+  if (x.what == skipped_request::action::list)
+    return read(groups_, [x](parts found) {
+      auto report = select(found, x.id);
+      for (const auto& one : found)
         report.messages.insert(report.messages.end(), one.entries.begin(),
                                one.entries.end());
-    }
-    if (lists)
-      return x.answer->answer(std::move(report));
-    job_->report = std::move(report);
+      x.answer->answer(std::move(report));
+    });
+  if (job_)
+    return x.answer->answer(errc::busy);
+  job_ = std::make_unique<job>(job{x});
+  read(groups_, [this](parts found) {
+    job_->report = select(found, job_->request.id);
     job_->left = std::move(found);
     advance();
   });
+}
+
+/// Keeps only the entry `id`, unless that is 0. Returns a report that counts
+/// the unreadable groups.
+skipped_report skipped_list::select(parts& all, message_id id) {
+  skipped_report res;
+  for (auto& x : all) {
+    res.groups_unreadable += x.readable ? 0 : 1;
+    if (id != 0)
+      std::erase_if(x.entries, [id](const auto& one) { return one.id != id; });
+  }
+  return res;
 }
 
 /// Starts the next step of the job. Each step calls this function when it ends.

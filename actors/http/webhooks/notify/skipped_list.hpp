@@ -65,6 +65,7 @@ private:
   void read(const std::vector<group_id>& groups, std::function<void(parts)> f);
   void read_value(const std::vector<group_id>& groups, const char* name,
                   std::function<void(std::vector<log_cursor>)> f);
+  static skipped_report select(parts& all, message_id id);
   void advance();
   void finish_part();
   void resend(const skipped_message& x);

@@ -108,7 +108,7 @@ TEST_F(notify_feed_test, applies_reloaded_limit_of_rejections) {
   test::edit(services.config)->webhook.refusals_max = 3;
   pass(10'000);
   EXPECT_EQ(delivered().size(), 2U) << "no answer is no refusal";
-  for (auto status : {429U, 502U, 503U, 504U}) {
+  for (auto status : {301U, 429U, 502U, 503U, 504U}) {
     status_of_bad = status;
     pass(10'000);
     EXPECT_EQ(delivered().size(), 2U)
