@@ -9,6 +9,9 @@ namespace jindou::storage {
 /// and, once it is durable, back: the very same pointer.
 struct cut_work : state_change {
   applier_actor from;
+  /// For `kind::swept`: the rows of all removals before this time are deleted.
+  /// Units: ms since 1970.
+  std::int64_t swept_to_ms = 0;
 };
 
 } // namespace jindou::storage

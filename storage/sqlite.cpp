@@ -1,6 +1,7 @@
 #include "storage/sqlite.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "storage/sqlite_pages.hpp"
 
 #include <sqlite3.h>
 
@@ -47,14 +48,10 @@ bool configure_once() {
   static const bool done = [] {
     return sqlite3_config(SQLITE_CONFIG_MULTITHREAD) == SQLITE_OK
            && sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0) == SQLITE_OK
-           && sqlite3_initialize() == SQLITE_OK;
+           && wrap_page_cache() && sqlite3_initialize() == SQLITE_OK;
   }();
   return done;
 }
-
-/// How long a checkpoint waits for those who read, in milliseconds. Flushes
-/// wait behind it.
-constexpr int reader_patience = 40;
 
 int note_wal_pages(void* pages, sqlite3*, const char*, int n) {
   *static_cast<std::uint32_t*>(pages) = static_cast<std::uint32_t>(n);
@@ -133,7 +130,7 @@ result<connection> connection::open(const connection_options& options) {
   // A checkpoint at close would hide its error.
   sqlite3_db_config(db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   auto settings = "PRAGMA cache_size=-" + std::to_string(options.cache_kib)
-                  + ";PRAGMA mmap_size=0;PRAGMA secure_delete=OFF;"
+                  + ";PRAGMA mmap_size=0;PRAGMA secure_delete=FAST;"
                     "PRAGMA cell_size_check=ON;PRAGMA trusted_schema=OFF;"
                     "PRAGMA temp_store=MEMORY";
   if (auto done = res.run(settings); !done)
@@ -181,12 +178,14 @@ void connection::wait_for_lock(std::chrono::milliseconds limit) {
   sqlite3_busy_timeout(inner_->db, static_cast<int>(limit.count()));
 }
 
-result<checkpoint_state> connection::checkpoint(checkpoint_mode mode) {
+result<checkpoint_state>
+connection::checkpoint(checkpoint_mode mode,
+                       std::chrono::milliseconds patience) {
   auto how = mode == checkpoint_mode::passive ? SQLITE_CHECKPOINT_PASSIVE
                                               : SQLITE_CHECKPOINT_TRUNCATE;
   checkpoint_state res;
   res.waited = mode == checkpoint_mode::truncate;
-  sqlite3_busy_timeout(inner_->db, reader_patience);
+  sqlite3_busy_timeout(inner_->db, static_cast<int>(patience.count()));
   // Frames are counted only where a schema is named.
   auto rc = sqlite3_wal_checkpoint_v2(inner_->db, "main", how, &res.log_frames,
                                       &res.moved_frames);
@@ -195,6 +194,7 @@ result<checkpoint_state> connection::checkpoint(checkpoint_mode mode) {
   if (rc != SQLITE_OK && (rc & 0xff) != SQLITE_BUSY)
     return failure(inner_->db, rc, "checkpoint");
   res.complete = res.log_frames >= 0 && res.log_frames == res.moved_frames;
+  res.emptied = res.waited && rc == SQLITE_OK;
   if (res.log_frames == 0)
     inner_->wal_pages = 0;
   return res;

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <concepts>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -43,6 +44,8 @@ struct checkpoint_state {
   int moved_frames = 0;
   /// It waited for readers, though perhaps not for long enough.
   bool waited = false;
+  /// The log's file is truncated, so it holds no old versions of pages either.
+  bool emptied = false;
 };
 
 enum class checkpoint_mode { passive, truncate };
@@ -79,8 +82,18 @@ public:
 
   /// Moves the write-ahead log into the main file. A busy database is no error
   /// but an incomplete checkpoint.
+  /// `patience` is how long a truncation waits for readers. Flushes wait behind
+  /// it.
   /// Errors: every other one, `fault::full` included.
-  result<checkpoint_state> checkpoint(checkpoint_mode mode);
+  result<checkpoint_state> checkpoint(checkpoint_mode mode,
+                                      std::chrono::milliseconds patience
+                                      = std::chrono::milliseconds{40});
+
+  /// Runs `change` so that the bytes which it deletes, replaces or moves leave
+  /// no copies in the new versions of the pages. The old versions stay in the
+  /// files until a WAL checkpoint has emptied the write-ahead log.
+  /// Shape: the caller has started a transaction, and commits it afterwards.
+  result<void> overwriting(const std::function<result<void>()>& change);
 
   /// Writes what lies in the write-ahead log there once more and syncs it: what
   /// is read of it may never have reached the disk, if an earlier process saw a

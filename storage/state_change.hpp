@@ -39,9 +39,10 @@ struct row_drop_range {
 
 /// What a sealed cut or one fold step of one replica writes, never split over
 /// two transactions; that the replica is damaged and takes part no more; or a
-/// note on a damaged row that costs only itself.
+/// note on a damaged row that costs only itself; or that a sweep of the eraser
+/// is complete.
 struct state_change {
-  enum class kind : std::uint8_t { cut, fold, aside, note };
+  enum class kind : std::uint8_t { cut, fold, aside, note, swept };
   state_change::kind what = kind::cut;
   rep_t rep = 0;
   group_id group = 0;

@@ -23,6 +23,8 @@ public:
   std::atomic<std::size_t> retention_held{0};
   /// What was removed before is erased. Units: ms since 1970.
   std::atomic<std::int64_t> erased_to_ms{0};
+  /// The last log index that the applier has applied since the start, by group.
+  std::array<std::atomic<std::uint64_t>, limits::slots + 1> applied{};
 
   bool damaged(group_id group) const {
     return group < groups_.size() && groups_[group];

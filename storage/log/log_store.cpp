@@ -40,6 +40,10 @@ private:
 /// sends meanwhile waits for two of them at most.
 constexpr std::chrono::milliseconds flush_patience{40};
 
+/// How long the WAL checkpoint after an erasure waits for readers. The reads of
+/// this node are shorter. A longer read delays the erasure instead of SENDs.
+constexpr std::chrono::milliseconds erasure_patience{3};
+
 } // namespace
 
 // -- life ---------------------------------------------------------------------
@@ -83,6 +87,7 @@ result<log_store> log_store::open(const store_options& options,
 void log_store::inner::take_over(const start_report& report) {
   next = report.next_position;
   format = report.format;
+  erased_in_wal = !report.wal_emptied;
   for (auto& x : report.replicas) {
     if (!x.healthy())
       continue;
@@ -202,7 +207,7 @@ result<void> log_store::inner::drop_suffix(writable_replica& to,
   for (auto& x : to.runs.cut_from(from)) {
     row_drop_range gone{table::log, static_cast<std::int64_t>(x.first),
                         static_cast<std::int64_t>(x.last)};
-    if (auto done = rows.drop(gone); !done)
+    if (auto done = db.overwriting([&] { return rows.drop(gone); }); !done)
       return done;
   }
   return {};
@@ -236,7 +241,7 @@ result<void> log_store::inner::write_event(const event_to_keep& x) {
     return done;
   auto oldest = next_event - std::int64_t{limits::quarantine_rows_max};
   ++next_event;
-  return forget.bind(oldest).run();
+  return db.overwriting([&] { return forget.bind(oldest).run(); });
 }
 
 result<void> log_store::inner::upgrade() {
@@ -276,6 +281,8 @@ void log_store::inner::committed(const write_batch& batch) {
     x.runs.commit();
   if (batch.cut != nullptr && !is_stale(*batch.cut))
     replica_of(batch.cut->group).runs.forget_to(batch.cut->applied);
+  for (const auto* x : {batch.cut, batch.fold})
+    erased_in_wal = erased_in_wal || (x != nullptr && x->erases);
   if (std::exchange(upgrading, false))
     log().warn("[store-upgraded] upgraded the store to format {} from format "
                "{}. Earlier versions cannot read the new format, so a "
@@ -336,6 +343,17 @@ std::uint32_t log_store::wal_pages() const {
 
 result<checkpoint_state> log_store::checkpoint() {
   return inner_->db.checkpoint(checkpoint_mode::passive);
+}
+
+result<bool> log_store::checkpoint_erased() {
+  if (!inner_->erased_in_wal)
+    return true;
+  auto done
+    = inner_->db.checkpoint(checkpoint_mode::truncate, erasure_patience);
+  if (!done)
+    return done.error();
+  inner_->erased_in_wal = !done->emptied;
+  return done->emptied;
 }
 
 result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {

@@ -67,6 +67,12 @@ public:
   /// Errors: likewise.
   result<checkpoint_state> checkpoint();
 
+  /// Takes the old versions of erased rows out of both files, with a WAL
+  /// checkpoint that empties the write-ahead log. It does nothing if no rows
+  /// were erased since then. Returns false if a reader has prevented it.
+  /// Errors: likewise.
+  result<bool> checkpoint_erased();
+
   /// Empties the write-ahead log and closes the store.
   result<void> close();
 

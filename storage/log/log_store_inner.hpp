@@ -77,6 +77,8 @@ struct log_store::inner {
   /// The committed store format, and whether the open transaction raises it.
   std::int64_t format = schema::version;
   bool upgrading = false;
+  /// True if rows were erased since the write-ahead log was last emptied.
+  bool erased_in_wal = false;
 };
 
 } // namespace jindou::storage

@@ -39,7 +39,9 @@ void log_store::discard_snapshot(group_id group) {
 }
 
 result<bool> log_store::delete_unused_rows() {
-  return inner_->snapshots.delete_unused_rows();
+  auto more = inner_->snapshots.delete_unused_rows();
+  inner_->erased_in_wal = inner_->erased_in_wal || (more && *more);
+  return more;
 }
 
 bool log_store::has_unused_rows() {

@@ -101,6 +101,8 @@ void log_writer_state::on_work(const cut_work_ptr& work) {
     options_.health->set_damaged(work->group); // from now on, come what may
     asides_.push_back({work, false});
     break;
+  case state_change::kind::swept:
+    return finish_erasure(work->swept_to_ms);
   }
   wake();
 }
@@ -128,11 +130,15 @@ void log_writer_state::flush() {
     return;
   auto mine = take_share();
   auto done = write(mine);
-  // Deleting a row touches the pages beside it, and each start would try again.
+  // Erasures and repairs are optional, and each start would try them again.
   if (!done && is_malformed_page(done.error()) && mine.fold
-      && mine.fold->erases) {
-    log().error("[erasure-damaged] cannot erase removed messages next to a "
-                "corrupt page. Their rows stay in store.db.");
+      && mine.fold->what == state_change::kind::note) {
+    if (mine.fold->erases)
+      log().error("[erasure-damaged] cannot erase removed messages next to a "
+                  "corrupt page. Their rows stay in store.db.");
+    else
+      log().error("[message-not-repaired] cannot repair a message or record "
+                  "its corruption because a page is corrupt. Check the disk.");
     mine.fold = nullptr;
     done = write(mine);
   }

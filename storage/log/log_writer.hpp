@@ -99,13 +99,13 @@ private:
   void held_up(const error& why);
   void freed();
   void checkpoint();
+  void finish_erasure(std::int64_t to_ms);
   void close();
   void flush();
   void copy();
   void end_copy(result<void> how);
   void set_aside();
   void probe();
-  void look_at_files();
   void look_at_space();
   void use_reserve();
   void show_space();

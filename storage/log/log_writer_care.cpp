@@ -54,6 +54,23 @@ void log_writer_state::end_copy(result<void> how) {
     std::exchange(copy_order_, nullptr)->done.set_value(std::move(how));
 }
 
+// -- erasure ------------------------------------------------------------------
+
+/// Publishes that the removals before `to_ms` have left both files. If that is
+/// not possible now, the eraser's next sweep asks again.
+void log_writer_state::finish_erasure(std::int64_t to_ms) {
+  // A replica that a snapshot has replaced can still hold removed messages.
+  auto has_old_replica = delete_at_ || switching_ != 0;
+  if (failed_ || is_held_up() || space_.low() || has_old_replica)
+    return;
+  auto emptied = options_.store->checkpoint_erased();
+  if (!emptied)
+    return emptied.error().what == fault::full ? use_reserve()
+                                               : fail(emptied.error());
+  if (*emptied)
+    options_.health->erased_to_ms = to_ms;
+}
+
 // -- the quarantine -----------------------------------------------------------
 
 void log_writer_state::on_order(const quarantine_order& order) {
@@ -98,15 +115,10 @@ void log_writer_state::probe() {
   probe_at_ = now + options_.probe;
   self_->delayed_send(log_writer_actor{self_}, options_.probe,
                       atom::flush::value);
-  look_at_files();
-  look_at_space();
-}
-
-/// Where nothing is written nobody else would notice.
-void log_writer_state::look_at_files() {
-  auto there = options_.store->look_at_files();
-  if (!there)
+  // Where nothing is written nobody else would notice.
+  if (auto there = options_.store->look_at_files(); !there)
     fail(there.error());
+  look_at_space();
 }
 
 void log_writer_state::look_at_space() {

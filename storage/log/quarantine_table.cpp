@@ -25,8 +25,12 @@ result<std::vector<quarantined_event>> quarantine_table::list(std::int64_t no) {
 }
 
 result<void> quarantine_table::drop(std::int64_t no) {
+  auto tx = transaction::begin(db_);
+  if (!tx)
+    return tx.error();
   statement gone{db_, "DELETE FROM quarantine WHERE ?1 IN (0, no)"};
-  return gone.bind(no).run();
+  auto done = db_.overwriting([&] { return gone.bind(no).run(); });
+  return done ? tx->commit() : done;
 }
 
 } // namespace jindou::storage

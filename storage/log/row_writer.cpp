@@ -2,6 +2,8 @@
 
 #include "messages/basics/assert.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
 
 result<void> row_writer::set_aside(rep_t rep, const std::string& why) {
@@ -60,13 +62,14 @@ result<void> row_writer::write_rows(const state_change& change) {
 }
 
 result<void> row_writer::write(const state_change& change) {
-  if (!change.erases)
+  // A replaced row can hold a payload too. It must be overwritten now, because
+  // a later removal finds only the newest version.
+  auto has_payload = [](const row_put& x) {
+    return x.into == table::log || x.into == table::msg_event;
+  };
+  if (!change.erases && std::ranges::none_of(change.puts, has_payload))
     return write_rows(change);
-  if (auto done = db_->run("PRAGMA secure_delete=ON"); !done)
-    return done;
-  auto done = write_rows(change);
-  auto back = db_->run("PRAGMA secure_delete=OFF");
-  return done ? back : done;
+  return db_->overwriting([&] { return write_rows(change); });
 }
 
 } // namespace jindou::storage

@@ -2,6 +2,8 @@
 
 #include "messages/log/record.hpp"
 #include "storage/log.hpp"
+#include "storage/log/quarantine_table.hpp"
+#include "storage/schema/columns.hpp"
 #include "storage/state/formats/erasure_row.hpp"
 
 #include <algorithm>
@@ -37,6 +39,9 @@ eraser::eraser(connection& db, damage_list* damage)
 void eraser::begin() {
   keys_ = std::vector<std::int64_t>{};
   left_.clear();
+  events_.clear();
+  with_orphans_.clear();
+  orphans_.reset();
   taken_ = erased_ = 0;
   loading_ = true;
   damage_logged_ = false;
@@ -51,21 +56,63 @@ result<erasure_step> eraser::step(std::size_t bytes) {
     return held.error();
   if (auto done = loading_ ? load() : result<void>{}; !done)
     return done.error();
-  while (!loading_ && !keys_.empty() && res.bytes < bytes) {
-    if (left_.empty() && res.rows != 0)
+  if (loading_)
+    return res;
+  result<void> done;
+  if (!events_.empty())
+    clear_events(bytes, res);
+  else if (!with_orphans_.empty())
+    done = find_orphans(bytes, res);
+  else
+    done = erase_rows(bytes, res);
+  if (!done)
+    return done.error();
+  return res;
+}
+
+void eraser::clear_events(std::size_t bytes, erasure_step& out) {
+  for (; !events_.empty() && out.bytes < bytes; events_.pop_back()) {
+    const auto& x = events_.back();
+    const event_to_keep cleared{
+      x.at_ms, x.actor, static_cast<std::uint16_t>(x.event), x.reason, {}};
+    out.change.puts.push_back(put_of(cleared, x.no));
+    out.bytes += erasure_drop_bytes + x.body_bytes;
+  }
+}
+
+result<void> eraser::find_orphans(std::size_t bytes, erasure_step& out) {
+  if (!orphans_)
+    orphans_.emplace(db_, *with_orphans_.begin());
+  std::vector<position> found;
+  auto cost = orphans_->step(bytes, found);
+  if (!cost)
+    return cost.error();
+  out.bytes += *cost;
+  for (auto pos : found)
+    left_[pos / chunk].set(pos % chunk);
+  if (orphans_->finished()) {
+    orphans_.reset();
+    with_orphans_.erase(with_orphans_.begin());
+  }
+  return {};
+}
+
+result<void> eraser::erase_rows(std::size_t bytes, erasure_step& out) {
+  while (!keys_.empty() && out.bytes < bytes) {
+    if (left_.empty() && out.rows != 0)
       // Delete the to-do list (table `erasure`) in a step of its own. The log
       // writer may reject a step that deletes log rows, and the pass must still
       // finish.
       break;
     if (left_.empty()) {
-      res.change.drops.push_back({table::erasure, {keys_.back()}});
-      res.bytes += erasure_drop_bytes;
+      out.change.drops.push_back({table::erasure, {keys_.back()}});
+      out.bytes += erasure_drop_bytes;
       keys_.pop_back();
-    } else if (auto done = erase(take_first(), res); !done) {
-      return done.error();
+    } else if (auto done = erase(take_first(), out); !done) {
+      return done;
     }
   }
-  return res;
+  return {};
 }
 
 result<void> eraser::load() {
@@ -79,10 +126,25 @@ result<void> eraser::load() {
         "[erasure-damaged] cannot erase some removed messages because the list "
         "of their positions is corrupt. Their rows stay in store.db.");
     for (auto pos : *all)
-      left_[pos / chunk].set(pos % chunk);
+      if (pos == lost_position)
+        with_orphans_.insert(rep_of_serial_key(keys_.back()));
+      else
+        left_[pos / chunk].set(pos % chunk);
   });
   loading_ = keys_.size() == before + erasure_rows_per_load;
-  return !done || loading_ || keys_.empty() ? done : read_trims();
+  if (!done || loading_ || keys_.empty())
+    return done;
+  done = read_trims();
+  return done ? read_quarantine() : done;
+}
+
+result<void> eraser::read_quarantine() {
+  auto all = quarantine_table{db_}.list(0);
+  if (!all)
+    return is_malformed_page(all.error()) ? result<void>{} : all.error();
+  events_ = *std::move(all);
+  std::erase_if(events_, [](const auto& x) { return x.body_bytes == 0; });
+  return {};
 }
 
 result<void> eraser::read_trims() {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/pools/quarantine.hpp"
+#include "storage/retention/orphan_scan.hpp"
 #include "storage/sqlite.hpp"
 #include "storage/start/damage_list.hpp"
 
@@ -7,6 +9,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <vector>
 
 namespace jindou::storage {
@@ -28,6 +32,8 @@ struct erasure_step {
 /// The eraser only reads the store and returns the deletions for the caller to
 /// write. It needs one bit of memory per log row. The next sweep repeats the
 /// work of an interrupted one.
+/// A sweep with listed rows also erases the bytes of all quarantined events,
+/// because nothing records which messages these bytes contain.
 class eraser {
 public:
   /// `damage` is the list of corrupt rows, from which erased rows are removed.
@@ -54,6 +60,10 @@ private:
 
   result<void> load();
   result<void> read_trims();
+  result<void> read_quarantine();
+  void clear_events(std::size_t bytes, erasure_step& out);
+  result<void> find_orphans(std::size_t bytes, erasure_step& out);
+  result<void> erase_rows(std::size_t bytes, erasure_step& out);
   position take_first();
   result<void> erase(position pos, erasure_step& out);
 
@@ -66,6 +76,11 @@ private:
   std::vector<std::int64_t> keys_;
   std::map<position, std::bitset<chunk>> left_;
   std::map<group_id, raft::log_index> trimmed_;
+  /// The quarantined events that still have their bytes.
+  std::vector<quarantined_event> events_;
+  /// The replicas whose lists have `lost_position`, and the scan of the first.
+  std::set<rep_t> with_orphans_;
+  std::optional<orphan_scan> orphans_;
   position taken_ = 0;
   position erased_ = 0;
   bool loading_ = false;

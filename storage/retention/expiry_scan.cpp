@@ -9,25 +9,6 @@ namespace jindou::storage {
 
 namespace {
 
-/// Returns the sequence number of the channel's message in the log row `pos`.
-/// Returns 0 if retention has hidden the message, or if the channel's index on
-/// disk does not list it yet. Row ids increase with sequence numbers, so a
-/// binary search works.
-message_seq visible_seq_at(stored_history& in, const channel& x, position pos) {
-  auto low = message_seq{x.row.hidden_to} + 1;
-  for (auto end = x.head.last_seq + 1; low < end;) {
-    auto middle = low + (end - low) / 2;
-    auto at = in.position_of(x, middle);
-    if (at == pos)
-      return middle;
-    if (at < pos)
-      low = middle + 1;
-    else
-      end = middle;
-  }
-  return 0;
-}
-
 /// Estimates the disk cost, in rows, of marking one more message as expired.
 /// Only channels with nearby numbers share table pages. So the cost is higher
 /// if no command in `in` concerns a nearby channel yet.
@@ -64,15 +45,20 @@ void expiry_scan::go_on(stored_history& in, std::uint64_t now,
 bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
                              raft::log_index removable, retention_step& out) {
   auto block = in.log_block(next_);
+  auto has_hints = !block.empty();
+  if (!has_hints)
+    block = in.rebuilt_log_block(next_);
   for (; scanned_ < block.size() && in.outcome(); ++out.reads) {
     if (out.full())
       return false;
     auto i = scanned_++;
     auto x = block.hint(i) != 0 ? in.message_at(block.at(i)) : message_facts{};
     raft::log_index index = next_ * position_block::capacity + i + 1;
+    const logged_row row{block.at(i),
+                         has_hints ? block.hint(i) : std::uint16_t{0}};
     if (x.expires != 0
         && (x.expires > now
-            || expire(in, {x, block.at(i), index}, now, removable, out)))
+            || expire(in, {x, row, index}, now, removable, out)))
       earliest_ = std::min(earliest_, x.expires / 1'000);
   }
   if (in.outcome())
@@ -88,13 +74,13 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
 bool expiry_scan::expire(stored_history& in, const overdue& found,
                          std::uint64_t now, raft::log_index removable,
                          retention_step& out) {
-  const auto& [x, pos, index] = found;
+  const auto& [x, row, index] = found;
   wanted_ = std::max(wanted_, index);
   if (index > removable)
     return true;
   auto of = in.channel_at(x.chan_no).value_or(channel{});
-  auto seq = visible_seq_at(in, of, pos);
-  if (seq == 0)
+  auto seq = in.seq_of(of, row);
+  if (seq <= of.row.hidden_to)
     return true;
   if (in.has_expired(of, seq))
     return false;

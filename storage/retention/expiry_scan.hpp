@@ -37,7 +37,7 @@ public:
 private:
   struct overdue {
     const message_facts& message;
-    position pos = 0;
+    logged_row row;
     raft::log_index index = 0;
   };
 

@@ -28,9 +28,7 @@ result<void> group_retention::look(stored_history& in,
   else
     expiry_ = {};
   trimmed_ = std::max(trimmed_, checkpoint.keep_from);
-  auto wanted
-    = std::max(checkpoint.hidden_at - (checkpoint.hidden_at > 0 ? 1 : 0),
-               expiry_.wanted());
+  auto wanted = std::max(checkpoint.trim_goal(), expiry_.wanted());
   away_ = waits_for_member(in, by);
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));

@@ -1,16 +1,25 @@
 #include "storage/retention/stored_history.hpp"
 
 #include "messages/wire/frame.hpp"
+#include "storage/log/log_scan.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/overlays/message_overlay.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::storage {
 
 namespace {
+
+/// The cache of rebuilt blocks takes less than 2 MiB.
+constexpr std::size_t rebuilt_log_blocks_max = 4'096;
+
+/// Keeps each read transaction of a search short, so that it does not block WAL
+/// checkpoints.
+constexpr std::size_t searched_rows_per_read = 256;
 
 /// Looks up the row id of the message or log entry number `n` in an index
 /// block. Returns 0 if the block does not have it. `n` starts at 1.
@@ -125,6 +134,45 @@ position_block stored_history::log_block(std::uint64_t no) {
   return last ? *std::move(last) : position_block{};
 }
 
+position_block stored_history::rebuilt_log_block(std::uint64_t no) {
+  if (no >= checkpoint_.applied / position_block::capacity)
+    return {};
+  if (auto i = rebuilt_.find({checkpoint_.rep, no}); i != rebuilt_.end())
+    return i->second;
+  auto before = rebuilt_.find({checkpoint_.rep, no - 1});
+  auto res
+    = search_log_block(no, before != rebuilt_.end()
+                             ? before->second.last()
+                             : entry_position(no * position_block::capacity));
+  if (rebuilt_.size() == rebuilt_log_blocks_max)
+    rebuilt_.clear();
+  if (outcome_)
+    rebuilt_.emplace(std::pair{checkpoint_.rep, no}, res);
+  return res;
+}
+
+position_block stored_history::search_log_block(std::uint64_t no,
+                                                position after) {
+  position_block res;
+  auto first = (no * position_block::capacity) + 1;
+  std::size_t rows = 0;
+  auto visit = [&](position pos, byte_span rec) {
+    auto head = record::read(rec);
+    if (head && head->rep == checkpoint_.rep) {
+      // The rows of earlier entries are erased or corrupt.
+      while (!res.full() && first + res.size() < head->index)
+        res.push(std::max(res.last(), after), 0);
+      if (!res.full() && first + res.size() == head->index)
+        res.push(pos, command::decode_append(rec) ? 1 : 0);
+    }
+    return !res.full() && ++rows % searched_rows_per_read != 0;
+  };
+  auto last = or_absent(last_log_position(db_));
+  for (auto next = after + 1; outcome_ && next <= last && !res.full();)
+    next = or_absent(scan_log_rows(db_, next, last, visit));
+  return res;
+}
+
 position stored_history::entry_position(raft::log_index index) {
   if (index == 0)
     return 0;
@@ -133,6 +181,10 @@ position stored_history::entry_position(raft::log_index index) {
 
 position stored_history::position_of(const channel& in, message_seq seq) {
   return nth_position(block_of(in, seq), seq);
+}
+
+message_seq stored_history::seq_of(const channel& in, logged_row row) {
+  return or_absent(seq_at(tables_, checkpoint_.rep, in, row)).value_or(0);
 }
 
 position_block stored_history::block_of(const channel& in, message_seq seq) {
@@ -155,12 +207,7 @@ std::vector<journal_entry> stored_history::uncompacted() {
 }
 
 message_facts stored_history::message_at(position pos) {
-  auto row = tables_.record_at(pos);
-  if (!row && is_malformed_page(row.error()))
-    // Treat the message as unreadable. An error would stop the node, and each
-    // restart would hit the same corrupt page.
-    return {};
-  auto rec = or_absent(std::move(row));
+  auto rec = or_absent(tables_.record_at(pos));
   auto head = record::read(rec);
   auto x = command::decode_append(rec);
   message_facts res;

@@ -1,12 +1,15 @@
 #pragma once
 
 #include "messages/log/retention.hpp"
+#include "storage/retention/seq_search.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
@@ -85,6 +88,11 @@ public:
   /// rows. Returns an empty block if that block is missing or corrupt.
   position_block log_block(std::uint64_t no);
 
+  /// Replaces a full block of the log that `log_block` cannot read, by
+  /// searching the log for its rows. A hint is 1 if the entry may have stored a
+  /// message. Returns an empty block if the block is not full yet.
+  position_block rebuilt_log_block(std::uint64_t no);
+
   /// Returns the row id at which a log entry is stored, or 0 if that part of
   /// the log's index is missing or corrupt.
   position entry_position(raft::log_index index);
@@ -93,6 +101,11 @@ public:
   /// channel's index is missing or corrupt.
   /// Shape: `1 <= seq <= last_seq`.
   position position_of(const channel& in, message_seq seq);
+
+  /// Returns the sequence number of the channel's message in a log row. Returns
+  /// 0 if it is removed, or if the channel's index on disk does not list it
+  /// yet.
+  message_seq seq_of(const channel& in, logged_row row);
 
   /// Returns the block of the channel's index that holds the row id of the
   /// message `seq`. Returns an empty block if that block is missing or corrupt.
@@ -113,6 +126,7 @@ private:
   template <class T>
   T or_absent(result<T> x);
   std::int64_t number_from(statement& query);
+  position_block search_log_block(std::uint64_t no, position after);
 
   connection db_;
   state_tables tables_;
@@ -123,6 +137,7 @@ private:
   statement any_stream_;
   statement streams_;
   cut_row checkpoint_;
+  std::map<std::pair<rep_t, std::uint64_t>, position_block> rebuilt_;
   result<void> outcome_;
 };
 

@@ -88,8 +88,13 @@ struct cut_row {
   proposal_marks marks;
   duplicate_window window = duplicate_window::none();
   message_id last_id = 0;
-  /// The last entry that has hidden messages.
+  /// The last entry that has hidden messages, or a later one. The entries
+  /// before it can hold removed payloads, so the leader trims them.
   raft::log_index hidden_at = 0;
+
+  raft::log_index trim_goal() const {
+    return hidden_at > 0 ? hidden_at - 1 : 0;
+  }
 
   static constexpr auto in = table::cut;
 

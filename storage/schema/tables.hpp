@@ -76,6 +76,10 @@ constexpr std::int64_t serial_key(rep_t rep, std::uint64_t serial) {
          | static_cast<std::int64_t>(serial);
 }
 
+constexpr rep_t rep_of_serial_key(std::int64_t key) {
+  return static_cast<rep_t>(key >> 40);
+}
+
 constexpr std::uint64_t serial_max = (std::uint64_t{1} << 40) - 1;
 constexpr rep_t rep_max = 2'047;
 constexpr chan_t chan_max = (1U << 26) - 1;

@@ -50,17 +50,14 @@ result<bool> rep_cleaner::step(const std::set<rep_t>& kept) {
   });
   if (all->empty())
     return false;
-  if (auto done = db_->run("PRAGMA secure_delete=ON"); !done)
-    return done.error();
   auto tables_before = next_table_;
   auto done = in_transaction(*all);
   if (!done && is_malformed_page(done.error()))
     done = skip_corrupt_page(*all);
   else if (!done)
     next_table_ = std::move(tables_before);
-  auto back = db_->run("PRAGMA secure_delete=OFF");
-  if (!done || !back)
-    return done ? back.error() : done.error();
+  if (!done)
+    return done.error();
   return true;
 }
 
@@ -69,8 +66,10 @@ result<void> rep_cleaner::in_transaction(const unused_reps& all) {
   if (!tx)
     return tx.error();
   auto from = scan_start(all);
-  auto done = from ? delete_log_rows(all, *from)
-                   : delete_state_rows(all.begin()->first);
+  auto done = db_->overwriting([&] {
+    return from ? delete_log_rows(all, *from)
+                : delete_state_rows(all.begin()->first);
+  });
   return done ? tx->commit() : done;
 }
 

@@ -157,9 +157,12 @@ result<void> snapshot_receiver::write_chunk(const snapshot_write& x,
   if (!tx)
     return tx.error();
   auto done = x.first ? begin(header->of, next) : result<void>{};
+  // The rows are inserted between others, so SQLite moves rows between pages.
   if (done)
-    done = incoming_.at(x.group).add(
-      *header, x.bytes.span().subspan(chunk_header_bytes));
+    done = db_->overwriting([&] {
+      return incoming_.at(x.group).add(
+        *header, x.bytes.span().subspan(chunk_header_bytes));
+    });
   return done ? tx->commit() : done;
 }
 

@@ -67,6 +67,8 @@ struct replica_start {
 struct start_report {
   std::vector<replica_start> replicas;
   bool created = false;
+  /// False if a reader kept the start from emptying the write-ahead log.
+  bool wal_emptied = false;
   /// The store format after the start. See `schema::version`.
   std::int64_t format = 0;
   /// The newest member list in the store, or null.

@@ -78,6 +78,9 @@ result<void> make_store(connection& db, const store_options& x) {
 
 result<void> bring_up_to_date(connection& db, std::int64_t found,
                               const store_options& x) {
+  auto expired = found == 5 ? find_tombstones(db) : tombstone_positions{};
+  if (!expired)
+    return expired.error();
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
@@ -89,7 +92,7 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
       !done)
     return done;
   if (found == 5)
-    if (auto done = count_tombstones(db); !done)
+    if (auto done = count_tombstones(db, *std::move(expired)); !done)
       return done;
   auto done = tx->commit();
   if (done && found != 0 && !x.dir.empty()) // a restore has its backup
@@ -103,11 +106,12 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
 /// After a failed fsync the process that is started again sees the commit that
 /// was rolled back: only what has reached the main file counts, or, where a
 /// reader keeps the log from being emptied, what is written there anew.
-result<void> empty_log(connection& db) {
+result<void> empty_log(connection& db, start_report& report) {
   JINDOU_MUTANT_POINT("no-checkpoint-at-start", return {});
   auto emptied = db.checkpoint(checkpoint_mode::truncate);
   if (!emptied)
     return emptied.error();
+  report.wal_emptied = emptied->emptied;
   return emptied->log_frames == 0 ? result<void>{} : db.write_log_again();
 }
 
@@ -132,6 +136,8 @@ result<bool> is_whole(connection& db, const damaged_row& x,
   statement row{db, log ? "SELECT rec FROM log WHERE pos = ?"
                         : "SELECT b FROM ix WHERE k = ?"};
   auto there = row.bind(x.key).step();
+  if (!there && is_malformed_page(there.error()))
+    return false;
   if (!there || !*there)
     return there;
   return log ? is_record(row.blob(0), all) : is_block(row.blob(0));
@@ -139,21 +145,21 @@ result<bool> is_whole(connection& db, const damaged_row& x,
 
 /// Looks once more at the rows that were found damaged earlier, and forgets
 /// those that are whole: it may have been the memory, or somebody has brought
-/// them back.
-result<void> drop_whole_rows(connection& db, start_report& report) {
+/// them back. Returns the change that deletes their notes.
+result<state_change> take_whole_rows(connection& db, start_report& report) {
   std::vector<damaged_row> left;
-  row_writer writer{db};
+  state_change res;
   for (auto& x : report.damaged) {
     auto whole = is_whole(db, x, report.replicas);
     if (!whole)
       return whole.error();
     if (!*whole)
       left.push_back(std::move(x));
-    else if (auto done = writer.drop({table::store_meta, {name_of(x)}}); !done)
-      return done;
+    else
+      res.drops.push_back({table::store_meta, {name_of(x)}});
   }
   report.damaged = std::move(left);
-  return {};
+  return res;
 }
 
 /// What a start finds out of each replica: who is damaged now, and who was set
@@ -237,7 +243,7 @@ result<connection> open_store(const std::string& path, const store_options& x,
         = db->run("PRAGMA max_page_count=" + std::to_string(x.pages_max));
         !done)
       return done.error();
-  if (auto done = empty_log(*db); !done)
+  if (auto done = empty_log(*db, report); !done)
     return done.error();
   report.created = *found == 0;
   if (*found < schema::first_level_version)
@@ -248,9 +254,6 @@ result<connection> open_store(const std::string& path, const store_options& x,
 
 result<void> read_store(connection& db, const store_options& x,
                         start_report& report) {
-  auto tx = transaction::begin(db);
-  if (!tx)
-    return tx.error();
   auto format = schema::check(db);
   if (!format)
     return format.error();
@@ -261,7 +264,12 @@ result<void> read_store(connection& db, const store_options& x,
     return done;
   if (auto done = read_replicas(db, report); !done)
     return done;
-  if (auto done = drop_whole_rows(db, report); !done)
+  // SQLite rejects all writes of a transaction that has read a corrupt page.
+  auto whole = take_whole_rows(db, report);
+  auto tx = whole ? transaction::begin(db) : whole.error();
+  if (!tx)
+    return tx.error();
+  if (auto done = row_writer{db}.write(*whole); !done)
     return done;
   if (auto done = read_cuts(db, report); !done)
     return done;

@@ -1,6 +1,7 @@
 #include "storage/start/tombstone_scan.hpp"
 
 #include "messages/log/record.hpp"
+#include "storage/log/log_scan.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/checkpoints/journal.hpp"
@@ -89,38 +90,42 @@ result<void> count_in_channel(connection& db, state_tables& tables, rep_t rep,
   return row_writer{db}.write(change);
 }
 
-result<void> find_tombstones(connection& db,
-                             std::map<rep_t, tombstones_by_channel>& to) {
-  statement rows{db, "SELECT pos, rec FROM log ORDER BY pos"};
-  return rows.each([&] {
-    auto x = command::decode_append(rows.blob(1));
-    if (!x || (x->flags & command::append_flags::expired) == 0)
-      return;
-    if (auto head = record::read(rows.blob(1)))
-      to[head->rep][x->chan_no].positions.push_back(
-        static_cast<position>(rows.integer(0)));
-  });
-}
-
 } // namespace
 
-result<void> count_tombstones(connection& db) {
+result<tombstone_positions> find_tombstones(connection& db) {
+  tombstone_positions res;
   auto trimmed = db.number("SELECT count(*) FROM cut WHERE keep_from > 0");
   if (!trimmed)
     return trimmed.error();
-  if (*trimmed == 0)
-    return {};
-  std::map<rep_t, tombstones_by_channel> all;
-  auto done = find_tombstones(db, all);
+  auto last = *trimmed == 0 ? position{0} : last_log_position(db);
+  if (!last)
+    return last.error();
+  auto end = scan_log_rows(db, 1, *last, [&res](position pos, byte_span rec) {
+    auto x = command::decode_append(rec);
+    if (x && (x->flags & command::append_flags::expired) != 0)
+      if (auto head = record::read(rec))
+        res[head->rep][x->chan_no].push_back(pos);
+    return true;
+  });
+  if (!end)
+    return end.error();
+  return res;
+}
+
+result<void> count_tombstones(connection& db, tombstone_positions all) {
   state_tables tables{db};
-  for (auto& [rep, channels] : all) {
-    if (done)
-      done = match_journal(db, rep, channels);
+  for (auto& [rep, positions] : all) {
+    tombstones_by_channel channels;
+    for (auto& [chan_no, found] : positions)
+      channels[chan_no].positions = std::move(found);
+    auto done = match_journal(db, rep, channels);
     for (auto& [chan_no, found] : channels)
       if (done)
         done = count_in_channel(db, tables, rep, chan_no, std::move(found));
+    if (!done)
+      return done;
   }
-  return done;
+  return {};
 }
 
 } // namespace jindou::storage

@@ -66,7 +66,7 @@ public:
   /// Shape: `1 <= seq <= last_seq`.
   virtual result<position> locate(channel& x, message_seq seq) = 0;
 
-  /// Reads a stored record; empty if there is no row.
+  /// Reads a stored record; empty if there is no readable row.
   virtual result<byte_vector> record_at(position pos) = 0;
 
   /// Somebody has found that the message at a position is damaged.

@@ -153,7 +153,12 @@ result<std::optional<position_block>> state_tables::block(std::int64_t key) {
 }
 
 result<byte_vector> state_tables::record_at(position pos) {
-  return bytes_or_none(record_.bind(pos));
+  auto res = bytes_or_none(record_.bind(pos));
+  // An error would stop the node, and after each restart the same log entry
+  // would read the same page.
+  if (!res && is_malformed_page(res.error()))
+    return byte_vector{};
+  return res;
 }
 
 // -- lists --------------------------------------------------------------------

@@ -41,7 +41,7 @@ public:
   /// A row of `ix`.
   result<std::optional<position_block>> block(std::int64_t key);
 
-  /// Reads a log record; empty = no such row.
+  /// Reads a log record; empty = no such row, or its page is corrupt.
   result<byte_vector> record_at(position pos);
 
   result<bool> has_member(std::int64_t chan, command::list list,

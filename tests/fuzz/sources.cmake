@@ -67,7 +67,8 @@ list(APPEND decoders
      storage/state/formats/erasure_row.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
      storage/state/checkpoints/journal.cpp
-     tests/support/memory_tables.cpp storage/sqlite.cpp storage/start/tail_scan.cpp
+     tests/support/memory_tables.cpp storage/sqlite.cpp storage/sqlite_pages.cpp
+     storage/start/tail_scan.cpp
      messages/log/duplicate_window.cpp storage/repair/repair_record.cpp
      storage/snapshots/unused_reps.cpp
      storage/error.cpp storage/schema/replica_rows.cpp storage/start/start_report.cpp)

@@ -182,6 +182,7 @@ void local_replicas::introduce(caf::actor_system& system,
   options.listener = listener_;
   options.readers = readers_;
   options.state.damage = damage_;
+  options.health = health_;
   applier_ = spawn_detached(system, storage::applier, std::move(options));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;

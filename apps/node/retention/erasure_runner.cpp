@@ -5,6 +5,7 @@
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::app {
@@ -19,52 +20,73 @@ constexpr std::size_t erasure_step_bytes = 32 << 10;
 /// second. Rewriting this many bytes counts as one row.
 constexpr std::size_t erasure_bytes_per_row = 512;
 
+/// The longest interval between two checks of the replicas' progress. It adds
+/// to the delay of `jindou_erased_timestamp_seconds`.
+constexpr erasure_runner::clock::duration observation_interval_max
+  = std::chrono::seconds{1};
+
 } // namespace
 
 erasure_runner::erasure_runner(storage::connection& db,
                                const retention_options& options,
                                clock::duration pause)
-    : options_(options), eraser_(db, options.damage.get()), pause_(pause) {
+    : options_(options),
+      db_(db),
+      eraser_(db, options.damage.get()),
+      pause_(pause) {
   // nop
 }
 
 erasure_runner::clock::time_point erasure_runner::turn() {
-  if (auto now = clock::now(); now >= due_)
+  auto now = clock::now();
+  if (now >= observe_at_) {
+    observe_at_ = now + std::min(pause_, observation_interval_max);
+    observe();
+  }
+  if (now >= due_)
     due_ = now + (writing_.expired() ? step() : std::chrono::milliseconds{1});
-  return due_;
+  return std::min(due_, observe_at_);
+}
+
+void erasure_runner::observe() {
+  auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
+  auto all = storage::read_progress(db_, *options_.health);
+  if (all)
+    horizon_.observe(now, *all);
+  else if (!passes(all.error().what))
+    options_.fatal(all.error());
+}
+
+void erasure_runner::send(std::shared_ptr<storage::cut_work> work) {
+  writing_ = work;
+  caf::anon_send(caf::actor_cast<log_writer_actor>(options_.writer),
+                 cut_work_ptr{std::move(work)});
 }
 
 /// Runs one erasure step, and returns the time to wait before the next step.
 erasure_runner::clock::duration erasure_runner::step() {
-  if (begun_.count() == 0) {
-    begun_ = std::chrono::system_clock::now().time_since_epoch();
-    checkpoints_blocked_ = options_.health->lacks.load() != nullptr;
+  auto work = std::make_shared<storage::cut_work>();
+  if (!sweeps_to_ms_) {
+    sweeps_to_ms_ = horizon_.listed_to_ms();
     eraser_.begin();
   } else if (!eraser_.busy()) {
-    // The pass over the store is complete, so report up to which time removed
-    // messages are erased. The pass may have missed messages that were removed
-    // just before its start, because no state checkpoint had written these
-    // removals to the store yet. So report the start time minus two checkpoint
-    // intervals.
-    auto to = std::exchange(begun_, {}) - 2 * options_.config->storage.cut_age;
-    if (!checkpoints_blocked_)
-      options_.health->erased_to_ms = whole_ms(to);
+    // The log writer publishes the time after a WAL checkpoint.
+    work->what = storage::state_change::kind::swept;
+    work->swept_to_ms = *sweeps_to_ms_;
+    sweeps_to_ms_.reset();
+    send(std::move(work));
     return pause_;
   }
   auto next = eraser_.step(erasure_step_bytes);
   if (!next) {
     if (!passes(next.error().what))
       options_.fatal(next.error());
-    begun_ = {};
+    sweeps_to_ms_.reset();
     return pause_;
   }
-  if (!next->change.drops.empty()) {
-    auto work = std::make_shared<storage::cut_work>();
-    static_cast<storage::state_change&>(*work) = std::move(next->change);
-    writing_ = work;
-    caf::anon_send(caf::actor_cast<log_writer_actor>(options_.writer),
-                   cut_work_ptr{std::move(work)});
-  }
+  static_cast<storage::state_change&>(*work) = std::move(next->change);
+  if (!work->drops.empty() || !work->puts.empty())
+    send(std::move(work));
   options_.counters->add(counter::rows_erased, next->rows);
   return std::chrono::microseconds{next->bytes * 1'000'000
                                    / erasure_bytes_per_row

@@ -3,9 +3,12 @@
 #include "apps/node/retention/retention_runner.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/retention/eraser.hpp"
+#include "storage/retention/erasure_horizon.hpp"
 
 #include <chrono>
+#include <cstdint>
 #include <memory>
+#include <optional>
 
 namespace jindou::app {
 
@@ -27,18 +30,19 @@ public:
 
 private:
   clock::duration step();
+  void observe();
+  void send(std::shared_ptr<storage::cut_work> work);
 
   const retention_options& options_;
+  storage::connection& db_;
   storage::eraser eraser_;
+  storage::erasure_horizon horizon_;
   clock::duration pause_;
   clock::time_point due_ = clock::now() + pause_;
-  /// The wall-clock time at which the current erasure pass over the store
-  /// started. Zero between passes.
-  std::chrono::system_clock::duration begun_{};
-  /// True if the store was rejecting writes when the current erasure pass
-  /// started. Removals of messages then reach the store late, because state
-  /// checkpoints are delayed. So the pass can miss removed messages of any age.
-  bool checkpoints_blocked_ = false;
+  clock::time_point observe_at_ = clock::now();
+  /// The time before which the current sweep erases all removals, or 0 if there
+  /// is no such time. Empty between sweeps. Units: ms since 1970.
+  std::optional<std::int64_t> sweeps_to_ms_;
   /// The erasure step that the log writer is writing to disk. The pointer
   /// expires when the step is durable, and only then can the next step start.
   std::weak_ptr<storage::cut_work> writing_;

@@ -6,6 +6,7 @@
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
 #include "storage/state/state_store.hpp"
+#include "storage/store_health.hpp"
 
 #include <array>
 #include <functional>
@@ -38,6 +39,8 @@ struct applier_options {
   /// must not respond to any request after that, and the node ends the process
   /// in this callback.
   std::function<void(const error&)> fatal;
+  /// Receives the applied index of each group.
+  std::shared_ptr<store_health> health = std::make_shared<store_health>();
 };
 
 /// Returns a description of the missing options, or an empty string if none are

@@ -109,6 +109,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   options_.counters->add(counter::messages_stored, stored);
   if (x.next() != before)
     checkpoints_.changed(i);
+  options_.health->applied[to.group()].store(to.mark().applied,
+                                             std::memory_order_release);
   return x.done();
 }
 

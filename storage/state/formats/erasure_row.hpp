@@ -13,6 +13,10 @@
 /// as varint deltas. The first delta is relative to 0.
 namespace jindou::storage {
 
+/// Stands for rows whose positions were lost with a corrupt position block. No
+/// log row has this position, so release 0.2.0 ignores it.
+constexpr position lost_position = 0;
+
 /// Encodes a list of positions.
 /// Shape: `all` has at least one position. The order does not matter.
 byte_vector encode_erasure(std::vector<position> all);

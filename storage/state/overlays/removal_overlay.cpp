@@ -29,19 +29,20 @@ result<void> removal_overlay::drop_entries(raft::log_index to) {
     auto block = of_.log_block_of(passed + 1);
     if (!block && !is_damage(block.error()))
       return block.error();
+    if (!block)
+      drop_row(lost_position);
     for (auto i = static_cast<unsigned>(passed % capacity);
          i < capacity && passed < to; ++i, ++passed)
-      if (block && block->hint(i) == 0)
+      if (block && block->hint(i) == 0 && block->at(i) != 0)
         drop_row(block->at(i));
   }
   return {};
 }
 
-/// Adds the log row at `pos` to the list of rows to delete later. Position 0
-/// means that the row's position is unknown, so that row stays in the file.
+/// Adds the log row at `pos` to the list of rows to delete later. A corrupt
+/// position block gives `lost_position`, and the eraser then searches the row.
 void removal_overlay::drop_row(position pos) {
-  if (pos != 0)
-    rows_.push_back(pos);
+  rows_.push_back(pos);
 }
 
 void removal_overlay::seal(state_change& to) {

@@ -7,6 +7,7 @@
 #include "messages/raft/membership.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -144,6 +145,15 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
+  auto expired = expired_seqs{state_.messages(), to.row}.contains(seq);
+  if (!expired)
+    return expired.error();
+  // Whether its row is still there differs from node to node.
+  if (seq <= to.row.hidden_to || *expired) {
+    request_trim(state_.mark(), head_.index);
+    repeats(to, seq, x.message_id);
+    return true;
+  }
   auto at = state_.channels().locate(to, seq);
   if (!at)
     return at.error();
@@ -153,14 +163,8 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   auto first = record::read(*rec)
                  ? command::decode_append(*rec)
                  : jindou::result<command::append_message>{errc::corrupt};
-  auto expired = expired_seqs{state_.messages(), to.row}.contains(seq);
-  if (!expired)
-    return expired.error();
-  // Whether its row is still there differs from node to node.
-  auto removed = seq <= to.row.hidden_to || *expired;
-  if (!first && !removed)
+  if (!first) {
     state_.channels().pass_over(to, seq, *at);
-  if (!first || removed) {
     repeats(to, seq, x.message_id); // nobody knows the id that it had
     return true;
   }
@@ -259,6 +263,16 @@ void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
   }
 }
 
+/// A rejected entry can be a late copy of a removed message, or a late event of
+/// its stream. A group without removals keeps it until its first one.
+void release_rejected(cut_row& mark, const record::head& head) {
+  auto op = static_cast<command::op>(head.op);
+  if (head.kind == record::kind::command
+      && (op == command::op::append_message || op == command::op::event_put)
+      && (mark.hidden_at != 0 || mark.keep_from != 0))
+    request_trim(mark, head.index);
+}
+
 } // namespace
 
 result<applied> apply(state& s, byte_span record, position pos,
@@ -287,6 +301,8 @@ result<applied> apply(state& s, byte_span record, position pos,
     apply_other(s.mark(), head, record);
     res.time = head.time;
   }
+  if (res.error != errc::none)
+    release_rejected(s.mark(), head);
   s.note_entry(head.index, pos, log_hint(stored));
   note(s.mark(), head, res);
   return res;

@@ -1,4 +1,5 @@
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/applying.hpp"
 
 // Applies imported messages, which got their sequence numbers and ids from
@@ -33,6 +34,8 @@ result<void> applying::move_in(const command::append_message& x) {
     // be compared.
     if (*seq != x.imported_seq && !*gone)
       return refuse(errc::not_allowed);
+    if (*gone || x.imported_seq <= to.row.hidden_to)
+      request_trim(state_.mark(), head_.index);
     repeats(to, x.imported_seq, x.message_id);
     return {};
   }

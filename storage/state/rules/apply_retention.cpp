@@ -1,5 +1,6 @@
 #include "storage/state/rules/apply_retention.hpp"
 
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -33,7 +34,7 @@ result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
     return at.error();
   auto rec = in.channels().record_at(*at);
   if (!rec)
-    return is_malformed_page(rec.error()) ? result<void>{} : rec.error();
+    return rec.error();
   auto x = command::decode_append(*rec);
   return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
 }
@@ -63,6 +64,11 @@ result<void> drop_streamed(state& in, chan_t chan_no,
 }
 
 } // namespace
+
+void request_trim(cut_row& mark, raft::log_index to) {
+  if (mark.feature_level > first_feature_level)
+    mark.hidden_at = to + 1;
+}
 
 result<retention_view> retention_of(state& in, const channel_key& key) {
   auto own = in.control(policy_name(key));
@@ -146,6 +152,8 @@ result<void> applying::on(const command::message_expire& x) {
   if (auto gone = drop_streamed(state_, x.chan_no, x.client_msg_no); !gone)
     return gone;
   res_.changed = 1;
+  // Duplicates and stream events of this message lie before this entry.
+  request_trim(state_.mark(), head_.index - 1);
   return drop_imported_id(state_, **found, x.seq, x.message_id);
 }
 

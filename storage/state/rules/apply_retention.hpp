@@ -10,4 +10,10 @@ namespace jindou::storage {
 /// `key.id` is empty, returns only the policy of the channel type.
 result<retention_view> retention_of(state& in, const channel_key& key);
 
+/// Makes the group's leader trim the log up to the index `to`. That erases the
+/// entries which stored no message, together with the payloads in them. At the
+/// first feature level, these entries wait until a message is hidden.
+/// Shape: `to` is the entry that is being applied, or the one before it.
+void request_trim(cut_row& mark, raft::log_index to);
+
 } // namespace jindou::storage

@@ -162,6 +162,28 @@ TEST_F(log_writer_test, puts_all_orders_that_wait_into_one_commit) {
   EXPECT_GT(value(counter::flush_bytes), 4U * record::head_bytes);
 }
 
+TEST_F(log_writer_test, reports_an_erasure_only_after_emptying_the_wal) {
+  auto report = [this](std::int64_t to_ms) {
+    cut_work x;
+    x.what = state_change::kind::swept;
+    x.swept_to_ms = to_ms;
+    self->send(aut, std::make_shared<const cut_work>(x));
+    settle();
+    return health->erased_to_ms.load();
+  };
+  auto reader = connection::open({.path = folder / "store.db"});
+  ASSERT_TRUE(reader->run("BEGIN; SELECT count(*) FROM log"));
+  EXPECT_EQ(report(1), 1);
+  auto erasure = *fold(1);
+  erasure.erases = true;
+  self->send(aut, std::make_shared<const cut_work>(erasure));
+  settle();
+  EXPECT_EQ(report(2), 1);
+  ASSERT_TRUE(reader->run("COMMIT"));
+  EXPECT_EQ(report(3), 3);
+  EXPECT_EQ(store->wal_pages(), 0U);
+}
+
 TEST_F(log_writer_test, splits_what_is_too_much_for_one_commit) {
   std::vector<std::string> many(limits::flush_entries_max - 1, "x");
   self->send(aut, order({drv.append(1, many)}));

@@ -1,0 +1,66 @@
+#include "storage/retention/erasure_horizon.hpp"
+
+#include "storage/schema/replica_rows.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+void erasure_horizon::observe(std::int64_t now_ms, const replicas& all) {
+  if (!advance(all))
+    return;
+  candidate_ms_ = now_ms;
+  saved_ = false;
+  aim_at(&replica_progress::applied, all);
+  advance(all);
+}
+
+/// Returns true if the candidate has reached all of its goals.
+bool erasure_horizon::advance(const replicas& all) {
+  if (candidate_ms_ == listed_to_ms_)
+    return true;
+  if (!saved_ && has_reached(&replica_progress::saved, all)) {
+    saved_ = true;
+    aim_at(&replica_progress::trim_goal, all);
+  }
+  if (!saved_ || !has_reached(&replica_progress::trimmed, all))
+    return false;
+  listed_to_ms_ = candidate_ms_;
+  return true;
+}
+
+void erasure_horizon::aim_at(field goal, const replicas& all) {
+  goals_.clear();
+  for (const auto& [group, x] : all)
+    goals_[group] = x.*goal;
+}
+
+bool erasure_horizon::has_reached(field progress, const replicas& all) const {
+  return std::ranges::all_of(all, [&](const auto& x) {
+    auto goal = goals_.find(x.first);
+    return goal == goals_.end() || x.second.*progress >= goal->second;
+  });
+}
+
+result<erasure_horizon::replicas> read_progress(connection& db,
+                                                const store_health& health) {
+  erasure_horizon::replicas res;
+  statement rows{db, "SELECT grp, applied, hidden_at, keep_from FROM replica "
+                     "JOIN cut USING(rep) WHERE state = 1"};
+  auto index_in = [&rows](int column) {
+    return static_cast<raft::log_index>(rows.integer(column));
+  };
+  auto done = rows.each([&] {
+    auto group = static_cast<group_id>(rows.integer(0));
+    cut_row saved;
+    saved.hidden_at = index_in(2);
+    if (group < health.applied.size() && !health.damaged(group))
+      res[group]
+        = {health.applied[group], index_in(1), saved.trim_goal(), index_in(3)};
+  });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,147 @@
+#include "storage/retention/orphan_scan.hpp"
+
+#include "storage/log/log_scan.hpp"
+#include "storage/state/checkpoints/journal.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/overlays/message_overlay.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// The costs of reading a row and of checking a row of the replica, in the
+/// eraser's unit of rewritten bytes. Reading is 16 times cheaper per byte.
+constexpr std::size_t orphan_read_bytes = 16;
+constexpr std::size_t orphan_check_bytes = 128;
+
+} // namespace
+
+result<std::size_t> orphan_scan::step(std::size_t bytes,
+                                      std::vector<position>& out) {
+  auto done = next_ == 0 ? start() : result<void>{};
+  if (!done && !is_damage(done.error()))
+    return done.error();
+  done = {};
+  std::size_t cost = 0;
+  auto trimmed = true;
+  auto visit = [&](position pos, byte_span rec) {
+    cost += orphan_read_bytes + (rec.size() / 16);
+    auto head = record::read(rec);
+    if (!head || head->rep != rep_ || head->group != group_)
+      return cost < bytes;
+    cost += orphan_check_bytes;
+    trimmed = head->index <= trimmed_;
+    auto orphan = trimmed ? is_orphan(pos, *head, rec) : result<bool>{false};
+    if (orphan && *orphan)
+      out.push_back(pos);
+    else if (!orphan && !is_damage(orphan.error()))
+      done = orphan.error();
+    return done && trimmed && cost < bytes;
+  };
+  auto next = scan_log_rows(db_, next_, last_, visit);
+  if (!next || !done)
+    return next ? done.error() : next.error();
+  next_ = trimmed ? *next : last_ + 1;
+  return cost;
+}
+
+/// Leaves the scan finished if the replica is out of service or corrupt.
+result<void> orphan_scan::start() {
+  next_ = 1;
+  statement row{db_, "SELECT grp, applied, keep_from, log_block FROM replica "
+                     "JOIN cut USING(rep) WHERE rep = ? AND state = 1"};
+  auto there = row.bind(rep_).step();
+  if (!there || !*there)
+    return there ? result<void>{} : there.error();
+  group_ = static_cast<group_id>(row.integer(0));
+  applied_ = static_cast<raft::log_index>(row.integer(1));
+  trimmed_ = static_cast<raft::log_index>(row.integer(2));
+  if (auto open = position_block::decode(row.blob(3)))
+    open_block_ = *std::move(open);
+  if (auto done = read_journal(); !done)
+    return done;
+  // Later rows are excluded, because a snapshot can reuse the number `rep_`.
+  auto last = last_log_position(db_);
+  if (!last)
+    return last.error();
+  last_ = *last;
+  return {};
+}
+
+result<void> orphan_scan::read_journal() {
+  for (std::uint64_t cut_no = 0;;) {
+    auto row = tables_.journal_from(rep_, cut_no);
+    if (!row)
+      return row.error();
+    if (!*row)
+      break;
+    auto found = decode_journal((*row)->bytes);
+    if (!found)
+      return damaged("journal");
+    for (const auto& x : found->entries)
+      uncompacted_.push_back(x.pos);
+    cut_no = (*row)->cut_no + 1;
+  }
+  std::ranges::sort(uncompacted_);
+  return {};
+}
+
+result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
+                                    byte_span rec) {
+  if (head.kind != record::kind::command
+      || head.op != static_cast<std::uint8_t>(command::op::append_message))
+    return true;
+  auto hint = hint_of(head.index);
+  if (!hint)
+    return hint.error();
+  if (*hint && **hint == 0)
+    return true;
+  auto x = command::decode_append(rec);
+  if (!x || std::ranges::binary_search(uncompacted_, pos))
+    return false;
+  return is_unlisted({pos, hint->value_or(0)}, *x);
+}
+
+/// True if the row holds none of the remaining messages of its channel.
+result<bool> orphan_scan::is_unlisted(logged_row row,
+                                      const command::append_message& x) {
+  auto found = x.chan_no != 0
+                 ? tables_.channel(rep_, x.chan_no)
+                 : tables_.channel(rep_, x.channel_type, x.channel_id);
+  if (!found)
+    return found.error();
+  if (!*found
+      || (row.hint != 0 && (*found)->removed_to == 0 && (*found)->expired == 0))
+    return false;
+  auto head = tables_.head(rep_, (*found)->chan_no);
+  if (!head)
+    return head.error();
+  channel of{**std::move(found), head->value_or(channel_head{})};
+  auto seq = seq_at(tables_, rep_, of, row);
+  if (!seq)
+    return seq.error();
+  if (!*seq || **seq == 0)
+    return seq->has_value();
+  message_overlay nodes{tables_, rep_};
+  return expired_seqs{nodes, of.row}.contains(**seq);
+}
+
+/// Returns the `log_hint` of an entry, unless its position block is corrupt.
+result<std::optional<std::uint16_t>>
+orphan_scan::hint_of(raft::log_index index) {
+  auto no = (index - 1) / position_block::capacity;
+  auto i = static_cast<unsigned>((index - 1) % position_block::capacity);
+  auto block = no == applied_ / position_block::capacity
+                 ? std::optional{open_block_}
+                 : tables_.block(log_ix_key(rep_, no));
+  if (!block && !is_damage(block.error()))
+    return block.error();
+  if (!block || !*block || i >= (*block)->size())
+    return std::optional<std::uint16_t>{};
+  return std::optional{(*block)->hint(i)};
+}
+
+} // namespace jindou::storage
