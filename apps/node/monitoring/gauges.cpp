@@ -45,7 +45,9 @@ private:
 void add_version_gauge(metrics& to) {
   to.gauge("jindou_build_info",
            "Always 1. The label version is the version of jindou, and "
-           "store_format is the version of the store format that it writes.",
+           "store_format is the newest store format that this version "
+           "supports. The store of a cluster member keeps its older format "
+           "until the upgrade is finalized.",
            fmt::format(R"(version="{}",store_format="{}")", configs::version,
                        storage::schema::version),
            [] { return 1.0; });
