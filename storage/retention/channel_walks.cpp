@@ -33,6 +33,18 @@ message_age age_of(stored_history& in, channel& of, message_seq seq,
   return end <= now ? message_age::over : message_age::young;
 }
 
+/// Returns a position that is not before the hidden message `seq`, whose own
+/// position block is corrupt. Other members may still need that message. The
+/// next block is preferred, because `hidden_at` can advance as fast as the
+/// trim.
+position later_position(stored_history& in, const channel& of,
+                        message_seq seq) {
+  auto res = in.entry_position(in.checkpoint().hidden_at - 1);
+  auto next = std::min(seq + position_block::capacity, of.head.last_seq);
+  auto pos = in.position_of(of, next);
+  return pos != 0 && (res == 0 || pos < res) ? pos : res;
+}
+
 } // namespace
 
 void policy_walk::go_on(stored_history& in, const retention_terms& by,
@@ -127,11 +139,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
   auto streamed = in.may_have_streams(x.row.chan_no);
   for (; res.to < last && !out.full(); ++res.to, ++out.rows) {
     auto pos = in.position_of(x, res.to + 1);
-    // If the message's row is unknown here, other members may still need it. So
-    // check a row that is at least as new: the one before the last hide
-    // command.
-    if (!may_go(pos != 0 ? pos
-                         : in.entry_position(in.checkpoint().hidden_at - 1)))
+    if (!may_go(pos != 0 ? pos : later_position(in, x, res.to + 1)))
       break;
     if (!streamed)
       continue;

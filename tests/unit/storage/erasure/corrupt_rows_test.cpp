@@ -83,6 +83,17 @@ TEST_F(corrupt_rows_test, erases_the_messages_of_a_corrupt_channel_block) {
   EXPECT_EQ(rows_with("<b"), 140);
 }
 
+TEST_F(corrupt_rows_test, passes_a_corrupt_block_while_more_trims_are_due) {
+  fill(1, 70);
+  corrupt_block(1, 0);
+  hide("a");
+  for (std::uint32_t seq = 1; seq <= 4; ++seq) {
+    hide("b", seq);
+    retain();
+  }
+  EXPECT_EQ((*node.replica().channels().find(1))->row.removed_to, 70U);
+}
+
 TEST_F(corrupt_rows_test, erases_the_duplicates_of_a_corrupt_log_block) {
   fill(1, 5);
   send("a", 1);
