@@ -26,6 +26,8 @@ struct directory_options {
   counter full{};
   counter spawned{};
   counter retired{};
+  /// Further places for batches that come from no client connection.
+  std::int64_t call_reserve = 0;
 };
 
 /// Finds or spawns the actor of a key and hands it deliveries. Loses none: a
@@ -57,7 +59,7 @@ public:
       auto r = find_or_spawn(key);
       if (!r.lease)
         return x->answer(errc::stopping);
-      switch (x->enter(r.lease, steady_ns(), options_.queue_max)) {
+      switch (x->enter(r.lease, steady_ns(), limit_for(x->content))) {
       case lease::admission::open:
         entered(*r.lease);
         caf::anon_send(r.handle, x);
@@ -152,6 +154,13 @@ public:
   }
 
 private:
+  std::int64_t limit_for([[maybe_unused]] const Batch& x) const {
+    if constexpr (requires { x.from; })
+      return options_.queue_max + (x.from ? 0 : options_.call_reserve);
+    else
+      return options_.queue_max;
+  }
+
   using map
     = std::unordered_map<std::string, ref, salted_hash, std::equal_to<>>;
 

@@ -4,6 +4,7 @@
 #include "messages/limits.hpp"
 #include "messages/pools/user.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <utility>
 #include <variant>
@@ -27,7 +28,20 @@ public:
       return false;
     waiting_.push_back({x});
     logins_ += connects ? 1 : 0;
+    calls_ += is_call(*x) ? 1 : 0;
     return true;
+  }
+
+  /// Removes and returns the oldest waiting batch of an API call, ahead of the
+  /// batches of clients. Returns null if there is none. The caller must
+  /// acknowledge the batch.
+  user_delivery_ptr take_call() {
+    if (calls_ == 0)
+      return nullptr;
+    auto at = std::ranges::find_if(
+      waiting_, [](const entry& one) { return is_call(*one.x); });
+    std::rotate(waiting_.begin(), at, at + 1);
+    return pop().x;
   }
 
   /// Returns the next event without removing it, or null if the queue is empty.
@@ -113,15 +127,25 @@ private:
     return !events.empty() && std::holds_alternative<Event>(events.front());
   }
 
+  static bool is_call(const user_delivery& x) {
+    return x.content.from == nullptr;
+  }
+
+  entry pop() {
+    calls_ -= is_call(*waiting_.front().x) ? 1 : 0;
+    return waiting_.pop_front();
+  }
+
   void next_batch() {
-    current_ = waiting_.pop_front();
+    current_ = pop();
     next_ = 0;
   }
 
   waiting_line<entry> waiting_;
   entry current_;
   std::size_t next_ = 0;
-  std::size_t logins_ = 0;
+  std::uint32_t logins_ = 0;
+  std::uint32_t calls_ = 0;
 };
 
 } // namespace jindou::actors

@@ -155,6 +155,14 @@ void user_state::work() {
     return;
   while (!login_ && !sending_ && handle_next())
     continue;
+  // API calls do not wait for a veto. The veto handler itself may be the
+  // caller.
+  if (sending_ && sending_->verdicts && !is_held(*self_->lease()))
+    while (auto call = queue_.take_call()) {
+      for (const auto& event : call->content.events)
+        handle(call, event);
+      call->answer(errc::none);
+    }
   if (!login_ && !sending_) // who comes later asks anew
     fetch_error_ = errc::none;
   if (marks_ && marks_->ready())

@@ -24,7 +24,8 @@ using user_pointer = resident_pointer<user_actor, user_state>;
 /// All sessions of one uid and the rules for what they ask.
 ///
 /// Events are handled in the order in which they came. One that needs a view
-/// which is not there yet stops the queue until the answer arrives.
+/// which is not there yet stops the queue until the answer arrives. While
+/// the back end decides about a SEND, API calls go ahead of the other events.
 class user_state {
 public:
   /// Gives this actor its name in logs and in the shell.

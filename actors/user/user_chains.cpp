@@ -267,12 +267,15 @@ step user_state::check_send_ban(sending& x) {
     verdict = errc::banned; // the end of the session is on its way
   else if ((self.channel_flags_ & command::channel_flags::send_ban) != 0)
     verdict = errc::send_banned;
-  x.items.clear(); // may run once more after a fault
-  x.items.reserve(x.frames.size());
-  for (auto* f : x.frames) {
-    x.items.push_back(item_of(*f));
-    x.items.back().verdict = verdict;
+  if (!x.verdicts) { // After the veto, the items exist and are checked again.
+    x.items.clear(); // may run once more after a fault
+    x.items.reserve(x.frames.size());
+    for (auto* f : x.frames)
+      x.items.push_back(item_of(*f));
   }
+  if (verdict != errc::none)
+    for (auto& item : x.items)
+      item.verdict = item.verdict == errc::none ? verdict : item.verdict;
   return step::next();
 }
 

@@ -15,6 +15,9 @@ make_user_directory(caf::actor_system& system, std::int64_t queue_max,
   directory_options options{queue_max, std::move(stats),
                             counter::user_queue_full, counter::users_spawned,
                             counter::users_retired};
+  // A client that fills the queue must not block a ban or a kick. The HTTP API
+  // has at most this many connections, and each makes one call at a time.
+  options.call_reserve = 1'024;
   auto spawn
     = [&system, services = std::move(services)](const std::string& uid) {
         auto hdl

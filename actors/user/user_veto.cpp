@@ -34,12 +34,17 @@ step pass_verdicts(sending& x, const std::vector<errc>& verdicts) {
 
 } // namespace
 
-/// Asks the back end whether the messages in `x` may be sent. The user's later
-/// events wait in the queue until the back end responds, as they do while the
-/// user's data is loaded.
+/// Asks the back end whether the messages in `x` may be sent. The later events
+/// of the user's clients wait in the queue until the back end responds, as they
+/// do while the user's data is loaded.
 step user_state::ask_back_end(sending& x) {
-  if (x.verdicts)
-    return pass_verdicts(x, *x.verdicts);
+  if (x.verdicts) {
+    // The back end may have banned the user in the meantime. If the check has
+    // to fetch the user's flags, it sets `asked` and this handler runs again.
+    if (!x.asked)
+      pass_verdicts(x, *x.verdicts);
+    return check_send_ban(x);
+  }
   auto& self = *x.self;
   auto questions = questions_of(x, self.uid_);
   // If the back end is slow, the delays add up for the messages in the queue. A
@@ -48,6 +53,7 @@ step user_state::ask_back_end(sending& x) {
   std::chrono::nanoseconds waited{steady_ns() - x.from->arrived_ns()};
   if (questions.empty() || waited > limits::request_deadline)
     return pass_verdicts(x, {});
+  x.asked = false;
   x.verdicts = std::make_shared<std::vector<errc>>();
   self.awaited_ = ++self.last_request_;
   auto resume = [me = user_actor{self.self_}, request = self.awaited_,

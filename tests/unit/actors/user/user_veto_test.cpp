@@ -53,6 +53,50 @@ TEST_F(user_veto_test, keeps_sends_in_order_while_the_back_end_decides) {
   EXPECT_EQ(submitted_to.size(), 1U);
 }
 
+TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
+  deliver("u", line, {plain_send("a", "1", 1)});
+  settle();
+  deliver("u", line, {plain_send("a", "2", 2)});
+  int answers = 0;
+  auto count = [&answers](result<void> x) { answers += x ? 1 : 0; };
+  deliver("u", nullptr,
+          {set_token{0, device_level::slave, "new", make_reply<void>(count)}});
+  deliver("u", line, {plain_send("a", "3", 3)});
+  deliver("u", nullptr,
+          {end_sessions{{}, wire::reason::ban, {}, make_reply<void>(count)}});
+  settle();
+  EXPECT_EQ(answers, 2);
+  EXPECT_EQ(line->closes.size(), 1U);
+  EXPECT_EQ(asked, "1");
+  judge(std::vector{errc::vetoed});
+  EXPECT_EQ(asked, "123");
+  judge(std::vector{errc::none, errc::none});
+  EXPECT_EQ(reasons(), (decltype(reasons()){{1, 11}, {2, 1}, {3, 1}}));
+}
+
+TEST_F(user_veto_test, rejected_a_kick_while_sends_filled_the_queue) {
+  deliver("u", line, std::vector<user_event>(100, plain_send("a", "1", 1)));
+  settle();
+  deliver("u", line, {plain_send("a", "2", 2)});
+  ASSERT_EQ(outcomes.back(), errc::busy);
+  deliver("u", nullptr,
+          {end_sessions{
+            {}, wire::reason::ban, {}, make_reply<void>([](result<void>) {})}});
+  settle();
+  EXPECT_EQ(line->closes.size(), 1U);
+  judge(errc::lost);
+}
+
+TEST_F(user_veto_test, passed_a_send_whose_sender_was_banned_meanwhile) {
+  deliver("u", line, {plain_send("a", "1", 1), plain_send("a", "2", 2)});
+  settle();
+  script->users["u"].channel_flags = command::channel_flags::ban;
+  services->slots->cache_validity->raise(slot_of(hash_of_channel(1, "u")));
+  judge(std::vector{errc::none, errc::vetoed});
+  EXPECT_EQ(reasons(), (decltype(reasons()){{1, 19}, {2, 11}}));
+  EXPECT_TRUE(submitted_to.empty());
+}
+
 TEST_F(user_veto_test, rejects_a_send_that_has_waited_too_long) {
   auto late = std::make_shared<user_delivery>(
     user_batch{"u", line, {}, {plain_send("a", "1", 1)}}, 1,
