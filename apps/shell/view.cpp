@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <vector>
 
@@ -131,8 +132,28 @@ std::string object_of(const table& x) {
   return res.dump(-1, ' ', false, json::error_handler_t::replace) + "\n";
 }
 
+/// True if a spreadsheet could read `text` as a formula. Some spreadsheets skip
+/// leading white space, and some accept the full-width forms of the signs.
+bool looks_like_formula(std::string_view text) {
+  constexpr std::array<std::string_view, 11> starts{
+    "=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠"};
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  return std::ranges::any_of(
+    starts, [text](std::string_view x) { return text.starts_with(x); });
+}
+
+/// Formats a value for CSV. A leading apostrophe marks it as text for
+/// spreadsheets. Text that starts with one gets another, so that a script can
+/// always restore the text by removing the first.
+std::string csv_value(const std::string& text, kind is) {
+  if (is == kind::text && (looks_like_formula(text) || text.starts_with('\'')))
+    return "'" + text;
+  return for_programs(text, is);
+}
+
+/// Also quotes semicolons and tabs, at which some spreadsheets split a line.
 std::string csv_cell(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == text.npos)
+  if (text.find_first_of(",;\t\"\r\n") == text.npos)
     return text;
   std::string res = "\"";
   for (auto c : text)
@@ -153,8 +174,7 @@ std::string csv_of(const table& x, bool headless) {
   if (x.columns.empty()) {
     append_csv(res, {"name", "value"});
     for (auto& f : x.facts)
-      append_csv(res,
-                 {name_with_unit(f.name, f.is), for_programs(f.text, f.is)});
+      append_csv(res, {name_with_unit(f.name, f.is), csv_value(f.text, f.is)});
     return res;
   }
   std::vector<std::string> head;
@@ -167,7 +187,7 @@ std::string csv_of(const table& x, bool headless) {
     std::vector<std::string> cells;
     cells.reserve(x.columns.size());
     for (std::size_t i = 0; i < x.columns.size(); ++i)
-      cells.push_back(for_programs(row[i], x.columns[i].is));
+      cells.push_back(csv_value(row[i], x.columns[i].is));
     append_csv(res, cells);
   }
   return res;

@@ -72,6 +72,22 @@ TEST(shell_view_test, writes_rows_or_else_facts_as_csv) {
             "name,value\nversion,0.1.0\nup_ms,90000\n");
 }
 
+TEST(shell_view_test, wrote_uids_as_spreadsheet_formulas) {
+  auto x = sample();
+  x.columns = {{"uid"}, {"lag", kind::number}};
+  for (const std::string uid :
+       {"=1+1", "+8613800138000", "-1", "@a", " =a", "＝a", "'a"}) {
+    x.rows = {{uid, "-1"}};
+    EXPECT_EQ(written(x, {format::csv}), "uid,lag\n'" + uid + ",-1\n");
+  }
+  x.rows = {{"=a,b", ""}, {"\t=a", ""}, {"a;=b", ""}, {"a=b", ""}};
+  EXPECT_EQ(written(x, {format::csv}),
+            "uid,lag\n\"'=a,b\",\n\"'\t=a\",\n\"a;=b\",\na=b,\n");
+  x.columns.clear();
+  x.facts = {{"user", "=1+1"}};
+  EXPECT_EQ(written(x, {format::csv}), "name,value\nuser,'=1+1\n");
+}
+
 TEST(shell_view_test, continues_a_table_without_its_header) {
   auto x = sample();
   x.facts.clear();
