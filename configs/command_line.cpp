@@ -6,8 +6,8 @@
 #include "configs/strict_load.hpp"
 #include "configs/value.hpp"
 #include "configs/wk_yaml.hpp"
+#include "messages/basics/channel_id.hpp"
 
-#include <charconv>
 #include <cstdio>
 #include <optional>
 #include <set>
@@ -111,12 +111,11 @@ private:
   }
 
   std::optional<ending> take_channel(std::string_view text) {
-    auto& to = asked.maintenance.channel;
-    auto end = text.data() + text.size();
-    auto [slash, code] = std::from_chars(text.data(), end, to.type);
-    if (code != std::errc{} || end - slash < 2 || *slash != '/')
-      return wrong_usage("--channel needs TYPE/ID, such as 2/g1 or 1/ann@ben");
-    to.id.assign(slash + 1, end);
+    auto key = parse_channel_name(text, channel_notation::type_first);
+    if (!key)
+      return wrong_usage("--channel needs TYPE/ID or ID/TYPE, such as 2/g1, "
+                         "g1/2 or 1/ann@ben");
+    asked.maintenance.channel = *std::move(key);
     return std::nullopt;
   }
 

@@ -57,6 +57,7 @@ commands (each one exits instead of running a node):
                        JSON object per line.
   --channel TYPE/ID    With --export: print only the messages of one channel,
                        such as 2/g1 (a group) or 1/ann@ben (a one-to-one chat).
+                       ID/TYPE, as in g1/2, is also accepted.
   --shrink             Return the unused space in the store to the file system.
                        Stop the node first.
   --help               Print this text.

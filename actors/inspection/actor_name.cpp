@@ -2,8 +2,6 @@
 
 #include "messages/basics/channel_id.hpp"
 
-#include <charconv>
-
 namespace jindou::actors::inspection {
 
 namespace {
@@ -20,28 +18,26 @@ std::string quoted(std::string_view text) {
 result<channel_key, std::string> read_channel_name(std::string_view text) {
   if (text.starts_with(channel_word))
     text.remove_prefix(channel_word.size());
-  auto slash = text.rfind('/');
-  unsigned type = 0;
-  if (slash != text.npos) {
-    auto digits = text.substr(slash + 1);
-    auto [end, fault]
-      = std::from_chars(digits.data(), digits.data() + digits.size(), type);
-    if (fault != std::errc{} || end != digits.data() + digits.size())
-      type = 0;
-  }
-  if (slash == 0 || type == 0 || type > 255)
+  auto key = parse_channel_name(text, channel_notation::id_first);
+  if (!key)
     return quoted(text)
-           + " is not a valid channel. Use ID/TYPE, for example g1/2.";
-  channel_key res{static_cast<std::uint8_t>(type),
-                  std::string{text.substr(0, slash)}};
-  if (auto ends = split_channel_id(without_command_suffix(res.id));
-      ends && res.type == channel_type::person) {
-    auto command = is_command_channel(res.id);
-    res.id = person_channel_id(ends->first, ends->second);
-    if (command)
-      res.id = command_channel_id(res.id);
-  }
-  return res;
+           + " is not a valid channel. Use ID/TYPE or TYPE/ID, for example "
+             "g1/2.";
+  return *std::move(key);
+}
+
+std::string_view read_uid(std::string_view text) {
+  return text.substr(text.starts_with(user_word) ? user_word.size() : 0);
+}
+
+result<channel_key, std::string> read_channel_name(std::string_view text,
+                                                   std::string_view uid) {
+  auto key = read_channel_name(text);
+  if (!key || key->id.find('@') != std::string::npos)
+    return key;
+  auto id = stored_channel_id(uid, without_command_suffix(key->id), key->type);
+  key->id = is_command_channel(key->id) ? command_channel_id(id) : id;
+  return key;
 }
 
 result<actor_name, std::string> read_actor_name(std::string_view text) {

@@ -21,10 +21,18 @@ using actor_name = std::variant<user_name, channel_key>;
 /// Errors: a message for the operator that explains the correct form.
 result<actor_name, std::string> read_actor_name(std::string_view text);
 
-/// Parses `ID/TYPE`, with or without the prefix `channel:`. In a one-to-one
-/// chat, the two uids may be given in either order.
-/// Errors: a message for the operator that explains the correct form.
+/// Parses `ID/TYPE` or `TYPE/ID`, with or without the prefix `channel:`. In a
+/// one-to-one chat, the two uids may be given in either order. Errors: a
+/// message for the operator that explains the correct form.
 result<channel_key, std::string> read_channel_name(std::string_view text);
+
+/// Parses a channel as the user `uid` sees it. That user may name a one-to-one
+/// chat or an agent chat by the other uid alone, as back ends do.
+result<channel_key, std::string> read_channel_name(std::string_view text,
+                                                   std::string_view uid);
+
+/// Returns the uid in `text`, which may have the prefix `user:`.
+std::string_view read_uid(std::string_view text);
 
 /// Formats a name so that `read_channel_name` or `read_actor_name` can parse
 /// it.

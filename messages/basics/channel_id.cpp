@@ -3,6 +3,7 @@
 #include "messages/wire/json_text.hpp"
 
 #include <array>
+#include <charconv>
 
 namespace jindou {
 
@@ -49,6 +50,21 @@ private:
   std::uint64_t state_ = 0xcbf29ce484222325ULL;
 };
 
+std::optional<channel_key> channel_named(std::string_view id,
+                                         std::string_view digits) {
+  std::uint8_t type = 0;
+  const auto* end = digits.data() + digits.size();
+  if (std::from_chars(digits.data(), end, type).ptr != end || type == 0
+      || id.empty())
+    return std::nullopt;
+  const auto ends = split_channel_id(without_command_suffix(id));
+  if (!ends || type != channel_type::person)
+    return channel_key{type, std::string{id}};
+  const auto chat = person_channel_id(ends->first, ends->second);
+  return channel_key{type,
+                     is_command_channel(id) ? command_channel_id(chat) : chat};
+}
+
 } // namespace
 
 std::uint32_t crc32_of(std::string_view bytes) {
@@ -85,6 +101,19 @@ split_channel_id(std::string_view id) {
   if (at == std::string_view::npos || id.find('@', at + 1) != id.npos)
     return std::nullopt;
   return std::pair{id.substr(0, at), id.substr(at + 1)};
+}
+
+std::optional<channel_key> parse_channel_name(std::string_view text,
+                                              channel_notation usual) {
+  const auto first = text.find('/');
+  if (first == text.npos)
+    return std::nullopt;
+  const auto last = text.rfind('/');
+  auto id_first = channel_named(text.substr(0, last), text.substr(last + 1));
+  if (id_first && usual == channel_notation::id_first)
+    return id_first;
+  auto other = channel_named(text.substr(first + 1), text.substr(0, first));
+  return other ? other : id_first;
 }
 
 std::string command_channel_id(std::string_view id) {

@@ -34,6 +34,14 @@ std::string stored_channel_id(std::string_view from_uid, std::string_view id,
 std::optional<std::pair<std::string_view, std::string_view>>
 split_channel_id(std::string_view id);
 
+/// The two ways in which an operator writes a channel: `g1/2` and `2/g1`.
+enum class channel_notation : std::uint8_t { id_first, type_first };
+
+/// Parses `ID/TYPE` or `TYPE/ID`. If both are possible, as in `7/2`, `usual`
+/// decides. The two uids of a one-to-one chat may be given in either order.
+std::optional<channel_key> parse_channel_name(std::string_view text,
+                                              channel_notation usual);
+
 /// Command channels: a suffix to the stored id.
 std::string command_channel_id(std::string_view id);
 bool is_command_channel(std::string_view id);

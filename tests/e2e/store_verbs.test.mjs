@@ -63,7 +63,7 @@ test('an export has what history shows, even before a state checkpoint', async (
   const facts = (x) => [x.message_idstr, x.message_seq, x.client_msg_no,
     x.from_uid, x.timestamp, x.payload];
   const shown = (await node.history('ann', 'ben', 1)).map(facts);
-  for (const id of ['1/ann@ben', '1/ben@ann'])
+  for (const id of ['1/ann@ben', '1/ben@ann', 'ben@ann/1'])
     assert.deepEqual(
       (await exported(node.dataFolder, '--channel', id)).all.map(facts), shown);
 });

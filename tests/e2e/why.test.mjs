@@ -77,6 +77,15 @@ test('a message that arrived is acknowledged', async () => {
   b.close();
 });
 
+test('a chat is found by the other uid, in both notations', async () => {
+  const [ann, ben] = [await login('ann'), await login('ben')];
+  await ann.send('secret text', 'ben', 1);
+  for (const name of ['ann/1', '1/ann', '1/ann@ben'])
+    await expectWhy(name, 1, 'ben', 'acknowledged');
+  ann.close();
+  ben.close();
+});
+
 test('a denied sender is named', async () => {
   await make('strict', 'a', 'b');
   await node.must('/channel/blacklist_add',

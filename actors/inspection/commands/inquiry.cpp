@@ -30,11 +30,6 @@ std::uint64_t number_in(std::string_view text) {
   return fault == std::errc{} && stop == end ? x : 0;
 }
 
-std::string uid_in(std::string_view text) {
-  constexpr std::string_view word = "user:";
-  return std::string{text.substr(text.starts_with(word) ? word.size() : 0)};
-}
-
 double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
@@ -65,7 +60,7 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
       of_(std::move(of)),
       channel_(std::move(channel)),
       message_(asked.arguments.at(1)),
-      uid_(uid_in(asked.arguments.at(2))),
+      uid_(read_uid(asked.arguments.at(2))),
       answer_(std::move(answer)),
       traces_(of_.traces->look()),
       number_(number_in(message_)) {

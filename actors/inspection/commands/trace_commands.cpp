@@ -72,7 +72,7 @@ void answer_slow(const node_parts& of, const request& x,
 
 void answer_why(const node_parts& of, const request& x,
                 const reply_ptr<table>& answer) {
-  auto channel = read_channel_name(x.arguments[0]);
+  auto channel = read_channel_name(x.arguments[0], read_uid(x.arguments[2]));
   if (!channel)
     return answer->answer(ended(outcome::usage, channel.error()));
   std::make_shared<inquiry>(of, *std::move(channel), x, answer)->begin();

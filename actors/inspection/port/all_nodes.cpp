@@ -76,6 +76,24 @@ reply_ptr<table> with_node(node_id node, const reply_ptr<table>& answer) {
   });
 }
 
+/// Rewrites a channel in the request as `ID/TYPE` with its stored id, which is
+/// the only form that members of release 0.2.0 accept.
+request with_stored_channel(request x) {
+  if (x.command == "why") {
+    auto key = read_channel_name(x.arguments[0], read_uid(x.arguments[2]));
+    if (!key)
+      return x;
+    x.line = "why " + quoted_word(spell(actor_name{*key})) + " "
+             + quoted_word(x.arguments[1]) + " " + quoted_word(x.arguments[2]);
+    for (const auto& [name, value] : x.options)
+      x.line += " --" + name + " " + quoted_word(value);
+  } else if (!x.arguments.empty()) {
+    if (auto name = read_actor_name(x.arguments[0]))
+      x.arguments[0] = spell(*name);
+  }
+  return x;
+}
+
 void spread(shell_command& x, const node_parts& of, spread_fun f) {
   x.options.push_back({"node", option::type::number, 1, 1'023,
                        "Query only the cluster member with this id"});
@@ -91,7 +109,8 @@ void spread(shell_command& x, const node_parts& of, spread_fun f) {
       return here(asked, answer);
     if (one == of.node && f == spread_list)
       return here(asked, with_node(one, answer));
-    f(of, asked, one == 0 ? members : std::vector{one}, answer);
+    f(of, with_stored_channel(asked), one == 0 ? members : std::vector{one},
+      answer);
   };
 }
 
@@ -105,7 +124,9 @@ void name_other_actors(shell_command& x, const node_parts& of) {
     here(asked, make_reply<table>([of, asked, answer](result<table> local) {
            if (!local || local->end == outcome::usage)
              return answer->answer(std::move(local));
-           auto line = "queue " + quoted_word(asked.arguments[0]) + " --head 1";
+           auto line = "queue "
+                       + quoted_word(with_stored_channel(asked).arguments[0])
+                       + " --head 1";
            survey(of, asked.later, same_line(current_members(of), line),
                   [self = of.node, local, answer](const answers& all) {
                     answer->answer(with_other_actors(*local, all, self));

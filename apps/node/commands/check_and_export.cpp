@@ -3,7 +3,6 @@
 #include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
 #include "configs/resources.hpp"
-#include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/offline/export_printer.hpp"
@@ -93,15 +92,6 @@ void print_census(const storage::start_report& found,
   std::fputs(text.c_str(), stdout);
 }
 
-/// Returns the channel key in its stored form. This lets the operator give the
-/// two uids of a one-to-one chat in either order.
-channel_key as_stored(channel_key x) {
-  auto ends = split_channel_id(x.id);
-  if (x.type == channel_type::person && ends && !is_command_channel(x.id))
-    x.id = person_channel_id(ends->first, ends->second);
-  return x;
-}
-
 } // namespace
 
 int check_store(const configs::options& chosen) {
@@ -148,7 +138,7 @@ int export_store(const configs::options& chosen) {
   storage::export_printer out;
   auto print = [&out](const auto& x) { return out.print(x); };
   auto done = only.id.empty() ? export_all(**store, print)
-                              : export_channel(**store, as_stored(only), print);
+                              : export_channel(**store, only, print);
   if (done)
     done = out.finish();
   return done ? damage.exit_code() : give_up(dir, done.error());

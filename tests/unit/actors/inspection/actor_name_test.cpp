@@ -29,6 +29,28 @@ TEST(actor_name_test, accepts_the_uids_of_a_chat_in_either_order) {
   EXPECT_EQ(command->id, command_channel_id(id));
 }
 
+TEST(actor_name_test, accepts_the_type_before_or_after_the_id) {
+  for (const auto* text : {"g1/2", "2/g1", "channel:2/g1"})
+    EXPECT_EQ(spell(*read_channel_name(text)), "g1/2") << text;
+  EXPECT_EQ(*read_channel_name("2/1001"), (channel_key{2, "1001"}));
+  EXPECT_EQ(*read_channel_name("2/a/b"), (channel_key{2, "a/b"}));
+  EXPECT_EQ(*read_channel_name("7/2"), (channel_key{2, "7"}));
+  EXPECT_EQ(*parse_channel_name("7/2", channel_notation::type_first),
+            (channel_key{7, "2"}));
+  EXPECT_EQ(*parse_channel_name("1001/2", channel_notation::type_first),
+            (channel_key{2, "1001"}));
+}
+
+TEST(actor_name_test, accepts_the_other_uid_as_the_name_of_a_chat) {
+  const auto chat = person_channel_id("ann", "ben");
+  for (const auto* text : {"ann/1", "1/ann", "ben@ann/1"})
+    EXPECT_EQ(read_channel_name(text, "ben")->id, chat) << text;
+  EXPECT_EQ(read_channel_name("ann____cmd/1", "ben")->id,
+            command_channel_id(chat));
+  EXPECT_EQ(read_channel_name("bot/11", "ben")->id, "ben@bot");
+  EXPECT_EQ(read_channel_name("ann/2", "ben")->id, "ann");
+}
+
 TEST(actor_name_test, explains_an_invalid_name) {
   for (auto text :
        {"", "u1", "user:", "channel:g1", "channel:g1/", "channel:/2",
