@@ -21,7 +21,7 @@ std::uint32_t read_u32(json_fields& x, std::string_view name) {
 /// because a JSON number may have lost precision in a double.
 message_id read_imported_id(json_fields& x) {
   auto digits = x.name("message_idstr");
-  auto id = digits.empty() ? x.number("message_id", 0, INT64_MAX) : 0;
+  auto id = digits.empty() ? x.id("message_id") : 0;
   auto end = digits.data() + digits.size();
   auto whole = std::from_chars(digits.data(), end, id).ptr == end;
   x.refuse_if(!whole || id <= 0, "message_id must be a number above 0");

@@ -141,6 +141,19 @@ std::int64_t json_fields::number(std::string_view name, std::int64_t min,
   return number_of(find(name), name, min, max);
 }
 
+std::int64_t json_fields::id(std::string_view name) {
+  return id_of(find(name), name, 0);
+}
+
+std::vector<std::int64_t> json_fields::ids(std::string_view name) {
+  const auto& all = array_of(find(name), name);
+  std::vector<std::int64_t> out;
+  out.reserve(all.size());
+  for (const auto& x : all)
+    out.push_back(id_of(x, name, INT64_MIN));
+  return out;
+}
+
 bool json_fields::flag(std::string_view name) {
   return number(name, INT64_MIN, INT64_MAX) == 1;
 }
@@ -261,6 +274,13 @@ std::int64_t json_fields::number_of(const json_value& x, std::string_view name,
   expect(x.is == json_kind::number && read.ec == std::errc{} && read.ptr == end,
          name, "must be a whole number");
   return expect(n >= min && n <= max, name, "is out of range") ? n : 0;
+}
+
+std::int64_t json_fields::id_of(const json_value& x, std::string_view name,
+                                std::int64_t min) {
+  if (x.is == json_kind::text)
+    return number_of({json_kind::number, {}, x.text, {}}, name, min, INT64_MAX);
+  return number_of(x, name, min, INT64_MAX);
 }
 
 bool is_storable(std::string_view name) {

@@ -41,6 +41,13 @@ public:
   std::int64_t number(std::string_view name, std::int64_t min,
                       std::int64_t max);
 
+  /// A message id, as a number or as a string of digits. Callers
+  /// in JavaScript need the string, because an id does not fit into a double.
+  std::int64_t id(std::string_view name);
+
+  /// An array of such ids, of any sign.
+  std::vector<std::int64_t> ids(std::string_view name);
+
   /// An int that is 1 for yes.
   bool flag(std::string_view name);
 
@@ -84,6 +91,8 @@ private:
   std::vector<std::string> names_of(const json_value& x, std::string_view name);
   std::int64_t number_of(const json_value& x, std::string_view name,
                          std::int64_t min, std::int64_t max);
+  std::int64_t id_of(const json_value& x, std::string_view name,
+                     std::int64_t min);
 
   std::shared_ptr<document> body_;
   const json_value* object_;

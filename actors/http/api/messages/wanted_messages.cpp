@@ -16,12 +16,11 @@ namespace {
 /// messages of the channel.
 constexpr std::size_t wanted_numbers_max = 1'000;
 
-/// Reads an array of numbers and keeps the positive ones. Other values cannot
-/// identify a message.
-std::vector<std::uint64_t> positive_numbers(json_fields& x,
-                                            std::string_view name) {
+/// Keeps the positive numbers. Other values cannot identify a message.
+std::vector<std::uint64_t>
+positive_numbers(const std::vector<std::int64_t>& all) {
   std::vector<std::uint64_t> out;
-  for (auto n : x.numbers(name, INT64_MIN, INT64_MAX))
+  for (auto n : all)
     if (n > 0)
       out.push_back(static_cast<std::uint64_t>(n));
   return out;
@@ -33,8 +32,8 @@ wanted_messages parse_wanted_messages(json_fields& x) {
   wanted_messages out;
   auto uid = x.name("login_uid");
   out.channel = stored_channel(read_stored_channel(x), uid, channel_use::read);
-  out.seqs = positive_numbers(x, "message_seqs");
-  out.ids = positive_numbers(x, "message_ids");
+  out.seqs = positive_numbers(x.numbers("message_seqs", INT64_MIN, INT64_MAX));
+  out.ids = positive_numbers(x.ids("message_ids"));
   out.client_msg_nos = x.names("client_msg_nos");
   x.refuse_if(out.seqs.size() + out.ids.size() > limits::history_rows_max,
               "one call takes at most 10000 message_seqs and message_ids");
@@ -51,7 +50,7 @@ wanted_messages parse_wanted_message(json_fields& x) {
     = named.type == channel_type::person && !split_channel_id(named.id);
   auto uid = of_peer ? needed_name(x, "login_uid") : x.name("login_uid");
   out.channel = stored_channel(std::move(named), uid, channel_use::read);
-  auto id = x.number("message_id", 0, INT64_MAX);
+  auto id = x.id("message_id");
   auto number = x.name("client_msg_no");
   x.refuse_if(id == 0 && is_blank(number),
               "message_id or client_msg_no must be given");

@@ -134,8 +134,7 @@ command::event_put parse_event(json_fields& x) {
   auto out = read_event(x);
   out.sent_id = out.channel.id;
   out.from_uid = x.name("from_uid");
-  out.message_id
-    = static_cast<message_id>(x.number("message_id", 0, INT64_MAX));
+  out.message_id = static_cast<message_id>(x.id("message_id"));
   out.payload = x.json("payload", event_payload_bytes_max);
   const auto& seen_by = out.event.visibility;
   x.refuse_if(is_blank(out.event.event_id), "event_id must not be empty");

@@ -43,6 +43,19 @@ void read_bytes(json_fields& x) {
 
 } // namespace
 
+TEST(json_body_test, reads_message_ids_as_numbers_and_as_strings) {
+  json_fields x{R"({"n":7,"s":"9223372036854775807","l":["5",6,null]})"};
+  EXPECT_EQ(x.id("n"), 7);
+  EXPECT_EQ(x.id("s"), INT64_MAX);
+  EXPECT_EQ(x.id("absent"), 0);
+  EXPECT_EQ(x.ids("l"), (std::vector<std::int64_t>{5, 6, 0}));
+  EXPECT_TRUE(x.good());
+  for (const std::string id : {"", "-1", "1.5", "7x", "9223372036854775808"})
+    EXPECT_NE(
+      fault_of(R"({"a":")" + id + "\"}", [](json_fields& f) { f.id("a"); }), "")
+      << id;
+}
+
 TEST(json_body_test, reads_fields_of_every_kind) {
   json_fields x{
     R"({"t":"text","n":7,"f":1,"g":2,"l":["a"," ","b",null],"p":"AQI=",)"
