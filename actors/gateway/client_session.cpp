@@ -180,7 +180,7 @@ bool client_session::pass_on(client_input::batch x) {
     else if (!pace_.is_often(last_input_ms_))
       loop_->protect_others();
   }
-  loop_->stats().add(counter::frames_in, x.cut.frames);
+  loop_->stats().add(counter::frames_in, x.cut.read.frames);
   note_violation(x.violation);
   auto goes_on = x.cut.verdict == errc::none;
   hand_over(std::move(x), read_us_);

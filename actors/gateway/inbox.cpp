@@ -92,7 +92,7 @@ inbox::batch inbox::cut(std::uint8_t version, std::size_t sends_max) {
     if (res.more)
       break;
     taken += d.bytes;
-    ++res.frames;
+    res.read.add(1, d.bytes, std::holds_alternative<wire::send_frame>(d.frame));
     res.sends += is_counted(d.frame) ? 1 : 0;
     add_event(d.frame, res);
   }

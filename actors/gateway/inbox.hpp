@@ -31,7 +31,7 @@ public:
     /// Messages whose RECVACK asks for nothing but to be forgotten. They go
     /// past the user: a hop of its own for each cost more than all the rest.
     std::vector<message_id> acks;
-    std::size_t frames = 0;    // those that nobody acts on included
+    traffic read;              // includes the frames that nobody acts on
     std::size_t sends = 0;     // SENDs and SUBs among the events
     std::size_t idle = 0;      // PINGs, and frames that nobody acts on
     bool more = false;         // a bound stopped it: cut again

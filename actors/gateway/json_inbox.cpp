@@ -81,7 +81,8 @@ json_inbox::batch json_inbox::cut(byte_span input, std::size_t sends_max,
   batch res;
   bounds left{sends_max, others_max};
   auto full = [&] {
-    return res.cut.frames + res.refused.size() >= limits::frames_per_batch_max;
+    return res.cut.read.frames + res.refused.size()
+           >= limits::frames_per_batch_max;
   };
   if (held_)
     take(*std::exchange(held_, {}), left, res);
@@ -119,6 +120,7 @@ bool json_inbox::cut_one(byte_span input, bounds& left, batch& to) {
   if (text == nullptr)
     return false;
   to.taken += text->bytes;
+  text_bytes_ = text->bytes;
   auto read = jsonrpc::decode(text->text);
   if (!read)
     to.refused.push_back(read.error());
@@ -159,7 +161,7 @@ void json_inbox::take(jsonrpc::request x, bounds& left, batch& to) {
                                              : "jsonrpc: already connected"});
     return;
   }
-  ++to.cut.frames;
+  to.cut.read.add(1, text_bytes_, send != nullptr);
   to.texts.push_back(std::move(x.texts));
 }
 

@@ -97,6 +97,8 @@ private:
   wire::jsonrpc::scanner scanner_;
   /// A SEND or SUB that was beyond the window. What came behind it waits, too.
   std::optional<wire::jsonrpc::request> held_;
+  /// The size of the last request that was parsed, which may be `held_`.
+  std::size_t text_bytes_ = 0;
   std::uint32_t last_number_ = 0;
 };
 

@@ -81,7 +81,7 @@ void session_port::complain(errc why) {
   actions_.complaint = why;
 }
 
-session::pushed session_port::append(shared_bytes frames) {
+session::pushed session_port::append(shared_bytes frames, frame_count count) {
   std::unique_lock guard{mx_};
   if (ending_)
     return pushed::closed;
@@ -90,16 +90,13 @@ session::pushed session_port::append(shared_bytes frames) {
   auto crowded = loop_->state().crowded();
   auto most
     = crowded ? limits::crowded_outbox_bytes : loop_->config().outbox_bytes_max;
+  auto size = frames.size();
   auto verdict = outbox::verdict::full;
-  if (!crowded || frames.size() <= most)
+  if (!crowded || size <= most)
     verdict = outbox_.push(std::move(frames), most);
-  switch (verdict) {
-  case outbox::verdict::queued:
-    return pushed::queued;
-  case outbox::verdict::wake:
-    return pushed::wake;
-  case outbox::verdict::full:
-    break;
+  if (verdict != outbox::verdict::full) {
+    out_.add(count.frames, size, count.recvs);
+    return verdict == outbox::verdict::wake ? pushed::wake : pushed::queued;
   }
   // Closing for overflow drops all queued frames, so keep a queued DISCONNECT.
   if (!queued_last_)
@@ -171,7 +168,8 @@ std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
 
 session_load session_port::load() const {
   std::lock_guard guard{mx_};
-  return {outbox_.weight(), unacked_.size(), window_.size()};
+  return {
+    outbox_.weight(), unacked_.size(), window_.size(), 0, 0, in_.load(), out_};
 }
 
 /// Releases the lock and wakes the I/O thread, unless a wake-up is pending.
@@ -239,6 +237,7 @@ std::size_t session_port::requests_left() const {
 }
 
 void session_port::hand_over(client_input::batch x, std::int64_t read_us) {
+  in_.add(x.cut.read);
   if (!x.requests.empty()) {
     std::lock_guard guard{mx_};
     for (auto& request : x.requests)
@@ -296,6 +295,7 @@ void session_port::answer_all(const user_batch& x, errc outcome) {
   byte_vector out;
   std::size_t sends = 0;
   std::size_t subs = 0;
+  std::size_t pongs = 0;
   for (auto& e : x.events) {
     if (auto* f = std::get_if<wire::send_frame>(&e)) {
       auto id = loop_->options().next_message_id();
@@ -311,10 +311,12 @@ void session_port::answer_all(const user_batch& x, errc outcome) {
       acknowledge_all({static_cast<message_id>(recvack->message_id)});
     } else if (std::holds_alternative<wire::ping_frame>(e)) {
       append_frame(*who, ws, wire::pong_frame{}, out, request(0));
+      ++pongs;
     }
   }
   if (!out.empty())
-    send(shared_bytes{std::move(out)}, shared_from_this());
+    send(shared_bytes{std::move(out)}, shared_from_this(),
+         {sends + subs + pongs});
   loop_->stats().add(counter::sends_refused, sends);
   answered(sends + subs);
 }

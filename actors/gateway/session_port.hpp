@@ -3,6 +3,7 @@
 #include "actors/gateway/client_input.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/send_window.hpp"
+#include "actors/gateway/shared_traffic.hpp"
 #include "actors/session/outbox.hpp"
 #include "actors/session/unacked.hpp"
 #include "messages/pools/session.hpp"
@@ -43,7 +44,7 @@ public:
   void welcome(shared_bytes connack) override;
   void refuse(errc why, shared_bytes connack) override;
   void complain(errc why) override;
-  pushed append(shared_bytes frames) override;
+  pushed append(shared_bytes frames, frame_count count) override;
   void answered(std::size_t n) override;
   std::string take_request(std::uint32_t number) override;
   void close(wire::reason why, std::string_view text,
@@ -143,11 +144,14 @@ private:
   std::atomic<bool> has_identity_{false};
   std::shared_ptr<const session_identity> identity_;
 
+  shared_traffic in_; // Only the I/O thread writes it.
+
   mutable std::mutex mx_;
   // The open JSON-RPC requests. Null unless the client connected with JSON-RPC.
   std::unique_ptr<open_requests> requests_;
   outbox outbox_;
   unacked unacked_;
+  traffic out_;
   requested_actions actions_;
   bool ending_ = false; // True if no further frames are accepted.
   // True if the final frames, such as a DISCONNECT, are queued. The client can

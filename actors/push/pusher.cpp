@@ -124,7 +124,7 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
       to->remember({f.id, block.bytes.window(f.begin, f.end), now_ms_,
                     static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark,
                     f.seq, block.channel_type, block.channel_id});
-  auto how = to->append(block.bytes);
+  auto how = to->append(block.bytes, {n, block.frames.front().id != 0});
   pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {
   case session::pushed::wake:

@@ -38,7 +38,7 @@ void resend_readable(const user_services& services, const session_ptr& to,
           continue;
         stats->add(counter::recvs_resent);
         traces->resent(to->id(), due[i].id, due[i].attempts);
-        to->send(due[i].frame, to);
+        to->send(due[i].frame, to, {.recvs = true});
       }
     });
   services.look_up(std::make_shared<look_up>(look_up{std::move(query)}));

@@ -153,7 +153,7 @@ void acknowledge(const user_services& services, const user_delivery& from,
   stats.add(counter::sends_refused, refused);
   if (hostile != errc::none)
     to->complain(hostile);
-  to->send(shared_bytes{std::move(out)}, to);
+  to->send(shared_bytes{std::move(out)}, to, {items.size()});
   to->answered(items.size());
   services.send_ack.ended(0, began, items.size());
   services.sends.ended(from.arrived_ns(), began, items.size(), failed);
@@ -165,12 +165,12 @@ void answer_pings(const session_ptr& to, std::size_t n, metrics& stats) {
     return;
   stats.add(counter::frames_out, n);
   byte_vector out;
-  while (n-- > 0) {
+  for (std::size_t i = 0; i < n; ++i) {
     auto request = who->json_rpc ? to->take_request(0) : std::string{};
     (void)append_frame(*who, to->transport().websocket, wire::pong_frame{}, out,
                        request);
   }
-  to->send(shared_bytes{std::move(out)}, to);
+  to->send(shared_bytes{std::move(out)}, to, {n});
 }
 
 } // namespace jindou::actors

@@ -79,6 +79,30 @@ struct unacked_recv {
   std::string_view channel_id = {};
 };
 
+/// The number of frames in a block for a client, and whether they are RECVs.
+struct frame_count {
+  std::size_t frames = 1;
+  bool recvs = false;
+};
+
+/// The frames of one direction of a connection since its login.
+struct traffic {
+  /// SENDs from the client, or RECVs to it.
+  std::uint64_t messages = 0;
+  std::uint64_t message_bytes = 0;
+  /// All frames, including the messages.
+  std::uint64_t frames = 0;
+  std::uint64_t frame_bytes = 0;
+
+  /// Counts `n` frames that have `bytes` bytes together.
+  void add(std::uint64_t n, std::uint64_t bytes, bool are_messages) {
+    frames += n;
+    frame_bytes += bytes;
+    messages += are_messages ? n : 0;
+    message_bytes += are_messages ? bytes : 0;
+  }
+};
+
 /// What waits for a connection, or it waits for.
 struct session_load {
   /// Bytes that are not on the wire yet.
@@ -90,6 +114,8 @@ struct session_load {
   /// Seconds since it was accepted, and since it was last heard.
   std::uint32_t age_s = 0;
   std::uint32_t idle_s = 0;
+  traffic in = {};
+  traffic out = {};
 };
 
 /// Port of one client connection: an object of its io thread, no actor. All
@@ -131,7 +157,7 @@ public:
   }
 
   /// Appends whole encoded frames (with their WebSocket heads, if any).
-  virtual pushed append(shared_bytes frames) = 0;
+  virtual pushed append(shared_bytes frames, frame_count count) = 0;
 
   /// Says that `n` SENDs and SUBs of this session have been answered, which may
   /// resume reading.
@@ -169,8 +195,9 @@ public:
   }
 
   /// Appends and wakes: for single frames.
-  pushed send(shared_bytes frames, const session_ptr& self) {
-    auto res = append(std::move(frames));
+  pushed send(shared_bytes frames, const session_ptr& self,
+              frame_count count = {}) {
+    auto res = append(std::move(frames), count);
     if (res == pushed::wake)
       io().wake({self});
     return res;

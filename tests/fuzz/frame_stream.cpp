@@ -40,7 +40,7 @@ std::size_t text_bytes(const user_event& x) {
 
 void add(story& to, const actors::inbox::batch& x) {
   require(x.sends <= sends_max);
-  to.frames += x.frames;
+  to.frames += x.read.frames;
   to.events += x.events.size();
   to.sends += x.sends;
   to.verdict = x.verdict;
@@ -60,7 +60,7 @@ void take_in(actors::inbox& box, story& to, std::uint8_t version) {
     add(to, x);
     if (!x.more)
       return;
-    require(x.frames > 0 || x.verdict != errc::none); // it gets on
+    require(x.read.frames > 0 || x.verdict != errc::none); // it gets on
   }
 }
 

@@ -29,7 +29,7 @@ struct story {
 
 void add(story& to, const actors::json_inbox::batch& x) {
   require(x.cut.sends <= sends_max);
-  to.frames += x.cut.frames;
+  to.frames += x.cut.read.frames;
   to.events += x.cut.events.size();
   to.verdict = x.cut.verdict;
   for (auto& one : x.requests) {

@@ -56,15 +56,15 @@ public:
   void welcome(shared_bytes connack) override {
     if (on_welcome)
       on_welcome();
-    append(std::move(connack));
+    append(std::move(connack), {});
   }
 
   void refuse(errc, shared_bytes connack) override {
     refused = true;
-    append(std::move(connack));
+    append(std::move(connack), {});
   }
 
-  pushed append(shared_bytes frames) override {
+  pushed append(shared_bytes frames, frame_count) override {
     if (failures > 0) {
       --failures;
       throw std::runtime_error{"no room"};

@@ -81,10 +81,10 @@ bool client_socket::is_over() {
   return record.closed != never;
 }
 
-session::pushed client_socket::append(shared_bytes bytes) {
+session::pushed client_socket::append(shared_bytes bytes, frame_count count) {
   if (record.closed != never)
     return pushed::closed;
-  auto res = recording_session::append(std::move(bytes));
+  auto res = recording_session::append(std::move(bytes), count);
   for (auto& f : frames(wire::latest_version))
     on_frame(f);
   written.clear();
@@ -92,7 +92,7 @@ session::pushed client_socket::append(shared_bytes bytes) {
 }
 
 void client_socket::refuse(errc, shared_bytes connack) {
-  append(std::move(connack));
+  append(std::move(connack), {});
   hang_up();
 }
 

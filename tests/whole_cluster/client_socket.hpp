@@ -31,7 +31,7 @@ public:
   /// if the node has died, or if the login has not succeeded within 4 s.
   bool is_over();
 
-  pushed append(shared_bytes frames) override;
+  pushed append(shared_bytes bytes, frame_count count) override;
   void refuse(errc why, shared_bytes connack) override;
   void close(wire::reason why, std::string_view text,
              std::chrono::milliseconds linger) override;

@@ -100,7 +100,7 @@ void pool_session::refuse(errc, shared_bytes) {
   ++tally_.refused;
 }
 
-session::pushed pool_session::append(shared_bytes frames) {
+session::pushed pool_session::append(shared_bytes frames, frame_count) {
   auto bytes = frames.span();
   while (!bytes.empty()) {
     auto res = wire::decode(bytes, wire::latest_version);

@@ -57,7 +57,7 @@ public:
 
   void welcome(shared_bytes connack) override;
   void refuse(errc why, shared_bytes connack) override;
-  pushed append(shared_bytes frames) override;
+  pushed append(shared_bytes frames, frame_count) override;
 
 protected:
   /// Counts a RECV.

@@ -29,7 +29,7 @@ class reading_session final : public quiet_session {
 public:
   using quiet_session::quiet_session;
 
-  pushed append(shared_bytes frames) override {
+  pushed append(shared_bytes frames, frame_count) override {
     if (id() % read_every != 0)
       return pushed::wake; // as a session whose outbox was empty
     for (auto bytes = frames.span(); !bytes.empty();) {

@@ -44,7 +44,7 @@ public:
     // nobody reads why
   }
 
-  pushed append(shared_bytes) override {
+  pushed append(shared_bytes, frame_count) override {
     return pushed::queued;
   }
 

@@ -74,7 +74,7 @@ public:
     findings_.times.add(id() / timed_every, static_cast<std::uint64_t>(took));
   }
 
-  pushed append(shared_bytes frames) override {
+  pushed append(shared_bytes frames, frame_count) override {
     for (auto bytes = frames.span(); sampled() && !bytes.empty();) {
       auto res = wire::decode(bytes, wire::latest_version);
       auto* x = std::get_if<wire::decoded>(&res);

@@ -43,7 +43,7 @@ public:
   void refuse(errc, shared_bytes) override {
   }
 
-  pushed append(shared_bytes) override {
+  pushed append(shared_bytes, frame_count) override {
     return pushed::queued;
   }
 

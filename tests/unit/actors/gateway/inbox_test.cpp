@@ -78,7 +78,7 @@ TEST(inbox_test, keeps_plain_recvacks_apart_from_what_the_user_has_to_see) {
   ASSERT_EQ(x.events.size(), 2u);
   for (auto& e : x.events)
     EXPECT_TRUE(std::holds_alternative<wire::recvack_frame>(e));
-  EXPECT_EQ(x.frames, 4u);
+  EXPECT_EQ(x.read.frames, 4u);
 }
 
 TEST(inbox_test, cuts_the_same_frames_however_they_come) {
