@@ -41,7 +41,7 @@ find_library(JINDOU_EDIT edit REQUIRED)
 include(precompiled)
 
 # Who may use what: rooms include only messages, apps see all.
-jindou_room(messages MAY_USE CAF::core OpenSSL::Crypto
+jindou_room(messages MAY_USE CAF::core OpenSSL::SSL
                              nlohmann_json::nlohmann_json)
 jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog)
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)

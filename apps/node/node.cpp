@@ -1,6 +1,5 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/memory_meter.hpp"
-#include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
 #include "configs/logging.hpp"
@@ -80,13 +79,13 @@ void node::impl::look_at_resources() {
                "use {} MiB of memory",
                configs::scheduler_threads(config_->scheduler),
                memory_->limit() >> 20);
-  open_files_ = raise_open_files();
-  if (config_->gateway.connections_max > client_files(open_files_))
+  auto files = raise_open_files();
+  files_ = share_files(files);
+  if (config_->gateway.connections_max > files_.clients)
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
                  "most {} clients can connect instead of {}. Raise the limit "
                  "with LimitNOFILE in the systemd unit or with `ulimit -n`.",
-                 open_files_, client_files(open_files_),
-                 config_->gateway.connections_max);
+                 files, files_.clients, config_->gateway.connections_max);
 }
 
 result<void, start_error> node::impl::open_store() {
@@ -113,13 +112,14 @@ result<void, start_error> node::impl::open_store() {
   if (peers_)
     joining_
       = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());
-  if (config_->http.manager_token_on) {
-    auto file = secret_files_of(*config_).front();
+  if (auto file = secret_files_of(*config_).front(); !file.path.empty()) {
     token_file_ = file.path;
     auto token = secret_of(file);
     if (!token)
       return token.error();
-    token_ = *token;
+    operation_token_ = *token;
+    if (config_->http.manager_token_on)
+      token_ = *token;
   }
   return {};
 }

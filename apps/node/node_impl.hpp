@@ -16,6 +16,7 @@
 #include "apps/node/monitoring/scheduler_probe.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/banner.hpp"
+#include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/proposer.hpp"
@@ -94,9 +95,12 @@ private:
   configs::node_config caf_config_;
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
-  std::uint64_t open_files_ = 0;
+  file_shares files_;
   bool demo_there_ = false;
   std::string token_file_;
+  /// The token for `/backup`. Unlike `token_`, it can be set while
+  /// `http.manager-token-on` is off.
+  std::string operation_token_;
   std::shared_ptr<actors::named_tokens> tokens_;
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;

@@ -376,6 +376,18 @@ test('old TLS and what is no TLS are refused', async () => {
 
 // -- crowds -----------------------------------------------------------------------
 
+// This test comes first, because a full port would close these connections.
+test('slow-loris connections have ended with 408', async () => {
+  for (const raw of lorises) {
+    await raw.end(15_000);
+    clearInterval(raw.drip);
+    assert.match(raw.text, /^HTTP\/1\.1 408/);
+  }
+  const counted = await metric('jindou_http_errors_total');
+  assert.equal(counted - http_errors, lorises.length, 'all others are known');
+  assert.match(node.output, /refused\] \S+ was rejected: Request Timeout \(/);
+});
+
 test('connections beyond a bound are closed at once', async () => {
   for (const [address, counter, n] of [
     [node.tcp, 'jindou_connections_refused_total', 110],
@@ -392,17 +404,6 @@ test('connections beyond a bound are closed at once', async () => {
 });
 
 // -- what is left -----------------------------------------------------------------
-
-test('slow-loris connections have ended with 408', async () => {
-  for (const raw of lorises) {
-    await raw.end(15_000);
-    clearInterval(raw.drip);
-    assert.match(raw.text, /^HTTP\/1\.1 408/);
-  }
-  const counted = await metric('jindou_http_errors_total');
-  assert.equal(counted - http_errors, lorises.length, 'all others are known');
-  assert.match(node.output, /refused\] \S+ was rejected: Request Timeout \(/);
-});
 
 test('a log of some lines and no memory are what is left', async (t) => {
   const grown = residentKib() - before_kib;

@@ -13,7 +13,7 @@ target_compile_definitions(jindou_decoders
                            PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(
   jindou_decoders
-  PUBLIC jindou_flags jindou_asio CAF::core OpenSSL::Crypto SQLite::SQLite3
+  PUBLIC jindou_flags jindou_asio CAF::core OpenSSL::SSL SQLite::SQLite3
          spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp)
 
 foreach(target ${targets})

@@ -31,6 +31,7 @@ const names top_folders{"actors/gateway/", "actors/http/api/",
 /// Which libraries, by the first part of `<library/header>`?
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
+  {"messages/tls", {"openssl"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +48,10 @@ struct route_addresses {
   std::string intranet_tcp;
 };
 
+/// Polls for the response of another member. Call it until it returns a value,
+/// and not again. With `give_up`, it returns "" if no response has arrived.
+using member_response = std::function<std::optional<std::string>(bool give_up)>;
+
 /// The ways from the endpoints to the rest of the node. Called on the HTTP
 /// thread; must not block. Whatever they are given is answered exactly once,
 /// from any thread.
@@ -81,6 +86,8 @@ struct node_functions {
     propose_control;
   /// Those of this node.
   std::shared_ptr<const session_table> sessions;
+  /// Sends a line to another member. It is null on a single node.
+  std::function<member_response(node_id, const std::string&)> ask_member;
   /// Returns why the node may not take traffic; empty: it may.
   std::function<std::string()> ready;
   /// The same for `/health`, which does not mind a full disk.
@@ -109,6 +116,8 @@ struct http_options : server_options {
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.
   std::string manager_token;
+  /// Replaces an empty `manager_token` for the calls of `access::operation`.
+  std::string operation_token;
   /// These serve as well; may be null.
   std::shared_ptr<const named_tokens> tokens;
   route_addresses addresses;

@@ -99,8 +99,9 @@ public:
     auto found = route_of(head);
     auto open = found ? open_to_all(found->who, head.port)
                       : head.port == http_port::monitor;
-    auto asks = !open && !options_.manager_token.empty();
-    auto caller = asks ? caller_of(head) : "";
+    const auto& wanted = token_for(found);
+    auto asks = !open && !wanted.empty();
+    auto caller = asks ? caller_of(head, wanted) : "";
     if (asks && caller.empty())
       return {.answer = unauthorized(head)};
     if (!found)
@@ -109,8 +110,14 @@ public:
   }
 
 private:
-  std::string caller_of(const http_request& x) const {
-    if (same_token(x.token, options_.manager_token))
+  const std::string& token_for(const route* x) const {
+    auto operates = x != nullptr && x->who == access::operation;
+    return operates && options_.manager_token.empty() ? options_.operation_token
+                                                      : options_.manager_token;
+  }
+
+  std::string caller_of(const http_request& x, std::string_view wanted) const {
+    if (same_token(x.token, wanted))
       return std::string{named_tokens::of_file};
     return options_.tokens ? options_.tokens->name_of(x.token) : "";
   }

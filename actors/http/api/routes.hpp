@@ -22,7 +22,8 @@ enum class access : unsigned char {
   monitor,
   /// Everybody, on both ports.
   open_monitor,
-  /// Whoever has the manager token, on the monitor port.
+  /// Whoever has the manager token, on the monitor port. If that port listens
+  /// beyond loopback, `http.manager-token-on` cannot turn this check off.
   operation,
 };
 

@@ -6,7 +6,6 @@
 #include "actors/net/forwarded_client.hpp"
 #include "actors/net/parser_input.hpp"
 #include "actors/request_start.hpp"
-#include "actors/steady_ms.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -79,19 +78,6 @@ std::string_view phrase_of(unsigned status) {
   return wire_http::obsolete_reason(static_cast<wire_http::status>(status));
 }
 
-/// Whom a line of the log names: a trusted proxy only if it calls for itself.
-std::string client_of(const asio::ip::address& peer,
-                      const std::optional<std::string>& forwarded,
-                      const address_list& proxies) {
-  if (!proxies.contains(peer) || forwarded == "")
-    return peer.to_string();
-  auto named
-    = read_forwarded(forwarded ? *forwarded : std::string_view{}, proxies);
-  if (named.what == forwarded_client::verdict::found)
-    return named.address.to_string();
-  return "an unknown client of " + peer.to_string();
-}
-
 } // namespace
 
 http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
@@ -123,8 +109,15 @@ waiting<void> http_connection::run() {
 }
 
 void http_connection::finish() {
+  error_code closed;
   if (receiving_)
-    socket_.cancel();
+    socket_.cancel(closed);
+}
+
+void http_connection::evict() {
+  shared_.note_full_port(socket_);
+  error_code ignored;
+  socket_.close(ignored);
 }
 
 // -- one request --------------------------------------------------------------
@@ -159,6 +152,7 @@ waiting<bool> http_connection::serve_one() {
   auto asked = request();
   auto what = shared_.service->admit(asked);
   if (what.handler) {
+    anonymous_ = anonymous_ && what.open;
     if (what.open && !is_small_body())
       co_return co_await write_status(413);
     auto gated = port_ == http_port::api && !what.open;
@@ -300,7 +294,7 @@ void http_connection::note_refusal(const http_answer& answer) {
               "status {}: {}",
               asked.method.substr(0, shown),
               visible(asked.path.substr(0, shown)),
-              client_of(peer, forwarded_, shared_.proxies), answer.status,
+              shared_.client_of(peer, forwarded_), answer.status,
               visible(answer.body.empty() ? phrase : answer.body));
 }
 
@@ -332,17 +326,6 @@ http_connection::write_all(std::string_view head, std::string_view body) {
   std::array parts{asio::buffer(head), asio::buffer(body)};
   co_await asio::async_write(socket_, parts, into(ec));
   co_return ec;
-}
-
-void http_shared::complain(const asio::ip::tcp::socket& peer,
-                           const std::optional<std::string>& forwarded,
-                           std::string_view why) {
-  auto others = complaints.admit(why, steady_ms());
-  boost::system::error_code ec;
-  if (auto from = peer.remote_endpoint(ec); others && !ec)
-    log().info(
-      "[http-refused] {} was rejected: {} ({} similar lines suppressed)",
-      client_of(from.address(), forwarded, proxies), why, *others);
 }
 
 waiting<bool> http_connection::refuse(error_code why) {
@@ -388,7 +371,7 @@ void http_connection::await_expiry(std::chrono::milliseconds limit) {
         || self->watchdog_.expiry() > std::chrono::steady_clock::now())
       return;
     self->timed_out_ = true;
-    self->socket_.cancel();
+    self->socket_.cancel(ec);
     self->await_expiry(std::chrono::seconds{1});
   });
 }

@@ -1,9 +1,7 @@
 #pragma once
 
-#include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
-#include "actors/log_limit.hpp"
-#include "actors/net/address_list.hpp"
+#include "actors/http/server/http_shared.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -11,7 +9,6 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-#include <array>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -19,25 +16,6 @@
 #include <string_view>
 
 namespace jindou::actors::http {
-
-/// What all connections of a listener share. Lives on the HTTP thread.
-struct http_shared {
-  server_options options;
-  std::unique_ptr<http_service> service;
-  address_list proxies;
-  std::shared_ptr<loop_gate> gate;
-  std::size_t connections = 0;
-  bool stopping = false;
-  log_limits<std::string_view> complaints{1'000};
-  std::array<char, 64 << 10> waste; // where unread bodies go
-
-  /// Says in the log what a client is refused for, unless it was said of late.
-  /// `why` is a literal: it is the kind of the line.
-  /// Shape: `forwarded` is `X-Forwarded-For`; nothing if no header was read.
-  void complain(const boost::asio::ip::tcp::socket& peer,
-                const std::optional<std::string>& forwarded,
-                std::string_view why);
-};
 
 /// One connection: reads a request, answers it, reads the next. Lives on the
 /// HTTP thread, kept alive by whatever it waits for.
@@ -57,6 +35,18 @@ public:
   /// whole: nobody was promised anything. To be repeated: it does not end a
   /// read that is just between two parts.
   void finish();
+
+  bool is_open_at(http_port port) const {
+    return port_ == port && socket_.is_open();
+  }
+
+  /// True until the connection has called an endpoint that is not open to all.
+  bool is_anonymous() const {
+    return anonymous_;
+  }
+
+  /// Closes the socket at once, to free its place for a new connection.
+  void evict();
 
 private:
   using error_code = boost::system::error_code;
@@ -101,6 +91,7 @@ private:
   std::optional<std::string> forwarded_; // see `http_shared::complain`
   bool receiving_ = false;               // a request, or waits for one
   bool timed_out_ = false;
+  bool anonymous_ = true;
 };
 
 } // namespace jindou::actors::http

@@ -3,7 +3,6 @@
 #include "actors/http/server/http_connection.hpp"
 #include "actors/http/server/loop_gate.hpp"
 #include "actors/log.hpp"
-#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
@@ -21,9 +20,6 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 
 namespace {
-
-/// Connections of the monitor port beyond the limit of all.
-constexpr std::size_t monitor_reserve = 16;
 
 void report(const std::exception_ptr& thrown) {
   try {
@@ -119,16 +115,11 @@ private:
         break;
       if (ec)
         co_await pause(); // most likely out of file descriptors
-      else if (shared_.connections < connections_max(port))
+      else if (has_place(port))
         serve(std::move(socket), port);
       else
-        turn_away(socket);
+        shared_.note_full_port(socket);
     }
-  }
-
-  void turn_away(const tcp::socket& socket) {
-    shared_.options.counters->add(counter::http_connections_refused);
-    shared_.complain(socket, std::nullopt, "too many connections");
   }
 
   asio::awaitable<void> pause() {
@@ -137,10 +128,28 @@ private:
     co_await timer.async_wait(asio::redirect_error(asio::use_awaitable, ec));
   }
 
-  /// A full API port must not blind the monitoring.
-  std::size_t connections_max(http_port port) const {
-    auto reserve = port == http_port::monitor ? monitor_reserve : 0;
-    return shared_.options.connections_max + reserve;
+  /// Returns true if `port` can take another connection. If the port is full,
+  /// this closes its oldest anonymous connection, so that silent connections
+  /// cannot lock out the back end or a health probe.
+  bool has_place(http_port port) {
+    const auto& o = shared_.options;
+    const auto most
+      = port == http_port::api ? o.connections_max : o.monitor_connections_max;
+    if (shared_.connections < most)
+      return true;
+    std::size_t count = 0;
+    std::shared_ptr<http_connection> oldest;
+    for (const auto& weak : open_) {
+      const auto x = weak.lock();
+      if (!x || !x->is_open_at(port))
+        continue;
+      ++count;
+      if (!oldest && x->is_anonymous())
+        oldest = x;
+    }
+    if (count >= most && oldest)
+      oldest->evict();
+    return count < most || oldest;
   }
 
   void serve(tcp::socket socket, http_port port) {

@@ -41,7 +41,10 @@ struct server_options {
   std::uint16_t api_port = 0;
   std::string monitor_address = "127.0.0.1";
   std::uint16_t monitor_port = 0;
+  /// The limits of the two ports. They are separate, so that callers of one
+  /// port cannot lock out those of the other.
   std::size_t connections_max = 1'024;
+  std::size_t monitor_connections_max = 128;
   time_limits times;
   metrics_ptr counters;
   /// Decides whether the node has memory for more load.

@@ -1,79 +1,40 @@
 #pragma once
 
+#include "actors/net/tls_context.hpp"
+#include "messages/metrics/metrics.hpp"
+
 #include <caf/actor_system.hpp>
-#include <caf/io/basp_broker.hpp>
-#include <caf/io/middleman.hpp>
-#include <caf/io/network/default_multiplexer.hpp>
-#include <caf/io/network/scribe_impl.hpp>
+#include <caf/actor_system_config.hpp>
 
-#include <atomic>
-#include <memory>
+#include <chrono>
+#include <cstddef>
 
-/// Subclasses of CAF's network layer that add limits for message size and
-/// number of connections.
+/// CAF's network layer with mutual TLS, and with limits on the number of
+/// connections, on the size of messages and on silence.
 namespace jindou::actors::inspection {
 
 /// If a peer announces a larger message, its connection is closed before any
 /// memory is allocated for the message.
 constexpr std::size_t announced_bytes_max = 1 << 20;
 
-/// The maximum number of open connections. Further connections are closed
-/// immediately.
-constexpr int connections_max = 256;
-
-/// One TCP connection (a "scribe" in CAF) that enforces `announced_bytes_max`
-/// and `connections_max`.
-class bounded_scribe : public caf::io::network::scribe_impl {
-public:
-  bounded_scribe(caf::io::network::default_multiplexer& from,
-                 caf::io::network::native_socket fd,
-                 std::shared_ptr<std::atomic<int>> count);
-  ~bounded_scribe() override;
-
-  void configure_read(caf::io::receive_policy::config x) override;
-  bool consume(caf::execution_unit* unit, const void* bytes,
-               std::size_t size) override;
-
-private:
-  std::shared_ptr<std::atomic<int>> count_;
+/// The settings for all connections of an actor system.
+struct connection_rules {
+  /// Null means no TLS.
+  tls_context_ptr tls;
+  /// The maximum number of open connections. At the limit, a new connection
+  /// replaces the oldest one that has not sent a message yet. If there is no
+  /// such connection, the new one is closed.
+  std::size_t connections_max = 0;
+  /// A connection is closed if no message arrives on it for this time. The TLS
+  /// handshake counts as silence.
+  std::chrono::milliseconds silence_max{0};
+  /// Must not be null.
+  metrics_ptr stats;
 };
 
-class bounded_multiplexer : public caf::io::network::default_multiplexer {
-public:
-  using default_multiplexer::default_multiplexer;
-
-  caf::io::scribe_ptr new_scribe(caf::io::network::native_socket fd) override;
-
-private:
-  std::shared_ptr<std::atomic<int>> count_
-    = std::make_shared<std::atomic<int>>(0);
-};
-
-/// A broker for CAF's network protocol (BASP) that keeps no state for
-/// disconnected peers. CAF's own broker keeps one actor for each peer that has
-/// ever connected.
-class forgetful_broker : public caf::io::basp_broker {
-public:
-  using basp_broker::basp_broker;
-
-  void learned_new_node_directly(const caf::node_id& node,
-                                 bool was_indirectly_before) override;
-};
-
-/// A CAF module that replaces `caf::io::middleman` and limits message size and
-/// number of connections.
-class bounded_middleman : public caf::io::middleman {
-public:
-  explicit bounded_middleman(caf::actor_system& system);
-
-  static caf::actor_system::module* make(caf::actor_system& system,
-                                         caf::detail::type_list<>);
-
-  caf::io::network::multiplexer& backend() override;
-  void start() override;
-
-private:
-  bounded_multiplexer backend_;
-};
+/// Makes an actor system with the configuration `to` use this network layer
+/// instead of `caf::io::middleman`.
+void load_bounded_middleman(caf::actor_system_config& to,
+                            const connection_rules& rules);
 
 } // namespace jindou::actors::inspection

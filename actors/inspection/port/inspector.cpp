@@ -89,6 +89,10 @@ void ask(const inner_inspector_actor& x,
     }));
 }
 
+void run_on(const inner_inspector_actor& x, std::function<void()> what) {
+  caf::anon_send(x, task(std::move(what)));
+}
+
 void end(const inner_inspector_actor& x) {
   caf::anon_send(x, task(nullptr));
 }

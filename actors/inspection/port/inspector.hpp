@@ -75,6 +75,9 @@ void ask(const inner_inspector_actor& x,
          const std::shared_ptr<const dispatcher>& of, std::string text,
          reply_ptr<std::string> answer);
 
+/// Runs `what` on the thread of the inspector.
+void run_on(const inner_inspector_actor& x, std::function<void()> what);
+
 /// Stops the inspector.
 void end(const inner_inspector_actor& x);
 

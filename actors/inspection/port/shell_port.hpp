@@ -2,16 +2,20 @@
 
 #include "actors/inspection/port/dispatcher.hpp"
 #include "messages/basics/result.hpp"
+#include "messages/metrics/metrics.hpp"
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
 namespace jindou::actors::inspection {
 
-/// The listen address and TLS files of the shell port. An address other than
-/// loopback requires all three files. With TLS, only clients with a certificate
-/// from that CA can connect.
+/// The listen address, TLS files and limits of the shell port. An address other
+/// than loopback requires all three files. With TLS, only clients with a
+/// certificate from that CA can connect.
 struct shell_port_options {
   /// An IPv4 or IPv6 address. If it is empty, no port is opened, and requests
   /// can only come through `shell_port::ask`.
@@ -21,6 +25,10 @@ struct shell_port_options {
   std::string cert_file;
   std::string key_file;
   std::string ca_file;
+  /// `connection_rules` describes these three.
+  std::size_t connections_max = 256;
+  std::chrono::milliseconds silence_max{3'000};
+  metrics_ptr stats = std::make_shared<metrics>();
 };
 
 /// The CAF application identifier. The node and the shell must use the same one
@@ -49,6 +57,10 @@ public:
   /// reply always comes asynchronously.
   void ask(const question& x, reply_ptr<std::string> answer) const;
 
+  /// Runs `what` later, on the thread that runs the shell commands. Any thread
+  /// may call this.
+  void run(std::function<void()> what) const;
+
   /// Returns the TCP port number, or 0 if no port is open.
   std::uint16_t port() const {
     return port_;
@@ -62,9 +74,5 @@ private:
   std::unique_ptr<inner> inner_;
   std::uint16_t port_ = 0;
 };
-
-/// Checks that TLS can use the certificate, key and CA files in `options`.
-/// Returns an error message, or an empty string if they are usable.
-std::string fault_of_files(const shell_port_options& options);
 
 } // namespace jindou::actors::inspection

@@ -1,5 +1,6 @@
 #include "apps/node/cluster/member_secrets.hpp"
 
+#include "configs/address.hpp"
 #include "messages/basics/hash.hpp"
 
 #include <algorithm>
@@ -18,6 +19,11 @@ std::uint64_t hash_of_secret(const std::string& x) {
 
 } // namespace
 
+bool needs_manager_token(const option_values& x) {
+  auto monitor = configs::parse_address(x.monitor.addr);
+  return x.http.manager_token_on || !monitor || !configs::is_loopback(*monitor);
+}
+
 secret_files secret_files_of(const option_values& x) {
   auto token = x.http.manager_token_file.empty()
                  ? x.node.data_dir + "/manager.token"
@@ -25,7 +31,7 @@ secret_files secret_files_of(const option_values& x) {
   const auto& folder = x.inspection.secret_dir.empty()
                          ? x.node.data_dir
                          : x.inspection.secret_dir;
-  return {{{"manager token", x.http.manager_token_on ? token : ""},
+  return {{{"manager token", needs_manager_token(x) ? token : ""},
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
            {"webhook secret", x.webhook.secret_file}}};

@@ -14,6 +14,11 @@ namespace jindou::app {
 /// The files of a `secret_set`. The path of an unused secret is empty.
 using secret_files = std::array<secret_file, std::tuple_size_v<secret_set>>;
 
+/// True if the node needs the file of the manager token. `/backup` writes the
+/// store to any folder, so it always needs the token if other machines can
+/// reach the monitor port.
+bool needs_manager_token(const option_values& x);
+
 secret_files secret_files_of(const option_values& x);
 
 /// Returns the paths of all secret files that the options name. These include

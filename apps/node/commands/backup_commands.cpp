@@ -2,6 +2,7 @@
 
 #include "actors/http/webhooks/client/transfer.hpp"
 #include "actors/steady_ms.hpp"
+#include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/command_line.hpp"
@@ -65,12 +66,12 @@ struct refusal {
 };
 
 result<std::string, refusal> token_of(const configs::options& chosen) {
-  if (!chosen.http.manager_token_on)
-    return std::string{};
   auto path = chosen.http.manager_token_file.empty()
                 ? chosen.node.data_dir + "/manager.token"
                 : chosen.http.manager_token_file;
   auto token = read_secret({"manager token", path});
+  if (!token && !needs_manager_token(chosen))
+    return std::string{};
   if (!token)
     return refusal{token.error().text
                    + ". Pass the configuration of the running node with "

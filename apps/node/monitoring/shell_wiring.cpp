@@ -134,8 +134,13 @@ void node::impl::open_shell_port() {
                                   *secrets};
   if (auto to = configs::parse_address(config_->inspection.addr)) {
     auto port = inspection::shell_port::open(
-      {to->ip, to->port, config_->inspection.cert_file,
-       config_->inspection.key_file, config_->inspection.ca_file},
+      {.ip = to->ip,
+       .port = to->port,
+       .cert_file = config_->inspection.cert_file,
+       .key_file = config_->inspection.key_file,
+       .ca_file = config_->inspection.ca_file,
+       .connections_max = files_.shells,
+       .stats = stats_},
       commands);
     if (port)
       shells_ = *std::move(port);
@@ -146,8 +151,9 @@ void node::impl::open_shell_port() {
     answer_members(commands, secrets->look);
 }
 
-/// Serves read-only commands that other members relay from their shells. This
-/// works even if this node has no inspection port.
+/// Serves read-only commands that other members relay from their shells, and
+/// their requests for `/connz`. This works even if this node has no inspection
+/// port.
 void node::impl::answer_members(const inspection::dispatcher& commands,
                                 const std::string& secret) {
   if (!shells_)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 namespace jindou::app {
@@ -9,11 +10,25 @@ namespace jindou::app {
 /// 1,024, for those that do over a million.
 std::uint64_t raise_open_files();
 
-/// How many of `files` clients may take, so that the API, the monitoring and
-/// the store keep theirs.
-constexpr std::uint64_t client_files(std::uint64_t files) {
-  constexpr std::uint64_t kept = 1'280; // 1,024 of HTTP, the rest for others
-  return files > 2 * kept ? files - kept : files / 2;
+/// The maximum number of connections of each listener.
+struct file_shares {
+  std::uint64_t clients = 0;
+  std::uint64_t api = 0;
+  std::uint64_t monitor = 0;
+  std::uint64_t shells = 0;
+};
+
+/// Divides `files` descriptors among the listeners. Even if all of them are
+/// full, some remain for the store, the other nodes and the webhooks.
+constexpr file_shares share_files(std::uint64_t files) {
+  constexpr std::uint64_t own_max = 384;
+  // The API has 8 parts, the shell 2 and the monitor port 1.
+  constexpr std::uint64_t parts = 11;
+  constexpr std::uint64_t part_max = 128;
+  const auto kept = std::min(own_max + parts * part_max, files / 2);
+  const auto own = std::min(own_max, kept / 2);
+  const auto part = std::max<std::uint64_t>((kept - own) / parts, 1);
+  return {files - kept, 8 * part, part, 2 * part};
 }
 
 } // namespace jindou::app

@@ -2,19 +2,19 @@
 
 #include "actors/http/api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/start/open_files.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 
 namespace jindou::app {
 
 actors::gateway_options node::impl::gateway_options_of() {
   actors::gateway_options x;
   x.config = config_;
-  x.files_max = client_files(open_files_);
+  x.files_max = files_.clients;
   x.node = replicas_->node();
   x.boot = replicas_->boot();
   x.senders = senders_;
@@ -99,6 +99,17 @@ auto to_applier(const local_replicas& replicas, Hash hash) {
   };
 }
 
+actors::http::member_response
+ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
+           node_id node, const std::string& line) {
+  return [relay, number = relay->ask(node, line)](
+           bool give_up) -> std::optional<std::string> {
+    if (!give_up && !relay->is_answered(number))
+      return std::nullopt;
+    return relay->take(number).value_or("");
+  };
+}
+
 void add_reads(const local_replicas& replicas,
                actors::http::node_functions& x) {
   auto channel = [](const auto& f) { return hash_of(f.channel); };
@@ -180,7 +191,10 @@ actors::http::http_options node::impl::http_options_of() {
   x.own_id = replicas_->node();
   if (member_)
     x.members = [this] { return member_ids(); };
+  x.connections_max = files_.api;
+  x.monitor_connections_max = files_.monitor;
   x.manager_token = token_;
+  x.operation_token = operation_token_;
   x.tokens = tokens_;
   x.addresses = addresses();
   if (config_->demo.on)
@@ -189,6 +203,8 @@ actors::http::http_options node::impl::http_options_of() {
   x.memory = memory_;
   x.traces = traces_;
   x.node = node_functions_of();
+  if (shell_relay_)
+    x.node.ask_member = std::bind_front(ask_member, shell_relay_);
   if (member_)
     x.node.missing = [this] {
       return member_->with_reasons(replicas_->host()->snapshot()->missing);

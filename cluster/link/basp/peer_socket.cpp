@@ -27,7 +27,7 @@ peer_socket::peer_socket(caf::io::abstract_broker& owner,
       owner_(owner),
       basp_(owner, on, dialled != 0) {
   if (tls != nullptr)
-    tls_.emplace(*tls, dialled != 0);
+    tls_.emplace(*tls, dialled != 0, "cluster.tls-ca-file");
   owner.ack_writes(on, true);
   owner.configure_read(on, caf::io::receive_policy::at_most(socket_read_bytes));
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "cluster/link/basp/basp_session.hpp"
-#include "cluster/link/basp/tls_session.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/tls/tls_session.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -2,6 +2,7 @@
 
 #include "cluster/link/basp/dialer.hpp"
 #include "cluster/link/frame.hpp"
+#include "messages/basics/free_descriptor.hpp"
 
 #include <caf/actor_registry.hpp>
 #include <caf/event_based_actor.hpp>
@@ -237,6 +238,10 @@ void transport_actor::on_tick() {
     socket.tick();
   if (ticks_++ % listen_retry_ticks == 0 && listener_ < 0 && !listen_attempt_)
     try_to_listen();
+  if (listener_ >= 0) {
+    const auto port = caf::io::accept_handle::from_int(listener_);
+    has_free_descriptor() ? trigger(port) : halt(port);
+  }
   const auto linked = std::ranges::any_of(
     sockets_, [](const auto& x) { return x.second.linked; });
   for (const auto& to :

@@ -26,6 +26,7 @@ export class NodeProcess {
   constructor(options = []) {
     this.options = options;
     this.env = {};
+    this.monitorIp = '127.0.0.1';
     this.program = join(binFolder, 'jindou-node');
     /** What /readyz answers after a start; undefined: nobody asks. */
     this.readyStatus = 200;
@@ -48,7 +49,7 @@ export class NodeProcess {
       '--gateway.tcp-addr=127.0.0.1:0',
       '--gateway.ws-addr=127.0.0.1:0',
       '--http.addr=127.0.0.1:0',
-      '--monitor.addr=127.0.0.1:0',
+      `--monitor.addr=${this.monitorIp}:0`,
       '--inspection.addr=127.0.0.1:0',
       ...this.options,
     ], { env: { ...process.env, ...this.env } });

@@ -297,7 +297,7 @@ TEST_F(http_listener_test, closes_an_idle_connection_silently) {
 TEST_F(http_listener_test, accepts_no_more_connections_than_allowed) {
   options.connections_max = 1;
   raw_client first{api()};
-  first.write(text("GET", "/health", ""));
+  first.write(batch("Content-Length: 2\r\n", "[]"));
   EXPECT_EQ(first.read().status, 200u);
   raw_client second{api()};
   EXPECT_TRUE(second.closed());
@@ -306,6 +306,17 @@ TEST_F(http_listener_test, accepts_no_more_connections_than_allowed) {
   EXPECT_EQ(monitoring.read().status, 200u);
   first.write(text("GET", "/health", ""));
   EXPECT_EQ(first.read().status, 200u);
+}
+
+TEST_F(http_listener_test, let_silent_connections_lock_out_both_ports) {
+  options.connections_max = options.monitor_connections_max = 1;
+  for (auto port : {monitor(), api()}) {
+    raw_client silent{port};
+    raw_client probe{port};
+    probe.write(text("GET", "/healthz", ""));
+    EXPECT_EQ(probe.read().status, 200u);
+    EXPECT_TRUE(silent.closed());
+  }
 }
 
 TEST_F(http_listener_test, closes_idle_connections_when_it_stops) {

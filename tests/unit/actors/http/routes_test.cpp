@@ -189,6 +189,24 @@ TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   EXPECT_EQ(post("/backup", R"({"dir":"/b"})").status, 404u);
 }
 
+TEST_F(routes_test, made_backups_for_anybody_if_the_api_needed_no_token) {
+  options.manager_token = "";
+  options.operation_token = "operator";
+  options.node.backup_state = [] { return std::string{"{}"}; };
+  auto status = [this](std::string_view method, std::string_view path,
+                       const std::string& fields) {
+    raw_client client{monitor()};
+    client.write(text(method, path, "", fields));
+    return client.read().status;
+  };
+  EXPECT_EQ(status("POST", "/backup", ""), 401u);
+  EXPECT_EQ(status("POST", "/backup/", "token: wrong\r\n"), 401u);
+  EXPECT_EQ(status("GET", "/backup", ""), 401u);
+  EXPECT_EQ(status("GET", "/backup", "token: operator\r\n"), 200u);
+  EXPECT_EQ(status("GET", "/healthz", ""), 200u);
+  EXPECT_EQ(post("/route/batch", "[]").status, 200u);
+}
+
 TEST_F(routes_test, tells_clients_where_to_connect) {
   options.addresses
     = {"1.2.3.4:5100", "ws://1.2.3.4:5200", "", "10.0.0.1:5100"};

@@ -1,18 +1,18 @@
-#include "cluster/link/basp/tls_session.hpp"
+#include "messages/tls/tls_session.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
 #include <new>
 
-namespace jindou::cluster::link {
+namespace jindou {
 
 namespace {
 
-std::string tls_fault_of(const SSL* ssl) {
+std::string tls_fault_of(const SSL* ssl, const char* ca_option) {
   if (auto verdict = SSL_get_verify_result(ssl); verdict != X509_V_OK)
-    return std::string{"its certificate is refused (cluster.tls-ca-file): "}
-           + X509_verify_cert_error_string(verdict);
+    return std::string{"its certificate is refused ("} + ca_option
+           + "): " + X509_verify_cert_error_string(verdict);
   auto code = ERR_peek_error();
   auto* known = ERR_reason_error_string(code);
   std::string words = known == nullptr ? "closed" : known;
@@ -25,8 +25,8 @@ std::string tls_fault_of(const SSL* ssl) {
 
 } // namespace
 
-tls_session::tls_session(SSL_CTX& context, bool dialled)
-    : ssl_(SSL_new(&context), SSL_free) {
+tls_session::tls_session(SSL_CTX& context, bool dialled, const char* ca_option)
+    : ssl_(SSL_new(&context), SSL_free), ca_option_(ca_option) {
   auto* ssl = ssl_.get();
   if (ssl == nullptr)
     throw std::bad_alloc{};
@@ -47,7 +47,7 @@ tls_session::tls_session(SSL_CTX& context, bool dialled)
 bool tls_session::succeeded(int returned) {
   if (returned != 1
       && SSL_get_error(ssl_.get(), returned) != SSL_ERROR_WANT_READ) {
-    fault_ = tls_fault_of(ssl_.get());
+    fault_ = tls_fault_of(ssl_.get(), ca_option_);
     ERR_clear_error();
   }
   return returned == 1;
@@ -86,4 +86,4 @@ std::string_view tls_session::encrypt(std::string_view plain) {
   return cipher_;
 }
 
-} // namespace jindou::cluster::link
+} // namespace jindou

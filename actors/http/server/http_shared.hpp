@@ -1,0 +1,46 @@
+#pragma once
+
+#include "actors/http/server/http_listener.hpp"
+#include "actors/http/server/http_service.hpp"
+#include "actors/log_limit.hpp"
+#include "actors/net/address_list.hpp"
+
+#include <boost/asio/ip/tcp.hpp>
+
+#include <array>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace jindou::actors::http {
+
+/// What all connections of a listener share. Lives on the HTTP thread.
+struct http_shared {
+  server_options options;
+  std::unique_ptr<http_service> service;
+  address_list proxies;
+  std::shared_ptr<loop_gate> gate;
+  std::size_t connections = 0;
+  bool stopping = false;
+  log_limits<std::string_view> complaints{1'000};
+  std::array<char, 64 << 10> waste; // where unread bodies go
+
+  /// Returns the client's address for the log. It names a trusted proxy only if
+  /// the proxy calls for itself.
+  std::string client_of(const boost::asio::ip::address& peer,
+                        const std::optional<std::string>& forwarded) const;
+
+  /// Logs why a client is rejected, at most once a second for each reason.
+  /// `why` must be a literal.
+  /// Shape: `forwarded` is `X-Forwarded-For`; nothing if no header was read.
+  void complain(const boost::asio::ip::tcp::socket& peer,
+                const std::optional<std::string>& forwarded,
+                std::string_view why);
+
+  /// Counts and logs a connection that is closed because its port is full.
+  void note_full_port(const boost::asio::ip::tcp::socket& peer);
+};
+
+} // namespace jindou::actors::http
