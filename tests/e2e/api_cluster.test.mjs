@@ -9,6 +9,7 @@ import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { JsonClient } from './support/json_client.mjs';
 import { eventually } from './support/node_process.mjs';
+import { ask } from './support/shell.mjs';
 
 let cluster, apis, turn = 0;
 
@@ -142,6 +143,25 @@ test('a connection is served, listed and kicked from elsewhere', async (t) => {
   await apis[0].ok('/conn/kick', { uid: 'far', conn_id: found.id });
   await eventually(() => far.disconnect?.text === 'server kick', 'the kick');
   assert.equal((await apis[1].ok('/varz')).server_id, '2');
+});
+
+test('/connz sorts the connections of all nodes by their counters', async (t) => {
+  for (const [i, sends] of [2, 3, 1].entries()) {
+    const x = new Client(`busy-${sends}`, 't');
+    t.after(() => x.close());
+    await x.login(cluster.nodes[i].tcp);
+    for (let n = 0; n < sends; ++n)
+      await x.send('hello', 'nobody', 1);
+  }
+  for (const api of apis) {
+    const rows = async (query) => (await api.ok(`/connz?uid=busy&${query}`))
+      .connections.map((x) => [x.node_id, x.in_msgs]);
+    assert.deepEqual(await rows('sort=inMsgDesc'), [[2, 3], [1, 2], [3, 1]]);
+    assert.deepEqual(await rows('sort=inMsgBytes&offset=1&limit=1'), [[1, 2]]);
+    assert.deepEqual(await rows('node_id=2'), [[2, 3]]);
+  }
+  assert.equal((await ask(cluster.node(1), 'why 1/busy-3 3 nobody --limit 5')).from,
+    'busy-3');
 });
 
 test('a named token works on all nodes at once, except on an isolated one', async () => {

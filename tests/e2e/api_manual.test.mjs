@@ -162,6 +162,42 @@ test('/connz sorts and pages', async (t) => {
   assert.equal((await api.ok('/connz?limit=10001')).limit, 10_000);
 });
 
+test('/connz counts the frames of each connection', async (t) => {
+  const writer = await login(t, 'counted-writer');
+  const reader = await login(t, 'counted-reader');
+  const frames = ['one', 'two', 'three']
+    .map((x) => writer.sendFrame(x, 'counted-reader', 1));
+  writer.socket.write(Buffer.concat(frames));
+  const [r, w] = await eventually(async () => {
+    const { connections: x } = await api.ok('/connz?uid=counted&sort=inMsg');
+    return x[0].in_packets === 3 && x[1].out_packets === 3 && x;
+  }, 'three RECVACKs and SENDACKs');
+  const bytes = Buffer.concat(frames).length;
+  holds(w, { uid: writer.uid, in_msgs: 3, in_packets: 3, in_msg_bytes: bytes,
+    in_packet_bytes: bytes, out_msgs: 0, out_msg_bytes: 0 }, 'the writer');
+  holds(r, { uid: reader.uid, in_msgs: 0, in_msg_bytes: 0, out_msgs: 3,
+    out_packet_bytes: r.out_msg_bytes }, 'the reader');
+  assert.ok(r.out_msg_bytes > 0 && r.in_packet_bytes > 0);
+});
+
+test('message ids are accepted as strings', async () => {
+  const chat = group('quoted');
+  await api.ok('/channel', { ...chat, subscribers: ['bot'] });
+  const event = await api.stream(chat, 'n');
+  const { message_idstr: id } = await api.last(chat);
+  assert.equal((await api.ok('/message', { ...chat, message_id: id }))
+    .message_idstr, id);
+  assert.equal((await api.ok('/messages', { ...chat, message_ids: [id] }))
+    .messages[0].message_idstr, id);
+  await api.ok(...event('delta', { kind: 'text', delta: 'a' },
+    { message_id: id }));
+  await api.ok('/import/messages', { channels: [{ ...group('quoted-old'),
+    messages: [{ message_seq: 1, message_id: '1724551110456246273',
+      timestamp: 1_700_000_000, from_uid: 'ann', payload: 'aGk=' }] }] });
+  assert.equal((await api.last(group('quoted-old'))).message_idstr,
+    '1724551110456246273');
+});
+
 test('one connection is kicked or removed, the others stay', async (t) => {
   const uid = 'thrice';
   const all = [await login(t, uid), await login(t, uid), await login(t, uid)];

@@ -1,6 +1,7 @@
 // Sets up the inspection port for `jindou-shell`: the parts of the node that
 // shell commands can inspect, and the secrets that grant access.
 
+#include "actors/http/api/node/connection_list.hpp"
 #include "apps/node/node_impl.hpp"
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
@@ -160,6 +161,13 @@ void node::impl::answer_members(const inspection::dispatcher& commands,
     shells_ = *inspection::shell_port::open({}, commands);
   shell_relay_->answer_by(
     [this, secret](std::string line, reply_ptr<std::string> answer) {
+      if (line.starts_with(actors::http::connections_question)) {
+        // The scan of all sessions must not block the network thread.
+        shells_->run([all = sessions_, line, answer] {
+          answer->answer(actors::http::report_connections(*all, line));
+        });
+        return;
+      }
       shells_->ask({.secret = secret,
                     .who = "a member",
                     .line = std::move(line),

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
+#include <set>
 
 // The endpoints that list and close client connections, and that return node
 // statistics in the format that v2's tools expect.
@@ -21,6 +23,9 @@ namespace {
 /// reported by other nodes have to wait during each copy.
 constexpr std::size_t remote_page_max = 1'024;
 
+/// The time that `/connz` waits for the other members, as the shell does.
+constexpr std::chrono::seconds members_time_max{2};
+
 std::uint64_t unix_ms() {
   auto now = std::chrono::system_clock::now().time_since_epoch();
   return static_cast<std::uint64_t>(now / std::chrono::milliseconds{1});
@@ -31,34 +36,70 @@ bool is_known_node(const http_options& of, std::uint64_t id) {
          || (of.members && std::ranges::count(of.members(), id) > 0);
 }
 
-connection_list list_connections(const node_functions& node,
-                                 const connections_request& by) {
-  connection_list out{by};
-  node.sessions->for_each([&out](const session_ptr& x) {
-    auto who = x->identity();
-    out.add({who->uid, {x->id(), who->device_flag, who->level}}, x);
-  });
-  for (auto page = node.online.page_of_others({}, remote_page_max);
-       !page.empty();
-       page = node.online.page_of_others(page.back(), remote_page_max))
-    for (const auto& x : page)
-      out.add(x, nullptr);
-  return out;
+/// Asks the other members that `by` selects for their connections, and returns
+/// the responses that arrive in time.
+waiting<std::map<node_id, std::string>>
+ask_members(const http_call& call, const connections_request& by) {
+  using namespace std::chrono_literals;
+  const auto& of = call.options;
+  std::map<node_id, std::string> out;
+  if (!of.node.ask_member)
+    co_return out;
+  const auto line
+    = std::string{connections_question}.append(call.request.query);
+  std::map<node_id, member_response> open;
+  for (auto node : of.members())
+    if (node != of.own_id && (by.node == 0 || by.node == node))
+      open[node] = of.node.ask_member(node, line);
+  const auto end = std::chrono::steady_clock::now() + members_time_max;
+  boost::asio::steady_timer timer{call.request.gate->context()};
+  for (const auto& [node, poll] : open) {
+    auto text = poll(false);
+    while (!text) {
+      timer.expires_after(2ms);
+      co_await timer.async_wait(boost::asio::use_awaitable);
+      text = poll(std::chrono::steady_clock::now() >= end);
+    }
+    out[node] = *std::move(text);
+  }
+  co_return out;
 }
 
-http_answer connz(const http_call& call) {
+/// Adds the connections of the other members. For a member without a report, it
+/// adds what presence knows.
+void add_others(connection_list& to, const online_users& online,
+                const std::map<node_id, std::string>& reports) {
+  std::set<node_id> reported;
+  for (const auto& [node, text] : reports)
+    if (to.add_report(text))
+      reported.insert(node);
+  if (reported.size() == reports.size() && !reports.empty())
+    return;
+  for (auto page = online.page_of_others({}, remote_page_max); !page.empty();
+       page = online.page_of_others(page.back(), remote_page_max))
+    for (const auto& x : page)
+      if (!reported.contains(x.device.node()))
+        to.add_plain(x);
+}
+
+waiting<http_answer> connz(http_call& call) {
+  const auto& of = call.options;
   auto request = parse_connections(call.request.query, "limit");
-  if (!is_known_node(call.options, request.node))
-    return failure("node_id names no node");
-  auto all = list_connections(call.options.node, request);
+  if (!is_known_node(of, request.node))
+    co_return failure("node_id names no node");
+  auto reports = co_await ask_members(call, request);
+  connection_list all{request};
+  all.add_own(*of.node.sessions);
+  add_others(all, of.node.online, reports);
   auto now = unix_ms();
-  return {200, json_object{}
-                 .json("connections", all.page_json(now))
-                 .text("now", time_text(now))
-                 .number("total", all.total())
-                 .number("offset", request.offset)
-                 .number("limit", request.limit)
-                 .end()};
+  co_return http_answer{200,
+                        json_object{}
+                          .json("connections", all.page_json(now, of.own_id))
+                          .text("now", time_text(now))
+                          .number("total", all.total())
+                          .number("offset", request.offset)
+                          .number("limit", request.limit)
+                          .end()};
 }
 
 void add_figures(const http_options& of, json_object& to) {
@@ -104,8 +145,11 @@ http_answer varz(const http_call& call) {
     .text("api_url", "http://" + of.config->http.addr)
     .text("manager_uid", of.config->http.manager_uid)
     .number("manager_token_on", of.manager_token.empty() ? 0 : 1);
-  if (query_value(call.request.query, "show") == "conn")
-    out.json("conns", list_connections(of.node, request).page_json(unix_ms()));
+  if (query_value(call.request.query, "show") == "conn") {
+    connection_list own{request};
+    own.add_own(*of.node.sessions);
+    out.json("conns", own.page_json(unix_ms(), of.own_id));
+  }
   return {200, out.number("conversation_cache_count", 0).end()};
 }
 
@@ -158,7 +202,7 @@ std::span<const route> connection_routes() {
   static constexpr route rows[]{
     {"GET", "/varz", at_once<varz>},
     {"GET", "/varz/setting", at_once<varz_setting>},
-    {"GET", "/connz", at_once<connz>},
+    {"GET", "/connz", connz},
     {"POST", "/conn/kick", steps<parse_connection, kick_connection, ok_json>},
     {"POST", "/conn/remove",
      steps<parse_connection, remove_connection, ok_json>},

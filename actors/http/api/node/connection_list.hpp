@@ -12,7 +12,20 @@
 /// Lists client connections in the format of v2. Pure.
 namespace jindou::actors::http {
 
-enum class connection_order : unsigned char { id, uptime, idle, version };
+/// What a list shows about one connection.
+struct connection_row {
+  online_session who;
+  /// False if the node of the connection did not respond. The members below are
+  /// then empty.
+  bool detailed = false;
+  std::string address = {};
+  std::string device_id = {};
+  std::uint8_t version = 0;
+  session_load load = {};
+};
+
+/// Returns the value by which a connection is sorted.
+using connection_rank = std::uint64_t (*)(const connection_row&);
 
 /// The parameters of GET /connz.
 struct connections_request {
@@ -20,7 +33,8 @@ struct connections_request {
   std::string uid;
   /// Only connections on this node are listed. 0 means all nodes.
   std::uint64_t node = 0;
-  connection_order order = connection_order::id;
+  /// Null sorts by id.
+  connection_rank rank = nullptr;
   bool descending = false;
   std::size_t offset = 0;
   std::size_t limit = 0;
@@ -39,8 +53,15 @@ public:
     // nop
   }
 
-  /// Adds a candidate. `local` is null for a session on another node.
-  void add(const online_session& x, const session_ptr& local);
+  /// Adds the sessions of this node.
+  void add_own(const session_table& all);
+
+  /// Adds a session of another node, without details.
+  void add_plain(const online_session& x);
+
+  /// Adds the result of `report_connections` on another node. Returns false,
+  /// and adds nothing, if `report` is something else.
+  bool add_report(std::string_view report);
 
   /// Returns the number of connections on the requested nodes, ignoring the uid
   /// filter.
@@ -48,23 +69,35 @@ public:
     return total_;
   }
 
-  /// Returns the requested page as a JSON array.
+  /// Returns the requested page as a JSON array. `self` is the id of this node.
   /// Units: `now` is in milliseconds since 1970.
-  std::string page_json(std::uint64_t now);
+  std::string page_json(std::uint64_t now, node_id self);
+
+  /// Returns the total and all rows up to the end of the page, for
+  /// `add_report`.
+  std::string report();
 
 private:
-  struct row {
-    std::int64_t rank = 0;
-    online_session who;
-    session_ptr local;
-  };
-
+  bool count(std::string_view uid, node_id node);
+  bool precedes(const connection_row& a, const connection_row& b) const;
+  bool may_be_on_page(const connection_row& x) const;
+  void keep(connection_row x);
   void drop_beyond_page();
 
   const connections_request& by_;
-  std::vector<row> rows_;
+  std::vector<connection_row> rows_;
+  /// True if the first `offset + limit` rows exist and are sorted.
+  bool full_ = false;
   std::size_t total_ = 0;
 };
+
+/// The start of the line that asks another member for its connections. The
+/// query of `/connz` follows. Release 0.2.0 rejects the line as an unknown
+/// shell command.
+constexpr std::string_view connections_question = "/connz?";
+
+/// Returns this node's response to such a line.
+std::string report_connections(const session_table& all, std::string_view line);
 
 /// The body of POST /conn/kick and POST /conn/remove.
 struct connection_request {
