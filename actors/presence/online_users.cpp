@@ -45,11 +45,6 @@ std::vector<online_device> online_users::devices(std::string_view uid) const {
   return res;
 }
 
-bool online_users::has_master(std::string_view uid) const {
-  return std::ranges::any_of(
-    devices(uid), [](auto& x) { return x.level == device_level::master; });
-}
-
 std::vector<node_id> online_users::other_nodes(std::string_view uid) const {
   std::vector<online_device> found;
   if (others_)

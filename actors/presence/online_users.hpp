@@ -104,10 +104,6 @@ public:
   /// Returns all sessions of `uid`. The sessions of this node come first.
   std::vector<online_device> devices(std::string_view uid) const;
 
-  /// True if `uid` has a master device online. A user without one counts as
-  /// offline.
-  bool has_master(std::string_view uid) const;
-
   /// Returns the other nodes on which `uid` has a session, without duplicates.
   std::vector<node_id> other_nodes(std::string_view uid) const;
 

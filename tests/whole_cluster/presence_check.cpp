@@ -20,7 +20,9 @@ void check_offline_at(ledger& x, site& nodes, const member& at,
     must = must || (heard && lives && v.is_open());
     may = may || !heard || (lives && v.forgotten > now - 200ms);
   }
-  auto online = at.online().has_master(uid);
+  auto online = std::ranges::any_of(at.online().devices(uid), [](auto& one) {
+    return one.level == device_level::master;
+  });
   x.require(online || !must, "V12", "who is on line is off line at node",
             at.id);
   x.require(!online || may, "V12", "who is off line is on line at node", at.id);

@@ -134,7 +134,7 @@ TEST_F(user_member_test, reports_own_and_remote_sessions_to_the_webhooks) {
   services->member->presence->watch(
     {[&](node_id, auto& x) { remote += x.changes.size(); }, nullptr});
   link();
-  EXPECT_FALSE(services->online.has_master("u"));
+  EXPECT_TRUE(services->online.devices("u").empty());
   receive_login(1);
   receive_login(2);
   deliver("u", log_in("u", "t"), {session_closed{}});
@@ -142,7 +142,7 @@ TEST_F(user_member_test, reports_own_and_remote_sessions_to_the_webhooks) {
   settle();
   EXPECT_EQ(own, (std::vector{true, false}));
   EXPECT_EQ(remote, 2U);
-  EXPECT_TRUE(services->online.has_master("u"));
+  EXPECT_FALSE(services->online.devices("u").empty());
   EXPECT_EQ(services->online.other_nodes("u"), std::vector<node_id>{2});
 }
 
