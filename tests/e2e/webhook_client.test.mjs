@@ -213,7 +213,8 @@ describe('the client of the back end', { concurrency: 4 }, () => {
   it('does not wait for a name server that hangs', async (t) => {
     const { node, reason } = await vetoedAt(t, 'http://hanging.test', badNames, '50ms');
     assert.equal(await reason(), 15);
-    await logged(node, /webhook-failed.*no answer in time/);
+    // On a busy machine, the short timeout can end before the request starts.
+    await logged(node, /webhook-failed.*no (answer|connection was free) in time/);
     await node.stop();
   });
 
