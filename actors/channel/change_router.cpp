@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/apply_observer.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <utility>
 
@@ -10,10 +11,11 @@ namespace jindou::actors {
 
 void change_router::open(std::shared_ptr<channel_directory> channels,
                          std::shared_ptr<const session_table> sessions,
-                         slot_map_ptr slots) {
+                         slot_map_ptr slots, metrics_ptr stats) {
   std::lock_guard guard{mx_};
   pools_ = std::make_shared<const pools>(
-    pools{std::move(channels), std::move(sessions), std::move(slots)});
+    pools{std::move(channels), std::move(sessions), std::move(slots),
+          std::move(stats)});
 }
 
 void change_router::watch(watcher x) {
@@ -94,8 +96,7 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
   auto notification = std::make_shared<channel_delivery>(
     channel_batch{std::move(x)}, 0, nullptr);
   to->channels->deliver(key, notification, [&](lease& where) {
-    add_lists(*to->slots, std::get<channel_news>(notification->content), where,
-              read);
+    add_lists(*to, std::get<channel_news>(notification->content), where, read);
   });
 }
 
@@ -126,7 +127,7 @@ bool change_router::pools::may_have_receiver(const channel_key& x) const {
 /// actor has no valid copy. The lists are read now, at the log index of the
 /// messages. If the actor read them itself, it would get a later state. A
 /// member who was removed just after a message would then miss that message.
-void change_router::add_lists(const slot_map& slots, channel_news& x, lease& to,
+void change_router::add_lists(const pools& of, channel_news& x, lease& to,
                               const read_fun& read) const {
   if (!x.pushed)
     return;
@@ -136,14 +137,18 @@ void change_router::add_lists(const slot_map& slots, channel_news& x, lease& to,
   if (mark != 0 && mark >= oldest_marks_[slot]
       && !is_command_channel(x.channel.id))
     return;
-  x.version = slots.cache_validity->version_of(slot);
+  x.version = of.slots->cache_validity->version_of(slot);
   if (mark == lists_mark_of(x.version))
     return;
   x.lists = read({x.channel.type, std::string{id}});
-  if (x.lists)
+  if (x.lists) {
     to.lists_mark = lists_mark_of(x.version);
-  else
-    x.pushed = false;
+    return;
+  }
+  // The replica is quarantined or the node stops, so no client could sync here.
+  // A cluster node closes all sessions when it has rebuilt the replica.
+  x.pushed = false;
+  of.stats->add(counter::deliveries_lost);
 }
 
 } // namespace jindou::actors

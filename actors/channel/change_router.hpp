@@ -3,6 +3,7 @@
 #include "actors/channel/channel_directory.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/log/applied_listener.hpp"
+#include "messages/metrics/metrics.hpp"
 
 #include <array>
 #include <atomic>
@@ -29,7 +30,8 @@ public:
   /// applier. Notifications before this call are dropped. That is safe, because
   /// no channel actor and no session exists yet.
   void open(std::shared_ptr<channel_directory> channels,
-            std::shared_ptr<const session_table> sessions, slot_map_ptr slots);
+            std::shared_ptr<const session_table> sessions, slot_map_ptr slots,
+            metrics_ptr stats);
 
   /// Registers `x` to be called for every later call of `on_command`.
   void watch(watcher x);
@@ -65,12 +67,13 @@ private:
     std::shared_ptr<channel_directory> channels;
     std::shared_ptr<const session_table> sessions;
     slot_map_ptr slots;
+    metrics_ptr stats;
 
     bool may_have_receiver(const channel_key& x) const;
   };
 
   std::shared_ptr<const pools> opened();
-  void add_lists(const slot_map& slots, channel_news& x, lease& to,
+  void add_lists(const pools& of, channel_news& x, lease& to,
                  const read_fun& read) const;
 
   std::mutex mx_;

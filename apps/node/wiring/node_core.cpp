@@ -88,7 +88,7 @@ void node_core::build_pools(caf::actor_system& system) {
   channels_
     = actors::make_channel_directory(system, config_->channel.queue_max, stats_,
                                      [this] { return channel_services_; });
-  change_router_->open(channels_, sessions_, replicas_->slots());
+  change_router_->open(channels_, sessions_, replicas_->slots(), stats_);
   user_services_ = std::make_shared<actors::user_services>(user_services_of());
   users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
                                        [this] { return user_services_; });

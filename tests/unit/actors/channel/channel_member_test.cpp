@@ -1,5 +1,6 @@
 #include "actors/barrier_port.hpp"
 #include "actors/channel/change_router.hpp"
+#include "messages/metrics/counter.hpp"
 #include "tests/unit/actors/channel/channel_fixture.hpp"
 
 #include <gtest/gtest.h>
@@ -25,7 +26,7 @@ protected:
     shared->confirm_relayed = [this](const auto&, const auto& done) {
       confirmations.push_back(done);
     };
-    router.open(channels, sessions, map);
+    router.open(channels, sessions, map, stats);
     group(g, {"a", "b"});
   }
 
@@ -143,6 +144,15 @@ TEST_F(channel_member_test, pushes_to_the_members_at_that_point_of_the_log) {
   EXPECT_TRUE(pushes[0].content->foreign);
   EXPECT_EQ(lists_read, 1);
   EXPECT_EQ(script->reads + barriers.size(), 0u);
+}
+
+TEST_F(channel_member_test, counts_a_push_whose_lists_cannot_be_read) {
+  log_in("b");
+  router.on_channel_change(notification_of(g, from_a("1"), 1),
+                           [](const channel_key&) { return nullptr; });
+  settle();
+  EXPECT_TRUE(pushes.empty());
+  EXPECT_EQ(stats->value(counter::deliveries_lost), 1U);
 }
 
 TEST_F(channel_member_test, reloads_changed_lists_of_the_base_channel) {
