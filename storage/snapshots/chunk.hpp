@@ -14,6 +14,8 @@
 /// An item is a `table` u8, a size u32 and that many bytes. An item of the
 /// table `log` is a log record. Any other item is a row, with a varint for each
 /// integer column, and a varint size and the bytes for each other column.
+/// An item of the table `erasure` is empty. It says that the snapshot can have
+/// removed log records, because their positions were lost.
 namespace jindou::storage {
 
 /// Identifies a snapshot. All of its chunks have the same value.

@@ -60,11 +60,15 @@ result<void> incoming_snapshot::add_item(table into,
     return add_record(item.subspan(item_header_bytes));
   auto all = replica_tables();
   auto found = std::ranges::find(all, into, &replica_table::name);
+  auto row = item.subspan(item_header_bytes);
   // The positions in a row of `erasure` could name rows of other replicas.
-  if (found == all.end() || into == table::erasure)
+  if (found == all.end() || (into == table::erasure && !row.empty()))
     return damaged("a row is not part of a replica");
   state_crc_ = record::crc32c(item, state_crc_);
-  return add_row(*found, item.subspan(item_header_bytes));
+  if (into != table::erasure)
+    return add_row(*found, row);
+  has_orphans_ = true;
+  return {};
 }
 
 result<void> incoming_snapshot::add_record(std::span<std::byte> bytes) {

@@ -31,6 +31,11 @@ public:
     return complete_;
   }
 
+  /// True if the eraser must search the new replica for removed log rows.
+  bool has_orphans() const {
+    return has_orphans_;
+  }
+
   /// Returns the position of a log index, or 0 for index 0.
   position position_of(raft::log_index index) const {
     return index == 0 ? 0 : base + index;
@@ -55,6 +60,7 @@ private:
   raft::log_index last_index_ = 0;
   std::uint32_t state_crc_ = 0;
   bool complete_ = false;
+  bool has_orphans_ = false;
 };
 
 } // namespace jindou::storage

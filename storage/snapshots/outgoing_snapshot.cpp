@@ -80,7 +80,7 @@ result<void> outgoing_snapshot::copy_table(const replica_table& from) {
                          + " BETWEEN ? AND ?"};
   rows.bind(from.first_key(rep_), from.last_key(rep_));
   if (from.name == table::erasure)
-    return rows.each([&] { note_erased(rows.blob(1)); });
+    return rows.each([&] { return note_erased(rows.blob(1)); });
   return rows.each([&] { return copy_row(from, rows); });
 }
 
@@ -113,14 +113,20 @@ result<void> outgoing_snapshot::copy_row(const replica_table& from,
 
 /// Like the eraser, this skips a corrupt list and keeps the entries that
 /// replication may still need.
-void outgoing_snapshot::note_erased(byte_span list) {
+result<void> outgoing_snapshot::note_erased(byte_span list) {
   auto all = decode_erasure(list);
   if (!all)
-    return;
+    return {};
   erased_.resize(keep_from_ + 1);
   for (auto pos : *all)
     if (auto index = index_at(pos); index <= keep_from_)
       erased_[index] = true;
+  if (all->front() != lost_position)
+    return {};
+  item_.clear();
+  append_item_header(item_, table::erasure, 0);
+  identity_.state_crc = record::crc32c(item_, identity_.state_crc);
+  return state_.append(item_);
 }
 
 // -- chunks -------------------------------------------------------------------

@@ -36,7 +36,7 @@ private:
   position index_at(position pos);
   result<void> copy_table(const replica_table& from);
   result<void> copy_row(const replica_table& from, const statement& row);
-  void note_erased(byte_span list);
+  result<void> note_erased(byte_span list);
   result<raft::log_index> read_log(raft::log_index sent, std::size_t bytes,
                                    byte_vector& out);
   result<void> read_entry(raft::log_index index, byte_vector& out);

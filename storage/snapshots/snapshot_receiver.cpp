@@ -6,6 +6,7 @@
 #include "storage/start/first_rows.hpp"
 #include "storage/start/start_check.hpp"
 #include "storage/start/start_rows.hpp"
+#include "storage/state/formats/erasure_row.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <algorithm>
@@ -247,6 +248,11 @@ snapshot_receiver::replace(const incoming_snapshot& from,
   change.puts.push_back(
     meta_number("unnoted_to " + std::to_string(from.rep),
                 from.position_of(from.identity.unnoted_to)));
+  // Before now, the eraser would have dropped this list without a search.
+  if (from.has_orphans())
+    change.puts.push_back(
+      {table::erasure,
+       {serial_key(from.rep, 0), encode_erasure({lost_position})}});
   if (x.member_list.size() != 0)
     change.puts.push_back(member_list_row(x.member_list.span()));
   if (auto done = rows_.write(change); !done)

@@ -1,6 +1,7 @@
 #include "messages/basics/little_endian.hpp"
 #include "storage/copies/restore.hpp"
 #include "storage/offline/store_check.hpp"
+#include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"
 #include "storage/snapshots/spool.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
@@ -325,6 +326,30 @@ TEST_F(snapshot_test, loses_no_more_than_the_source_has_lost) {
   auto last = *target.replica().channels().locate(
     **target.replica().channels().find(1), 150);
   EXPECT_GT(target.drv.report.next_position, last);
+}
+
+TEST_F(snapshot_test, erases_removed_rows_whose_positions_were_lost) {
+  fill();
+  source.sql("UPDATE ix SET b = x'00' WHERE k = "
+             + std::to_string(ix_key(2, 1, 0)));
+  ASSERT_EQ(source.open(), "");
+  auto key = (*source.replica().channels().find(1))->row.key;
+  for (const auto& x : {command::any{command::messages_hide{key, 30, ""}},
+                        command::any{command::log_trim{150}},
+                        command::any{command::messages_remove{1, 30, {}}}})
+    ASSERT_EQ(source.run(source.make(x)).error, errc::none);
+  source.state_checkpoint();
+  ASSERT_EQ(why_not(target.install(source.chunks())), "");
+  auto before = target.number("SELECT count(*) FROM log");
+  auto db = target.connect();
+  eraser rows{db, nullptr};
+  for (rows.begin(); rows.busy();) {
+    auto step = rows.step(16 << 10);
+    ASSERT_TRUE(step);
+    ASSERT_TRUE(target.drv.store->flush({nullptr, &step->change, {}, {}}));
+  }
+  EXPECT_EQ(target.number("SELECT count(*) FROM log"), before - 30);
+  EXPECT_EQ(contents_of(target), contents_of(source));
 }
 
 TEST_F(snapshot_test, rejects_corrupt_missing_and_repeated_chunks) {
