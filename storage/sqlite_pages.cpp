@@ -69,6 +69,11 @@ void destroy_cache(sqlite3_pcache* cache) noexcept {
 }
 
 result<void> clear_pages(connection& db, const pinned_pages& all) {
+  // A store has pointer map pages only if another program has turned on
+  // auto-vacuum. Their first byte can look like the kind of a b-tree page.
+  auto mapped = db.number("PRAGMA auto_vacuum");
+  if (!mapped || *mapped != 0)
+    return mapped ? result<void>{} : mapped.error();
   auto size = db.number("PRAGMA page_size");
   auto count = size ? db.number("PRAGMA page_count") : size;
   if (!count)

@@ -18,6 +18,7 @@ bool wrap_page_cache();
 /// Zeroes the unused bytes between the row pointers and the rows of a b-tree
 /// page. Other kinds of pages stay unchanged. `page_count` is the size of the
 /// database.
+/// Shape: the database does not use auto-vacuum.
 void clear_unused_bytes(std::span<std::byte> page, std::uint64_t page_count);
 
 } // namespace jindou::storage

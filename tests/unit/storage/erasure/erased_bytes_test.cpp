@@ -1,3 +1,4 @@
+#include "messages/basics/little_endian.hpp"
 #include "storage/sqlite_pages.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
@@ -64,6 +65,17 @@ TEST_F(erased_bytes_test, clears_no_page_that_may_begin_with_a_page_number) {
   EXPECT_EQ(std::ranges::count(page, std::byte{0}), 3 + 248);
 }
 
+TEST_F(erased_bytes_test, clears_no_pointer_map_page) {
+  auto db = *connection::open({.path = node.folder / "other", .create = true});
+  ASSERT_TRUE(db.run("PRAGMA auto_vacuum=INCREMENTAL; PRAGMA synchronous=OFF;"
+                     "CREATE TABLE t AS SELECT zeroblob(4000000); BEGIN"));
+  ASSERT_TRUE(db.overwriting([&] { return db.run("DELETE FROM t"); }));
+  ASSERT_TRUE(db.run("COMMIT"));
+  EXPECT_EQ(*db.number("SELECT integrity_check = 'ok' "
+                       "FROM pragma_integrity_check"),
+            1);
+}
+
 TEST_F(erased_bytes_test, takes_rows_out_of_both_files_when_no_reader_is_left) {
   fill(1, 20);
   hide("a");
@@ -128,6 +140,31 @@ TEST_F(erased_bytes_test, erases_a_retry_from_before_the_expiry) {
   terms.now += 60'000;
   erase();
   EXPECT_FALSE(files_hold("<a2>"));
+}
+
+TEST_F(erased_bytes_test, erases_the_deltas_of_an_expired_message) {
+  raise_level();
+  terms.expire = true;
+  auto delta = [this](std::string_view text) {
+    command::event_put x{{2, "a"}, "1", event_effect::append, {}, {}, {},
+                         0,        {}};
+    x.event.key = main_stream;
+    append_text(x.event.text, text);
+    x.owner_seq = 1;
+    return run(x).error;
+  };
+  send("a", 1, 60);
+  fill(2, 2);
+  hide("b");
+  erase();
+  EXPECT_EQ(delta("<early>"), errc::none);
+  terms.now += 60'000;
+  erase();
+  EXPECT_FALSE(files_hold("<early>"));
+  EXPECT_EQ(delta("<late>"), errc::not_found);
+  EXPECT_TRUE(files_hold("<late>"));
+  erase();
+  EXPECT_FALSE(files_hold("<late>"));
 }
 
 TEST_F(erased_bytes_test, erases_a_proposal_that_is_repeated_after_a_purge) {
