@@ -80,7 +80,7 @@ void node::impl::look_at_resources() {
                configs::scheduler_threads(config_->scheduler),
                memory_->limit() >> 20);
   auto files = raise_open_files();
-  files_ = share_files(files);
+  files_ = share_files(files, config_->webhook.pool_size);
   if (config_->gateway.connections_max > files_.clients)
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
                  "most {} clients can connect instead of {}. Raise the limit "

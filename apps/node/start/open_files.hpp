@@ -20,14 +20,18 @@ struct file_shares {
 
 /// Divides `files` descriptors among the listeners. Even if all of them are
 /// full, some remain for the store, the other nodes and the webhooks.
-constexpr file_shares share_files(std::uint64_t files) {
-  constexpr std::uint64_t own_max = 384;
+/// `pool_size` is the maximum number of connections to the back end.
+constexpr file_shares share_files(std::uint64_t files,
+                                  std::uint64_t pool_size) {
+  // libcurl needs three descriptors for a connection during its name lookup.
+  const auto own_max = 192 + 3 * pool_size;
   // The API has 8 parts, the shell 2 and the monitor port 1.
   constexpr std::uint64_t parts = 11;
   constexpr std::uint64_t part_max = 128;
   const auto kept = std::min(own_max + parts * part_max, files / 2);
   const auto own = std::min(own_max, kept / 2);
-  const auto part = std::max<std::uint64_t>((kept - own) / parts, 1);
+  const auto part
+    = std::clamp<std::uint64_t>((kept - own) / parts, 1, part_max);
   return {files - kept, 8 * part, part, 2 * part};
 }
 

@@ -36,8 +36,8 @@ TEST(told_address_test, told_an_address_that_is_none_without_a_word) {
 }
 
 TEST(open_files_test, keeps_files_for_others_than_clients) {
-  EXPECT_EQ(app::share_files(1'024).clients, 512u);
-  auto plenty = app::share_files(20'000);
+  EXPECT_EQ(app::share_files(1'024, 64).clients, 512u);
+  auto plenty = app::share_files(20'000, 64);
   EXPECT_EQ(plenty.clients, 18'208u);
   EXPECT_EQ(plenty.api, 1'024u);
   EXPECT_EQ(plenty.shells, 256u);
@@ -45,9 +45,15 @@ TEST(open_files_test, keeps_files_for_others_than_clients) {
 
 TEST(open_files_test, let_the_listeners_take_all_descriptors) {
   for (std::uint64_t files = 1'024; files < 5'000; ++files) {
-    auto x = app::share_files(files);
+    auto x = app::share_files(files, 64);
     ASSERT_LE(x.clients + x.api + x.monitor + x.shells + 256, files);
   }
+}
+
+TEST(open_files_test, keeps_files_for_a_large_webhook_pool) {
+  auto x = app::share_files(20'000, 1'024);
+  EXPECT_EQ(x.api, 1'024u);
+  EXPECT_GT(20'000 - (x.clients + x.api + x.monitor + x.shells), 3 * 1'024u);
 }
 
 TEST(open_files_test, raises_the_bound_as_far_as_it_goes) {
