@@ -3,6 +3,7 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/record.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <cassert>
 
@@ -90,6 +91,11 @@ void dedupe_ring::limit(duplicate_window limits) {
   limits_ = limits;
   while (size() > limits_.records_max)
     drop_oldest();
+  // A node with little memory rejects load until this memory is free.
+  const auto needed
+    = std::max(first_capacity, std::bit_ceil(limits_.records_max));
+  if (needed < ring_.size())
+    reallocate(needed);
 }
 
 void dedupe_ring::expire(std::uint32_t log_time_s) {
@@ -145,13 +151,17 @@ void dedupe_ring::drop_oldest() {
 }
 
 void dedupe_ring::grow() {
-  auto capacity = ring_.empty() ? first_capacity : 2 * ring_.size();
-  std::vector<entry> bigger(capacity);
+  reallocate(ring_.empty() ? first_capacity : 2 * ring_.size());
+}
+
+/// Shape: `capacity` is a power of two, and at least `size()`.
+void dedupe_ring::reallocate(std::uint64_t capacity) {
+  std::vector<entry> fresh(capacity);
   for (auto i = first_; i != next_; ++i)
-    bigger[i & (capacity - 1)] = ring_[i & mask_];
-  ring_ = std::move(bigger);
+    fresh[i & (capacity - 1)] = ring_[i & mask_];
+  ring_ = std::move(fresh);
   mask_ = capacity - 1;
-  slots_.assign(2 * capacity, 0);
+  slots_ = std::vector<std::uint32_t>(2 * capacity);
   slot_mask_ = slots_.size() - 1;
   for (auto i = first_; i != next_; ++i)
     slots_[slot_of(at(i).hash)] = static_cast<std::uint32_t>(i & mask_) + 1;

@@ -101,6 +101,11 @@ public:
     return next_ - first_;
   }
 
+  /// Returns the number of records for which memory is allocated.
+  std::size_t capacity() const {
+    return ring_.size();
+  }
+
   /// Shape: `first() <= ordinal < next()`.
   const dedupe_record& at(std::uint64_t ordinal) const {
     return ring_[ordinal & mask_].record;
@@ -125,6 +130,7 @@ private:
 
   void drop_oldest();
   void grow();
+  void reallocate(std::uint64_t capacity);
   void erase_slot(std::size_t slot);
   std::size_t home(std::uint64_t hash) const;
   std::size_t slot_of(std::uint64_t hash) const;

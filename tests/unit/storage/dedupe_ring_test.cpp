@@ -54,6 +54,21 @@ TEST(dedupe_ring_test, forgets_the_oldest_when_full) {
   EXPECT_EQ(found(ring, 2), (seqs{5, 3}));
 }
 
+TEST(dedupe_ring_test, frees_memory_when_its_limit_falls) {
+  dedupe_ring ring{{}, 1};
+  for (std::uint32_t seq = 1; seq <= 1'000; ++seq)
+    ring.add({1 + seq % 100, 0, seq});
+  ring.limit({.records_max = 128});
+  EXPECT_EQ(ring.capacity(), 128U);
+  EXPECT_EQ(found(ring, 1), (seqs{1'000, 900}));
+  EXPECT_EQ(found(ring, 74), (seqs{973, 873}));
+  EXPECT_EQ(found(ring, 73), (seqs{972}));
+  ring.add({1, 0, 1'001});
+  EXPECT_EQ(ring.capacity(), 128U);
+  EXPECT_EQ(found(ring, 1), (seqs{1'001, 1'000, 900}));
+  EXPECT_EQ(found(ring, 74), (seqs{973}));
+}
+
 TEST(dedupe_ring_test, forgets_by_log_time) {
   dedupe_ring ring{{.age_s_max = 100}, 1};
   ring.add({10, 1'000, 1});
