@@ -1,14 +1,20 @@
 // Tests the checks of --check-config that go beyond the range of one option.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { chmodSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
+  from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 
 import { binFolder, NodeProcess } from './support/node_process.mjs';
 
+// The check also looks at the default data directory, which is a relative path.
+const cwd = mkdtempSync(join(tmpdir(), 'jindou-check-'));
+after(() => rmSync(cwd, { recursive: true }));
+
 const check = (...options) => spawnSync(join(binFolder, 'jindou-node'),
-  ['--check-config', ...options], { encoding: 'utf8' });
+  ['--check-config', ...options], { cwd, encoding: 'utf8' });
 
 test('a credential that only the systemd unit can read is not an error', () => {
   const withFilesIn = (folder) => check('--gateway.tls-addr=127.0.0.1:5110',

@@ -192,7 +192,8 @@ test('--check-config says what a start would', async () => {
   const check = (text) => {
     writeFileSync(file, text);
     return spawnSync(join(binFolder, 'jindou-node'),
-      [`--config-file=${file}`, '--check-config'], { encoding: 'utf8' });
+      [`--config-file=${file}`, '--check-config'],
+      { cwd: folder, encoding: 'utf8' });
   };
   const files = `tls-cert-file = "${certFile}"\ntls-key-file = "${keyFile}"\n`;
   const listener = '[gateway]\nwss-addr = "127.0.0.1:5443"\n';
