@@ -41,11 +41,14 @@ std::string log_progress::encode() const {
     res += ' ' + std::to_string(passed);
   for (const auto& [number, x] : held)
     res += ' ' + std::to_string(number) + ':' + std::to_string(x.passed);
+  if (accepted_ms != 0)
+    res += '@' + std::to_string(accepted_ms);
   return res;
 }
 
 log_progress log_progress::decode(std::string_view text,
                                   record::log_index applied) {
+  text = text.substr(0, text.find('@'));
   record::log_index complete = 0;
   log_progress res;
   auto valid = take_number(text, complete) && take_number(text, res.passed)
@@ -59,6 +62,15 @@ log_progress log_progress::decode(std::string_view text,
   if (valid && res.complete_to() == complete)
     return res;
   return {std::min(complete, applied)};
+}
+
+std::int64_t log_progress::accepted_ms_of(std::string_view text) {
+  auto at = text.find('@');
+  if (at == std::string_view::npos)
+    return 0;
+  text.remove_prefix(at + 1);
+  std::int64_t res = 0;
+  return take_number(text, res) && res > 0 ? res : 0;
 }
 
 } // namespace jindou::actors::webhooks

@@ -42,6 +42,10 @@ struct log_progress {
   record::log_index passed = 0;
   /// The key is the number of the channel in its group.
   std::map<std::uint32_t, held_channel> held = {};
+  /// The wall-clock time at which this node sent the last accepted request with
+  /// a message of the group, or 0. It is saved only for the other nodes, so
+  /// `decode` leaves it out.
+  std::int64_t accepted_ms = 0;
 
   /// Returns the log index up to which all channels are reported.
   record::log_index complete_to() const;
@@ -55,13 +59,17 @@ struct log_progress {
 
   /// Returns the value to save.
   /// Shape: `complete_to()`. If channels are held, then also `passed` and a
-  /// pair `channel:index` for each, separated by spaces. Retention and release
-  /// 0.2.0 read only the first number, which is always safe.
+  /// pair `channel:index` for each, separated by spaces. Then `@` and
+  /// `accepted_ms`, unless that is 0. Retention and release 0.2.0 read only the
+  /// first number, which is always safe.
   std::string encode() const;
 
   /// Reads a saved value of a log that ends at `applied`. If the part after the
   /// first number is invalid, only that number counts.
   static log_progress decode(std::string_view text, record::log_index applied);
+
+  /// Returns `accepted_ms` of a saved value.
+  static std::int64_t accepted_ms_of(std::string_view text);
 };
 
 } // namespace jindou::actors::webhooks

@@ -5,6 +5,7 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::actors::webhooks {
 
@@ -20,6 +21,7 @@ notify_feed::notify_feed(const feed_services& services, hook which,
 
 void notify_feed::step(bool stopping) {
   positions_.step(stopping);
+  watch_other_nodes();
   std::erase_if(unreported_,
                 [&](auto& x) { return !positions_.leads(x.first); });
   if (page_)
@@ -60,7 +62,7 @@ webhook_backlog notify_feed::backlog() const {
 }
 
 rejection::context notify_feed::context() const {
-  return {services_.steady_ms(), accepted_,
+  return {services_.steady_ms(), accepted_, accepted_elsewhere_ms_,
           services_.config->webhook.refusals_max};
 }
 
@@ -83,6 +85,50 @@ bool notify_feed::open_page::covers(group_id group) const {
 void notify_feed::leave_out_lost_groups() {
   std::erase_if(page_->ends,
                 [this](auto& x) { return !positions_.leads(x.group); });
+}
+
+// -- accepted requests of other nodes -----------------------------------------
+
+/// Reads the saved positions of the groups that this node does not lead.
+void notify_feed::watch_other_nodes() {
+  auto now = services_.steady_ms();
+  if (watching_ || now < next_watch_ms_)
+    return;
+  next_watch_ms_ = now + (log_positions::save_interval_ms / 2);
+  auto x = std::make_shared<log_page_request>();
+  for (auto group : positions_.groups())
+    if (!positions_.reports(group))
+      x->page.cursors.push_back({.group = group, .wanted = false});
+  if (x->page.cursors.empty())
+    return;
+  x->value_name = position_name(which_);
+  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
+    watching_ = false;
+    if (!page)
+      return;
+    for (const auto& one : page->cursors)
+      on_saved_elsewhere(one);
+  });
+  watching_ = true;
+  services_.read_log(std::move(x));
+}
+
+/// Only the time in a saved position counts. A position also moves without a
+/// request, and it can be saved after an outage has begun.
+void notify_feed::on_saved_elsewhere(const log_cursor& x) {
+  auto time = log_progress::accepted_ms_of(x.value);
+  if (time == 0 || std::exchange(seen_accepted_ms_[x.group], time) == time)
+    return;
+  auto age_ms = services_.now_ms() - time;
+  // A time in the future comes from a wrong clock, and must not count later
+  // either. And the back end may reject only this node, for example because of
+  // its secret. Quick skips must then end before they overflow the list.
+  if (age_ms < 0 || singles_failed_ > skipped_list::entries_max)
+    return;
+  accepted_ms_ = std::max(accepted_ms_, time);
+  auto sent_ms = services_.steady_ms() - age_ms;
+  if (accepted_elsewhere_ms_ < sent_ms)
+    accepted_elsewhere_ms_ = sent_ms;
 }
 
 // -- choosing a page ----------------------------------------------------------

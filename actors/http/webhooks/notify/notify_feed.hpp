@@ -76,6 +76,8 @@ private:
   std::size_t request_size() const;
   held_channel* held_of(const logged_message& x);
   void leave_out_lost_groups();
+  void watch_other_nodes();
+  void on_saved_elsewhere(const log_cursor& x);
 
   void start_read(purpose why, std::int64_t now_ms);
   void poll(std::int64_t now_ms);
@@ -116,9 +118,16 @@ private:
   std::int64_t next_look_ms_ = 0;
   std::int64_t next_push_ms_ = 0;
   std::int64_t sent_ms_ = 0;
-  /// The number of accepted requests, and the wall-clock time of the last one.
+  /// The number of this node's accepted requests, and the wall-clock time of
+  /// the last accepted request of any node.
   std::uint64_t accepted_ = 0;
   std::int64_t accepted_ms_ = 0;
+  /// See `rejection::context`.
+  std::optional<std::int64_t> accepted_elsewhere_ms_;
+  /// The last `log_progress::accepted_ms` that was read from each group.
+  std::map<group_id, std::int64_t> seen_accepted_ms_;
+  std::int64_t next_watch_ms_ = 0;
+  bool watching_ = false;
   /// The number of messages that failed alone since the last accepted request,
   /// without the retries.
   std::size_t singles_failed_ = 0;

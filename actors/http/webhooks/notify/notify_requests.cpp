@@ -62,11 +62,13 @@ void notify_feed::on_accepted(std::size_t count) {
   services_.stats->add(counter::webhook_reports, count);
   ++accepted_;
   accepted_ms_ = services_.now_ms();
+  auto sent_at_ms = accepted_ms_ - (services_.steady_ms() - sent_ms_);
   singles_failed_ = 0;
   pause_ = held_pause_ = retry_pause_ = {};
   for (const auto& x : std::span{page_->unsent}.first(count)) {
     if (!page_->covers(x.group))
       continue;
+    positions_.progress(x.group).accepted_ms = sent_at_ms;
     if (page_->read_for == purpose::poll)
       positions_.pass(x.group, x.index, true);
     else if (auto* held = pass_held(x.group, x.stored.body.chan_no, x.index))
@@ -155,7 +157,8 @@ rejection notify_feed::first_rejection(const logged_message& x,
   auto follows_skip
     = in.skipped_in_a_row > 0 && in.skipped_in_a_row < series_max
       && static_cast<std::int64_t>(x.stored.time) <= accepted_ms_;
-  return rejection{follows_skip ? 0 : page_->failed_after.value_or(accepted_)};
+  return {page_->failed_after.value_or(accepted_), services_.steady_ms(),
+          follows_skip};
 }
 
 /// Records that `x`, the first unreported message of a held channel, failed.

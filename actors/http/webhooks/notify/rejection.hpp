@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 namespace jindou::actors::webhooks {
 
@@ -21,20 +22,29 @@ inline bool is_outage(const response& x) {
 ///
 /// A back end whose database is down rejects every message, and such messages
 /// must not be skipped quickly. So a message is *confirmed* as the cause only
-/// when the back end has accepted another request since its first failure.
+/// when the back end has accepted a request that this node or another one sent
+/// after its first failure.
 class rejection {
 public:
   /// The state of the feed at the time of a call.
   struct context {
     std::int64_t now_ms = 0;
-    /// The number of requests that the back end has accepted so far.
+    /// The number of this node's requests that the back end has accepted.
     std::uint64_t accepted = 0;
+    /// When another node sent its last accepted request, on the clock of
+    /// `now_ms`.
+    std::optional<std::int64_t> accepted_elsewhere_ms = {};
     /// The option `webhook.refusals-max`.
     std::uint32_t refusals_max = 0;
   };
 
   /// `accepted` is `context::accepted` at the first failure of the message.
-  explicit rejection(std::uint64_t accepted) : accepted_before_(accepted) {
+  /// `now_ms` is the time of that failure. If `confirmed` is true, the message
+  /// needs no further accepted request.
+  rejection(std::uint64_t accepted, std::int64_t now_ms, bool confirmed)
+      : accepted_before_(accepted),
+        first_failed_ms_(now_ms),
+        confirmed_(confirmed) {
     // nop
   }
 
@@ -56,7 +66,8 @@ public:
   }
 
   bool is_confirmed(const context& at) const {
-    return at.accepted > accepted_before_;
+    return confirmed_ || at.accepted > accepted_before_
+           || at.accepted_elsewhere_ms > first_failed_ms_;
   }
 
   /// True if the message is retried quickly, because it is about to be skipped.
@@ -87,6 +98,8 @@ private:
   static constexpr std::int64_t urgent_pause_ms = 100;
 
   std::uint64_t accepted_before_;
+  std::int64_t first_failed_ms_;
+  bool confirmed_;
   backoff pause_;
   std::int64_t failed_ms_ = 0, due_ms_ = 0;
   std::uint32_t refusals_ = 0, confirmed_refusals_ = 0;

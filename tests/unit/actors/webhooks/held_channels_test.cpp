@@ -168,4 +168,12 @@ TEST(log_progress_test, uses_only_the_first_number_of_an_invalid_value) {
   EXPECT_EQ(log_progress::decode("", 9).passed, 0U);
 }
 
+TEST(log_progress_test, keeps_the_accepted_time_apart_from_the_positions) {
+  auto text = log_progress{9, {{1, {5}}}, 7}.encode();
+  EXPECT_EQ(log_progress::accepted_ms_of(text), 7);
+  EXPECT_EQ(log_progress::decode(text, 9).encode(), "5 9 1:5");
+  for (const auto* other : {"", "5", "5 9 1:5", "5@", "5@x", "5@-1"})
+    EXPECT_EQ(log_progress::accepted_ms_of(other), 0) << other;
+}
+
 } // namespace jindou::actors::webhooks

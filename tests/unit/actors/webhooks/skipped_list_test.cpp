@@ -35,6 +35,14 @@ protected:
     taken.clear();
     return id;
   }
+
+  /// Saves a later position of group 2, as another node that leads it would.
+  void save_elsewhere(std::int64_t accepted_ms) {
+    logs[2].led = false;
+    logs[2].entries.emplace_back();
+    logs[2].values[position_name(hook::notify)]
+      = log_progress{logs[2].entries.size(), {}, accepted_ms}.encode();
+  }
 };
 
 TEST_F(skipped_list_test, skips_within_seconds_once_others_are_accepted) {
@@ -46,6 +54,54 @@ TEST_F(skipped_list_test, skips_within_seconds_once_others_are_accepted) {
   pass(3'000);
   EXPECT_EQ(delivered(), (texts{"b1", "a2"}));
   EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
+}
+
+TEST_F(skipped_list_test, skips_within_seconds_if_another_node_is_accepted) {
+  for (const auto* text : {"bad", "bad", "a3"})
+    say("a", text);
+  pass(60'000);
+  save_elsewhere(now);
+  pass(5'000);
+  EXPECT_EQ(delivered(), texts{"a3"});
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 2U);
+}
+
+TEST_F(skipped_list_test, saves_only_the_time_of_an_accepted_request) {
+  const auto& saved = logs[1].values[position_name(hook::notify)];
+  allow_refusals(3);
+  auto before = now;
+  say("b", "b1");
+  pass(2'000);
+  auto time = log_progress::accepted_ms_of(saved);
+  EXPECT_GE(time, before);
+  auto id = say("a", "bad");
+  pass(10'000);
+  EXPECT_GE(std::stoul(saved), id % 1'000'000) << "the skip is saved";
+  EXPECT_EQ(log_progress::accepted_ms_of(saved), time);
+}
+
+TEST_F(skipped_list_test, other_nodes_cause_no_early_skip_in_an_outage) {
+  auto before_outage = now;
+  status = 500;
+  say("a", "a1");
+  pass(1'000);
+  // These are a position without a request, a late save and a wrong clock.
+  for (auto time : {std::int64_t{0}, before_outage, now + 60'000}) {
+    save_elsewhere(time);
+    pass(10'000);
+  }
+  pass(120'000);
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 0U);
+}
+
+TEST_F(skipped_list_test, a_node_that_is_always_rejected_stops_quick_skips) {
+  status = 401;
+  for (std::size_t i = 0; i <= skipped_list::entries_max; ++i)
+    say(std::to_string(i), "text");
+  pass(5'000);
+  save_elsewhere(now);
+  pass(10'000);
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 0U);
 }
 
 TEST_F(skipped_list_test, skips_a_series_only_up_to_the_last_accepted_request) {
