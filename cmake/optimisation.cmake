@@ -10,16 +10,19 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/node
     actors/http/api/users
+    actors/http/webhooks/client # libcurl does the work
     actors/inspection
     apps/client
     apps/node
     apps/shell
     apps/vectors
     cluster/member/changes
+    cluster/member/snapshots # runs once for each chunk
     configs
     storage/copies
     storage/repair
     storage/schema
+    storage/snapshots # SQLite does the work
     storage/start)
 set(jindou_hot_folders
     actors/inspection/census
@@ -63,6 +66,10 @@ function(jindou_library name)
       add_library(${name}_${heat} OBJECT ${${heat}_sources})
       target_link_libraries(${name}_${heat} PRIVATE ${LIBRARY_MAY_USE})
       jindou_reads_ahead(${name}_${heat} ${heat}_headers)
+      if(jindou_has_cold_code)
+        # In one unit, each template is instantiated and optimised only once.
+        set_target_properties(${name}_${heat} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+      endif()
       # These also include the libraries that the precompiled header needs.
       get_target_property(libraries ${name}_${heat} LINK_LIBRARIES)
       target_link_libraries(${name} PUBLIC ${libraries})

@@ -13,7 +13,7 @@ void append_session_record(byte_vector& out, const online_change& x) {
   append_le(body, static_cast<std::uint8_t>(x.online));
   append_le(body, x.device.flag);
   append_le(body, x.device.connection);
-  append_text(body, x.uid);
+  jindou::append_text(body, x.uid);
   append_le(out, static_cast<std::uint32_t>(body.size()));
   append_le(out, crc32_of(as_text(body)));
   out.insert(out.end(), body.begin(), body.end());
