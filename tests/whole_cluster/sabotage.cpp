@@ -46,7 +46,10 @@ void sabotage(defect x, actors::user_services& users, process& in) {
 void sabotage(defect x, actors::channel_services& channels) {
   if (x == defect::drops_pushes)
     channels.push = [push = channels.push](const push_delivery_ptr& batch) {
-      if (!timeline::current()->one_in(100))
+      // An unanswered push is no fault: the channel disconnects its receivers.
+      if (timeline::current()->one_in(100))
+        batch->answer(errc::none);
+      else
         push(batch);
     };
 }
