@@ -70,7 +70,7 @@ test('wrong and oversized lookups are rejected', async () => {
   await send(g, { payload: base64('x'.repeat(700_000)) });
   for (const row of [
     [/channel_id/, '/messages', {}],
-    [/whole number/, '/messages', { ...g, message_ids: ['1'] }],
+    [/whole number/, '/messages', { ...g, message_ids: ['1.5'] }],
     [/10000/, '/messages', { ...g, message_seqs: Array(10_001).fill(1) }],
     [/1000 /, '/messages', { ...g, client_msg_nos: Array(1_001).fill('n') }],
     [/too_large/, '/messages', { ...g, message_seqs: Array(96).fill(1) }],

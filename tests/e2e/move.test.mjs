@@ -221,7 +221,7 @@ test('a wk.yaml becomes a file that the node takes', () => {
     execFileSync(join(binFolder, 'jindou-node'), args, { encoding: 'utf8' });
   writeFileSync(file('wk.yaml'), 'connIdleTime: 1m30s\n');
   writeFileSync(file('node.conf'), run('--from-wk-yaml', file('wk.yaml'),
-    `--node.data-dir=${node.dataFolder}`));
+    `--node.data-dir=${file('new')}`));
   const conf = `--config-file=${file('node.conf')}`;
   assert.match(run(conf, '--check-config'), /good/);
   assert.match(run(conf, '--dump-config'), /conn-idle-time = 90s/);

@@ -9,6 +9,7 @@ namespace jindou::fuzz {
 namespace {
 
 using namespace actors::webhooks;
+using actors::online_change;
 
 byte_vector compacted_journal(byte_span input) {
   byte_vector res;
@@ -23,11 +24,15 @@ void run(byte_span input) {
 }
 
 inputs seeds() {
-  byte_vector x;
-  append_session_record(x, {"ann", {1, 2}, true});
-  append_session_record(x, {"ben", {2, 0}, true});
-  append_session_record(x, {"ann", {1, 2}, false});
-  return {x};
+  inputs res;
+  byte_vector journal;
+  for (const auto& x :
+       {online_change{"ann", {1, 2}, true}, online_change{"ben", {2, 0}, true},
+        online_change{"ann", {1, 2}, false}}) {
+    append_session_record(journal, x);
+    res.push_back(journal);
+  }
+  return res;
 }
 
 } // namespace
