@@ -55,6 +55,10 @@ std::string damage_text(const error& x) {
 
 } // namespace
 
+int backup_series::entry::rank() const {
+  return std::max(suspect ? 1 : 0, damage.empty() ? 0 : 2);
+}
+
 bool backup_series::entry::is_good() const {
   return whole && made_by == owner::own && !suspect && damage.empty();
 }
@@ -216,7 +220,7 @@ result<void> backup_series::prune(std::size_t keep) {
     if ((newcomer && !x.suspect)
         || (x.whole && (x.made_by != owner::own || !verified)))
       return true;
-    auto rank = std::max(x.suspect ? 1 : 0, x.damage.empty() ? 0 : 2);
+    auto rank = x.rank();
     if (!x.whole || newer[rank] >= keep)
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });

@@ -93,6 +93,8 @@ private:
     /// When the checksum was last verified, or 0.
     std::int64_t verified = 0;
 
+    /// Returns 0 for a good backup, 1 for a suspect and 2 for a corrupt one.
+    int rank() const;
     bool is_good() const;
     bool is_unverified() const;
   };

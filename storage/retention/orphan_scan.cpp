@@ -21,10 +21,15 @@ constexpr std::size_t orphan_check_bytes = 128;
 
 result<std::size_t> orphan_scan::step(std::size_t bytes,
                                       std::vector<position>& out) {
-  auto done = next_ == 0 ? start() : result<void>{};
-  if (!done && !is_damage(done.error()))
-    return done.error();
-  done = {};
+  if (next_ == 0)
+    if (auto started = start(); !started && !is_damage(started.error()))
+      return started.error();
+  return scan(bytes, out);
+}
+
+result<std::size_t> orphan_scan::scan(std::size_t bytes,
+                                      std::vector<position>& out) {
+  result<void> done;
   std::size_t cost = 0;
   auto trimmed = true;
   auto visit = [&](position pos, byte_span rec) {
@@ -42,8 +47,10 @@ result<std::size_t> orphan_scan::step(std::size_t bytes,
     return done && trimmed && cost < bytes;
   };
   auto next = scan_log_rows(db_, next_, last_, visit);
-  if (!next || !done)
-    return next ? done.error() : next.error();
+  if (!next)
+    return next.error();
+  if (!done)
+    return done.error();
   next_ = trimmed ? *next : last_ + 1;
   return cost;
 }

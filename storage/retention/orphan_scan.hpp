@@ -31,6 +31,7 @@ public:
 
 private:
   result<void> start();
+  result<std::size_t> scan(std::size_t bytes, std::vector<position>& out);
   result<void> read_journal();
   result<bool> is_orphan(position pos, const record::head& head, byte_span rec);
   result<bool> is_unlisted(logged_row row, const command::append_message& x);

@@ -156,15 +156,16 @@ position_block stored_history::search_log_block(std::uint64_t no,
   position_block res;
   auto first = (no * position_block::capacity) + 1;
   std::size_t rows = 0;
+  auto add = [&](raft::log_index index, position pos, byte_span rec) {
+    // The rows of earlier entries are erased or corrupt.
+    while (!res.full() && first + res.size() < index)
+      res.push(std::max(res.last(), after), 0);
+    if (!res.full() && first + res.size() == index)
+      res.push(pos, command::decode_append(rec) ? 1 : 0);
+  };
   auto visit = [&](position pos, byte_span rec) {
-    auto head = record::read(rec);
-    if (head && head->rep == checkpoint_.rep) {
-      // The rows of earlier entries are erased or corrupt.
-      while (!res.full() && first + res.size() < head->index)
-        res.push(std::max(res.last(), after), 0);
-      if (!res.full() && first + res.size() == head->index)
-        res.push(pos, command::decode_append(rec) ? 1 : 0);
-    }
+    if (auto head = record::read(rec); head && head->rep == checkpoint_.rep)
+      add(head->index, pos, rec);
     return !res.full() && ++rows % searched_rows_per_read != 0;
   };
   auto last = or_absent(last_log_position(db_));

@@ -35,6 +35,14 @@ status_asker(status_asker_actor::pointer self) {
   };
 }
 
+auto status_function(caf::actor_system& system) {
+  return [asker = system.spawn<caf::hidden>(status_asker)](
+           status_actor whom, reply_ptr<std::string> answer) {
+    caf::anon_send(asker, std::make_shared<status_question>(status_question{
+                            std::move(whom), std::move(answer)}));
+  };
+}
+
 std::vector<inspection::option_value> values_of(const option_values& running) {
   static const option_values by_default;
   std::vector<inspection::option_value> res;
@@ -103,11 +111,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.skipped = back_end_.skipped_commands();
   x.watching = watch_;
   x.slots = replicas_->slots();
-  x.ask_status = [asker = system_->spawn<caf::hidden>(status_asker)](
-                   status_actor whom, reply_ptr<std::string> answer) {
-    caf::anon_send(asker, std::make_shared<status_question>(status_question{
-                            std::move(whom), std::move(answer)}));
-  };
+  x.ask_status = status_function(*system_);
   x.others = replicas_->actors();
   for (std::size_t i = 0; i < pushers_->workers(); ++i)
     x.others.emplace_back("pusher:" + std::to_string(i),

@@ -15,6 +15,14 @@
 
 namespace jindou::storage {
 
+namespace {
+
+unsigned stored_messages_in(const command::applied& x) {
+  return x.seq != 0 && !x.duplicate ? 1U : 0U;
+}
+
+} // namespace
+
 void applier_requests::start() {
   queues_.resize(replicas_.size());
   notifier_options x;
@@ -101,7 +109,7 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     }
     for (auto slot : changed_slots_)
       options_.cache_validity->raise(slot);
-    stored += done->seq != 0 && !done->duplicate ? 1U : 0U;
+    stored += stored_messages_in(*done);
     x.note(*done, to.mark().digest);
     notifier_.note(x);
   }

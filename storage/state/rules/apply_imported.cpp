@@ -20,25 +20,8 @@ result<void> applying::move_in(const command::append_message& x) {
   if (*found == nullptr)
     return refuse(errc::unavailable);
   auto& to = **found;
-  if (x.imported_seq <= to.row.moved_to) {
-    auto seq = state_.messages().imported_seq(to.row.chan_no, x.message_id);
-    if (!seq)
-      return seq.error();
-    auto gone
-      = x.imported_seq <= to.row.removed_to
-          ? result<bool>{true}
-          : expired_seqs{state_.messages(), to.row}.contains(x.imported_seq);
-    if (!gone)
-      return gone.error();
-    // The id of a removed or expired message is no longer stored, so it cannot
-    // be compared.
-    if (*seq != x.imported_seq && !*gone)
-      return refuse(errc::not_allowed);
-    if (*gone || x.imported_seq <= to.row.hidden_to)
-      request_trim(state_.mark(), head_.index);
-    repeats(to, x.imported_seq, x.message_id);
-    return {};
-  }
+  if (x.imported_seq <= to.row.moved_to)
+    return move_in_again(to, x);
   if (to.head.last_seq != to.row.moved_to
       || x.imported_seq != to.row.moved_to + 1)
     return refuse(errc::not_allowed);
@@ -46,6 +29,28 @@ result<void> applying::move_in(const command::append_message& x) {
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
   state_.messages().put_moved(to.row.chan_no, {x.message_id, x.imported_seq});
+  return {};
+}
+
+/// Accepts the repeated import of a message, unless its id differs.
+result<void> applying::move_in_again(channel& to,
+                                     const command::append_message& x) {
+  auto seq = state_.messages().imported_seq(to.row.chan_no, x.message_id);
+  if (!seq)
+    return seq.error();
+  auto gone
+    = x.imported_seq <= to.row.removed_to
+        ? result<bool>{true}
+        : expired_seqs{state_.messages(), to.row}.contains(x.imported_seq);
+  if (!gone)
+    return gone.error();
+  // The id of a removed or expired message is no longer stored, so it cannot
+  // be compared.
+  if (*seq != x.imported_seq && !*gone)
+    return refuse(errc::not_allowed);
+  if (*gone || x.imported_seq <= to.row.hidden_to)
+    request_trim(state_.mark(), head_.index);
+  repeats(to, x.imported_seq, x.message_id);
   return {};
 }
 

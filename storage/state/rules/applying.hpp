@@ -48,6 +48,7 @@ private:
   done on(const command::log_trim& x);
   done add_event(const command::event_put& x);
   done move_in(const command::append_message& x);
+  done move_in_again(channel& to, const command::append_message& x);
 
   done refuse(errc why) {
     res_.error = why;

@@ -5,6 +5,7 @@
 // - The lookup of `hanging.test` never ends.
 
 #include <arpa/inet.h>
+#include <cerrno>
 #include <cstdlib>
 #include <dlfcn.h>
 #include <netdb.h>
@@ -26,8 +27,10 @@ std::string dead_port(bool drops) {
       || getsockname(listener, address, &size) != 0)
     std::abort();
   for (int i = 0; drops && i < 4; ++i)
-    static_cast<void>(
-      connect(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), address, size));
+    if (connect(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), address, size)
+          != 0
+        && errno != EINPROGRESS)
+      std::abort();
   return std::to_string(ntohs(at.sin_port));
 }
 

@@ -148,6 +148,7 @@ void skipped_list::add(group_id group, skipped_message x,
 
 // -- shell commands -----------------------------------------------------------
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees it
 void skipped_list::run(const skipped_request& x) {
   if (x.what == skipped_request::action::list)
     return read(groups_, [x](parts found) {
@@ -166,6 +167,7 @@ void skipped_list::run(const skipped_request& x) {
     advance();
   });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 /// Keeps only the entry `id`, unless that is 0. Returns a report that counts
 /// the unreadable groups.

@@ -40,7 +40,8 @@ bool read_to_end(int fd, byte_vector& out) {
 
 bool write_at(int fd, std::size_t offset, byte_span bytes) {
   while (!bytes.empty()) {
-    auto n = ::pwrite(fd, bytes.data(), bytes.size(), off_t(offset));
+    auto n
+      = ::pwrite(fd, bytes.data(), bytes.size(), static_cast<off_t>(offset));
     if (n <= 0)
       return false;
     offset += static_cast<std::size_t>(n);

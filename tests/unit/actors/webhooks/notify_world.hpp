@@ -31,7 +31,7 @@ protected:
   message_id say(const std::string& channel, std::string text,
                  group_id group = 1) {
     auto& x = store(group, std::move(text), {channel_type::group, channel});
-    return x.stored.body.message_id = 1'000'000 * group + x.index;
+    return x.stored.body.message_id = (1'000'000ULL * group) + x.index;
   }
 
   texts store_many(group_id group, std::size_t n) {

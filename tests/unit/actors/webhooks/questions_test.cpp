@@ -67,7 +67,8 @@ TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
 
 TEST_F(veto_hook_test, does_not_pass_a_veto_that_has_a_byte_order_mark) {
   const std::string mark = "\xef\xbb\xbf";
-  for (const auto& marks : {mark, mark + "\r\n" + mark})
+  const auto two_marks = mark + "\r\n" + mark;
+  for (const auto& marks : {mark, two_marks})
     EXPECT_EQ(verdicts_after({200, marks + "[false,true]"}),
               (std::vector{errc::vetoed, errc::none}));
 }

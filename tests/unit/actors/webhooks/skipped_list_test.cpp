@@ -18,7 +18,7 @@ protected:
     auto res = std::make_shared<texts>();
     auto done = [res](const result<skipped_report>& x) {
       if (!x)
-        return res->push_back("error");
+        return static_cast<void>(res->emplace_back("error"));
       for (const auto& one : x->messages)
         res->push_back(one.channel.id + ':' + one.outcome);
     };
