@@ -22,7 +22,6 @@ set(jindou_cold_folders
     storage/copies
     storage/repair
     storage/schema
-    storage/snapshots # SQLite does the work
     storage/start)
 set(jindou_hot_folders
     actors/inspection/census
