@@ -22,7 +22,7 @@ enum class access : unsigned char {
   monitor,
   /// Everybody, on both ports.
   open_monitor,
-  /// Whoever has the manager token, on the monitor port. If that port listens
+  /// Callers with the manager token, on the monitor port. If that port listens
   /// beyond loopback, `http.manager-token-on` cannot turn this check off.
   operation,
 };
