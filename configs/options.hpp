@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace jindou::configs {
 
@@ -26,9 +27,19 @@ struct maintenance_options {
   channel_key channel;
 };
 
+/// The folders of WuKongIM v2, as absolute paths. Both are empty outside the
+/// compatibility mode.
+struct wukongim_folders {
+  std::string root_dir;
+  std::string data_dir;
+};
+
 /// Everything the program can be told.
 struct options : option_values {
   maintenance_options maintenance;
+  wukongim_folders wukongim;
+  /// Remarks on the sources of the options, such as unknown variables.
+  std::vector<std::string> warnings;
 };
 
 /// Key and address of each listener without which a node does not start; empty:
