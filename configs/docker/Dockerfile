@@ -1,19 +1,57 @@
-# From the project's root: docker build -f configs/docker/Dockerfile -t jindou .
+# Builds the two images that docs/operate/docker.md describes. Run one of these
+# commands in the project's root:
+#
+#   docker build -f configs/docker/Dockerfile -t jindou .
+#   docker build -f configs/docker/Dockerfile -t jindou:drop-in --target drop-in .
+
 FROM debian:12 AS build
 COPY . /src
 WORKDIR /src
 RUN scripts/deb.sh
 
-FROM debian:12-slim
-COPY --from=build /src/build/package/*.deb /tmp/
-RUN apt-get update && apt-get install -y --no-install-recommends /tmp/*.deb \
-  ca-certificates \
+# To use a finished package and compile nothing, add
+# `--build-context package=FOLDER`. The folder must hold exactly one package.
+FROM scratch AS package
+COPY --from=build /src/build/package/*.deb /
+
+FROM debian:12-slim AS installed
+COPY --from=package /*.deb /tmp/
+# The user is created first, so that its ids do not depend on other packages.
+# Existing volumes belong to these ids, so they must never change.
+RUN groupadd --system --gid 101 jindou \
+  && useradd --system --uid 100 --gid 101 --home-dir /var/lib/jindou \
+    --shell /usr/sbin/nologin jindou \
+  && apt-get update \
+  && apt-get install -y --no-install-recommends /tmp/*.deb ca-certificates wget \
   && rm -rf /tmp/*.deb /var/lib/apt/lists/*
-USER jindou
+
+# Replaces the image of WuKongIM v2 in an existing deployment. Like that image,
+# it runs as root and has no health check of its own.
+FROM installed AS drop-in
+COPY configs/docker/jindou-move-local /usr/bin/
+# Some deployments start v2's program by its path.
+RUN ln -s /usr/bin/jindou-node /home/app
+# The variable also applies to /home/app and to commands of `docker exec`.
+ENV JINDOU_WUKONGIM=true
+# A relative rootDir in wk.yaml starts here, as in v2's image.
+WORKDIR /home
+VOLUME /root/wukongim
+EXPOSE 5001 5100 5200 5300 11110
+ENTRYPOINT ["/usr/bin/jindou-node", "--wukongim"]
+
+# The last stage is the default target.
+FROM installed AS jindou
+# These are variables and not flags, so that `docker run -e` can replace them.
+# Published ports cannot reach a listener on the container's loopback address.
+ENV JINDOU_CONFIG_FILE=/etc/jindou/node.conf \
+  JINDOU_GATEWAY_TCP_ADDR=0.0.0.0:5100 \
+  JINDOU_GATEWAY_WS_ADDR=0.0.0.0:5200 \
+  JINDOU_HTTP_ADDR=0.0.0.0:5001 \
+  JINDOU_MONITOR_ADDR=0.0.0.0:5300
+# Kubernetes can verify runAsNonRoot only for a numeric user.
+USER 100:101
 VOLUME /var/lib/jindou
-EXPOSE 5100 5200 5001 5300
-# A container is its own loopback: listen on all addresses, publish what you
-# want reached.
-ENTRYPOINT ["/usr/bin/jindou-node", "--config-file=/etc/jindou/node.conf", \
-  "--gateway.tcp-addr=0.0.0.0:5100", "--gateway.ws-addr=0.0.0.0:5200", \
-  "--http.addr=0.0.0.0:5001", "--monitor.addr=0.0.0.0:5300"]
+EXPOSE 5001 5100 5200 5300
+HEALTHCHECK --interval=10s --timeout=5s --start-period=1m --retries=3 \
+  CMD wget -q --no-proxy --tries=1 -O - "http://$JINDOU_MONITOR_ADDR/readyz" || exit 1
+ENTRYPOINT ["/usr/bin/jindou-node"]

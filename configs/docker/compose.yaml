@@ -1,0 +1,32 @@
+# One node. See docs/operate/docker.md.
+#
+#   docker compose -f configs/docker/compose.yaml up -d --wait
+name: jindou
+
+services:
+  jindou:
+    image: jindou
+    build:
+      context: ../..
+      dockerfile: configs/docker/Dockerfile
+      target: jindou
+    pull_policy: never
+    environment:
+      # The host name or IP address at which clients reach this machine.
+      JINDOU_GATEWAY_EXTERNAL_IP: ${EXTERNAL_IP:-127.0.0.1}
+    ports:
+      - 5100:5100 # clients over TCP
+      - 5200:5200 # clients over WebSocket
+      # These two have no TLS, so only this machine can reach them.
+      - 127.0.0.1:5001:5001 # HTTP API
+      - 127.0.0.1:5300:5300 # metrics and probes
+    volumes:
+      - data:/var/lib/jindou
+      - backups:/var/backups/jindou
+    restart: unless-stopped
+    # This must be longer than node.shutdown-time.
+    stop_grace_period: 30s
+
+volumes:
+  data:
+  backups:
