@@ -8,6 +8,8 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
 test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3"
+# For the tests that run nodes as containers.
+test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=
   [test]= # test_packages, as far as nothing else serves

@@ -112,15 +112,23 @@ result<void, start_error> node::impl::open_store() {
   if (peers_)
     joining_
       = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());
-  if (auto file = secret_files_of(*config_).front(); !file.path.empty()) {
-    token_file_ = file.path;
+  return read_manager_token();
+}
+
+result<void, start_error> node::impl::read_manager_token() {
+  if (!needs_manager_token(*config_))
+    return {};
+  operation_token_ = given_manager_token(*config_);
+  if (operation_token_.empty()) {
+    auto file = manager_token_file(*config_);
     auto token = secret_of(file);
     if (!token)
       return token.error();
+    token_file_ = file.path;
     operation_token_ = *token;
-    if (config_->http.manager_token_on)
-      token_ = *token;
   }
+  if (config_->http.manager_token_on)
+    token_ = operation_token_;
   return {};
 }
 
@@ -170,6 +178,7 @@ void node::impl::announce() const {
     x.inspection = with_port(config_->inspection.addr, shells_->port());
   x.shell_over_tls = !config_->inspection.cert_file.empty();
   x.token_file = token_.empty() ? std::string{} : token_file_;
+  x.token_given = !token_.empty() && token_file_.empty();
   x.token_auth = config_->auth.token_auth_on;
   x.demo = demo_there_;
   x.start_ms = std::chrono::duration<double, std::milli>(

@@ -70,6 +70,7 @@ private:
   }
 
   result<void, start_error> open_store();
+  result<void, start_error> read_manager_token();
   result<void, start_error> open_back_end();
   result<void, start_error> open_links();
   result<void, start_error> open_listeners();

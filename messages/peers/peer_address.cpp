@@ -76,12 +76,14 @@ std::string fault_beside(const address& x, const std::vector<address>& others) {
 }
 
 /// True if the peer port of a node at `self` would use TLS, or would be
-/// reachable only from this machine.
+/// reachable only from this machine or from a private network.
 bool is_protected(const address& self, const option_sections::cluster& x) {
   if (!x.tls_cert_file.empty() || !x.tls_key_file.empty()
       || !x.tls_ca_file.empty())
     return !x.tls_cert_file.empty() && !x.tls_key_file.empty()
            && !x.tls_ca_file.empty();
+  if (x.private_network)
+    return true;
   auto listener = parse_member("1@" + x.listen_addr);
   return is_loopback(self)
          && (x.listen_addr.empty() || (listener && is_loopback(*listener)));

@@ -156,15 +156,16 @@ std::string obstacle_to(const member_request& x, const node_parts& of) {
       "this is a single node without a cluster port. To open the port, set "
       "cluster.id to \"{}\" and cluster.members to \"{}@HOST:PORT\", with the "
       "address at which other nodes can reach this node. An address that is "
-      "not a loopback address also needs the options cluster.tls-*. Then "
-      "restart the node and repeat this command.",
+      "not a loopback address also needs the options cluster.tls-* or "
+      "cluster.private-network. Then restart the node and repeat this command.",
       of.cluster_id, of.node);
   if (x.address.port != 0 && !peer::is_loopback(x.address)
-      && given.tls_cert_file.empty())
+      && given.tls_cert_file.empty() && !given.private_network)
     return to_string(x.address)
            + " is not a loopback address, so the cluster needs TLS. Set "
              "cluster.tls-cert-file, cluster.tls-key-file and "
-             "cluster.tls-ca-file on all members first.";
+             "cluster.tls-ca-file on all members first. In a network that "
+             "nobody else can reach, set cluster.private-network instead.";
   return {};
 }
 

@@ -29,7 +29,7 @@ void load_tokens(const std::shared_ptr<actors::named_tokens>& to,
 void report_tokens(const result<void>& loaded) {
   if (!loaded)
     spdlog::warn("[no-named-tokens] cannot load the named API tokens: {}. Only "
-                 "the token in the manager token file is accepted.",
+                 "this node's own manager token is accepted.",
                  to_string(loaded.error()));
 }
 

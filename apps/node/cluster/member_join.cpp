@@ -2,6 +2,7 @@
 
 #include "actors/steady_ms.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -10,11 +11,20 @@
 
 namespace jindou::app {
 
+namespace {
+
+bool spans_machines(const std::vector<peer::address>& members) {
+  return members.size() > 1 && !std::ranges::all_of(members, peer::is_loopback);
+}
+
+} // namespace
+
 member_join::member_join(const option_values& config,
                          const local_replicas& replicas, peer::sender send)
     : replicas_(replicas),
       host_(replicas.host()),
       send_(std::move(send)),
+      spans_machines_(spans_machines(peer::configured_members(config))),
       secrets_(secret_files_of(config), config.node.data_dir),
       transfer_({replicas.node(), replicas.lineage().data_uuid,
                  secrets_.values(), !secrets_.generated().empty(),
@@ -56,6 +66,7 @@ bool member_join::prepare_restart() {
       static_cast<void>(secrets_.mark_due());
       break;
     case keep:
+      report_unshared();
       secrets_.keep();
       break;
     case store:
@@ -91,8 +102,19 @@ void member_join::report_missing(const std::string& why) const {
   if (auto files = secrets_.generated(); !files.empty())
     spdlog::warn("[secrets-not-fetched] node has joined without the secrets of "
                  "the cluster: {}. Copy these files from another member, and "
-                 "restart this node: {}",
+                 "restart this node: {}. If the other members set "
+                 "http.manager-token, set it on this node too.",
                  why, files);
+}
+
+void member_join::report_unshared() const {
+  auto files = secrets_.generated_for_back_end();
+  if (spans_machines_ && !files.empty())
+    spdlog::warn("[secrets-not-shared] node has generated secrets that differ "
+                 "from those of the other members: {}. So a back end cannot "
+                 "use one secret for all nodes. Give all members the same "
+                 "files, or the same http.manager-token, and restart them.",
+                 files);
 }
 
 } // namespace jindou::app

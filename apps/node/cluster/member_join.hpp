@@ -30,10 +30,13 @@ private:
   secret_transfer::action next_action(bool must_restart);
   void store_secrets();
   void report_missing(const std::string& why) const;
+  void report_unshared() const;
 
   const local_replicas& replicas_;
   std::shared_ptr<cluster::host_port> host_;
   peer::sender send_;
+  /// True if `cluster.members` names several nodes, and not only on loopback.
+  bool spans_machines_;
   member_secrets secrets_;
   std::mutex mx_;
   secret_transfer transfer_;

@@ -24,14 +24,28 @@ bool needs_manager_token(const option_values& x) {
   return x.http.manager_token_on || !monitor || !configs::is_loopback(*monitor);
 }
 
+std::string given_manager_token(const option_values& x) {
+  constexpr auto white_space = " \t\r\n";
+  auto res = x.http.manager_token;
+  res.erase(res.find_last_not_of(white_space) + 1);
+  res.erase(0, res.find_first_not_of(white_space));
+  return res;
+}
+
+secret_file manager_token_file(const option_values& x) {
+  return {"manager token", x.http.manager_token_file.empty()
+                             ? x.node.data_dir + "/manager.token"
+                             : x.http.manager_token_file};
+}
+
 secret_files secret_files_of(const option_values& x) {
-  auto token = x.http.manager_token_file.empty()
-                 ? x.node.data_dir + "/manager.token"
-                 : x.http.manager_token_file;
+  auto token = manager_token_file(x);
+  if (!needs_manager_token(x) || !given_manager_token(x).empty())
+    token.path.clear();
   const auto& folder = x.inspection.secret_dir.empty()
                          ? x.node.data_dir
                          : x.inspection.secret_dir;
-  return {{{"manager token", needs_manager_token(x) ? token : ""},
+  return {{std::move(token),
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
            {"webhook secret", x.webhook.secret_file}}};
@@ -78,12 +92,22 @@ bool member_secrets::is_generated(std::size_t i) const {
   return value && hash_of_secret(*value) == hashes_[i];
 }
 
-std::string member_secrets::generated() const {
+std::string member_secrets::generated_among(
+  std::initializer_list<std::size_t> which) const {
   std::string res;
-  for (std::size_t i = 0; i < files_.size(); ++i)
+  for (auto i : which)
     if (is_generated(i))
       res += (res.empty() ? "" : ", ") + files_[i].path;
   return res;
+}
+
+std::string member_secrets::generated() const {
+  static_assert(std::tuple_size_v<secret_files> == 4);
+  return generated_among({0, 1, 2, 3});
+}
+
+std::string member_secrets::generated_for_back_end() const {
+  return generated_among({0, 3});
 }
 
 result<void, start_error> member_secrets::save() const {

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <vector>
 
@@ -14,10 +15,18 @@ namespace jindou::app {
 /// The files of a `secret_set`. The path of an unused secret is empty.
 using secret_files = std::array<secret_file, std::tuple_size_v<secret_set>>;
 
-/// True if the node needs the file of the manager token. `/backup` writes the
-/// store to any folder, so it always needs the token if other machines can
-/// reach the monitor port.
+/// True if the node needs a manager token. `/backup` writes the store to any
+/// folder, so it always needs the token if other machines can reach the monitor
+/// port.
 bool needs_manager_token(const option_values& x);
+
+/// Returns `http.manager-token` without the white space around it, which no
+/// HTTP header can carry. If the result is not empty, the node has no token
+/// file. So this token enters no backup and is not sent to other members.
+std::string given_manager_token(const option_values& x);
+
+/// Returns the file that holds the manager token if none is given as a value.
+secret_file manager_token_file(const option_values& x);
 
 secret_files secret_files_of(const option_values& x);
 
@@ -42,6 +51,10 @@ public:
   /// Returns the paths of the generated files, separated by commas.
   std::string generated() const;
 
+  /// The same for the secrets that a back end must know: the manager token and
+  /// the webhook secret.
+  std::string generated_for_back_end() const;
+
   /// True if the node has joined a cluster, but still has generated secrets.
   bool due() const {
     return due_ && !generated().empty();
@@ -57,6 +70,7 @@ public:
 
 private:
   bool is_generated(std::size_t i) const;
+  std::string generated_among(std::initializer_list<std::size_t> which) const;
   result<void, start_error> save() const;
 
   secret_files files_;

@@ -66,17 +66,18 @@ struct refusal {
 };
 
 result<std::string, refusal> token_of(const configs::options& chosen) {
-  auto path = chosen.http.manager_token_file.empty()
-                ? chosen.node.data_dir + "/manager.token"
-                : chosen.http.manager_token_file;
-  auto token = read_secret({"manager token", path});
+  if (auto given = given_manager_token(chosen); !given.empty())
+    return given;
+  auto token = read_secret(manager_token_file(chosen));
   if (!token && !needs_manager_token(chosen))
     return std::string{};
   if (!token)
-    return refusal{token.error().text
-                   + ". Pass the configuration of the running node with "
-                     "--config-file or --http.manager-token-file, and run this "
-                     "command as a user who can read the token file"};
+    return refusal{
+      token.error().text
+      + ". Pass the configuration of the running node with "
+        "--config-file or --http.manager-token-file, and run this "
+        "command as a user who can read the token file. If the "
+        "node has http.manager-token, set it for this command too"};
   return *token;
 }
 

@@ -36,6 +36,24 @@ std::string look_inside(const banner_facts& x) {
   return res + "\n";
 }
 
+/// Returns the line that says which token the HTTP API asks for.
+std::string token_line(const banner_facts& x) {
+  if (x.token_given)
+    return "  manager token from http.manager-token ($TOKEN below)\n";
+  return x.token_file.empty()
+           ? std::string{"  the HTTP API asks for no token\n"}
+           : fmt::format("  manager token in {}\n", x.token_file);
+}
+
+/// Returns the arguments with which curl sends the manager token.
+std::string token_header(const banner_facts& x) {
+  if (x.token_given)
+    return "-H \"token: $TOKEN\" ";
+  return x.token_file.empty()
+           ? std::string{}
+           : fmt::format("-H \"token: $(cat {})\" ", x.token_file);
+}
+
 } // namespace
 
 std::string with_port(const std::string& addr, std::uint16_t port) {
@@ -59,9 +77,7 @@ std::string command_of(const std::filesystem::path& folder,
 }
 
 std::string banner(const banner_facts& x) {
-  auto header = x.token_file.empty()
-                  ? std::string{}
-                  : fmt::format("-H \"token: $(cat {})\" ", x.token_file);
+  auto header = token_header(x);
   std::string res;
   // A member gets ready with the others, and says so in its log.
   res += fmt::format("jindou {} is {} ({:.0f} ms), data in {}\n", x.version,
@@ -73,9 +89,7 @@ std::string banner(const banner_facts& x) {
   if (!x.wss.empty())
     res += fmt::format("  over TLS  wss {}\n", x.wss);
   res += fmt::format("  back end  http {}   monitor {}\n", x.http, x.monitor);
-  res += x.token_file.empty()
-           ? std::string{"  the HTTP API asks for no token\n"}
-           : fmt::format("  manager token in {}\n", x.token_file);
+  res += token_line(x);
   if (x.demo)
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
   res += look_inside(x);

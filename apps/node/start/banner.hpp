@@ -24,8 +24,10 @@ struct banner_facts {
   std::string inspection;
   std::string shell = "jindou-shell";
   bool shell_over_tls = false;
-  /// Path of the token file; empty if no token is asked for.
+  /// Path of the token file; empty if no token is asked for or `token_given`.
   std::string token_file;
+  /// True if the API asks for the value of `http.manager-token`.
+  bool token_given = false;
   /// Tokens of users are checked.
   bool token_auth = true;
   bool demo = false;

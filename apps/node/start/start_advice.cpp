@@ -1,6 +1,8 @@
 #include "apps/node/start/start_advice.hpp"
 
+#include "apps/node/cluster/member_secrets.hpp"
 #include "configs/address.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <boost/asio/ip/address.hpp>
 
@@ -11,6 +13,10 @@
 namespace jindou::app {
 
 namespace {
+
+/// A shorter manager token gets a warning. 16 random hex digits are 64 bits,
+/// which cannot be guessed over a network.
+constexpr std::size_t safe_token_bytes_min = 16;
 
 std::string errno_words(int error) {
   return std::generic_category().message(error);
@@ -78,6 +84,20 @@ std::vector<std::string> option_warnings(const configs::options& x) {
     out.push_back("http.manager-token-on is off and http.addr is " + x.http.addr
                   + ". Anyone who can connect to this address can read and "
                     "send messages as any user");
+  const auto token = needs_manager_token(x) ? given_manager_token(x) : "";
+  if (!token.empty() && token.size() < safe_token_bytes_min)
+    out.push_back("http.manager-token is shorter than "
+                  + std::to_string(safe_token_bytes_min)
+                  + " bytes, so it may be guessed. Use a long random token, "
+                    "such as the output of `openssl rand -hex 24`");
+  if (!token.empty() && !x.http.manager_token_file.empty())
+    out.emplace_back("http.manager-token-file has no effect, because "
+                     "http.manager-token is set");
+  if (x.cluster.private_network && x.cluster.tls_cert_file.empty()
+      && !peer::configured_ids(x).empty())
+    out.emplace_back("cluster.private-network is on, so the links between "
+                     "nodes have no TLS. Anyone who can connect to the cluster "
+                     "port can read and change all data");
   return out;
 }
 

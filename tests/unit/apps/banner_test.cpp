@@ -47,6 +47,15 @@ TEST(banner_test, asks_for_no_token_where_the_api_does_not) {
   EXPECT_FALSE(says(x, "$(cat"));
 }
 
+TEST(banner_test, names_the_option_of_a_token_that_has_no_file) {
+  auto x = facts();
+  x.token_file.clear();
+  x.token_given = true;
+  EXPECT_TRUE(says(x, "manager token from http.manager-token"));
+  EXPECT_TRUE(says(x, "curl -H \"token: $TOKEN\" -d"));
+  EXPECT_FALSE(says(x, "asks for no token"));
+}
+
 TEST(banner_test, has_commands_go_to_this_machine_if_all_addresses_are_bound) {
   auto x = facts();
   x.tcp = "0.0.0.0:5100";

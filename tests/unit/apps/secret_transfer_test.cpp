@@ -146,5 +146,23 @@ TEST(member_secrets_test, replaces_only_generated_files_after_a_restart) {
             perms::owner_read | perms::owner_write);
 }
 
+TEST(member_secrets_test, neither_stores_nor_offers_a_token_given_as_a_value) {
+  const test::temp_folder folder;
+  option_values config;
+  config.node.data_dir = folder.path();
+  config.http.manager_token = " a b\n";
+  EXPECT_EQ(given_manager_token(config), "a b");
+  member_secrets aut{secret_files_of(config), folder.path()};
+  EXPECT_EQ(aut.values().front(), "");
+  EXPECT_EQ(aut.generated_for_back_end(), "");
+  ASSERT_TRUE(aut.replace({"token", "look", "operate", ""}));
+  const auto file = manager_token_file(config).path;
+  EXPECT_FALSE(std::filesystem::exists(file));
+  // White space alone is no token, so the API stays closed by the file.
+  config.http.manager_token = " \n";
+  const member_secrets blank{secret_files_of(config), folder.path()};
+  EXPECT_EQ(blank.generated_for_back_end(), file);
+}
+
 } // namespace
 } // namespace jindou::app

@@ -52,3 +52,27 @@ TEST(start_advice_test, warns_of_a_public_api_without_a_token) {
     EXPECT_TRUE(app::option_warnings(x).empty()) << near;
   }
 }
+
+TEST(start_advice_test, warns_of_a_short_token_and_of_an_unused_token_file) {
+  configs::options x;
+  x.http.manager_token = "0123456789abcdef";
+  EXPECT_TRUE(app::option_warnings(x).empty());
+  x.http.manager_token = "hush";
+  x.http.manager_token_file = "/etc/token";
+  const auto all = app::option_warnings(x);
+  ASSERT_EQ(all.size(), 2U);
+  EXPECT_TRUE(all[0].starts_with("http.manager-token is shorter"));
+  EXPECT_EQ(all[0].find("hush"), std::string::npos);
+  EXPECT_TRUE(all[1].starts_with("http.manager-token-file has no effect"));
+}
+
+TEST(start_advice_test, warns_of_a_private_network_only_if_links_lack_tls) {
+  configs::options x;
+  x.cluster.private_network = true;
+  EXPECT_TRUE(app::option_warnings(x).empty());
+  x.cluster.members = "1@im1:5400, 2@im2:5400";
+  ASSERT_EQ(app::option_warnings(x).size(), 1U);
+  EXPECT_TRUE(app::option_warnings(x)[0].starts_with("cluster.private-net"));
+  x.cluster.tls_cert_file = "node.pem";
+  EXPECT_TRUE(app::option_warnings(x).empty());
+}

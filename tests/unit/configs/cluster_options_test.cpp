@@ -46,6 +46,9 @@ TEST(cluster_options_test, opens_the_peer_port_for_one_entry_only_if_safe) {
   x.cluster.listen_addr = "";
   x.cluster.members = "1@im1:1";
   EXPECT_FALSE(is_member());
+  x.cluster.private_network = true;
+  EXPECT_TRUE(is_member());
+  x.cluster.private_network = false;
   x.cluster.tls_cert_file = x.cluster.tls_key_file = "file";
   EXPECT_FALSE(is_member());
   x.cluster.tls_ca_file = "file";

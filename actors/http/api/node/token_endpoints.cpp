@@ -23,18 +23,19 @@ std::string parse_token_name(json_fields& x) {
                 || name.find_first_not_of(letters) != std::string::npos,
               "name must consist of letters, digits, '.', '_' and '-'");
   x.refuse_if(name == named_tokens::of_file,
-              "the token called file is changed by replacing its file");
+              "the token called file is changed by replacing its file, or "
+              "the option http.manager-token");
   return name;
 }
 
-/// Returns the names of all tokens. The caller must use the token from
-/// `http.manager-token-file`. Otherwise an attacker with a stolen named token
+/// Returns the names of all tokens. The caller must use the node's own
+/// manager token. Otherwise an attacker with a stolen named token
 /// could create another one, and keep access after the stolen one is removed.
 waiting<result<std::vector<std::string>, bad_request>>
 token_names(http_call& call, std::monostate) {
   if (call.caller != named_tokens::of_file)
     co_return bad_request{"tokens are managed with that of "
-                          "http.manager-token-file only"};
+                          "http.manager-token or http.manager-token-file only"};
   auto here = co_await pass_control_barrier(call, false);
   if (!here)
     co_return refusal_of(here.error(), call.options.node);

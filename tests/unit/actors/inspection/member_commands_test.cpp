@@ -125,6 +125,11 @@ TEST_F(member_commands_test, needs_tls_for_an_address_on_another_machine) {
   EXPECT_EQ(ask("member add 4 im4:5400").end, outcome::ok);
 }
 
+TEST_F(member_commands_test, adds_any_address_in_a_private_network) {
+  test::edit(parts.config)->cluster.private_network = true;
+  EXPECT_EQ(ask("member add 4 im4:5400").end, outcome::ok);
+}
+
 TEST_F(member_commands_test, warns_of_an_even_number_of_members) {
   ask("member add 4 localhost:1");
   EXPECT_TRUE(says("empty data directory") && says("4 members tolerate"));
