@@ -13,7 +13,6 @@ fail() { echo "deb-test.sh: $*" >&2; exit 1; }
 scripts/install.sh root
 
 root=$(mktemp -d /var/tmp/jindou-root.XXXXXX)
-chmod 0755 "$root"
 node=
 finish() {
   [ -z "$node" ] || kill "$node" 2>/dev/null || true
@@ -49,7 +48,7 @@ second=$(scripts/deb.sh 0.1.1)
 [ "$first" != "$second" ] || fail "one file for two versions"
 
 say "a clean Debian 12"
-debootstrap --variant=minbase bookworm "$root" >/dev/null
+scripts/debian-root.sh "$root"
 mount -t proc proc "$root/proc"
 cp "$first" "$second" "$root/var/tmp/"
 

@@ -14,11 +14,9 @@ fail() { echo "unit-test.sh: $*" >&2; exit 1; }
 scripts/install.sh root
 
 root=$(mktemp -d /var/tmp/jindou-unit.XXXXXX)
-chmod 0755 "$root"
 trap 'rm -rf --one-file-system "$root"' EXIT
 
-debootstrap --variant=minbase --include=systemd,systemd-sysv,curl,iproute2 \
-  bookworm "$root" >/dev/null
+scripts/debian-root.sh "$root" systemd systemd-sysv curl iproute2
 cp "$1" "$root/var/tmp/jindou.deb"
 chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
   install -y -qq --no-install-recommends /var/tmp/jindou.deb >/dev/null

@@ -24,14 +24,7 @@ fi
 
 root=$(mktemp -d /var/tmp/jindou-year.XXXXXX)
 trap 'rm -rf --one-file-system "$root"' EXIT
-if [ -n "${BASE:-}" ]; then
-  cp -a "$BASE/." "$root"
-else
-  debootstrap --variant=minbase \
-    --include=systemd,systemd-sysv,curl,iproute2,sudo,openssl,sqlite3,adduser \
-    bookworm "$root" >/dev/null
-fi
-chmod 0755 "$root"
+scripts/debian-root.sh "$root" systemd systemd-sysv curl iproute2 sudo openssl sqlite3 adduser
 install -D -t "$root/srv/old" "$OLD"
 install -D -t "$root/srv/new" "$NEW"
 chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \

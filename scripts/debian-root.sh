@@ -1,0 +1,18 @@
+#!/bin/bash
+# Fills an empty directory with a minimal Debian 12 and the given packages. Run it as root.
+# It needs the network.
+# usage: scripts/debian-root.sh directory [package...]
+#        BASE=directory  copy this Debian root instead of running debootstrap
+set -euo pipefail
+
+root=$1
+shift
+if [ -n "${BASE:-}" ]; then
+  cp -a "$BASE/." "$root"
+  chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
+    install -y -qq --no-install-recommends "$@" >/dev/null
+else
+  IFS=,
+  debootstrap --variant=minbase ${1:+--include="$*"} bookworm "$root" >/dev/null
+fi
+chmod 0755 "$root"
