@@ -214,10 +214,18 @@ findings note_faults(const source& x) {
   return found;
 }
 
+/// Removes the paths that are the same in every container of WuKongIM v2.
+std::string without_image_paths(std::string text) {
+  for (const std::string_view path : {"/root/wukongim", "/home/app"})
+    for (auto at = text.find(path); at != text.npos; at = text.find(path, at))
+      text.erase(at, path.size());
+  return text;
+}
+
 /// A path of one machine works on no other.
 findings path_faults(const source& x) {
   findings found;
-  auto lines = lines_of(x.text);
+  auto lines = lines_of(without_image_paths(x.text));
   for (std::size_t i = 0; i < lines.size(); ++i)
     for (std::string word : {"/home/", "/root/", "/work/", "/Users/"}) {
       auto at = lines[i].find(word);
@@ -324,6 +332,8 @@ TEST(words_test, allows_no_path_of_one_machine) {
   EXPECT_FALSE(path_faults({"x.sh", "cd /home/somebody"}).empty());
   EXPECT_FALSE(path_faults({"x.sh", "/root/x"}).empty());
   EXPECT_TRUE(path_faults({"x.md", "see docs/work/x"}).empty());
+  EXPECT_TRUE(path_faults({"x.md", "-v data:/root/wukongim"}).empty());
+  EXPECT_FALSE(path_faults({"x.sh", "cp /home/app /home/somebody"}).empty());
 }
 
 TEST(words_test, allows_a_suppression_only_with_its_reason) {
