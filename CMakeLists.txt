@@ -55,7 +55,7 @@ jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})
 jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio)
-jindou_program(jindou-shell shell MAY_USE jindou_actors ${JINDOU_EDIT})
+jindou_program(jindou-shell shell MAY_USE jindou_actors jindou_configs ${JINDOU_EDIT})
 jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog)
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
 jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)

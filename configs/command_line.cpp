@@ -3,14 +3,15 @@
 #include "configs/log_format.hpp"
 #include "configs/manual.hpp"
 #include "configs/option_table.hpp"
+#include "configs/scalar.hpp"
+#include "configs/sources.hpp"
 #include "configs/strict_load.hpp"
-#include "configs/value.hpp"
-#include "configs/wk_yaml.hpp"
+#include "configs/wukongim/conversion.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <cstdio>
 #include <optional>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -48,13 +49,13 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
 
 /// What the arguments ask for, before anything is read.
 struct request {
-  std::optional<std::string> file;
+  sources from;
   std::string wk_yaml;
   bool check = false;
   bool dump = false;
   maintenance_options maintenance;
-  /// Option and text, in the order given.
-  std::vector<std::pair<const option*, std::string>> values;
+  /// One of the flags of WuKongIM v2 that were given, or "".
+  std::string v2_flag;
 };
 
 /// Sorts the arguments; the first one that is wrong ends it.
@@ -79,12 +80,12 @@ public:
     if (!pending_.empty())
       return needs_value(pending_);
     if (!asked.wk_yaml.empty()
-        && (asked.file || !verbs_of(asked.maintenance).empty()))
+        && (asked.from.file || !verbs_of(asked.maintenance).empty()))
       return wrong_usage(
         "--from-wk-yaml can be combined only with --SECTION.KEY=VALUE");
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
       return wrong_usage("--alone requires --restore-from");
-    if (seen_.contains("channel") && asked.maintenance.export_from.empty())
+    if (has_channel_ && asked.maintenance.export_from.empty())
       return wrong_usage("--channel requires --export");
     if (auto all = verbs_of(asked.maintenance); all.size() > 1)
       return wrong_usage(all[0] + " and " + all[1]
@@ -116,14 +117,58 @@ private:
       return wrong_usage("--channel needs TYPE/ID or ID/TYPE, such as 2/g1, "
                          "g1/2 or 1/ann@ben");
     asked.maintenance.channel = *std::move(key);
+    has_channel_ = true;
     return std::nullopt;
   }
 
-  static std::optional<ending> take_short(std::string_view argument) {
+  std::optional<ending> take_short(std::string_view argument) {
     if (argument == "-h" || argument == "-?")
       return ending{exit_ok, help()};
-    return wrong_usage("unexpected argument '"
-                       + std::string{argument.substr(0, 60)} + "'");
+    // The message leaves out what follows '=', because it may be a secret.
+    auto name = argument.substr(0, argument.find('='));
+    if (name != "-i" && name != "-d")
+      return wrong_usage("unexpected argument '"
+                         + std::string{name.substr(0, 60)} + "'");
+    auto value = name == argument ? "true" : argument.substr(name.size() + 1);
+    return take_boolean(name == "-i" ? "ignoreMissingConfig" : "daemon", value);
+  }
+
+  static bool is_boolean(std::string_view name) {
+    return name == "wukongim" || name == "ignoreMissingConfig"
+           || name == "noStdout" || name == "daemon";
+  }
+
+  std::optional<ending> take_boolean(std::string_view name,
+                                     std::string_view text) {
+    auto value = parse_bool(text);
+    if (!value)
+      return wrong_usage("--" + std::string{name} + " must be true or false");
+    if (name == "daemon" && *value)
+      return wrong_usage("--daemon is not supported. Run the node with systemd "
+                         "or in a container");
+    if (name == "ignoreMissingConfig")
+      asked.from.v2.ignore_missing_config = *value;
+    if (name == "wukongim")
+      asked.from.wukongim = value;
+    else
+      asked.v2_flag = name;
+    return std::nullopt;
+  }
+
+  static bool is_v2_string(std::string_view name) {
+    return name == "config" || name == "mode";
+  }
+
+  std::optional<ending> take_v2_string(std::string_view name,
+                                       std::string text) {
+    if (text.starts_with("--"))
+      return needs_value(name);
+    if (name == "config")
+      asked.from.v2.config = std::move(text);
+    else
+      asked.from.v2.mode = std::move(text);
+    asked.v2_flag = name;
+    return std::nullopt;
   }
 
   std::optional<ending> take_flag(std::string_view name) {
@@ -133,6 +178,8 @@ private:
       return ending{exit_ok, version_text()};
     if (name == "manual")
       return ending{exit_ok, manual()};
+    if (is_boolean(name))
+      return take_boolean(name, "true");
     if (name == "check-config")
       asked.check = true;
     else if (name == "dump-config")
@@ -141,7 +188,8 @@ private:
       asked.maintenance.shrink = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
-    else if (path_of(name) != nullptr || name == "channel")
+    else if (path_of(name) != nullptr || name == "channel"
+             || is_v2_string(name))
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -161,10 +209,12 @@ private:
   }
 
   std::optional<ending> take_value(std::string_view name, std::string text) {
-    if (!seen_.insert(std::string{name}).second)
-      return wrong_usage("--" + std::string{name} + " is given twice");
+    if (is_boolean(name))
+      return take_boolean(name, text);
+    if (is_v2_string(name))
+      return take_v2_string(name, std::move(text));
     if (name == "config-file") {
-      asked.file = std::move(text);
+      asked.from.file = std::move(text);
       return std::nullopt;
     }
     if (name == "channel")
@@ -178,74 +228,89 @@ private:
     auto known = find_option(name);
     if (known == nullptr)
       return wrong_usage(unknown_argument(name));
-    asked.values.emplace_back(known, std::move(text));
+    auto& flags = asked.from.flags;
+    std::erase_if(flags, [known](const auto& x) { return x.to == known; });
+    flags.push_back(
+      {known, std::move(text), {origin::kind::flag, std::string{name}}});
     return std::nullopt;
   }
 
-  std::set<std::string> seen_;
+  bool has_channel_ = false;
   std::string pending_;
 };
 
-std::string lines_of(const std::vector<config_error>& errors) {
+ending rejected(const std::vector<config_error>& errors) {
+  if (errors.front().file.empty())
+    return wrong_usage(errors.front().text);
   std::string out;
   for (auto& x : errors)
     out += to_string(x) + "\n";
-  return out;
+  return {exit_config, out};
 }
 
 /// Says where the values came from that do not fit each other.
 ending misfit(config_error found, const request& asked,
-              const load_report& report) {
-  for (auto& [known, text] : asked.values)
-    if (full_name(*known) == found.key)
-      return wrong_usage(found.text);
-  if (asked.file)
-    found.file = *asked.file;
-  if (auto i = report.lines.find(found.key); i != report.lines.end())
-    found.line = i->second;
+              const configuration& all) {
+  if (auto i = all.origins.find(found.key); i != all.origins.end())
+    return rejected({located(found, i->second)});
+  found.file = config_file_of(asked.from).value_or("");
   return {exit_config, to_string(found) + "\n"};
 }
 
+ending v2_flag_without_mode(const std::string& name) {
+  return wrong_usage(
+    "--" + name + " is a flag of WuKongIM v2 and requires --wukongim"
+    + (name == "config" ? ". Did you mean --config-file?" : ""));
+}
+
 ending translated(const request& asked) {
+  if (!asked.v2_flag.empty())
+    return v2_flag_without_mode(asked.v2_flag);
   auto text = read_file(asked.wk_yaml);
-  if (text)
-    text = conf_of_wk_yaml(*text, asked.values);
-  if (text)
-    return {exit_ok, *std::move(text)};
-  auto why = text.error();
-  why.file = asked.wk_yaml;
-  return {exit_config, to_string(why) + "\n"};
+  if (!text)
+    return rejected({{.file = asked.wk_yaml, .text = text.error().text}});
+  text = wk::converted(*text, asked.wk_yaml, asked.from);
+  return text ? ending{exit_ok, *std::move(text)} : rejected({text.error()});
+}
+
+/// Returns an ending unless a node or a maintenance command is to run.
+std::optional<ending> ending_for(const request& asked, const configuration& all,
+                                 const further_check& further) {
+  if (!all.errors.empty())
+    return rejected(all.errors);
+  if (!asked.v2_flag.empty() && all.values.wukongim.root_dir.empty())
+    return v2_flag_without_mode(asked.v2_flag);
+  if (auto good = validate(all.values); !good)
+    return misfit(good.error(), asked, all);
+  if (asked.dump)
+    return ending{exit_ok, dump(all.values, all.origins)};
+  if (further && verbs_of(asked.maintenance).empty())
+    if (auto good = further(all.values, asked.check); !good)
+      return misfit(good.error(), asked, all);
+  if (asked.check)
+    return ending{exit_ok, config_file_of(asked.from).value_or("arguments")
+                             + ": good\n"};
+  return std::nullopt;
 }
 
 std::variant<options, ending> carry_out(const request& asked,
                                         const further_check& further) {
-  options values;
-  load_report report;
-  if (asked.file)
-    report = strict_load_file(*asked.file, values);
-  if (!report.errors.empty())
-    return ending{exit_config, lines_of(report.errors)};
-  for (auto& [known, text] : asked.values)
-    if (auto good = assign_text(*known, text, values); !good)
-      return wrong_usage(good.error().text);
-  if (auto good = validate(values); !good)
-    return misfit(good.error(), asked, report);
-  if (asked.dump)
-    return ending{exit_ok, dump(values)};
-  if (further && verbs_of(asked.maintenance).empty())
-    if (auto good = further(values, asked.check); !good)
-      return misfit(good.error(), asked, report);
-  if (asked.check)
-    return ending{exit_ok, asked.file.value_or("arguments") + ": good\n"};
-  values.maintenance = asked.maintenance;
-  return values;
+  auto all = load(asked.from);
+  if (auto done = ending_for(asked, all, further)) {
+    done->warnings = std::move(all.values.warnings);
+    return *std::move(done);
+  }
+  all.values.maintenance = asked.maintenance;
+  return std::move(all.values);
 }
 
 } // namespace
 
 std::variant<options, ending> parse(std::span<const std::string> arguments,
-                                    const further_check& further) {
+                                    const further_check& further,
+                                    environment variables) {
   sorter all;
+  all.asked.from.variables = std::move(variables);
   for (auto& x : arguments)
     if (auto done = all.take(x))
       return std::move(*done);
@@ -261,10 +326,12 @@ std::variant<options, ending> parse(int argc, const char* const* argv,
   std::vector<std::string> arguments;
   for (int i = 1; i < argc; ++i)
     arguments.emplace_back(argv[i]);
-  return parse(arguments, further);
+  return parse(arguments, further, own_environment());
 }
 
 int finish(const ending& x) {
+  for (const auto& warning : x.warnings)
+    std::fprintf(stderr, "warning: %s\n", visible(warning).c_str());
   if (x.code == exit_ok)
     std::fputs(x.text.c_str(), stdout);
   else

@@ -1,12 +1,13 @@
 #pragma once
 
-#include "configs/options.hpp"
+#include "configs/environment.hpp"
 
 #include <functional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 namespace jindou::configs {
 
@@ -23,6 +24,8 @@ struct ending {
   int code = exit_ok;
   /// Belongs on standard output if `code` is 0, else on standard error.
   std::string text;
+  /// These go to standard error, before the text.
+  std::vector<std::string> warnings{};
 };
 
 /// Checks what this room cannot; an error names its option in `key`. The flag
@@ -30,13 +33,14 @@ struct ending {
 using further_check
   = std::function<result<void, config_error>(const options&, bool)>;
 
-/// Reads the arguments (without the program's name) and the file they name.
-/// Without `--config-file` no file is read. `further` sees what is to be run or
-/// checked, not what serves a backup or restore.
+/// Reads the arguments (without the program's name) and the other sources that
+/// `load` lists. `further` sees what is to be run or checked, not what serves a
+/// backup or restore.
 std::variant<options, ending> parse(std::span<const std::string> arguments,
-                                    const further_check& further = {});
+                                    const further_check& further = {},
+                                    environment variables = {});
 
-/// The same for the arguments of `main`.
+/// The same for the arguments of `main` and the environment of the process.
 std::variant<options, ending> parse(int argc, const char* const* argv,
                                     const further_check& further = {});
 

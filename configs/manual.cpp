@@ -19,6 +19,9 @@ constexpr const char* manual_head
 ;   jindou-node --config-file=your.conf
 ; You can also set an option on the command line, where strings need no quotes:
 ;   jindou-node --gateway.tcp-addr=0.0.0.0:5100
+; Or set its environment variable. Flags win over variables, and variables win
+; over the file:
+;   JINDOU_GATEWAY_TCP_ADDR=0.0.0.0:5100 jindou-node
 ;
 ; A comment starts with ';' or '#'.
 ; A duration needs a unit: d, h, min (or m), s, ms, us or ns.
@@ -36,16 +39,35 @@ Runs a node of the instant-messaging server jindou.
 configuration:
   --config-file=FILE   Read options from FILE. Without this argument, the node
                        reads no configuration file.
-  --SECTION.KEY=VALUE  Set one option. This overrides the file.
+  --SECTION.KEY=VALUE  Set one option. This overrides the environment and the
+                       file. A flag that is given twice takes the last value.
+  --wukongim           Run in the compatibility mode: read the wk.yaml and the
+                       WK_ variables of WuKongIM v2, and use its open defaults
+                       and its paths. The data goes to the subdirectory jindou
+                       of v2's rootDir.
+
+flags of WuKongIM v2 (only with --wukongim):
+  --config FILE        Read FILE instead of $HOME/wukongim/wk.yaml.
+  -i, --ignoreMissingConfig
+                       Start even if that file does not exist.
+  --mode MODE          Set v2's mode. debug selects the log level debug.
+  --noStdout           This flag has no effect.
+
+environment:
+  JINDOU_SECTION_KEY   Set one option, such as JINDOU_NODE_DATA_DIR for
+                       node.data-dir. This overrides the file and the settings
+                       of v2. An unknown variable causes only a warning.
+  JINDOU_CONFIG_FILE   The same as --config-file.
+  JINDOU_WUKONGIM      If true, the same as --wukongim.
 
 commands (each one exits instead of running a node):
   --check-config       Check the options and the files that they name.
-  --dump-config        Print the resulting value of every option, in the format
-                       of a configuration file.
+  --dump-config        Print the value and the origin of every option, in the
+                       format of a configuration file. Secrets are hidden.
   --manual             Print a configuration file with the description and the
                        default of every option.
-  --from-wk-yaml FILE  Convert a wk.yaml of WuKongIM v2 into a configuration
-                       file for jindou, and print it.
+  --from-wk-yaml FILE  Convert a wk.yaml and the WK_ variables of WuKongIM v2
+                       into a configuration file for jindou, and print it.
   --backup-to DIR      Ask the running node to back up its store into DIR.
                        DIR must be empty or must not exist.
   --restore-from DIR   Restore the backup in DIR into node.data-dir.
@@ -91,6 +113,16 @@ constexpr std::size_t line_columns_max = 80;
 
 std::string line_of(const option& x, const options& values) {
   return std::string{x.name} + " = " + render(x, values) + "\n";
+}
+
+/// A line with a secret is a comment, so that loading it sets nothing.
+std::string dumped_line(const option& x, const options& values,
+                        const std::map<std::string, origin>& origins) {
+  auto text = render_without_secrets(x, values);
+  auto from = origins.find(full_name(x));
+  return (text == render(x, values) ? "" : "; ") + std::string{x.name} + " = "
+         + text + " ; "
+         + (from == origins.end() ? "default" : to_string(from->second)) + "\n";
 }
 
 /// Returns a description as wrapped lines, with its final full stop.
@@ -147,13 +179,16 @@ std::string manual() {
   return out;
 }
 
-std::string dump(const options& values) {
-  std::string out;
+std::string dump(const options& values,
+                 const std::map<std::string, origin>& origins) {
+  std::string out
+    = "; An option that contains a secret is printed as a comment. "
+      "If you load this\n; file, set such options again.\n";
   for (auto& part : section_table()) {
-    out += (out.empty() ? "[" : "\n[") + std::string{part.name} + "]\n";
+    out += "\n[" + std::string{part.name} + "]\n";
     for (auto& x : option_table())
       if (x.section == part.name)
-        out += line_of(x, values);
+        out += dumped_line(x, values, origins);
   }
   return out;
 }

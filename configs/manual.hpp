@@ -1,7 +1,8 @@
 #pragma once
 
-#include "configs/options.hpp"
+#include "configs/configuration.hpp"
 
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -16,8 +17,10 @@ std::string wrapped(std::string_view prefix, std::string_view text);
 /// default.
 std::string manual();
 
-/// Renders the values in force as a file that loads to the same values.
-std::string dump(const options& x);
+/// Renders the values as a file, each with its origin in a comment. The file
+/// loads to the same values, except that a line with a secret is a comment.
+std::string dump(const options& values,
+                 const std::map<std::string, origin>& origins = {});
 
 /// Renders what `--help` prints.
 std::string help();

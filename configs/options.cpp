@@ -104,6 +104,23 @@ verdict check_section(const option_sections::inspection& x) {
                  is_loopback(*parse_address(x.addr)), "inspection.addr");
 }
 
+config_error cluster_needs_tls() {
+  const std::string make = "openssl req -x509 -newkey ec -pkeyopt "
+                           "ec_paramgen_curve:P-256 -nodes -days 3650";
+  return about(
+    "cluster.tls-cert-file",
+    "must be given: the links between nodes need TLS, unless the cluster uses "
+    "only loopback addresses. Make the files once with `"
+      + make + " -subj /CN=jindou-ca -keyout ca.key -out ca.pem` and `" + make
+      + " -subj /CN=node -CA ca.pem -CAkey ca.key -addext "
+        "basicConstraints=CA:false -keyout node.key -out node.pem`. On every "
+        "node, set JINDOU_CLUSTER_TLS_CERT_FILE, JINDOU_CLUSTER_TLS_KEY_FILE "
+        "and JINDOU_CLUSTER_TLS_CA_FILE to the paths of node.pem, node.key and "
+        "ca.pem. Or, if nobody else can reach the cluster port, set "
+        "JINDOU_CLUSTER_PRIVATE_NETWORK=true (cluster.private-network) on "
+        "every node");
+}
+
 verdict check_section(const option_sections::cluster& x, node_id self) {
   auto all = peer::parse_members(x.members);
   if (!all)
@@ -121,18 +138,33 @@ verdict check_section(const option_sections::cluster& x, node_id self) {
                  "name and use it on all nodes. If the store already has a "
                  "different name, the node prints that name when it starts");
   auto listener = parse_address(x.listen_addr);
+  auto optional = x.private_network
+                  || (std::ranges::all_of(*all, peer::is_loopback)
+                      && (!listener || is_loopback(*listener)));
+  if (!optional && x.tls_cert_file.empty())
+    return cluster_needs_tls();
   return has_all({{{"cluster.tls-cert-file", x.tls_cert_file},
                    {"cluster.tls-key-file", x.tls_key_file},
                    {"cluster.tls-ca-file", x.tls_ca_file}}},
-                 std::ranges::all_of(*all, peer::is_loopback)
-                   && (!listener || is_loopback(*listener)),
-                 "a cluster");
+                 optional, "a cluster");
 }
 
 verdict check_section(const option_sections::message_retry& x) {
   if (x.scan_interval > x.interval)
     return about("message-retry.scan-interval",
                  "must not be longer than message-retry.interval");
+  return {};
+}
+
+verdict check_section(const option_sections::webhook& x) {
+  // The message leaves the value out, because a wrong one may be a URL with a
+  // password.
+  if (!x.grpc_addr.empty()
+      && (x.grpc_addr.find_first_of(", ") != std::string::npos
+          || !peer::parse_members("1@" + x.grpc_addr)))
+    return about("webhook.grpc-addr",
+                 "must be host:port ([ip]:port for IPv6), without a scheme, a "
+                 "user or a path");
   return {};
 }
 
@@ -208,8 +240,8 @@ result<void, config_error> validate(const options& x) {
        {check_section(x.node), check_section(x.cluster, x.node.id),
         check_section(x.gateway), check_section(x.http),
         check_section(x.monitor), check_section(x.inspection),
-        check_section(x.message_retry), check_section(x.storage),
-        check_section(x.backup)})
+        check_section(x.message_retry), check_section(x.webhook),
+        check_section(x.storage), check_section(x.backup)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -37,9 +37,9 @@ struct wukongim_folders {
 /// Everything the program can be told.
 struct options : option_values {
   maintenance_options maintenance;
-  wukongim_folders wukongim;
+  wukongim_folders wukongim{};
   /// Remarks on the sources of the options, such as unknown variables.
-  std::vector<std::string> warnings;
+  std::vector<std::string> warnings{};
 };
 
 /// Key and address of each listener without which a node does not start; empty:

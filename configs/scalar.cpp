@@ -1,5 +1,6 @@
 #include "configs/scalar.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <span>
@@ -103,6 +104,12 @@ std::string lower_case(std::string_view text) {
     if (c >= 'A' && c <= 'Z')
       c = static_cast<char>(c - 'A' + 'a');
   return out;
+}
+
+std::string without_white_space(std::string_view text) {
+  constexpr auto white = " \t\r\n";
+  text.remove_prefix(std::min(text.find_first_not_of(white), text.size()));
+  return std::string{text.substr(0, text.find_last_not_of(white) + 1)};
 }
 
 std::optional<bool> parse_bool(std::string_view text) {

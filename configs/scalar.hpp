@@ -12,6 +12,9 @@ namespace jindou::configs {
 /// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
 std::string lower_case(std::string_view text);
 
+/// Returns `text` without the spaces, tabs and line breaks at its ends.
+std::string without_white_space(std::string_view text);
+
 /// Parses `true`, `yes`, `on` or `1` as true, and `false`, `no`, `off` or `0`
 /// as false. The case of letters does not matter.
 std::optional<bool> parse_bool(std::string_view text);

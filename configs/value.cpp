@@ -2,6 +2,7 @@
 
 #include "configs/scalar.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <optional>
@@ -62,6 +63,74 @@ bool holds(const option& x) {
   return std::holds_alternative<T*>(x.place(defaults));
 }
 
+constexpr auto hidden_mark = "<hidden>";
+
+bool may_hold_secret(const option& x) {
+  return is_secret(x) || x.unit == "URL";
+}
+
+bool was_hidden(const option& x, const std::string& text) {
+  return may_hold_secret(x) && text.find(hidden_mark) != text.npos;
+}
+
+/// The parts of a URL. Any text can be split, because invalid URLs also hold
+/// secrets.
+struct url_parts {
+  explicit url_parts(std::string_view text) {
+    auto letters = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
+    if (letters != text.npos && text.substr(letters).starts_with("://"))
+      scheme = text.substr(0, letters + 3);
+    text.remove_prefix(scheme.size());
+    auto end = std::min(text.find_first_of("/?#"), text.size());
+    auto at = text.rfind('@');
+    has_user = at != text.npos;
+    // Such an '@' may end a password that contains a slash.
+    if (has_user && at > end) {
+      host = hidden_mark;
+      has_user = false;
+      return;
+    }
+    host = text.substr(at + 1, end - (at + 1));
+    path = text.substr(end, text.find_first_of("?#;", end) - end);
+    rest = text.substr(end + path.size());
+  }
+
+  std::string scheme;
+  bool has_user = false;
+  std::string host;
+  std::string path;
+  std::string rest;
+};
+
+/// True for a long part of a path that is not made of lower-case words.
+bool looks_like_token(std::string_view part) {
+  return part.size() > 12
+         && part.find_first_not_of("/abcdefghijklmnopqrstuvwxyz-_.")
+              != part.npos;
+}
+
+std::string url_without_secrets(const std::string& text) {
+  const url_parts x{text};
+  auto out = x.scheme;
+  if (x.has_user)
+    out.append(hidden_mark).append("@");
+  out += x.host;
+  for (std::string_view left{x.path}; !left.empty();) {
+    auto part = left.substr(0, left.find('/', 1));
+    left.remove_prefix(part.size());
+    if (looks_like_token(part))
+      out.append("/").append(hidden_mark);
+    else
+      out += part;
+  }
+  return x.rest.empty() ? out : out + x.rest.front() + hidden_mark;
+}
+
+/// Returns the value of a string option.
+std::string string_of(const option& x, option_values source) {
+  return *std::get<std::string*>(x.place(source));
+}
+
 /// Longest part of a value that a message repeats.
 constexpr std::size_t repeated_bytes_max = 60;
 
@@ -81,8 +150,13 @@ bool may_mean_months(const option& x, const ini_value& value) {
 
 config_error refuse(const option& x, const ini_value& value) {
   auto key = full_name(x);
-  auto text = key + " must be " + render_bounds(x) + ", not "
-              + quote(value.text.substr(0, repeated_bytes_max));
+  auto text = key + " must be " + render_bounds(x);
+  if (was_hidden(x, value.text))
+    text = key + " contains " + hidden_mark + ". Write the real value there";
+  else if (may_hold_secret(x))
+    text += " without control characters";
+  else
+    text += ", not " + quote(value.text.substr(0, repeated_bytes_max));
   if (holds<std::string>(x) && !is_whole(value))
     text = key + " must be in quotes because it contains a quote, ; or #";
   if (holds<duration>(x) && may_mean_months(x, value))
@@ -115,7 +189,7 @@ public:
   bool operator()(std::string* member) const {
     auto text = is_choice(option_) ? lower_case(value_.text) : value_.text;
     if (!in_bounds(option_, static_cast<std::int64_t>(text.size()))
-        || !printable(text) || !is_whole(value_)
+        || !printable(text) || !is_whole(value_) || was_hidden(option_, text)
         || (is_choice(option_) && !among_choices(option_, text)))
       return false;
     *member = std::move(text);
@@ -201,13 +275,21 @@ std::string render(const option& x, const option_values& source) {
 }
 
 std::string render_in_public(const option& x, const option_values& source) {
-  auto text = render(x, source);
-  if (x.unit != "URL" || text == quote(""))
-    return text;
-  auto begin = text.find("//");
-  text.erase(0, begin == text.npos ? 1 : begin + 2);
-  text.resize(text.find_first_of("/?#\""));
-  return quote("..." + text.substr(text.rfind('@') + 1) + "...");
+  if (x.unit != "URL" || string_of(x, source).empty())
+    return render_without_secrets(x, source);
+  return quote("..." + url_parts{string_of(x, source)}.host + "...");
+}
+
+std::string render_without_secrets(const option& x,
+                                   const option_values& source) {
+  if (!may_hold_secret(x) || string_of(x, source).empty())
+    return render(x, source);
+  return quote(is_secret(x) ? hidden_mark
+                            : url_without_secrets(string_of(x, source)));
+}
+
+bool is_secret(const option& x) {
+  return x.unit == "secret";
 }
 
 std::string render_bounds(const option& x) {

@@ -22,6 +22,7 @@
 #include <cstdlib>
 #include <future>
 #include <optional>
+#include <set>
 #include <sys/stat.h>
 #include <thread>
 #include <variant>
@@ -99,12 +100,28 @@ void reopen_log(const configs::options& chosen) {
                   ok.error().text);
 }
 
-/// Parses the command line and the configuration file again, and applies the
-/// result. If they are invalid, the node keeps its current configuration.
-void reload(int argc, char** argv, node& running) {
+/// Logs each warning about the sources of the options only once.
+class source_warnings {
+public:
+  void log(const configs::options& x) {
+    for (const auto& text : x.warnings)
+      if (!logged_.contains(text))
+        spdlog::warn("[config-warning] {}", text);
+    logged_ = {x.warnings.begin(), x.warnings.end()};
+  }
+
+private:
+  std::set<std::string> logged_;
+};
+
+/// Reads all sources of the options again, and applies the result. If they are
+/// invalid, the node keeps its current configuration.
+void reload(int argc, char** argv, node& running, source_warnings& warnings) {
   auto parsed = configs::parse(argc, argv, check_further);
-  if (auto* fresh = std::get_if<configs::options>(&parsed))
+  if (auto* fresh = std::get_if<configs::options>(&parsed)) {
+    warnings.log(*fresh);
     return running.reload(*fresh);
+  }
   auto text = std::get<configs::ending>(parsed).text;
   while (!text.empty() && text.back() == '\n')
     text.pop_back();
@@ -176,6 +193,7 @@ public:
 
   /// Returns the exit code.
   int run() {
+    warnings_.log(chosen_);
     std::promise<void> over;
     auto start_watch = watch_start(over.get_future());
     auto started = start();
@@ -223,7 +241,7 @@ private:
     if (auto done = start(); !done)
       return done;
     if (reloaded_)
-      reload(argc_, argv_, *running_);
+      reload(argc_, argv_, *running_, warnings_);
     if (running_->ports() != ports)
       running_->announce();
     return {};
@@ -253,7 +271,7 @@ private:
         return node::request::exit;
       if (got == SIGHUP) {
         reopen_log(chosen_);
-        reload(argc_, argv_, *running_);
+        reload(argc_, argv_, *running_, warnings_);
         reloaded_ = true;
       }
       if (interval)
@@ -269,6 +287,7 @@ private:
   sigset_t signals_;
   std::unique_ptr<node> running_;
   service::member_state state_{clock::now()};
+  source_warnings warnings_;
   bool reloaded_ = false;
   int restarts_ = 0;
 };

@@ -86,7 +86,7 @@ int conversation::open() {
     return complain(exit_code::cannot_connect, link.error());
   link_ = *std::move(link);
   return choose_secret(named ? read_secret_file(settings_.secret_file)
-                             : search_secrets(known_folders()));
+                             : search_secrets(settings_.folders));
 }
 
 int conversation::choose_secret(const secret_search& all) {
@@ -114,7 +114,7 @@ int conversation::choose_secret(const secret_search& all) {
       exit_code::refused,
       "cannot read " + listed(all.closed)
         + ". Run the shell as root or as the user that runs the node.");
-  auto where = settings_.secret_file.empty() ? listed(known_folders())
+  auto where = settings_.secret_file.empty() ? listed(settings_.folders)
                                              : settings_.secret_file;
   return complain(exit_code::refused,
                   "no secret found in " + where

@@ -17,9 +17,9 @@ struct settings {
   address at;
   tls_files files;
   /// The path of the file with the secret that authenticates the shell. If the
-  /// path is empty, the shell searches the usual data directories
-  /// (`known_folders`) for a secret.
+  /// path is empty, the shell searches `folders` for a secret.
   std::string secret_file;
+  std::vector<std::string> folders;
   look how;
   std::chrono::milliseconds watch{0};
 };

@@ -5,6 +5,7 @@
 #include "apps/shell/line_editor.hpp"
 #include "apps/shell/local_words.hpp"
 #include "apps/shell/man_page.hpp"
+#include "apps/shell/secret_search.hpp"
 #include "configs/version.hpp"
 
 #include <CLI/App.hpp>
@@ -61,9 +62,9 @@ constexpr const char* footer
     "`member can-stop` says no, 130 interrupted.\n";
 
 void add_options(CLI::App& app, arguments& to) {
-  app.add_option(
-    "address", to.address,
-    "The node's shell port as host:port (default: 127.0.0.1:5301)");
+  app.add_option("address", to.address,
+                 "The node's shell port as host:port (default: "
+                 "JINDOU_INSPECTION_ADDR or 127.0.0.1:5301)");
   app.add_option(
     "-e", to.lines,
     "Run this command and exit. Repeat -e to run several commands");
@@ -72,9 +73,11 @@ void add_options(CLI::App& app, arguments& to) {
     ->capture_default_str();
   app.add_option("--watch", to.watch,
                  "Repeat the command at this interval, such as 1s");
-  app.add_option("--secret-file", to.all.secret_file,
-                 "Path of the node's operate.secret or look.secret (default: "
-                 "search ., data and /var/lib/jindou)");
+  app.add_option(
+    "--secret-file", to.all.secret_file,
+    "Path of the node's operate.secret or look.secret (default: "
+    "search the directory that the node's environment variables name, then ., "
+    "data, /var/lib/jindou and $HOME/wukongim/jindou)");
   auto* cert
     = app.add_option("--cert", to.all.files.cert,
                      "Client certificate for mutual TLS with a remote node");
@@ -91,6 +94,10 @@ void add_options(CLI::App& app, arguments& to) {
 /// Parses the address, output format and watch interval into `x.all`. Returns
 /// an error message, or an empty string on success.
 std::string read(arguments& x) {
+  auto local = find_local_node(jindou::configs::own_environment());
+  x.all.folders = std::move(local.folders);
+  if (x.address.empty())
+    x.address = std::move(local.address);
   auto at = parse_address(x.address);
   if (!at)
     return "'" + x.address + "' is not a valid address such as 127.0.0.1:5301";

@@ -1,5 +1,9 @@
 #include "apps/shell/secret_search.hpp"
 
+#include "configs/address.hpp"
+#include "configs/sources.hpp"
+
+#include <algorithm>
 #include <cerrno>
 #include <fstream>
 #include <utility>
@@ -24,11 +28,31 @@ void look_into(const std::string& path, secret_search& to) {
     to.found.push_back({std::move(text), path});
 }
 
+std::string secret_folder(const option_values& x) {
+  return x.inspection.secret_dir.empty() ? x.node.data_dir
+                                         : x.inspection.secret_dir;
+}
+
 } // namespace
 
-const std::vector<std::string>& known_folders() {
-  static const std::vector<std::string> all{".", "data", "/var/lib/jindou"};
-  return all;
+local_node find_local_node(const configs::environment& variables) {
+  local_node res{.folders = {".", "data", "/var/lib/jindou"}};
+  auto own = configs::load({.variables = variables});
+  if (own.origins.contains("node.data-dir")
+      || own.origins.contains("inspection.secret-dir"))
+    res.folders.insert(res.folders.begin(), secret_folder(own.values));
+  // The node may have got --wukongim as a flag, which the shell cannot see.
+  auto v2 = configs::load({.variables = variables, .wukongim = true});
+  if (auto folder = secret_folder(v2.values);
+      std::ranges::count(res.folders, folder) == 0)
+    res.folders.push_back(std::move(folder));
+  if (auto at = configs::parse_address(own.values.inspection.addr);
+      at && at->port != 0) {
+    if (configs::takes_all(*at))
+      at->ip = "127.0.0.1";
+    res.address = to_string(*at);
+  }
+  return res;
 }
 
 secret_search search_secrets(const std::vector<std::string>& folders) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "configs/environment.hpp"
+
 #include <string>
 #include <vector>
 
@@ -19,8 +21,17 @@ struct secret_search {
   std::vector<std::string> closed;
 };
 
-/// Returns the usual data directories of a node on this machine.
-const std::vector<std::string>& known_folders();
+/// Where a node on this machine probably is.
+struct local_node {
+  /// The directories that may hold its secrets, the most likely one first.
+  std::vector<std::string> folders;
+  /// Its shell port, or "" if that is not known.
+  std::string address{};
+};
+
+/// Assumes that the node has the same environment as the shell, as it does in a
+/// container. Errors in that configuration are ignored.
+local_node find_local_node(const configs::environment& variables);
 
 /// Searches `folders` for `operate.secret` and `look.secret`.
 secret_search search_secrets(const std::vector<std::string>& folders);

@@ -1,5 +1,6 @@
 #include "configs/manual.hpp"
 #include "configs/strict_load.hpp"
+#include "configs/value.hpp"
 #include "tests/fuzz/target.hpp"
 
 // The configuration file: a bounded answer for any bytes; what is taken is
@@ -20,7 +21,14 @@ void run(byte_span input) {
   auto text = configs::dump(chosen);
   configs::options again;
   require(configs::strict_load(text, "dump", again).errors.empty());
-  require(configs::dump(again) == text);
+  // An option with a secret is left out, so it keeps its default.
+  const configs::options defaults;
+  for (const auto& x : configs::option_table()) {
+    auto given = configs::render(x, chosen);
+    auto hidden = configs::render_without_secrets(x, chosen) != given;
+    require(configs::render(x, again)
+            == (hidden ? configs::render(x, defaults) : given));
+  }
 }
 
 inputs seeds() {

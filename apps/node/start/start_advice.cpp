@@ -80,7 +80,9 @@ configs::config_error explained(const std::string& why,
 
 std::vector<std::string> option_warnings(const configs::options& x) {
   std::vector<std::string> out;
-  if (!x.http.manager_token_on && reaches_others(x.http.addr))
+  // The compatibility mode has its own warning.
+  if (x.wukongim.root_dir.empty() && !x.http.manager_token_on
+      && reaches_others(x.http.addr))
     out.push_back("http.manager-token-on is off and http.addr is " + x.http.addr
                   + ". Anyone who can connect to this address can read and "
                     "send messages as any user");

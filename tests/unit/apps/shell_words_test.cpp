@@ -48,6 +48,16 @@ TEST(shell_words_test, names_what_is_wrong_with_its_own_options) {
     EXPECT_FALSE(read_line(line)) << line;
 }
 
+TEST(shell_words_test, finds_the_node_that_has_the_same_environment) {
+  auto x = find_local_node({{"HOME", "/nonexistent"},
+                            {"JINDOU_NODE_DATA_DIR", "/data"},
+                            {"JINDOU_INSPECTION_ADDR", "0.0.0.0:7"}});
+  EXPECT_EQ(x.folders.front(), "/data");
+  EXPECT_EQ(x.address, "127.0.0.1:7");
+  EXPECT_EQ(find_local_node({{"HOME", "/nonexistent"}}).folders.back(),
+            "/nonexistent/wukongim/jindou");
+}
+
 TEST(shell_words_test, finds_the_admin_secret_first) {
   test::temp_folder folder;
   std::filesystem::create_directory(folder / "data");

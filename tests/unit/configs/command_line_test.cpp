@@ -96,8 +96,16 @@ TEST(command_line_test, names_the_nearest_option) {
                        "did you mean --node.data-dir?"));
 }
 
-TEST(command_line_test, refuses_an_argument_given_twice) {
-  EXPECT_EQ(ending_of({"--node.id=1", "--node.id=1"}).code, exit_usage);
+TEST(command_line_test, takes_the_last_value_of_a_flag_given_twice) {
+  auto path = file_with("[log]\nlevel = warn\n");
+  auto x
+    = values_of({"--node.id=wrong", "--config-file=/nonexistent", "--demo.on",
+                 "--backup-to=a", "--node.id=2", "--config-file=" + path,
+                 "--demo.on=no", "--backup-to=b"});
+  EXPECT_EQ(x.node.id, 2u);
+  EXPECT_EQ(x.log.level, "warn");
+  EXPECT_FALSE(x.demo.on);
+  EXPECT_EQ(x.maintenance.backup_to, "b");
 }
 
 TEST(command_line_test, says_that_a_value_needs_an_equals_sign) {
@@ -114,7 +122,6 @@ TEST(command_line_test, takes_the_directory_of_a_backup_either_way) {
   for (auto& x : std::vector<arguments>{{"--backup-to"},
                                         {"--backup-to="},
                                         {"--backup-to", "--node.id=2"},
-                                        {"--backup-to=a", "--backup-to=b"},
                                         {"--backup-to=a", "--restore-from=b"}})
     EXPECT_EQ(ending_of(x).code, exit_usage) << x[0];
 }

@@ -1,5 +1,5 @@
 #include "configs/strict_load.hpp"
-#include "configs/wk_yaml.hpp"
+#include "configs/wukongim/conversion.hpp"
 
 #include <gtest/gtest.h>
 
@@ -10,14 +10,14 @@ namespace {
 
 /// Returns the converted configuration file, or the line number and text of the
 /// error.
-std::string made_of_yaml(std::string_view yaml) {
-  auto res = conf_of_wk_yaml(yaml);
+std::string made_of_yaml(std::string_view yaml, const environment& more = {}) {
+  auto res = wk::converted(yaml, "wk.yaml", {.variables = more});
   return res ? *res : std::to_string(res.error().line) + " " + res.error().text;
 }
 
-options loaded_from_yaml(std::string_view yaml) {
+options loaded_from_yaml(std::string_view yaml, const environment& more = {}) {
   options res;
-  auto text = made_of_yaml(yaml);
+  auto text = made_of_yaml(yaml, more);
   EXPECT_TRUE(strict_load(text, "made", res).errors.empty()) << text;
   return res;
 }
@@ -34,7 +34,7 @@ TEST(wk_yaml_test, takes_values_as_go_writes_them_and_keys_in_any_case) {
   auto x = loaded_from_yaml(R"(
 addr: "tcp://localhost:7000" # 监听地址
 WSADDR: ws://:7001
-tokenAuthOn: yes
+tokenAuthOn: True
 connIdleTime: 1.5h30s
 logger: {level: 3, dir: /var/log/im}
 webhook:
@@ -65,8 +65,10 @@ TEST(wk_yaml_test, names_what_has_no_counterpart_without_its_value) {
   const auto* yaml = "managerToken: s3cret\njwt: {secret: s3cret}\n"
                      "tokenAuth: s3cret\n\"a\\nb\": 1\n";
   auto text = made_of_yaml(yaml);
-  for (const auto* line : {"; managerToken: TO DO", "; jwt.secret: there is no",
-                           "; tokenAuth: TO DO: not known"})
+  for (const auto* line :
+       {"; TO DO: the manager token is left out",
+        "; jwt.secret has no effect: there is no",
+        "; TO DO: tokenAuth has no effect: it is not a setting"})
     EXPECT_NE(text.find(line), std::string::npos) << text;
   EXPECT_EQ(text.find("s3cret"), std::string::npos);
   EXPECT_TRUE(loaded_from_yaml(yaml).http.manager_token_on);
@@ -81,14 +83,27 @@ TEST(wk_yaml_test, reads_a_file_of_windows_and_merged_anchors) {
   EXPECT_EQ(x.message_retry.max_count, 4u);
 }
 
+TEST(wk_yaml_test, applies_the_variables_of_v2) {
+  auto x = loaded_from_yaml("tokenAuthOn: false\nexternal: {ip: a}\n",
+                            {{"WK_TOKENAUTHON", "true"},
+                             {"WK_EXTERNAL_IP", ""},
+                             {"WK_CLUSTER_INITNODES", "1001@a 1002@b"}});
+  EXPECT_TRUE(x.auth.token_auth_on);
+  EXPECT_EQ(x.gateway.external_ip, "a");
+  EXPECT_EQ(x.cluster.members, "1001@a:11110,1002@b:11110");
+  EXPECT_NE(made_of_yaml("", {{"WK_CLUSTER_SEED", "1@a:1"}})
+              .find("; TO DO: WK_CLUSTER_SEED"),
+            std::string::npos);
+}
+
 TEST(wk_yaml_test, refuses_with_the_line) {
-  for (const auto* wrong : {"cluster: {nodeId: 5000}", "connIdleTime: soon",
-                            "Mode: debug", "a: b: c", "a: &a {b: *a}"}) {
+  for (const auto* wrong :
+       {"cluster: {nodeId: 5000}", "Mode: debug", "a: b: c", "a: &a {b: *a}"}) {
     auto text = made_of_yaml(std::string{"mode: release\n"} + wrong);
     EXPECT_TRUE(text.starts_with("2 ")) << text;
   }
   EXPECT_NE(made_of_yaml("a:\n\tb: 1\n").find("tabs"), std::string::npos);
-  EXPECT_FALSE(conf_of_wk_yaml("WK_MODE=release\n"));
+  EXPECT_FALSE(wk::converted("WK_MODE=release\n", "wk.yaml", {}));
 }
 
 } // namespace

@@ -1,22 +1,23 @@
-#include "configs/wk_settings.hpp"
+#include "configs/wukongim/settings.hpp"
 
 #include "configs/ini_reader.hpp"
 #include "configs/scalar.hpp"
 
+#include <algorithm>
 #include <yaml-cpp/yaml.h>
 
-namespace jindou::configs {
+namespace jindou::configs::wk {
 
 namespace {
 
 /// The maximum total size of the settings in one file. The limit is needed
 /// because YAML aliases let a short file expand to more values than fit in
 /// memory.
-constexpr std::size_t wk_bytes_max = 4 << 20;
+constexpr std::size_t settings_bytes_max = 4 << 20;
 
 /// Collects the settings of a YAML document. It reports errors by throwing
 /// `YAML::Exception`, as yaml-cpp itself does.
-class wk_walker {
+class yaml_walker {
 public:
   void take_map(const YAML::Node& map, const std::string& prefix,
                 std::size_t depth, bool merged) {
@@ -31,8 +32,7 @@ public:
         continue;
       if (x.second.IsMap())
         take_map(x.second, key + ".", depth + 1, merged);
-      else if (!take({key, text_of(x.second), x.first.Mark().line + 1})
-               && !merged)
+      else if (!take(key, x.first.Mark().line + 1, x.second) && !merged)
         throw YAML::Exception{x.first.Mark(), key + " is set twice"};
     }
     if (auto others = map["<<"]; others && others.IsSequence())
@@ -42,11 +42,16 @@ public:
       take_map(others, prefix, depth + 1, true);
   }
 
-  wk_settings found;
+  settings found;
 
 private:
-  bool take(const wk_setting& x) {
-    return found.try_emplace(lower_case(x.key), x).second;
+  bool take(const std::string& key, int line, const YAML::Node& value) {
+    setting x{text_of(value), {origin::kind::file, key, {}, line}};
+    if (value.IsSequence())
+      x.is = setting::form::yaml_list;
+    else if (value.Tag() != "!") // yaml-cpp gives this tag to quoted text.
+      x.is = setting::form::yaml_scalar;
+    return found.try_emplace(lower_case(key), std::move(x)).second;
   }
 
   std::string text_of(const YAML::Node& value) {
@@ -54,14 +59,14 @@ private:
     count_bytes(value, res.size());
     for (const auto& item : value) {
       count_bytes(value, item.Scalar().size());
-      res += (res.empty() ? "" : ",") + item.Scalar();
+      res += (res.empty() ? "" : " ") + item.Scalar();
     }
     return res;
   }
 
   void count_bytes(const YAML::Node& at, std::size_t bytes) {
-    bytes_ += bytes + sizeof(wk_setting);
-    if (bytes_ > wk_bytes_max)
+    bytes_ += bytes + sizeof(setting);
+    if (bytes_ > settings_bytes_max)
       throw YAML::Exception{at.Mark(), "the file has too many values"};
   }
 
@@ -82,22 +87,44 @@ std::string likely_cause(std::string_view text, int lines_before) {
   return {};
 }
 
+/// Returns the key that v2 looks up in the variable `name`. v2 reads only names
+/// in capitals, so any other name gives a key that does not exist.
+std::string key_of_variable(const std::string& name) {
+  if (name.find_first_of("abcdefghijklmnopqrstuvwxyz.") != name.npos)
+    return name;
+  auto key = lower_case(name.substr(3));
+  std::ranges::replace(key, '_', '.');
+  return key;
+}
+
 } // namespace
 
-result<wk_settings, config_error> read_wk_settings(std::string_view text) {
+result<settings, config_error> read_settings(std::string_view text,
+                                             const std::string& path,
+                                             const environment& variables) {
   auto plain = plain_lines(text);
   if (!plain)
-    return plain.error();
-  wk_walker all;
+    return config_error{path, plain.error().line, {}, plain.error().text};
+  yaml_walker all;
   try {
     if (auto root = YAML::Load(*plain); !root.IsNull())
       all.take_map(root, "", 1, false);
   } catch (const YAML::Exception& e) {
-    return config_error{.line = e.mark.line + 1,
+    return config_error{.file = path,
+                        .line = e.mark.line + 1,
                         .text = e.msg + likely_cause(*plain, e.mark.line)};
   }
-  std::erase_if(all.found, [](auto& x) { return x.second.text.empty(); });
+  // An empty string stays, because v2 reads it as false for a boolean.
+  std::erase_if(all.found, [](const auto& x) {
+    return x.second.text.empty() && x.second.is != setting::form::string;
+  });
+  for (auto& x : all.found)
+    x.second.from.file = path;
+  for (const auto& [name, value] : variables)
+    if (name.starts_with("WK_") && !value.empty())
+      all.found[key_of_variable(name)]
+        = {value, {origin::kind::variable, name}};
   return std::move(all.found);
 }
 
-} // namespace jindou::configs
+} // namespace jindou::configs::wk

@@ -1,0 +1,73 @@
+#include "configs/sources.hpp"
+
+#include "configs/scalar.hpp"
+#include "configs/strict_load.hpp"
+#include "configs/wukongim/mode.hpp"
+
+namespace jindou::configs {
+
+namespace {
+
+constexpr std::size_t warnings_max = 200;
+
+void load_file(const std::string& path, configuration& to) {
+  auto report = strict_load_file(path, to.values);
+  for (auto& x : report.errors) {
+    if (x.file.empty())
+      x.file = "--config-file";
+    to.errors.push_back(std::move(x));
+  }
+  for (const auto& [key, line] : report.lines)
+    to.origins[key] = {.is = origin::kind::file, .file = path, .line = line};
+}
+
+/// Returns the settings of v2, or nothing outside the compatibility mode.
+std::optional<wk::translation> v2_settings(const sources& from,
+                                           configuration& to) {
+  auto text = variable_value(from.variables, wukongim_variable);
+  auto on = from.wukongim ? from.wukongim : parse_bool(text);
+  if (!on && !text.empty())
+    to.errors.push_back(
+      {.file = wukongim_variable, .text = "must be true or false"});
+  if (!on.value_or(false)) {
+    to.values.warnings = wk::ignored_variable_warnings(from.variables);
+    return std::nullopt;
+  }
+  auto found = wk::read_installation(from.v2, from.variables);
+  if (found)
+    return *std::move(found);
+  to.errors.push_back(found.error());
+  return std::nullopt;
+}
+
+} // namespace
+
+std::optional<std::string> config_file_of(const sources& from) {
+  auto path = variable_value(from.variables, config_file_variable);
+  return from.file || path.empty() ? from.file : path;
+}
+
+configuration load(const sources& from) {
+  configuration res;
+  auto v2 = v2_settings(from, res);
+  if (v2)
+    res.apply(v2->defaults);
+  if (auto path = config_file_of(from))
+    load_file(*path, res);
+  if (v2)
+    res.apply(v2->given);
+  res.apply(assignments_of(from.variables));
+  res.apply(from.flags);
+  auto& warnings = res.values.warnings;
+  for (auto& x : unknown_variable_warnings(from.variables))
+    warnings.push_back(std::move(x));
+  if (v2)
+    wk::complete_mode(*v2, res);
+  if (warnings.size() > warnings_max) {
+    warnings.resize(warnings_max);
+    warnings.emplace_back("further warnings are left out");
+  }
+  return res;
+}
+
+} // namespace jindou::configs

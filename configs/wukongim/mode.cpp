@@ -1,0 +1,199 @@
+#include "configs/wukongim/mode.hpp"
+
+#include "configs/address.hpp"
+#include "configs/strict_load.hpp"
+
+#include <arpa/inet.h>
+#include <array>
+#include <cstring>
+#include <filesystem>
+#include <ifaddrs.h>
+#include <memory>
+#include <net/if.h>
+#include <pwd.h>
+#include <unistd.h>
+
+namespace jindou::configs::wk {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+// -- paths --------------------------------------------------------------------
+
+/// Returns v2's default for `rootDir`.
+fs::path usual_root(const environment& variables) {
+  auto home = variable_value(variables, "HOME");
+  passwd entry{};
+  passwd* found = nullptr;
+  std::array<char, 4'096> buffer{};
+  if (home.empty())
+    ::getpwuid_r(::getuid(), &entry, buffer.data(), buffer.size(), &found);
+  return fs::path{found != nullptr ? found->pw_dir : home} / "wukongim";
+}
+
+/// Returns an absolute path without `.`, `..` or a slash at its end.
+fs::path full_path(const fs::path& x) {
+  std::error_code ignored;
+  return (fs::absolute(x, ignored) / "").lexically_normal().parent_path();
+}
+
+result<settings, config_error> read_sources(const wukongim_flags& flags,
+                                            const environment& variables) {
+  // Without --config, use the flags of the entry point of v2's image.
+  auto path = flags.config.value_or(usual_root(variables) / "wk.yaml");
+  auto may_be_missing = flags.ignore_missing_config || !flags.config;
+  std::error_code code;
+  if (path.empty() || (may_be_missing && !fs::exists(path, code) && !code))
+    return read_settings("", path, variables);
+  auto text = read_file(path);
+  if (!text)
+    return config_error{.file = path, .text = text.error().text};
+  return read_settings(*text, path, variables);
+}
+
+void choose_folders(translation& to, const environment& variables) {
+  auto root = to.root_dir.value_or(setting{usual_root(variables)});
+  auto data = to.data_dir.value_or(setting{root.text + "/data"});
+  to.root_dir = {full_path(root.text), root.from};
+  to.data_dir = {full_path(data.text), data.from};
+  // If v2 keeps its data outside of rootDir, only dataDir may be on a volume.
+  auto inside = to.data_dir->text.starts_with(to.root_dir->text + "/");
+  const auto& base = inside ? root : data;
+  const std::string own = full_path(base.text) / "jindou";
+  auto& layer
+    = base.from.is == origin::kind::v2_default ? to.defaults : to.given;
+  layer.push_back({find_option("node.data-dir"), own, base.from});
+  if (fs::path{base.text}.is_relative() && !base.from.name.empty())
+    to.notes.push_back({base.from.name + " is a relative path, which gives "
+                        + own
+                        + " for the data. In a container, make sure that this "
+                          "directory is on a volume"});
+  for (auto& x : to.given)
+    if (full_name(*x.to) == "log.file")
+      x.text = (fs::path{to.root_dir->text} / x.text).lexically_normal();
+}
+
+// -- the address for /route ---------------------------------------------------
+
+/// Returns the address that v2 names if `external.ip` is empty: the first
+/// private IPv4 address that is not on a container bridge. May return "".
+std::string first_private_ip() {
+  ifaddrs* first = nullptr;
+  if (::getifaddrs(&first) != 0)
+    return {};
+  const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> all{first, ::freeifaddrs};
+  for (const auto* x = first; x != nullptr; x = x->ifa_next) {
+    const std::string_view name{x->ifa_name};
+    if (x->ifa_addr == nullptr || x->ifa_addr->sa_family != AF_INET
+        || (x->ifa_flags & (IFF_UP | IFF_LOOPBACK)) != IFF_UP
+        || name.starts_with("docker") || name.starts_with("w-"))
+      continue;
+    sockaddr_in in{};
+    std::memcpy(&in, x->ifa_addr, sizeof(in));
+    auto ip = ntohl(in.sin_addr.s_addr);
+    std::array<char, INET_ADDRSTRLEN> text{};
+    // These are 10.0.0.0/8, 172.16.0.0/12 and 192.168.0.0/16.
+    if (ip >> 24 == 10 || ip >> 20 == 0xac1 || ip >> 16 == 0xc0a8)
+      return ::inet_ntop(AF_INET, &in.sin_addr, text.data(), text.size());
+  }
+  return {};
+}
+
+bool is_wildcard(const std::string& text) {
+  auto x = parse_address(text);
+  return x && takes_all(*x);
+}
+
+void choose_external_ip(configuration& to) {
+  auto& gateway = to.values.gateway;
+  if (!gateway.external_ip.empty() || !is_wildcard(gateway.tcp_addr)
+      || !is_wildcard(gateway.ws_addr))
+    return;
+  gateway.external_ip = first_private_ip();
+  to.origins["gateway.external-ip"] = {};
+}
+
+// -- warnings -----------------------------------------------------------------
+
+void warn_of_open_defaults(configuration& to) {
+  auto by_default = [&to](const char* name) {
+    auto i = to.origins.find(name);
+    return i != to.origins.end() && i->second.is == origin::kind::v2_default;
+  };
+  const auto& x = to.values;
+  auto& out = to.values.warnings;
+  if (!x.auth.token_auth_on)
+    out.emplace_back("tokenAuthOn (auth.token-auth-on) is off, so any client "
+                     "can log in as any user");
+  if (!x.http.manager_token_on)
+    out.push_back("no managerToken is required (http.manager-token-on is off), "
+                  "so anyone who can connect to "
+                  + x.http.addr + " can read and send messages as any user");
+  if (by_default("monitor.addr"))
+    out.push_back("anyone who can connect to " + x.monitor.addr
+                  + " can read the metrics. To close this port, set "
+                    "manager.on to false");
+  if (by_default("demo.on"))
+    out.emplace_back("the API port serves the demo page at /demo. To turn it "
+                     "off, set demo.on to false");
+  if (by_default("gateway.trusted-proxies"))
+    out.emplace_back("a client that connects from a private address can choose "
+                     "its own address with a PROXY header. To prevent that, "
+                     "list your proxies in JINDOU_GATEWAY_TRUSTED_PROXIES");
+}
+
+/// v2 would join the seed's cluster. A start as a single node would instead
+/// serve clients from an empty store.
+void check_seed(const setting& seed, configuration& to) {
+  if (to.values.cluster.members.find(',') != std::string::npos) {
+    to.values.warnings.push_back(
+      seed.from.name + " has no effect: the node uses the list of all nodes");
+    return;
+  }
+  to.errors.push_back(located(
+    {.text = "a node cannot join a cluster through a seed. List all nodes, "
+             "including this one, in WK_CLUSTER_INITNODES on every node, such "
+             "as \"1@node1 2@node2 3@node3\". If the jindou cluster already "
+             "runs, also add this node with `member add` in jindou-shell"},
+    seed.from));
+}
+
+} // namespace
+
+result<translation, config_error>
+read_installation(const wukongim_flags& flags, const environment& variables) {
+  auto all = read_sources(flags, variables);
+  if (!all)
+    return all.error();
+  // In v2, the file and the variable win over --mode.
+  if (!flags.mode.empty())
+    all->try_emplace("mode", setting{flags.mode, {origin::kind::flag, "mode"}});
+  auto res = translate(*std::move(all));
+  choose_folders(res, variables);
+  return res;
+}
+
+void complete_mode(const translation& v2, configuration& to) {
+  to.values.wukongim = {v2.root_dir->text, v2.data_dir->text};
+  apply_token_default(to);
+  choose_external_ip(to);
+  warn_of_open_defaults(to);
+  if (v2.seed)
+    check_seed(*v2.seed, to);
+  for (const auto& x : v2.notes)
+    to.values.warnings.push_back(x.text);
+}
+
+std::vector<std::string> ignored_variable_warnings(const environment& all) {
+  std::string names;
+  for (const auto& x : all)
+    if (x.first.starts_with("WK_"))
+      names += " " + x.first;
+  if (names.empty())
+    return {};
+  return {"these variables of WuKongIM v2 have no effect without --wukongim:"
+          + names.substr(0, 4'000)};
+}
+
+} // namespace jindou::configs::wk

@@ -1,0 +1,353 @@
+#include "configs/command_line.hpp"
+#include "configs/reload.hpp"
+#include "configs/strict_load.hpp"
+#include "configs/value.hpp"
+#include "configs/wukongim/table.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+namespace jindou::configs {
+namespace {
+
+using namespace std::chrono_literals;
+
+bool has_part(const std::string& text, std::string_view part) {
+  return text.find(part) != text.npos;
+}
+
+/// Parses arguments with an environment and a home directory of its own.
+class sources_test : public testing::Test {
+protected:
+  options started(environment variables, std::vector<std::string> flags = {}) {
+    auto parsed = run(std::move(variables), std::move(flags));
+    if (auto* done = std::get_if<ending>(&parsed)) {
+      ADD_FAILURE() << done->text;
+      return {};
+    }
+    return std::get<options>(parsed);
+  }
+
+  ending ended(environment variables, std::vector<std::string> flags = {}) {
+    auto parsed = run(std::move(variables), std::move(flags));
+    auto* done = std::get_if<ending>(&parsed);
+    return done == nullptr ? ending{-1, "accepted"} : *done;
+  }
+
+  std::string written(const std::string& name, std::string_view text) {
+    std::filesystem::create_directories(home / "wukongim");
+    std::ofstream{home / name} << text;
+    return home / name;
+  }
+
+  static auto mentions(const options& x, std::string_view part) {
+    return std::ranges::count_if(
+      x.warnings, [part](const auto& line) { return has_part(line, part); });
+  }
+
+  test::temp_folder home;
+  std::vector<std::string> first_flags;
+
+private:
+  std::variant<options, ending> run(environment variables,
+                                    std::vector<std::string> flags) {
+    variables.emplace("HOME", home.path());
+    flags.insert(flags.begin(), first_flags.begin(), first_flags.end());
+    return parse(flags, {}, std::move(variables));
+  }
+};
+
+// -- JINDOU_ variables --------------------------------------------------------
+
+TEST_F(sources_test, gives_every_option_a_variable_of_its_own) {
+  environment all;
+  const options defaults;
+  for (const auto& x : option_table()) {
+    auto name = variable_name(x);
+    auto text = render(x, defaults);
+    std::erase(text, '"');
+    EXPECT_TRUE(all.emplace(name, text).second) << name;
+    // Each variable that Kubernetes makes for a service has one of these words.
+    EXPECT_FALSE(has_part(name + "_", "_PORT_") || has_part(name, "_SERVICE_"))
+      << name;
+  }
+  EXPECT_EQ(assignments_of(all).size(), option_table().size());
+  EXPECT_TRUE(started(all).warnings.empty());
+}
+
+TEST_F(sources_test, lets_flags_win_over_variables_and_those_over_the_file) {
+  auto path = written("a.conf", "[rates]\nuser-burst = 1\nip-burst = 1\n"
+                                "channel-burst = 1\n");
+  auto x = started({{"JINDOU_CONFIG_FILE", path},
+                    {"JINDOU_RATES_USER_BURST", "2"},
+                    {"JINDOU_RATES_IP_BURST", "2\r\n"},
+                    {"JINDOU_RATES_CHANNEL_BURST", ""},
+                    {"JINDOU_INSPECTION_ADDR", ""},
+                    {"JINDOU_LOG_LEVELS_NODE", "debug"}},
+                   {"--rates.user-burst=3"});
+  EXPECT_EQ(x.rates.user_burst, 3U);
+  EXPECT_EQ(x.rates.ip_burst, 2U);
+  EXPECT_EQ(x.rates.channel_burst, 1U);
+  EXPECT_EQ(x.inspection.addr, "");
+  EXPECT_EQ(x.log_levels.node, "debug");
+}
+
+TEST_F(sources_test, names_the_variable_with_a_wrong_value) {
+  for (const std::string name :
+       {"JINDOU_NODE_ID", "JINDOU_HTTP_ADDR", "JINDOU_WEBHOOK_GRPC_ADDR",
+        "JINDOU_WUKONGIM"}) {
+    auto done = ended({{name, "http://a:1"}});
+    EXPECT_EQ(done.code, exit_config);
+    EXPECT_TRUE(done.text.starts_with(name + ": ")) << done.text;
+  }
+}
+
+TEST_F(sources_test, only_warns_of_unknown_variables_and_those_of_v2) {
+  auto x = started({{"JINDOU_PORT", "tcp://10.0.0.1:5100"},
+                    {"JINDOU_SERVICE_HOST", "10.0.0.1"},
+                    {"JINDOU_GATEWAY_PORT_5100_TCP_ADDR", "10.0.0.1"},
+                    {"JINDOU_NODE_DATADIR", "s3cret"},
+                    {"JINDOU_BIN_DIR", "bin"},
+                    {"WK_TOKENAUTHON", "false"},
+                    {"WK_MANAGERTOKEN", "s3cret"}});
+  EXPECT_EQ(static_cast<const option_values&>(x), option_values{});
+  EXPECT_EQ(x.warnings.size(), 3U);
+  for (const auto* part :
+       {"JINDOU_PORT JINDOU_SERVICE_HOST", "Did you mean JINDOU_NODE_DATA_DIR?",
+        "--wukongim: WK_MANAGERTOKEN WK_TOKENAUTHON"})
+    EXPECT_EQ(mentions(x, part), 1) << part;
+  EXPECT_EQ(mentions(x, "s3cret"), 0);
+}
+
+// -- --dump-config and secrets ------------------------------------------------
+
+TEST_F(sources_test, dumps_the_origin_of_each_value) {
+  auto path = written("a.conf", "[log]\nlevel = warn\n[demo]\non = false\n");
+  auto yaml = written("wukongim/wk.yaml", "\nlogger: {level: 4}\n");
+  auto text = ended({{"JINDOU_NODE_ID", "7"},
+                     {"WK_CLUSTER_NODEID", "8"},
+                     {"WK_MANAGERUID", "boss"}},
+                    {"--dump-config", "--wukongim", "--config-file=" + path,
+                     "--backup.keep=2"})
+                .text;
+  for (const auto& line : std::vector<std::string>{
+         "id = 7 ; environment JINDOU_NODE_ID", "keep = 2 ; flag --backup.keep",
+         "manager-uid = \"boss\" ; environment WK_MANAGERUID",
+         "level = \"error\" ; file " + yaml + ":2 (logger.level)",
+         "on = false ; file " + path + ":4", "readers = 2 ; default",
+         "token-auth-on = false ; default of WuKongIM v2"})
+    EXPECT_TRUE(has_part(text, "\n" + line + "\n")) << line;
+}
+
+TEST_F(sources_test, hides_secrets_and_loads_none_from_a_dump) {
+  for (const auto* url :
+       {"http://me:s3cret@a/", "https://a/b?key=s3cret", "http://a#s3cret",
+        "http://me:s3cret/x@a", "http://a?m=b@s3cret", "me:s3cret@a",
+        "http://a/b;s3cret", "http://a/hook/s3cret0123456789/b"}) {
+    const environment all{{"JINDOU_HTTP_MANAGER_TOKEN", "s3cret"},
+                          {"JINDOU_WEBHOOK_HTTP_ADDR", url},
+                          {"JINDOU_DATASOURCE_ADDR", "http://a:1/v1/source"}};
+    auto text = ended(all, {"--dump-config"}).text;
+    EXPECT_FALSE(has_part(text, "s3cret")) << url;
+    options loaded;
+    EXPECT_TRUE(strict_load(text, "dump", loaded).errors.empty());
+    EXPECT_EQ(loaded.http.manager_token + loaded.webhook.http_addr, "");
+    EXPECT_EQ(loaded.datasource.addr, "http://a:1/v1/source");
+    for (const auto& x : changes({}, started(all)))
+      EXPECT_FALSE(has_part(x.after, "s3cret")) << x.after;
+  }
+}
+
+TEST_F(sources_test, rejects_wrong_secrets_without_printing_them) {
+  for (const auto* flag :
+       {"--http.manager-token=s3cret\x01", "--webhook.proxy=http://s3cret\n",
+        "--webhook.grpc-addr=me:s3cret@a:1", "-http.manager-token=s3cret",
+        "--http.manager-tokn=s3cret", "--http.manager-token=<hidden>",
+        "--webhook.http-addr=http://<hidden>@a"}) {
+    auto done = ended({}, {flag});
+    EXPECT_EQ(done.code, exit_usage) << flag;
+    EXPECT_FALSE(has_part(done.text, "s3cret")) << done.text;
+  }
+}
+
+// -- the compatibility mode ---------------------------------------------------
+
+class wukongim_mode_test : public sources_test {
+protected:
+  wukongim_mode_test() {
+    first_flags = {"--wukongim"};
+  }
+
+  options with_yaml(std::string_view text, environment variables = {}) {
+    written("wukongim/wk.yaml", text);
+    return started(std::move(variables));
+  }
+};
+
+TEST_F(wukongim_mode_test, has_the_defaults_of_v2_and_warns_once_of_each) {
+  auto x = started({});
+  EXPECT_EQ(x.node.id, 1'001U);
+  EXPECT_EQ(x.node.data_dir, home / "wukongim/jindou");
+  EXPECT_EQ(x.wukongim.data_dir, home / "wukongim/data");
+  EXPECT_EQ(x.http.addr, "0.0.0.0:5001");
+  EXPECT_FALSE(x.auth.token_auth_on || x.http.manager_token_on);
+  EXPECT_TRUE(has_part(x.gateway.trusted_proxies, "172.16.0.0/12"));
+  EXPECT_EQ(x.warnings.size(), 5U);
+  for (const auto* part :
+       {"tokenAuthOn", "managerToken", "0.0.0.0:5300", "/demo", "PROXY"})
+    EXPECT_EQ(mentions(x, part), 1) << part;
+}
+
+TEST_F(wukongim_mode_test, has_no_warning_when_all_defaults_are_closed) {
+  auto x = with_yaml("tokenAuthOn: true\nmanagerToken: t\nmanager: {on: 0}\n"
+                     "demo: {on: false}\nmode: release\nexternal: {ip: ''}\n",
+                     {{"JINDOU_GATEWAY_TRUSTED_PROXIES", ""}});
+  EXPECT_EQ(x.warnings, std::vector<std::string>{});
+  EXPECT_EQ(x.http.manager_token, "t");
+  EXPECT_TRUE(x.http.manager_token_on);
+  EXPECT_EQ(x.monitor.addr, "127.0.0.1:5300");
+  for (const auto* name :
+       {"JINDOU_HTTP_MANAGER_TOKEN", "JINDOU_HTTP_MANAGER_TOKEN_FILE"})
+    EXPECT_TRUE(with_yaml("", {{name, "t"}}).http.manager_token_on);
+}
+
+TEST_F(wukongim_mode_test, lets_variables_win_unless_they_are_empty) {
+  auto x = with_yaml("external: {ip: a, tcpAddr: 'b:1'}\nconnIdleTime: 9s\n",
+                     {{"WK_EXTERNAL_IP", ""},
+                      {"WK_EXTERNAL_TCPADDR", "c:1"},
+                      {"WK_EXTERNAL_WSADDR", "c:2"},
+                      {"WK_CONNIDLETIME", "0"},
+                      {"WK_WEBHOOK_GRPCADDR", "dns:///back:6979"},
+                      {"WK_DATASOURCE_ADDR", "http://back/v1"}});
+  EXPECT_EQ(x.gateway.external_ip, "a");
+  EXPECT_EQ(x.gateway.external_tcp_addr, "c:1");
+  EXPECT_EQ(x.gateway.external_ws_addr, "c:2");
+  EXPECT_EQ(x.gateway.conn_idle_time, 3min);
+  EXPECT_EQ(x.webhook.grpc_addr, "back:6979");
+  EXPECT_EQ(x.datasource.addr, "http://back/v1");
+}
+
+TEST_F(wukongim_mode_test, reads_booleans_as_v2_does) {
+  const std::string key = "whitelistOffOfPerson";
+  for (const std::string text : {"1", "t", "TRUE", "'True'", "2"})
+    EXPECT_TRUE(with_yaml("disableJSONRPC: " + text).gateway.disable_json_rpc);
+  for (const auto* text : {"yes", "on", "tRUE", "'2'", "''", "[true]"}) {
+    auto x = with_yaml(key + ": " + text);
+    EXPECT_FALSE(x.auth.whitelist_off_of_person) << text;
+    EXPECT_EQ(mentions(x, key), 1) << text;
+  }
+  EXPECT_TRUE(with_yaml(key + ":").auth.whitelist_off_of_person);
+  EXPECT_FALSE(started({{"WK_TOKENAUTHON", "on"}}).auth.token_auth_on);
+  auto x = started({{"WK_TOKENAUTHON", "true"}, {"WK_STRESS", "true"}});
+  EXPECT_FALSE(x.auth.token_auth_on);
+  EXPECT_EQ(mentions(x, "WK_TOKENAUTHON has no effect"), 1);
+}
+
+TEST_F(wukongim_mode_test, starts_with_any_number_that_v2_starts_with) {
+  auto x = started({{"WK_CONNIDLETIME", "1d"},
+                    {"WK_CONVERSATION_USERMAXCOUNT", "999999"},
+                    {"WK_MESSAGERETRY_MAXCOUNT", "many"},
+                    {"WK_MESSAGERETRY_INTERVAL", "0m2.5s"}});
+  EXPECT_EQ(x.gateway.conn_idle_time, 3min);
+  EXPECT_EQ(x.conversation.user_max_count, 100'000U);
+  EXPECT_EQ(x.message_retry.max_count, 5U);
+  EXPECT_EQ(x.message_retry.scan_interval, 2'500ms);
+  EXPECT_EQ(mentions(x, "WK_"), 3);
+}
+
+TEST_F(wukongim_mode_test, selects_only_the_events_that_v2_would_send) {
+  auto events = [this](const char* text) {
+    return started({{"WK_WEBHOOK_FOCUSEVENTS", text}}).webhook.focus_events;
+  };
+  EXPECT_EQ(events("msg.notify x  msg.offline"), "msg.notify,msg.offline");
+  EXPECT_EQ(events("msg.notify,msg.offline"), "msg.stream");
+}
+
+TEST_F(wukongim_mode_test, names_each_setting_without_effect_but_no_value) {
+  auto x = with_yaml("jwt: {secret: s3cret, expire: 1h}\n",
+                     {{"WK_JWT_SECRET", "s3cret"},
+                      {"WK_CLUSTER_SERVERADDR_IP", "s3cret"},
+                      {"WK_tokenAuthOn", "true"}});
+  for (const std::string name : {"WK_JWT_SECRET", "jwt.expire",
+                                 "WK_CLUSTER_SERVERADDR_IP", "WK_tokenAuthOn"})
+    EXPECT_EQ(mentions(x, name + " has no effect"), 1) << name;
+  EXPECT_EQ(mentions(x, "jwt.secret") + mentions(x, "s3cret"), 0);
+  EXPECT_FALSE(x.auth.token_auth_on);
+}
+
+TEST_F(wukongim_mode_test, keeps_its_data_beside_the_data_of_v2) {
+  auto x = with_yaml("rootDir: ./im/\nlogger: {dir: ./logs}\n");
+  auto root = std::filesystem::current_path() / "im";
+  EXPECT_EQ(x.node.data_dir, root / "jindou");
+  EXPECT_EQ(x.log.file, root / "logs/jindou.log");
+  EXPECT_EQ(mentions(x, "rootDir is a relative path"), 1);
+  x = with_yaml("rootDir: /a\ndataDir: /a/b\n");
+  EXPECT_EQ(x.node.data_dir, "/a/jindou");
+  EXPECT_EQ(x.wukongim.data_dir, "/a/b");
+  EXPECT_EQ(started({{"WK_DATADIR", "/ab"}}).node.data_dir, "/ab/jindou");
+}
+
+TEST_F(wukongim_mode_test, takes_the_flags_of_v2) {
+  auto path = written("other.yaml", "cluster: {nodeId: 3}\n");
+  auto x = started({}, {"--config", path, "--mode", "debug", "--noStdout"});
+  EXPECT_EQ(x.node.id, 3U);
+  EXPECT_EQ(x.log.level, "debug");
+  auto missing = "--config=" + home / "none.yaml";
+  EXPECT_EQ(ended({}, {missing}).code, exit_config);
+  for (const auto* flag : {"-i", "--ignoreMissingConfig=true"})
+    EXPECT_EQ(started({}, {missing, flag}).node.id, 1'001U);
+  EXPECT_EQ(ended({}, {"-d"}).code, exit_usage);
+  written("wukongim/wk.yaml", "a: b: c\n");
+  EXPECT_TRUE(has_part(ended({}).text, "wk.yaml:1: "));
+  first_flags.clear();
+  EXPECT_EQ(ended({}, {"--config", path}).code, exit_usage);
+  EXPECT_EQ(started({{"JINDOU_WUKONGIM", "1"}}, {"--config", path}).node.id,
+            3U);
+}
+
+TEST_F(wukongim_mode_test, makes_a_cluster_of_init_nodes) {
+  environment all{{"WK_CLUSTER_INITNODES", "1002@b:7 1001@a.wk 999@[::2]:8"}};
+  auto done = ended(all);
+  EXPECT_EQ(done.code, exit_config);
+  EXPECT_TRUE(has_part(done.text, "openssl req"));
+  EXPECT_TRUE(has_part(done.text, "JINDOU_CLUSTER_PRIVATE_NETWORK=true"));
+  all["JINDOU_CLUSTER_PRIVATE_NETWORK"] = "true";
+  auto x = started(all).cluster;
+  EXPECT_EQ(x.members, "999@[::2]:8,1001@a.wk:11110,1002@b:7");
+  EXPECT_EQ(x.id, "wukongim");
+  EXPECT_EQ(x.listen_addr, "0.0.0.0:11110");
+  all["JINDOU_CLUSTER_TLS_CA_FILE"] = "ca.pem";
+  EXPECT_EQ(ended(all).code, exit_config);
+  x = with_yaml("cluster:\n  initNodes: [1001@127.0.0.1, 2@127.0.0.2]").cluster;
+  EXPECT_EQ(x.members, "2@127.0.0.2:11110,1001@127.0.0.1:11110");
+}
+
+TEST_F(wukongim_mode_test, runs_alone_only_without_a_seed) {
+  auto x = with_yaml("cluster: {addr: ':1', initNodes: [''], seed: ['']}",
+                     {{"WK_CLUSTER_SERVERADDR", "wukongim:11110"}});
+  EXPECT_EQ(x.cluster, option_sections::cluster{});
+  auto done = ended({{"WK_CLUSTER_SEED", "1@a:11110"}});
+  EXPECT_EQ(done.code, exit_config);
+  EXPECT_TRUE(done.text.starts_with("WK_CLUSTER_SEED: ")) << done.text;
+  x = with_yaml("", {{"WK_CLUSTER_SEED", "1@127.0.0.1:1"},
+                     {"WK_CLUSTER_INITNODES", "1@127.0.0.1:1 1001@127.0.0.2"}});
+  EXPECT_EQ(mentions(x, "WK_CLUSTER_SEED has no effect"), 1);
+}
+
+TEST(wukongim_table_test, is_documented_row_by_row) {
+  auto page = read_file(JINDOU_SOURCE_DIR "/docs/reference/wukongim-mode.md");
+  ASSERT_TRUE(page);
+  for (const auto& x : wk::counterparts()) {
+    auto start = page->find("\n| `" + std::string{x.key} + "` |");
+    ASSERT_NE(start, page->npos) << x.key;
+    auto row = page->substr(start, page->find('\n', start + 1) - start);
+    EXPECT_TRUE(has_part(row, x.option) && has_part(row, x.otherwise)) << row;
+  }
+}
+
+} // namespace
+} // namespace jindou::configs
