@@ -79,8 +79,10 @@ std::vector<assignment> assignments_of(const environment& all) {
   options scratch;
   for (const auto& x : option_table()) {
     auto name = variable_name(x);
+    if (!all.contains(name))
+      continue;
     auto text = variable_value(all, name);
-    if (!text.empty() || (all.contains(name) && assign_text(x, "", scratch)))
+    if (!text.empty() || assign_text(x, "", scratch))
       res.push_back({&x, text, {origin::kind::variable, name}});
   }
   return res;

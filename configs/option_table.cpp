@@ -108,8 +108,9 @@ std::string full_name(const option& x) {
 }
 
 const option* find_option(std::string_view name) {
+  auto key = last_part(name);
   for (auto& x : option_table())
-    if (full_name(x) == name)
+    if (x.name == key && full_name(x) == name)
       return &x;
   return nullptr;
 }

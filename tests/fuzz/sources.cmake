@@ -43,7 +43,10 @@ list(APPEND decoders
      configs/address.cpp configs/ini_reader.cpp configs/manual.cpp
      configs/option_table.cpp configs/options.cpp
      configs/scalar.cpp configs/strict_load.cpp configs/time_of_day.cpp configs/value.cpp
-     configs/wk_settings.cpp configs/wk_yaml.cpp)
+     configs/configuration.cpp configs/environment.cpp
+     configs/wukongim/conversion.cpp configs/wukongim/settings.cpp
+     configs/wukongim/table.cpp configs/wukongim/translation.cpp
+     configs/wukongim/values.cpp)
 list(APPEND decoders
      actors/inspection/port/envelope.cpp cluster/link/basp/basp_reader.cpp
      cluster/link/frame.cpp cluster/link/handshake.cpp cluster/link/peer_transport.cpp
