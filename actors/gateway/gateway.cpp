@@ -57,6 +57,8 @@ std::string gateway::read_proxies() {
 }
 
 std::string gateway::open_all() {
+  if (state_->options.config->node.receive_move)
+    return {};
   auto& chosen = state_->config();
   auto wrong = open({false, false}, chosen.tcp_addr);
   if (wrong.empty())

@@ -98,6 +98,8 @@ step user_state::fetch_login_view(login& x) {
 }
 
 step user_state::authenticate_login(login& x) {
+  if (const auto& move = x.self->services_->move; move && move->only_receives())
+    return step::stop(errc::unavailable);
   auto& f = x.request->frame;
   x.who.uid = f.uid;
   x.who.device_id = f.device_id;

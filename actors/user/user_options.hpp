@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/handler_chain.hpp"
+#include "actors/move_state.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
@@ -50,6 +51,8 @@ struct user_services {
   std::string manager_token;
   /// These serve as well; may be null.
   std::shared_ptr<const named_tokens> tokens;
+  /// Says whether the node only receives a move. May be null.
+  std::shared_ptr<const move_state> move;
   /// SENDs of all users behind one address. Never null.
   std::shared_ptr<rate_table> address_rates
     = std::make_shared<rate_table>(limits::rated_addresses_max);

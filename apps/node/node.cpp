@@ -1,3 +1,4 @@
+#include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -58,6 +59,8 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_back_end(); !ok)
     return ok;
   tokens_ = follow_named_tokens(*change_router_, *replicas_);
+  move_ = follow_move(config_->node.receive_move, *change_router_, *replicas_,
+                      *stats_);
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
   if (auto ok
@@ -181,6 +184,7 @@ void node::impl::announce() const {
   x.token_given = !token_.empty() && token_file_.empty();
   x.token_auth = config_->auth.token_auth_on;
   x.demo = demo_there_;
+  x.receives_move = config_->node.receive_move;
   x.start_ms = std::chrono::duration<double, std::milli>(
                  std::chrono::steady_clock::now() - started_)
                  .count();

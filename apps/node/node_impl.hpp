@@ -62,6 +62,7 @@ public:
 private:
   void complete(actors::user_services& x) override {
     x.tokens = tokens_;
+    x.move = move_;
     back_end_.attach(x);
   }
 
@@ -103,6 +104,7 @@ private:
   /// `http.manager-token-on` is off.
   std::string operation_token_;
   std::shared_ptr<actors::named_tokens> tokens_;
+  std::shared_ptr<const actors::move_state> move_;
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};

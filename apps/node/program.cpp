@@ -4,6 +4,7 @@
 #include "actors/net/address_list.hpp"
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
+#include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"
 #include "apps/node/start/start_advice.hpp"
@@ -64,6 +65,13 @@ result<void, configs::config_error> check_further(const configs::options& x,
     return {};
   for (auto& warning : option_warnings(x))
     warn(warning);
+  const move_check move{x};
+  // Without a key, the exit code is that of a start also if a flag is the
+  // cause.
+  if (!move.rejection().empty())
+    return configs::config_error{.text = move.rejection()};
+  if (!move.warning().empty())
+    warn(move.warning());
   return preview_start(x, warn);
 }
 
@@ -164,14 +172,23 @@ void watch_stop(std::chrono::nanoseconds budget) {
   }}.detach();
 }
 
+/// Reports a configuration error while there is no log, and returns the exit
+/// code.
+int reject(const std::string& why) {
+  return configs::finish(
+    {configs::exit_config, "jindou-node: " + visible(why) + "\n"});
+}
+
 /// Runs the maintenance command that the options select, such as a backup or an
 /// export, and returns its exit code. Returns nothing if the node should start
 /// normally.
 std::optional<int> maintain(const configs::options& chosen) {
   if (!chosen.maintenance.backup_to.empty())
     return backup_to(chosen);
-  if (!chosen.maintenance.restore_from.empty())
-    return restore_from(chosen);
+  if (!chosen.maintenance.restore_from.empty()) {
+    auto why = restore_rejection(chosen);
+    return why.empty() ? restore_from(chosen) : reject(why);
+  }
   if (chosen.maintenance.shrink)
     return shrink_store(chosen);
   if (!chosen.maintenance.check_store.empty())
@@ -303,12 +320,14 @@ int run_program(int argc, char** argv) {
   auto& chosen = std::get<configs::options>(parsed);
   if (auto code = maintain(chosen))
     return *code;
+  // A rejected start must not even create its log file.
+  const move_check move{chosen};
+  if (!move.rejection().empty())
+    return reject(move.rejection());
   auto signals = block_signals();
-  if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok) {
-    auto text = "jindou-node: " + to_string(ok.error()) + "\n";
-    std::fputs(configs::as_errors(text).c_str(), stderr);
-    return configs::exit_config;
-  }
+  if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok)
+    return reject(to_string(ok.error()));
+  move.accept();
   auto code = node_runner{argc, argv, chosen, signals}.run();
   configs::stop_logging();
   return code;

@@ -140,6 +140,16 @@ result<void> offline_store::visit(replica_store& in, chan_t no,
               done.error());
 }
 
+result<bool> offline_store::has_users_or_channels() {
+  for (auto& [group, x] : replicas_)
+    if (x.mark().next_chan > 1 || x.users().open() > 0)
+      return true;
+  auto stored = db_.number("SELECT EXISTS (SELECT 1 FROM user)");
+  if (!stored)
+    return stored.error();
+  return *stored != 0;
+}
+
 replica_store* offline_store::replica_of(const record::head& x) {
   auto i = replicas_.find(x.group);
   return i != replicas_.end() && i->second.rep() == x.rep ? &i->second

@@ -46,6 +46,9 @@ public:
   /// this is reported to `found` and is not an error.
   result<void> visit(replica_store& in, chan_t no, const channel_fun& f) const;
 
+  /// False if the store has neither a user nor a channel.
+  result<bool> has_users_or_channels();
+
   /// Returns the replica that owns a valid log record, or null if there is
   /// none.
   replica_store* replica_of(const record::head& x);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/server/http_listener.hpp"
+#include "actors/move_state.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/traces.hpp"
@@ -120,6 +121,8 @@ struct http_options : server_options {
   std::string operation_token;
   /// These serve as well; may be null.
   std::shared_ptr<const named_tokens> tokens;
+  /// Says whether the node only receives a move. May be null.
+  std::shared_ptr<const move_state> move;
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;

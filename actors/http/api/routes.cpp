@@ -37,13 +37,6 @@ bool is_demo(const http_request& x) {
          && (x.path == "/demo" || x.path.starts_with("/demo/"));
 }
 
-/// Many a client and proxy ends paths with a slash.
-std::string_view without_last_slash(std::string_view path) {
-  if (path.size() > 1 && path.ends_with('/'))
-    path.remove_suffix(1);
-  return path;
-}
-
 const route* route_of(const http_request& head) {
   auto path = without_last_slash(head.path);
   for (const auto& x : routes())
@@ -129,6 +122,12 @@ private:
     return {std::move(answer), {}, open};
   }
 
+  waiting<http_answer> dispatch(http_handler handler, http_call& call) const {
+    if (options_.move && options_.move->only_receives())
+      return answer_during_move(handler, call);
+    return handler(call);
+  }
+
   /// Its token may have been removed while the body came, or at another node.
   waiting<http_answer> run_named(http_handler handler, http_call& call) const {
     if (!options_.tokens->current())
@@ -136,7 +135,7 @@ private:
         co_return failure(here.error(), options_.node);
     if (options_.tokens->name_of(call.request.token).empty())
       co_return unauthorized(call.request);
-    co_return co_await handler(call);
+    co_return co_await dispatch(handler, call);
   }
 
   waiting<http_answer> run(http_handler handler, const http_request& request,
@@ -146,7 +145,7 @@ private:
     auto named = !caller.empty() && caller != named_tokens::of_file;
     call.caller = std::move(caller);
     try {
-      auto work = named ? run_named(handler, call) : handler(call);
+      auto work = named ? run_named(handler, call) : dispatch(handler, call);
       auto answer = co_await std::move(work);
       log_call(call, answer.status);
       co_return answer;
@@ -168,11 +167,11 @@ private:
 std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
-    for (auto some :
-         {channel_routes(), command_routes(), connection_routes(),
-          conversation_routes(), event_routes(), import_routes(),
-          message_routes(), retention_routes(), search_routes(), state_routes(),
-          system_account_routes(), token_routes(), user_routes()})
+    for (auto some : {channel_routes(), command_routes(), connection_routes(),
+                      conversation_routes(), event_routes(), import_routes(),
+                      message_routes(), move_routes(), retention_routes(),
+                      search_routes(), state_routes(), system_account_routes(),
+                      token_routes(), user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();
@@ -182,6 +181,12 @@ std::span<const route> routes() {
 result<std::unique_ptr<http_listener>, std::string>
 serve_api(const http_options& options) {
   return http_listener::start(options, std::make_unique<api_service>(options));
+}
+
+std::string_view without_last_slash(std::string_view path) {
+  if (path.size() > 1 && path.ends_with('/'))
+    path.remove_suffix(1);
+  return path;
 }
 
 bool same_token(std::string_view given, std::string_view wanted) {

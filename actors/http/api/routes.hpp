@@ -47,6 +47,7 @@ std::span<const route> conversation_routes();
 std::span<const route> event_routes();
 std::span<const route> import_routes();
 std::span<const route> message_routes();
+std::span<const route> move_routes();
 std::span<const route> retention_routes();
 std::span<const route> search_routes();
 std::span<const route> state_routes();
@@ -59,6 +60,12 @@ std::span<const route> routes();
 
 /// Answers all below /demo.
 waiting<http_answer> serve_demo(http_call& call);
+
+/// Runs or rejects a call on a node that only receives a move from WuKongIM v2.
+waiting<http_answer> answer_during_move(http_handler handler, http_call& call);
+
+/// Many a client and proxy ends paths with a slash.
+std::string_view without_last_slash(std::string_view path);
 
 struct conversation_sync_request;
 

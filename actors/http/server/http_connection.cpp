@@ -246,7 +246,9 @@ http_request http_connection::request() const {
   if (head.method() == wire_http::verb::head)
     method = "GET";
   auto [path, query] = split_target(head.target());
-  return {port_, method, path, query, head["token"], {}, shared_.gate};
+  return {
+    port_,         method, path,         query,
+    head["token"], {},     shared_.gate, head[wire_http::field::user_agent]};
 }
 
 /// Of a body in chunks the parser sees to the bound.

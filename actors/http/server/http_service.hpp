@@ -28,6 +28,8 @@ struct http_request {
   std::string_view body;
   /// Lets other threads post tasks to the HTTP thread.
   std::shared_ptr<loop_gate> gate;
+  /// The value of the `User-Agent` header.
+  std::string_view user_agent = {};
 };
 
 /// The response to an HTTP request.

@@ -204,6 +204,8 @@ result<void, start_error> back_end::open(const parts& of) {
       .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
   add_webhook_gauges(*of.stats, health_);
+  if (of.config->node.receive_move)
+    return {};
   if (!all->has(hook::online_status))
     std::remove(session_file_of(of).c_str());
   if (all->empty() && positions->empty())

@@ -54,6 +54,16 @@ std::string token_header(const banner_facts& x) {
            : fmt::format("-H \"token: $(cat {})\" ", x.token_file);
 }
 
+/// Returns the last lines of a node that only receives a move.
+std::string copy_command(const banner_facts& x) {
+  return fmt::format(
+    "Copy the data of WuKongIM v2 with:\n"
+    "  jindou-move --from http://V2:5001 --to http://{}{}{}\n",
+    from_here(x.http),
+    x.token_given || !x.token_file.empty() ? " --to-token-file " : "",
+    x.token_given ? "FILE" : x.token_file);
+}
+
 } // namespace
 
 std::string with_port(const std::string& addr, std::uint16_t port) {
@@ -83,7 +93,9 @@ std::string banner(const banner_facts& x) {
   res += fmt::format("jindou {} is {} ({:.0f} ms), data in {}\n", x.version,
                      x.member.empty() ? "ready" : x.member, x.start_ms,
                      x.data_dir);
-  res += fmt::format("  clients   tcp {}   ws {}\n", x.tcp, x.ws);
+  res
+    += fmt::format("  clients   tcp {}   ws {}\n",
+                   x.tcp.empty() ? "off" : x.tcp, x.ws.empty() ? "off" : x.ws);
   if (!x.tls.empty())
     res += fmt::format("  over TLS  tls {}\n", x.tls);
   if (!x.wss.empty())
@@ -93,6 +105,8 @@ std::string banner(const banner_facts& x) {
   if (x.demo)
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
   res += look_inside(x);
+  if (x.receives_move)
+    return res + copy_command(x);
   res += "A first message, from another terminal:\n";
   for (auto* uid : {"alice", "bob"})
     res

@@ -36,6 +36,8 @@ struct banner_facts {
   std::string secret_dir;
   /// "node 2 of cluster east"; empty on a node alone.
   std::string member;
+  /// The option `node.receive-move`.
+  bool receives_move = false;
 };
 
 /// Returns where a listener is, whose port may have been chosen by the system.

@@ -149,7 +149,11 @@ actors::http::node_functions node::impl::node_functions_of() {
   };
   x.slots = replicas_->slots();
   x.online = online_;
-  x.ready = [this] { return not_ready(); };
+  // systemd does not get the reason of a move, or it would wait for its end.
+  x.ready = [this] {
+    auto why = not_ready();
+    return why.empty() ? move_->not_ready() : why;
+  };
   x.healthy = [this] {
     return stopping_ ? std::string{"stopping"}
                      : replicas_->condition().broken();
@@ -196,7 +200,9 @@ actors::http::http_options node::impl::http_options_of() {
   x.manager_token = token_;
   x.operation_token = operation_token_;
   x.tokens = tokens_;
-  x.addresses = addresses();
+  x.move = move_;
+  if (!config_->node.receive_move)
+    x.addresses = addresses();
   if (config_->demo.on)
     x.demo_folder = find_demo();
   x.counters = stats_;

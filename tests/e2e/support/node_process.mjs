@@ -85,7 +85,8 @@ export class NodeProcess {
     this.banner = undefined;
     this.child.stdout.on('data', (bytes) => {
       text += bytes;
-      const banner = text.match(/^jindou \d[^]*?send --addr.*\n/gm)?.at(-1);
+      const banner = text
+        .match(/^jindou \d[^]*?(send --addr|jindou-move --from).*\n/gm)?.at(-1);
       if (!banner)
         return;
       text = text.slice(text.lastIndexOf(banner) + banner.length);

@@ -1,0 +1,111 @@
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/move_state.hpp"
+#include "messages/raft/cluster.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+
+// The endpoint that completes a move from WuKongIM v2, and the rules for all
+// other endpoints until then.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The POST calls that do not change the data of a move. Any other POST call
+/// counts as a write, so a new endpoint cannot spoil a move by mistake.
+constexpr auto keep_moved_data = std::to_array<std::string_view>(
+  {"/backup", "/channel/messagesync", "/conversation/channels",
+   "/conversation/sync", "/conversation/syncByChannels", "/import/complete",
+   "/import/state", "/message", "/message/eventsync", "/message/sync",
+   "/messages", "/retention/get", "/tokens/remove", "/tokens/set",
+   "/user/onlinestatus"});
+
+bool writes_moved_data(std::string_view method, std::string_view path) {
+  return method == "POST"
+         && std::ranges::find(keep_moved_data, path) == keep_moved_data.end();
+}
+
+/// jindou-move sets tokens and lists with the same calls as a back end, so only
+/// the caller's name distinguishes them. This prevents mistakes, not attacks.
+bool belongs_to_move(const http_request& x) {
+  return x.path.starts_with("/import/")
+         || x.user_agent.starts_with("jindou-move");
+}
+
+http_answer unavailable_during_move(std::string_view text) {
+  return {503, json_object{}.text("msg", text).number("status", 503).end()};
+}
+
+/// Stores the mark, and waits until it is visible on all nodes.
+waiting<result<void>> store_mark(http_call& call, move_mark x) {
+  reply_ptr<std::vector<command::applied>> answer;
+  auto slots = expect_answer(call, answer);
+  call.options.node.propose_control(
+    command::control_put{std::string{move_mark::name}, x.value()},
+    std::move(answer));
+  co_await slots->wait();
+  if (auto done = first_error(slots->take(0)); !done)
+    co_return done;
+  co_return co_await pass_control_barrier(call, true);
+}
+
+bool is_marked_unfinished(const http_options& of) {
+  return of.move->phase() == move_phase::unfinished
+         && (!of.node.slots
+             || of.node.slots->cache_validity->has_read_lease(0));
+}
+
+/// Marks the move as unfinished before the handler writes, so that no store
+/// holds a part of a run together with the mark of an earlier run.
+waiting<http_answer> write_after_mark(http_handler handler, http_call& call) {
+  const auto& node = call.options.node;
+  // The mark would stop the members that serve these clients.
+  if (!node.online.page_of_others({}, 1).empty())
+    co_return failure("clients are connected to other members of this "
+                      "cluster, so it cannot receive a move");
+  const move_mark unfinished{move_phase::unfinished};
+  if (auto done = co_await store_mark(call, unfinished); !done)
+    co_return failure(done.error(), node);
+  call.renew_deadline();
+  co_return co_await handler(call);
+}
+
+std::monostate parse_any_object(json_fields&) {
+  return {};
+}
+
+auto complete_move(http_call& call, std::monostate) {
+  call.order = "mark the move as complete";
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  return store_mark(call,
+                    {move_phase::complete, now / std::chrono::milliseconds{1}});
+}
+
+} // namespace
+
+waiting<http_answer> answer_during_move(http_handler handler, http_call& call) {
+  auto path = without_last_slash(call.request.path);
+  auto writes = writes_moved_data(call.request.method, path);
+  if (path.starts_with("/route") || (writes && !belongs_to_move(call.request)))
+    return ready_answer(unavailable_during_move(
+      "this node only receives a move from WuKongIM v2. It serves clients and "
+      "back ends when `jindou-move --final` has succeeded and it runs without "
+      "node.receive-move"));
+  if (writes && !is_marked_unfinished(call.options))
+    return write_after_mark(handler, call);
+  return handler(call);
+}
+
+std::span<const route> move_routes() {
+  static constexpr route rows[]{
+    {"POST", "/import/complete",
+     steps<parse_any_object, complete_move, ok_json>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
