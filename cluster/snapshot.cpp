@@ -95,9 +95,12 @@ raft_snapshot::member status_of(const roster& all, listed_member x,
     x.data_uuid = own ? all.options.data_uuid : p->data_uuid;
   auto votes_in = all.votes_in(x.node());
   if (own)
-    return {std::move(x), true, true, votes_in, own_copy};
-  return {std::move(x), p->heartbeats.alive(), p->upgraded, votes_in,
-          p->status.copy};
+    return {std::move(x), true, true, votes_in, own_copy, {}, all.hears()};
+  // A member that is being removed also declines to lead, but it keeps voting.
+  auto unfit = p->last.unfit && x.state != member_state::leaving;
+  return {
+    std::move(x), p->heartbeats.alive(), p->upgraded, votes_in, p->status.copy,
+    {},           p->last.hears,         unfit};
 }
 
 raft_snapshot::peer status_of(const roster& all, const hosted_replica& x,

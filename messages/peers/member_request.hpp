@@ -35,7 +35,8 @@ struct member_request {
 };
 
 /// Returns the reason why stopping `node` would leave a Raft group without a
-/// majority of voters that are up to date. Returns "" if the node can stop.
+/// majority of voters that are up to date, are not stopping themselves, and are
+/// linked to each other. Returns "" if the node can stop.
 std::string why_not_stop(const raft_snapshot& cluster, node_id node);
 
 } // namespace jindou

@@ -91,6 +91,11 @@ struct raft_snapshot {
     /// What the addition, replacement or removal of the member is waiting for.
     /// It is empty if nothing blocks it.
     std::string blocked = {};
+    /// The number of other members that respond to it.
+    std::uint8_t hears = 0;
+    /// True for a peer that declines to lead, because it is stopping or has a
+    /// problem with its disk or its clock.
+    bool unfit = false;
   };
 
   /// Counters for all groups together, since the start of the node.

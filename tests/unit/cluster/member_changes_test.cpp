@@ -296,6 +296,32 @@ TEST_F(member_changes_test, counts_a_member_that_is_behind_as_missing) {
   EXPECT_NE(why_not_stop(world[1].host->snapshot(), 2), "");
 }
 
+// A member that restarts at a new address is in this state until the other
+// members resolve its name again.
+TEST_F(member_changes_test, keeps_the_only_member_that_reaches_both_others) {
+  world.link(2, 3, false);
+  world.run(20'000);
+  ASSERT_EQ(world.leaders(), "111");
+  EXPECT_EQ(why_not_stop(world[1].host->snapshot(), 1),
+            "3 of 3 Raft groups would have no majority without node 1. Some "
+            "links between the other members are down");
+  EXPECT_EQ(why_not_stop(world[1].host->snapshot(), 2), "");
+  EXPECT_EQ(why_not_stop(world[3].host->snapshot(), 2), "");
+  world.link(2, 3, true);
+  world.run(20'000);
+  EXPECT_EQ(why_not_stop(world[1].host->snapshot(), 1), "");
+}
+
+// A stopping member still votes for some seconds, while it closes its clients.
+TEST_F(member_changes_test, does_not_count_on_a_member_that_is_stopping) {
+  world.hand_over(3);
+  world.run(2'000);
+  EXPECT_EQ(why_not_stop(world[1].host->snapshot(), 1),
+            "3 of 3 Raft groups would have no majority without node 1. Node 3 "
+            "is stopping, or has a disk or clock problem");
+  EXPECT_EQ(why_not_stop(world[1].host->snapshot(), 3), "");
+}
+
 // -- snapshots ----------------------------------------------------------------
 
 TEST_F(member_changes_test,

@@ -18,6 +18,7 @@ inline raft_snapshot fake_cluster(node_id size = 3) {
       group.peers.push_back({node, 0, 0, 0, true});
     auto port = static_cast<std::uint16_t>(5400 + node);
     res.members.push_back({{{node, "127.0.0.1", port}}, true, true, 2});
+    res.members.back().hears = static_cast<std::uint8_t>(size - 1);
   }
   res.groups = {group, group};
   res.groups[1].id = 1;
