@@ -1,7 +1,8 @@
 // Starts nodes beside the data of WuKongIM v2, before, during and after a move.
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync,
-  utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync,
+  symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, it } from 'node:test';
 
@@ -112,6 +113,14 @@ describe('beside the data of v2', { concurrency: 3 }, () => {
     node.dataFolder = join(root, 'jindou');
     await run(node);
     await becomes(node, '200');
+  });
+
+  it("the compatibility mode finds the data in v2's dataDir", async (t) => {
+    const node = besideV2(t);
+    node.dataFolder = mkdtempSync(join(tmpdir(), 'jindou-e2e-'));
+    const config = join(node.root, 'wk.yaml');
+    writeFileSync(config, `dataDir: ${node.root}/data\n`);
+    await refused(node, notMoved, '--wukongim', `--config=${config}`);
   });
 
   it('a receiving node serves nobody until the move is complete', async (t) => {
