@@ -88,7 +88,7 @@ docs: ## regenerates configs/node.conf and the generated reference pages
 format: ## clang-format over all sources
 	@scripts/format.sh
 
-lint: ## clang-tidy, ESLint and shellcheck over new files; all compile alone
+lint: ## clang-tidy, ESLint, flake8, shellcheck over new files; all compile alone
 	@scripts/lint.sh
 
 clean:

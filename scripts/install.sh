@@ -7,7 +7,7 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost1.81-dev
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
-test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3"
+test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3 python3-grpcio"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
@@ -17,7 +17,7 @@ declare -A more_packages=(
   [profile]=valgrind              # instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
   [python]=python3-venv           # api-fuzz.sh
-  [lint]="clang-tidy-22 shellcheck" # lint.sh
+  [lint]="clang-tidy-22 shellcheck flake8" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
 )

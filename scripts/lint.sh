@@ -1,9 +1,9 @@
 #!/bin/bash
 # Checks the files that came after the first release: clang-tidy for C++, ESLint
-# for JavaScript, shellcheck for scripts. Older ones stay as they are, under new
-# names, too. A C++ source takes some 8 s of a core, so those found good are
-# noted by their content in scripts/linted: commit it with them. Of the older
-# sources it checks that each compiles alone, which batches do not show.
+# for JavaScript, flake8 for Python, shellcheck for scripts. Older ones stay as
+# they are, under new names, too. A C++ source takes some 8 s of a core, so those
+# found good are noted by their content in scripts/linted: commit it with them. Of
+# the older sources it checks that each compiles alone, which batches do not show.
 # usage: scripts/lint.sh [--new]   (only the new files, for at most ten minutes)
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -111,6 +111,10 @@ lint_js() {
     xargs -r -d '\n' "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
 }
 
+lint_python() {
+  { grep -E '\.py$' "$1" || true; } | xargs -r -d '\n' flake8 --max-line-length 100
+}
+
 lint_scripts() {
   while read -r file; do
     if [ -f "$file" ] && head -n 1 "$file" | grep -qaE '^#!.*[/ ](ba|da)?sh\b'; then
@@ -130,6 +134,7 @@ main() {
   new_files >"$files"
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
+  lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_older_sources "$files" || code=1
   rm -f "$files"
