@@ -17,7 +17,7 @@ const message = (text, more) => ({ header: header({ red_dot: 1 }), setting: 0,
 const command = (text, to, no_persist = 0) => message(text,
   { header: header({ sync_once: 1, no_persist }), setting: 64, ...to });
 
-test('TangSengDaoDao, set up as docs/back-end/webhooks.md says', async (t) => {
+test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
   const back = await BackEnd.start(t);
   back.answer = (x) => x.url === '/v1/datasource' ? ['u_10000'] : { status: 200 };
   const node = await nodeFor(t, [...back.options,

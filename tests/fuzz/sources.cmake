@@ -2,6 +2,7 @@
 set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
+    grpc_responses
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     member_records presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
@@ -13,7 +14,7 @@ endforeach()
 # Sources of the rooms that decode: no actor, no socket.
 set(decoders
     actors/http/webhooks/client/http_request.cpp actors/http/webhooks/client/url.cpp
-    actors/http/webhooks/verdicts.cpp
+    actors/http/webhooks/client/grpc_call.cpp actors/http/webhooks/verdicts.cpp
     actors/net/address_list.cpp actors/net/forwarded_client.cpp
     actors/channel/push_codec.cpp actors/gateway/inbox.cpp
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp

@@ -41,6 +41,7 @@ extern const target http_query;
 extern const target addresses;
 extern const target forwarded;
 extern const target webhook_answers;
+extern const target grpc_responses;
 extern const target config;
 extern const target wk_yaml;
 extern const target raft_records;

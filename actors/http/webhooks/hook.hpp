@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-/// The HTTP requests that a node sends to its back end: event notifications and
+/// The requests that a node sends to its back end: event notifications and
 /// queries.
 namespace jindou::actors::webhooks {
 
@@ -40,7 +40,8 @@ constexpr std::string_view name_of(hook x) {
 
 /// The result of a request to the back end.
 struct response {
-  /// The HTTP status, or 0 if no response was received.
+  /// The HTTP status, or 0 if no response was received. The result of a gRPC
+  /// call has the HTTP status with the same meaning.
   unsigned status = 0;
   std::string body = {};
   /// The reason why no response was received, or why a redirect was not
@@ -51,6 +52,8 @@ struct response {
   bool crowded = false;
   /// The absolute URL that a redirect names. It can contain secrets.
   std::string location = {};
+  /// Describes the result of a failed gRPC call that `status` stands for.
+  std::string grpc_result = {};
 
   /// True if the back end accepted the request, which any 2xx status means.
   bool taken() const {
@@ -60,6 +63,19 @@ struct response {
   /// True if the status is that of a redirect.
   bool redirects() const {
     return status / 100 == 3;
+  }
+
+  /// True if a smaller request may succeed.
+  bool too_large() const {
+    return status == 413;
+  }
+
+  /// Names the result of a failed request for the log and the shell.
+  std::string summary() const {
+    if (status == 0)
+      return failure;
+    return grpc_result.empty() ? "status " + std::to_string(status)
+                               : grpc_result;
   }
 };
 

@@ -10,10 +10,9 @@ namespace jindou::actors::webhooks {
 namespace {
 
 std::string failure_text(const response& x) {
-  if (x.status == 0)
-    return x.failure;
-  return "status " + std::to_string(x.status) + ", "
-         + (x.failure.empty() ? "not 2xx" : x.failure);
+  if (x.status == 0 || !x.grpc_result.empty())
+    return x.summary();
+  return x.summary() + ", " + (x.failure.empty() ? "not 2xx" : x.failure);
 }
 
 } // namespace

@@ -236,7 +236,7 @@ void offline_feed::on_subscribers(const report_ptr& x,
   auto owner = list_owner_of(x->channel);
   auto known = history_.delivery_of(x->in->group, x->index);
   auto when = known.value_or(0);
-  if (!known && x->pause.failures() == 0)
+  if (!known && x->pause.failures() == 0 && !x->split.active())
     services_.stats->add(counter::webhook_offline_inexact);
   auto changed = history_.changed_since(owner, when);
   std::vector<std::string_view> uids;
@@ -265,6 +265,7 @@ void offline_feed::prepare(const report_ptr& x,
   if (uids.empty())
     return finish(*x);
   std::erase(uids, x->from_uid);
+  x->split.select(uids);
   auto body = std::make_shared<std::string>(offline_body(
     x->json, uids, services_.config->channel.subscriber_compress_of_count,
     services_.node));
@@ -285,15 +286,25 @@ void offline_feed::prepare(const report_ptr& x,
 }
 
 void offline_feed::post(const report_ptr& x, std::string body) {
-  services_.post(hook::offline, std::move(body), [this, x](const response& r) {
+  auto done = [this, x, bytes = body.size()](const response& answer) {
     --in_flight_;
-    if (!r.taken())
-      return on_failure(x, r.status);
-    pause_ = {};
-    services_.stats->add(counter::webhook_reports);
-    finish(*x);
-  });
+    on_response(x, answer, bytes);
+  };
+  services_.post(hook::offline, std::move(body), std::move(done));
   ++in_flight_;
+}
+
+void offline_feed::on_response(const report_ptr& x, const response& answer,
+                               std::size_t body_bytes) {
+  if (answer.too_large() && x->split.halve(body_bytes, x->json.size()))
+    return fresh_.push_front(x);
+  if (!answer.taken())
+    return on_failure(x, answer.status);
+  pause_ = {};
+  if (x->split.accept())
+    return fresh_.push_front(x);
+  services_.stats->add(counter::webhook_reports);
+  finish(*x);
 }
 
 /// Schedules a retry of a failed `msg.offline` request or drops it. Any client

@@ -4,6 +4,7 @@
 #include "actors/http/webhooks/presence/delivery_history.hpp"
 #include "actors/http/webhooks/presence/session_ledger.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
+#include "actors/http/webhooks/receiver_split.hpp"
 #include "messages/pools/push.hpp"
 
 #include <deque>
@@ -16,7 +17,7 @@ namespace jindou::actors::webhooks {
 /// Several requests run in parallel. A failed report waits in memory while
 /// later ones are sent. The saved log position does not pass its message until
 /// the back end accepts the report, the report expires or the message is
-/// removed.
+/// removed. A report that is too large is divided by its receivers.
 class offline_feed final : public feed {
 public:
   /// The memory limit for pending `msg.offline` requests. It applies separately
@@ -74,6 +75,7 @@ private:
     std::shared_ptr<window> in;
     record::log_index index = 0;
     backoff pause;
+    receiver_split split;
   };
   using report_ptr = std::shared_ptr<report>;
 
@@ -91,6 +93,8 @@ private:
   void prepare(const report_ptr& x, std::vector<std::string_view> uids,
                delivery_history::moment when);
   void post(const report_ptr& x, std::string body);
+  void on_response(const report_ptr& x, const response& answer,
+                   std::size_t body_bytes);
   void on_failure(const report_ptr& x, unsigned status);
   void finish(const report& x);
   bool note_loss(window& x) const;

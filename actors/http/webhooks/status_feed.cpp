@@ -6,6 +6,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <iterator>
 #include <utility>
 
@@ -84,7 +85,10 @@ void status_feed::send_due(bool stopping, std::int64_t now_ms) {
   while (!fresh_.empty() && in_flight_ < status_requests_max
          && (stopping || now_ms >= next_push_ms_)) {
     auto entries = take_fresh();
-    if (entries.size() < batch_max)
+    // Only a full request is followed by another one at once. One that `post`
+    // must shorten may consist of the same failed entries again.
+    if (entries.size() < request_size_.value(batch_max)
+        || entries.size() > request_size_.value(SIZE_MAX))
       next_push_ms_
         = now_ms
           + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
@@ -99,13 +103,21 @@ void status_feed::send_due(bool stopping, std::int64_t now_ms) {
 status_feed::batch status_feed::take_fresh() {
   batch res;
   batch held;
-  for (; !fresh_.empty() && res.size() < batch_max; fresh_.pop_front()) {
+  auto size = request_size_.value(batch_max);
+  for (; !fresh_.empty() && res.size() < size; fresh_.pop_front()) {
     auto& to = posted_.contains(fresh_.front().uid) ? held : res;
     take_failed(fresh_.front().uid, to);
     to.push_back(std::move(fresh_.front()));
   }
-  std::move(held.rbegin(), held.rend(), std::front_inserter(fresh_));
+  put_back(held, 0);
   return res;
+}
+
+/// Moves all but the first `kept` entries to the front of the queue. They are
+/// older than the queued entries of their users, so the order is kept.
+void status_feed::put_back(batch& entries, std::size_t kept) {
+  for (; entries.size() > kept; entries.pop_back())
+    fresh_.push_front(std::move(entries.back()));
 }
 
 void status_feed::take_failed(const std::string& uid, batch& to) {
@@ -115,7 +127,7 @@ void status_feed::take_failed(const std::string& uid, batch& to) {
 
 void status_feed::retry() {
   batch entries;
-  while (!failed_.empty() && entries.size() < batch_max) {
+  while (!failed_.empty() && entries.size() < request_size_.value(batch_max)) {
     auto next = failed_.upper_bound(last_retried_);
     last_retried_ = (next == failed_.end() ? failed_.begin() : next)->first;
     take_failed(last_retried_, entries);
@@ -124,6 +136,7 @@ void status_feed::retry() {
 }
 
 void status_feed::post(batch entries, bool again) {
+  put_back(entries, request_size_.value(SIZE_MAX));
   journal_.flush(true, services_.steady_ms());
   auto body = http::json_array(
     entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
@@ -135,7 +148,7 @@ void status_feed::post(batch entries, bool again) {
           retrying_ = false;
         else
           --in_flight_;
-        on_response(std::move(all), x.taken());
+        on_response(std::move(all), x);
       };
   services_.post(hook::online_status, std::move(body), std::move(done));
   if (again)
@@ -144,15 +157,23 @@ void status_feed::post(batch entries, bool again) {
     ++in_flight_;
 }
 
-void status_feed::on_response(batch entries, bool taken) {
+void status_feed::on_response(batch entries, const response& answer) {
   auto now = services_.steady_ms();
-  if (taken)
-    pause_ = {};
-  else if (pause_.over(now))
-    pause_.fail(now, backoff::of_receiver_ms);
-  for (auto& x : entries) {
+  for (const auto& x : entries)
     posted_.erase(x.uid);
-    if (taken) {
+  if (answer.too_large() && entries.size() > 1) {
+    request_size_.lower((entries.size() + 1) / 2);
+    next_push_ms_ = 0;
+    return put_back(entries, 0);
+  }
+  if (answer.taken()) {
+    pause_ = {};
+    request_size_.accept(entries.size(), batch_max);
+  } else if (pause_.over(now)) {
+    pause_.fail(now, backoff::of_receiver_ms);
+  }
+  for (auto& x : entries) {
+    if (answer.taken()) {
       forget(x, counter::webhook_reports);
       continue;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/backoff.hpp"
+#include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/feed.hpp"
 #include "actors/http/webhooks/presence/session_journal.hpp"
 #include "actors/http/webhooks/presence/status_entries.hpp"
@@ -63,7 +64,8 @@ private:
   void take_failed(const std::string& uid, batch& to);
   void retry();
   void post(batch entries, bool again);
-  void on_response(batch entries, bool taken);
+  void put_back(batch& entries, std::size_t kept);
+  void on_response(batch entries, const response& answer);
   void expire(std::int64_t now_ms);
   void forget(const entry& x, counter as);
   void settle(const entry& x, counter as);
@@ -89,6 +91,8 @@ private:
   std::size_t in_flight_ = 0;
   bool retrying_ = false;
   backoff pause_;
+  /// The number of entries in a request, after one was too large.
+  batch_size request_size_;
   std::int64_t next_push_ms_ = 0;
   std::int64_t next_expiry_ms_ = 0;
 };

@@ -17,7 +17,7 @@ bool has_input(curl_socket_t socket) {
 /// Owns a connection cache of libcurl that holds at most one connection. The
 /// common cache of a multi handle cannot close a chosen connection, and closes
 /// idle ones only when the next request starts. If the server has closed the
-/// kept connection, libcurl sends the request again on a new one.
+/// kept connection, the request is sent again on a new one.
 class curl_connection final : public connection {
 public:
   curl_connection(transfer_runner& runner, host_memory& host,
@@ -34,11 +34,10 @@ public:
 
   void exchange(const http_request& request, response_fun done) override {
     // libcurl 7.88 would take data that has arrived on the idle connection for
-    // the response. A message could then get the verdict of another one.
-    if (!cache_ || has_input(kept_socket_)) {
-      cache_.reset(curl_share_init());
-      curl_share_setopt(cache_.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_CONNECT);
-    }
+    // the response. A message could then get the verdict of another one. In
+    // HTTP/2, such data is normal and cannot belong to the next request.
+    if (!cache_ || (!request.to.grpc && has_input(kept_socket_)))
+      replace_cache();
     request_ = &request;
     done_ = std::move(done);
     may_repeat_ = true;
@@ -55,8 +54,19 @@ public:
   }
 
 private:
+  void replace_cache() {
+    cache_.reset(curl_share_init());
+    curl_share_setopt(cache_.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_CONNECT);
+    kept_socket_ = CURL_SOCKET_BAD;
+  }
+
+  bool on_kept_http2() const {
+    return request_->to.grpc && kept_socket_ != CURL_SOCKET_BAD;
+  }
+
   void start_transfer() {
-    auto* handle = transfer_.emplace(*request_, host_, trust_.get()).handle();
+    transfer_.emplace(*request_, host_, trust_.get(), on_kept_http2());
+    auto* handle = transfer_->handle();
     if (curl_easy_setopt(handle, CURLOPT_SHARE, cache_.get()) != CURLE_OK
         || !runner_.add(*transfer_, [this](CURLcode x) { finish(x); }))
       respond(transfer_->finish(CURLE_FAILED_INIT));
@@ -70,10 +80,14 @@ private:
 
   void finish(CURLcode code) {
     auto res = transfer_->finish(code);
-    if (code != CURLE_COULDNT_CONNECT || !transfer_->has_untried_address()
-        || !std::exchange(may_repeat_, false))
+    auto lost
+      = on_kept_http2() && res.status == 0 && code != CURLE_OPERATION_TIMEDOUT;
+    if (!lost
+        && (code != CURLE_COULDNT_CONNECT || !transfer_->has_untried_address()
+            || !std::exchange(may_repeat_, false)))
       return respond(std::move(res));
     end_transfer();
+    replace_cache();
     start_transfer();
   }
 

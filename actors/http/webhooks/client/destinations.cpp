@@ -1,5 +1,6 @@
 #include "actors/http/webhooks/client/destinations.hpp"
 
+#include "actors/http/webhooks/client/grpc_call.hpp"
 #include "actors/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"
 
@@ -33,7 +34,9 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
 }
 
 std::optional<url> with_event(std::optional<url> x, hook event) {
-  if (x)
+  if (x && x->grpc)
+    x->target = grpc_method;
+  else if (x)
     x->target.append(x->target.find('?') == std::string::npos ? "?" : "&")
       .append("event=")
       .append(name_of(event));
@@ -61,9 +64,10 @@ destinations::of(const option_values& chosen) {
   if (!focus)
     return focus.error();
   std::string wrong;
-  auto read = [&](const std::string& option,
-                  const std::string& text) -> std::optional<url> {
-    auto x = parse_url(text);
+  auto read
+    = [&](const std::string& option, const std::string& text,
+          decltype(&parse_url) parse = parse_url) -> std::optional<url> {
+    auto x = parse(text);
     if (x)
       return *std::move(x);
     if (!text.empty())
@@ -71,7 +75,11 @@ destinations::of(const option_values& chosen) {
     return std::nullopt;
   };
   destinations res;
-  auto events = read("webhook.http-addr", chosen.webhook.http_addr);
+  // As in v2, a gRPC address takes precedence.
+  const auto& grpc = chosen.webhook.grpc_addr;
+  auto events = trimmed(grpc).empty()
+                  ? read("webhook.http-addr", chosen.webhook.http_addr)
+                  : read("webhook.grpc-addr", grpc, parse_grpc_address);
   for (auto x : *focus)
     res.urls[index_of(x)] = with_event(events, x);
   auto agents = read("webhook.agent-http-addr", chosen.webhook.agent_http_addr);
@@ -95,11 +103,15 @@ bool destinations::empty() const {
 
 http_request destinations::request_for(hook which, std::string body,
                                        std::int64_t now) const {
-  http_request res{
-    *urls[index_of(which)], proxy, {"Content-Type: application/json"}};
+  http_request res{*urls[index_of(which)], proxy};
+  if (res.to.grpc)
+    res.headers = {"Content-Type: application/grpc", "TE: trailers"};
+  else
+    res.headers = {"Content-Type: application/json"};
   if (!secret.empty())
     res.headers.push_back(signature_line(secret, std::to_string(now), body));
-  res.body = std::move(body);
+  res.body
+    = res.to.grpc ? grpc_request_body(name_of(which), body) : std::move(body);
   return res;
 }
 

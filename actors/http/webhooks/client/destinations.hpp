@@ -11,8 +11,8 @@ namespace jindou::actors::webhooks {
 /// from the options. Environment variables and responses, such as redirects,
 /// never change them. Pure.
 struct destinations {
-  /// The URL of each hook, indexed by `hook`. The query of an event URL already
-  /// contains the event name.
+  /// The URL of each hook, indexed by `hook`. The query of an HTTP URL for an
+  /// event already contains the event name.
   std::array<std::optional<url>, hook_count> urls;
   std::optional<url> proxy;
   /// The key with which requests are signed. If it is empty, they are not
@@ -29,7 +29,8 @@ struct destinations {
 
   bool empty() const;
 
-  /// Returns the signed request that posts `body` to an enabled hook.
+  /// Returns the signed request that posts `body` to an enabled hook. The
+  /// signature of a gRPC request also covers only `body`.
   /// Units: `now` is in seconds since 1970.
   http_request request_for(hook which, std::string body,
                            std::int64_t now) const;

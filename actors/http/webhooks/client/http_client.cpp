@@ -1,6 +1,7 @@
 #include "actors/http/webhooks/client/http_client.hpp"
 
 #include "actors/http/webhooks/client/curl_connection.hpp"
+#include "actors/http/webhooks/client/grpc_call.hpp"
 #include "actors/steady_ms.hpp"
 
 #include <algorithm>
@@ -45,6 +46,11 @@ void http_client::verify_with(tls_context_ptr trust) {
 void http_client::post(hook which, std::string body, response_fun done) {
   auto request = std::make_shared<http_request>(
     all_.request_for(which, std::move(body), std::time(nullptr)));
+  // The feed sends smaller requests instead. The back end has not failed, so
+  // the health of the hook does not change.
+  if (request->to.grpc && request->body
+      && request->body->size() > grpc_request_bytes_max)
+    return done({.status = 413, .grpc_result = "larger than 4 MiB"});
   auto time = which == hook::veto ? config_->webhook.veto_timeout
                                   : config_->webhook.timeout;
   request->deadline_ms = steady_ms() + whole_ms(time);

@@ -35,13 +35,20 @@ CURLcode use_trust(CURL*, void* context, void* trust) {
 } // namespace
 
 transfer::transfer(const http_request& request, host_memory& host,
-                   SSL_CTX* trust)
-    : host_(host), handle_(curl_easy_init(), curl_easy_cleanup) {
+                   SSL_CTX* trust, bool on_kept_http2)
+    : host_(host),
+      on_kept_http2_(on_kept_http2),
+      handle_(curl_easy_init(), curl_easy_cleanup) {
   choose(CURLOPT_NOSIGNAL, 1L);
   // Without this option, a timeout or a shutdown waits for the name server.
   choose(CURLOPT_QUICK_EXIT, 1L);
   // libcurl also divides this time among the addresses of the host.
-  choose(CURLOPT_TIMEOUT_MS, std::max(request.deadline_ms - steady_ms(), 1L));
+  auto time_ms = std::max(request.deadline_ms - steady_ms(), 1L);
+  choose(CURLOPT_TIMEOUT_MS, time_ms);
+  if (request.to.grpc)
+    choose_grpc(request, time_ms);
+  else
+    choose(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
   choose_message(request);
   choose_route(request);
   if (request.to.tls)
@@ -52,7 +59,7 @@ transfer::transfer(const http_request& request, host_memory& host,
 transfer::~transfer() {
   if (looking_up_)
     host_.on_lookup_abandoned();
-  if (!connected_)
+  if (!connected_ && !on_kept_http2_)
     host_.on_unreachable();
 }
 
@@ -64,7 +71,6 @@ void transfer::append(header_list& to, const std::string& line) {
 }
 
 void transfer::choose_message(const http_request& request) {
-  choose(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
   choose(CURLOPT_USERAGENT, "jindou");
   // An empty value removes a header of libcurl. "Expect: 100-continue" would
   // delay a long body by a round trip, or by a second.
@@ -81,9 +87,26 @@ void transfer::choose_message(const http_request& request) {
   choose(CURLOPT_POSTFIELDS, request.body->data());
 }
 
+/// With "prior knowledge", libcurl 7.88 starts HTTP/2 a second time on a kept
+/// connection, and the request fails. The other setting uses such a connection
+/// as it is. It would speak HTTP/1.1 on a new one, which `on_address` prevents.
+void transfer::choose_grpc(const http_request& request, long time_ms) {
+  grpc_.emplace(request.body ? request.body->size() : 0);
+  choose(CURLOPT_HTTP_VERSION, on_kept_http2_
+                                 ? long{CURL_HTTP_VERSION_2TLS}
+                                 : long{CURL_HTTP_VERSION_2_PRIOR_KNOWLEDGE});
+  // The server gets more time. Its reset would not look like a timeout.
+  append(headers_, "grpc-timeout: " + std::to_string(time_ms + 100) + 'm');
+  choose(CURLOPT_HTTPPROXYTUNNEL, 1L);
+  if (!request.to.socket_path.empty())
+    choose(CURLOPT_UNIX_SOCKET_PATH, request.to.socket_path.c_str());
+}
+
 void transfer::choose_route(const http_request& request) {
+  const auto& to = request.to;
   const auto& proxy = request.proxy;
-  choose(CURLOPT_URL, (request.to.origin() + request.to.target).c_str());
+  auto origin = to.grpc ? "http://" + to.authority() : to.origin();
+  choose(CURLOPT_URL, (origin + to.target).c_str());
   choose(CURLOPT_PROTOCOLS_STR, "http,https");
   choose(CURLOPT_PATH_AS_IS, 1L);
   // A container that restarts often gets another address.
@@ -136,6 +159,8 @@ curl_socket_t transfer::on_address(void* of, curlsocktype, curl_sockaddr* to) {
   self.end_lookup();
   // libcurl also connects again if the server has closed a reused connection.
   self.connected_ = false;
+  if (self.on_kept_http2_)
+    return CURL_SOCKET_BAD;
   const std::string address{reinterpret_cast<const char*>(&to->addr),
                             to->addrlen};
   if (auto failed = std::exchange(self.tried_[to->family], address);
@@ -155,11 +180,14 @@ int transfer::on_connected(void* of, char*, char*, int, int) {
 std::size_t transfer::on_header(char* line, std::size_t, std::size_t size,
                                 void* of) {
   auto& self = *static_cast<transfer*>(of);
+  const std::string_view text{line, size};
+  if (self.grpc_ && self.connected_)
+    self.grpc_->add_header(text);
   self.header_bytes_ += size;
   if (self.header_bytes_ > limits::http_header_bytes_max)
     return 0;
   // The responses of a proxy to CONNECT and 1xx responses also end like this.
-  if (const std::string_view text{line, size}; text == "\r\n" || text == "\n")
+  if (text == "\r\n" || text == "\n")
     self.has_final_header_
       = self.number_of(CURLINFO_RESPONSE_CODE) >= 200 && self.connected_;
   return size;
@@ -184,6 +212,8 @@ response transfer::finish(CURLcode code) {
   if (code == CURLE_OPERATION_TIMEDOUT)
     return {.failure = "no answer in time"};
   end_lookup();
+  if (grpc_)
+    return finish_grpc(*grpc_, code);
   if (!has_final_header_)
     return {.failure = failure_of(code)};
   response res{static_cast<unsigned>(number_of(CURLINFO_RESPONSE_CODE))};
@@ -194,6 +224,25 @@ response transfer::finish(CURLcode code) {
   if (location != nullptr)
     res.location = location;
   return res;
+}
+
+response transfer::finish_grpc(const grpc_response& x, CURLcode code) const {
+  auto status = has_final_header_ ? number_of(CURLINFO_RESPONSE_CODE) : 0;
+  if (auto res = x.result(static_cast<unsigned>(status), body_))
+    return *std::move(res);
+  // If RST_STREAM arrives together with the headers during the upload, libcurl
+  // 7.88 discards all headers but this one.
+  curl_header* ignored = nullptr;
+  auto found
+    = curl_easy_header(handle_.get(), ":status", 0, CURLH_PSEUDO, 0, &ignored);
+  if (found == CURLHE_OK && !has_final_header_)
+    return x.result_of_early_end();
+  if (!connected_)
+    return {.failure = failure_of(code)};
+  if (has_final_header_)
+    return {.failure = "the response ended without a gRPC status"};
+  return {.failure = "the server closed the connection, or is no gRPC server "
+                     "without TLS. For an HTTP server, use webhook.http-addr"};
 }
 
 /// The detailed error texts of libcurl are not used, because they can quote the

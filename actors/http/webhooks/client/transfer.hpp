@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/webhooks/client/grpc_call.hpp"
 #include "actors/http/webhooks/client/host_memory.hpp"
 #include "actors/http/webhooks/client/http_request.hpp"
 #include "actors/net/tls_context.hpp"
@@ -20,8 +21,10 @@ public:
   static constexpr std::size_t body_bytes_max = 4 << 20;
 
   /// HTTPS requires `trust`, which holds the CA certificates. The arguments
-  /// must outlive the transfer.
-  transfer(const http_request& request, host_memory& host, SSL_CTX* trust);
+  /// must outlive the transfer. A gRPC request with `on_kept_http2` can use
+  /// only the connection of an earlier one, and fails if that is closed.
+  transfer(const http_request& request, host_memory& host, SSL_CTX* trust,
+           bool on_kept_http2 = false);
   transfer(const transfer&) = delete;
   ~transfer();
 
@@ -53,10 +56,12 @@ private:
 
   void append(header_list& to, const std::string& line);
   void choose_message(const http_request& request);
+  void choose_grpc(const http_request& request, long time_ms);
   void choose_route(const http_request& request);
   void choose_tls(SSL_CTX* trust);
   void choose_callbacks();
   long number_of(CURLINFO which) const;
+  response finish_grpc(const grpc_response& x, CURLcode code) const;
   std::string failure_of(CURLcode code) const;
   void end_lookup();
 
@@ -73,7 +78,10 @@ private:
   /// concurrently, and the addresses of one family in turn.
   std::map<int, std::string> tried_;
   std::string body_;
+  /// It has a value if this is a gRPC request.
+  std::optional<grpc_response> grpc_;
   std::size_t header_bytes_ = 0;
+  bool on_kept_http2_;
   bool usable_ = true;
   bool looking_up_ = false;
   bool skipped_ = false;

@@ -1,7 +1,10 @@
 #include "actors/http/webhooks/client/url.hpp"
 
+#include "actors/net/trimmed.hpp"
+
 #include <algorithm>
 #include <charconv>
+#include <sys/un.h>
 
 namespace jindou::actors::webhooks {
 
@@ -43,6 +46,17 @@ bool read_authority(std::string_view text, url& to) {
          && to.host.find_first_of(ipv6 ? "[]" : "[]:") == text.npos;
 }
 
+bool remove_prefix(std::string_view& text, std::string_view prefix) {
+  if (!text.starts_with(prefix))
+    return false;
+  text.remove_prefix(prefix.size());
+  return true;
+}
+
+bool needs_escapes(std::string_view text) {
+  return std::ranges::any_of(text, [](char c) { return c <= ' ' || c > '~'; });
+}
+
 } // namespace
 
 std::string url::authority() const {
@@ -51,11 +65,14 @@ std::string url::authority() const {
 }
 
 std::string url::origin() const {
+  if (grpc)
+    return socket_path.empty() ? "grpc://" + authority()
+                               : "unix:" + socket_path;
   return (tls ? "https://" : "http://") + authority();
 }
 
 result<url, std::string_view> parse_url(std::string_view text) {
-  if (std::ranges::any_of(text, [](char c) { return c <= ' ' || c > '~'; }))
+  if (needs_escapes(text))
     return "contains a space or another character that must be escaped"sv;
   url res;
   res.tls = text.starts_with("https://");
@@ -72,6 +89,29 @@ result<url, std::string_view> parse_url(std::string_view text) {
   }
   if (!read_authority(authority, res))
     return "must have a host, and any port must be from 1 to 65535"sv;
+  return res;
+}
+
+result<url, std::string_view> parse_grpc_address(std::string_view text) {
+  constexpr auto wrong = "must be host:port or unix:path, without http://"sv;
+  text = trimmed(text);
+  if (needs_escapes(text))
+    return wrong;
+  url res{false, "localhost", 80, "/", {}, true};
+  if (remove_prefix(text, "unix://") || remove_prefix(text, "unix:")) {
+    if (text.empty() || text.size() >= sizeof(sockaddr_un::sun_path))
+      return "must have a socket path of 1 to 107 bytes"sv;
+    res.socket_path = text;
+    return res;
+  }
+  // In `dns:6979`, the first word is a host name.
+  if (!remove_prefix(text, "passthrough:///") && !remove_prefix(text, "dns:///")
+      && std::ranges::count(text, ':') > 1)
+    remove_prefix(text, "dns:");
+  auto address = (text.starts_with(':') ? res.host : "") + std::string{text};
+  if (text.find_first_of("/?#@") != text.npos || text.find(':') == text.npos
+      || text.ends_with(']') || !read_authority(address, res))
+    return wrong;
   return res;
 }
 

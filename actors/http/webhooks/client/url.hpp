@@ -18,6 +18,10 @@ struct url {
   std::string target;
   /// The percent-decoded `user:password`, or empty if the URL has none.
   std::string credentials;
+  /// True if this is a gRPC server. It has neither TLS nor credentials.
+  bool grpc = false;
+  /// The Unix socket to which requests go instead of `host`, or empty.
+  std::string socket_path = {};
 
   /// Returns `host:port`.
   std::string authority() const;
@@ -32,5 +36,11 @@ struct url {
 /// Errors: a description of the problem. It never quotes `text`, which may
 /// contain secrets.
 result<url, std::string_view> parse_url(std::string_view text);
+
+/// Parses the address of a gRPC server, in the forms that the gRPC client of Go
+/// takes: `[dns:///|passthrough:///][host]:port` or `unix:[//]path`. The target
+/// of the result is `/`.
+/// Errors: as for `parse_url`.
+result<url, std::string_view> parse_grpc_address(std::string_view text);
 
 } // namespace jindou::actors::webhooks

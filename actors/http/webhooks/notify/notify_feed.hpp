@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/log_positions.hpp"
-#include "actors/http/webhooks/notify/batch_size.hpp"
 #include "actors/http/webhooks/notify/skipped_list.hpp"
 
 #include <optional>

@@ -180,9 +180,7 @@ void notify_feed::block(const logged_message& x, const response& answer) {
     held.logged = true;
     log().warn("[webhook-rejected] the back end did not accept {} of {}: {}. "
                "Later messages of this channel wait for it.",
-               name_of(which_), describe(x),
-               answer.status == 0 ? answer.failure
-                                  : "status " + std::to_string(answer.status));
+               name_of(which_), describe(x), answer.summary());
   }
   // Only retries skip, because their pauses limit what an outage can cost.
   if (page_->read_for == purpose::retry && state.is_final(at))

@@ -236,9 +236,7 @@ void skipped_list::post(const skipped_message& x,
       return note("sent", true);
     }
     job_->halted = is_outage(answer);
-    note(answer.status == 0 ? answer.failure
-                            : "status " + std::to_string(answer.status),
-         false);
+    note(answer.summary(), false);
   };
   services_.post(notify_hook_of(x.channel, *services_.config),
                  '[' + http::message_json(x.channel, found->messages[0]) + ']',

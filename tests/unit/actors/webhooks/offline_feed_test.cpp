@@ -99,6 +99,37 @@ TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   EXPECT_EQ(receivers_of({person, "ann@ben"}), texts{"no report"});
 }
 
+TEST_F(offline_feed_test, divides_receivers_that_do_not_fit_into_a_request) {
+  for (int i = 0; i < 1'000; ++i)
+    subscribers["team"].insert(std::to_string(i));
+  // The requests with this uid fail after others have been accepted.
+  subscribers["team"].insert("bad");
+  body_bytes_max = 2'000;
+  deliver("m", team);
+  pass(2'000);
+  EXPECT_GT(taken.size(), 1U);
+  EXPECT_EQ(count(counter::webhook_reports), 0U);
+  status_of_bad = 200;
+  pass(5'000);
+  std::multiset<std::string> named;
+  for (const auto& x : taken)
+    for (const auto& uid : x["to_uids"])
+      named.insert(uid.get<std::string>());
+  EXPECT_TRUE(std::ranges::equal(named, subscribers["team"]));
+  EXPECT_EQ(count(counter::webhook_reports), 1U);
+}
+
+TEST_F(offline_feed_test, does_not_repeat_a_large_message_for_each_receiver) {
+  for (int i = 0; i < 1'000; ++i)
+    subscribers["team"].insert(std::to_string(i));
+  const std::string payload(75'000, 'x');
+  body_bytes_max = 101'000;
+  deliver("m", team).stored.body.payload = payload;
+  pass(1'000);
+  EXPECT_TRUE(taken.empty());
+  EXPECT_EQ(tested->backlog().lag_ms, 1'000);
+}
+
 TEST_F(offline_feed_test, reads_a_list_in_pages_and_once_until_it_changes) {
   for (std::size_t i = 0; i <= receiver_lists::page_size; ++i)
     subscribers["g"].insert(std::to_string(i));

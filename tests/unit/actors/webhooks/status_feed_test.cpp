@@ -54,6 +54,41 @@ TEST_F(status_feed_test, never_reports_a_login_after_its_logout) {
   EXPECT_EQ(delivered(), (texts{"a-2-1-7-1-2", "a-2-0-7-0-1"}));
 }
 
+TEST_F(status_feed_test, divides_a_list_that_is_too_large_and_keeps_the_order) {
+  // The failed entries of one user are otherwise always sent together.
+  status = 503;
+  texts expected;
+  expected.reserve(200);
+  for (int i = 0; i < 200; ++i) {
+    change("a", i % 3 == 0);
+    expected.emplace_back(i % 3 == 0 ? "a-2-1-7-1-2" : "a-2-0-7-0-1");
+  }
+  pass(2'000);
+  status = 200;
+  body_bytes_max = 500;
+  pass(10'000);
+  EXPECT_EQ(delivered(), expected);
+  // The first round tries a larger size once.
+  for (const auto online : {true, false}) {
+    requests = 0;
+    for (int i = 0; i < 50; ++i)
+      change(std::to_string(i), online);
+    pass(1'000);
+  }
+  EXPECT_EQ(delivered().size(), 300U);
+  EXPECT_EQ(requests, 2U) << "The size that worked is remembered.";
+}
+
+TEST_F(status_feed_test, pauses_between_retries_of_entries_that_never_fit) {
+  body_bytes_max = 1;
+  for (int i = 0; i < 100; ++i)
+    change(std::to_string(i % 10), true);
+  pass(10'000);
+  EXPECT_LT(requests, 500U);
+  pass(400'000);
+  EXPECT_EQ(count(counter::webhook_status_dropped), 100U);
+}
+
 TEST_F(status_feed_test, gives_up_after_five_minutes) {
   change("bad", true);
   pass(300'000);

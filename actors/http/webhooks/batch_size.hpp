@@ -6,7 +6,7 @@
 
 namespace jindou::actors::webhooks {
 
-/// Remembers how many messages the back end accepts in one request. The limit
+/// Remembers how many items the back end accepts in one request. The limit
 /// of a back end is usually in bytes or seconds, so a larger size is tried
 /// again from time to time. Pure.
 class batch_size {
@@ -16,7 +16,7 @@ public:
     return limit_ == 0 ? configured : std::min(limit_, configured);
   }
 
-  /// Records that requests of `size` messages worked and larger ones failed.
+  /// Records that requests of `size` items worked and larger ones failed.
   void lower(std::size_t size) {
     limit_ = size;
     wait_ = std::exchange(raised_, false) ? std::min(wait_ * 4, wait_max)
@@ -24,7 +24,7 @@ public:
     left_ = wait_;
   }
 
-  /// Records that the back end accepted a request with `size` messages.
+  /// Records that the back end accepted a request with `size` items.
   void accept(std::size_t size, std::size_t configured) {
     if (limit_ == 0 || size < limit_)
       return;
