@@ -156,18 +156,6 @@ verdict check_section(const option_sections::message_retry& x) {
   return {};
 }
 
-verdict check_section(const option_sections::webhook& x) {
-  // The message leaves the value out, because a wrong one may be a URL with a
-  // password.
-  if (!x.grpc_addr.empty()
-      && (x.grpc_addr.find_first_of(", ") != std::string::npos
-          || !peer::parse_members("1@" + x.grpc_addr)))
-    return about("webhook.grpc-addr",
-                 "must be host:port ([ip]:port for IPv6), without a scheme, a "
-                 "user or a path");
-  return {};
-}
-
 verdict check_section(const option_sections::storage& x) {
   if ((x.dedupe_records & (x.dedupe_records - 1)) != 0)
     return about("storage.dedupe-records", "must be a power of two");
@@ -240,8 +228,8 @@ result<void, config_error> validate(const options& x) {
        {check_section(x.node), check_section(x.cluster, x.node.id),
         check_section(x.gateway), check_section(x.http),
         check_section(x.monitor), check_section(x.inspection),
-        check_section(x.message_retry), check_section(x.webhook),
-        check_section(x.storage), check_section(x.backup)})
+        check_section(x.message_retry), check_section(x.storage),
+        check_section(x.backup)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -18,16 +18,6 @@ std::string listen_address(const std::string& text) {
   return x.starts_with(':') ? "0.0.0.0" + x : x;
 }
 
-/// Converts a gRPC target to `host:port`. For Go, a wildcard host means this
-/// machine.
-std::string grpc_target(const std::string& text) {
-  auto scheme = text.find(":///");
-  auto x = text.substr(scheme == text.npos ? 0 : scheme + 4);
-  if (x.starts_with(':') || x.starts_with("0.0.0.0:"))
-    x.replace(0, x.find(':'), "127.0.0.1");
-  return x;
-}
-
 std::string level_of_mode(const std::string& x) {
   return x == "debug" ? x : "info";
 }
@@ -80,7 +70,7 @@ constexpr counterpart all_counterparts[]{
   {"messageRetry.scanInterval", type::duration, "message-retry.scan-interval"},
   {"messageRetry.maxCount", type::number, "message-retry.max-count"},
   {"webhook.httpAddr", type::string, "webhook.http-addr"},
-  {"webhook.grpcAddr", type::string, "webhook.grpc-addr", "", grpc_target},
+  {"webhook.grpcAddr", type::string, "webhook.grpc-addr"},
   {"agent.webhook.httpAddr", type::string, "webhook.agent-http-addr"},
   {"webhook.focusEvents", type::list, "webhook.focus-events"},
   {"webhook.msgNotifyEventPushInterval", type::duration,

@@ -165,8 +165,8 @@ TEST_F(sources_test, hides_secrets_and_loads_none_from_a_dump) {
 TEST_F(sources_test, rejects_wrong_secrets_without_printing_them) {
   for (const auto* flag :
        {"--http.manager-token=s3cret\x01", "--webhook.proxy=http://s3cret\n",
-        "--webhook.grpc-addr=me:s3cret@a:1", "-http.manager-token=s3cret",
-        "--http.manager-tokn=s3cret", "--http.manager-token=<hidden>",
+        "-http.manager-token=s3cret", "--http.manager-tokn=s3cret",
+        "--http.manager-token=<hidden>",
         "--webhook.http-addr=http://<hidden>@a"}) {
     auto done = ended({}, {flag});
     EXPECT_EQ(done.code, exit_usage) << flag;
@@ -227,7 +227,7 @@ TEST_F(wukongim_mode_test, lets_variables_win_unless_they_are_empty) {
   EXPECT_EQ(x.gateway.external_tcp_addr, "c:1");
   EXPECT_EQ(x.gateway.external_ws_addr, "c:2");
   EXPECT_EQ(x.gateway.conn_idle_time, 3min);
-  EXPECT_EQ(x.webhook.grpc_addr, "back:6979");
+  EXPECT_EQ(x.webhook.grpc_addr, "dns:///back:6979");
   EXPECT_EQ(x.datasource.addr, "http://back/v1");
 }
 
