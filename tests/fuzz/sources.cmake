@@ -27,7 +27,7 @@ set(decoders
     actors/http/api/json/message_json.cpp
     actors/http/api/conversations/newest_conversations.cpp
     actors/http/api/json/json_text.cpp
-    actors/http/api/node/connection_list.cpp
+    actors/http/api/node/connection_list.cpp actors/session/session_table.cpp
     actors/http/api/streams/event_requests.cpp
     actors/http/api/json/json_member.cpp
     actors/http/api/import/import_requests.cpp
@@ -68,7 +68,7 @@ list(APPEND decoders
      storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
      storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp
      messages/log/retention.cpp
-     storage/state/formats/erasure_row.cpp
+     storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
      storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/sqlite_pages.cpp
