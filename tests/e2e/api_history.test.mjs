@@ -128,7 +128,9 @@ test('a rejected import names the bad item and changes no channel', async () => 
     [/message_seq/, moved(g, 0, 1)],
     [/message_id/, moved(g, 3, 1, { message_idstr: '1x' })],
     [/timestamp/, moved(g, 3, 1, { timestamp: 0 })],
-    [/too long/, moved(g, 3, 1, { payload: base64('x'.repeat(800_000)) })],
+    [/too long/, moved(g, 3, 1, { payload: base64('x'.repeat(1_048_449)) })],
+    [/payload and the names/, moved(g, 3, 1,
+      { topic: 't'.repeat(500), payload: base64('x'.repeat(1_048_000)) })],
     [/10000 messages/, { ...g, messages: Array(10_001).fill({}) }]])
     await api.refuses(why, '/import/messages',
       { channels: [moved(group('fine'), 1, 1), channel] });

@@ -2,6 +2,7 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/import/import_requests.hpp"
+#include "actors/http/api/import/imported_state.hpp"
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
 #include "actors/http/api/messages/history_page.hpp"
@@ -139,6 +140,21 @@ void check(const command::conversation_put& x) {
   check_command(x);
 }
 
+void check(const command::conversation_drop& x) {
+  check_command(x);
+}
+
+void check(const command::device_put& x) {
+  check_command(x);
+}
+
+void check(const imported_state_request& x) {
+  for (const auto& user : x.users) {
+    const std::vector<user_view> views(user.devices.size() + 1);
+    require(!compact_json(user_state_json(user, views, {}, {})).empty());
+  }
+}
+
 void check(const imported_history& x) {
   auto range = x.overlap();
   require(range.last - range.first == x.messages.size());
@@ -208,7 +224,10 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_wanted_messages>,
                               parse<parse_wanted_message>,
                               parse<parse_connection>,
-                              parse<parse_temp_subscribers>};
+                              parse<parse_temp_subscribers>,
+                              parse<parse_removed_conversations>,
+                              parse<parse_imported_devices>,
+                              parse<parse_imported_state>};
 
 void run(byte_span input) {
   auto [which, body] = choose(input, std::size(parsers));

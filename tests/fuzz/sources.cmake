@@ -31,6 +31,7 @@ set(decoders
     actors/http/api/streams/event_requests.cpp
     actors/http/api/json/json_member.cpp
     actors/http/api/import/import_requests.cpp
+    actors/http/api/import/imported_state.cpp
     actors/http/api/request_fields.cpp
     actors/http/api/streams/stream_json.cpp
     actors/http/api/messages/wanted_messages.cpp

@@ -1,5 +1,6 @@
 #include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/import/import_requests.hpp"
+#include "actors/http/api/import/imported_state_calls.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
@@ -18,6 +19,7 @@ namespace {
 using import_outcome = std::vector<command::applied>;
 
 constexpr std::size_t overlaps_at_once = 16;
+constexpr std::size_t devices_at_once = 64;
 
 waiting<result<void, bad_request>>
 drop_all_stored(http_call& call, std::span<imported_history> wave) {
@@ -69,6 +71,34 @@ auto import_conversations(http_call& call,
   return propose_all(call, std::move(rows));
 }
 
+auto remove_conversations(http_call& call,
+                          const std::vector<command::conversation_drop>& all) {
+  proposal_list rows;
+  for (const auto& x : all)
+    rows.add(x.uid, x);
+  return propose_all(call, std::move(rows));
+}
+
+/// The writes go through the user actors, which cache the devices. Unlike
+/// /user/token, this also stores the token of a banned user.
+waiting<result<import_outcome>>
+import_devices(http_call& call, std::vector<command::device_put> all) {
+  for (std::span left{all}; !left.empty();) {
+    const auto wave = left.first(std::min(devices_at_once, left.size()));
+    left = left.subspan(wave.size());
+    call.renew_deadline();
+    std::vector<waiting<result<void>>> started;
+    started.reserve(wave.size());
+    for (auto& x : wave)
+      started.push_back(
+        write_token(call, x.uid, {x.flag, x.level, std::move(x.token), {}}));
+    for (auto& x : started)
+      if (auto done = co_await std::move(x); !done)
+        co_return done.error();
+  }
+  co_return import_outcome(all.size());
+}
+
 auto import_streams(http_call& call,
                     const std::vector<command::event_put>& all) {
   proposal_list rows;
@@ -91,6 +121,12 @@ std::span<const route> import_routes() {
      steps<parse_imported_histories, import_messages, imported_json>},
     {"POST", "/import/conversations",
      steps<parse_imported_conversations, import_conversations, imported_json>},
+    {"POST", "/import/conversations_remove",
+     steps<parse_removed_conversations, remove_conversations, ok_json>},
+    {"POST", "/import/devices",
+     steps<parse_imported_devices, import_devices, imported_json>},
+    {"POST", "/import/state",
+     steps<parse_imported_state, read_imported_state, as_written>},
     {"POST", "/import/events",
      steps<parse_imported_streams, import_streams, imported_json>},
   };

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/imported.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -41,14 +42,15 @@ imported_message read_imported_message(json_fields& x) {
   to.flags = wire::to_bits(header);
   to.flags |= bits::imported | bits::no_duplicate_check;
   out.time = std::uint64_t{1'000} * read_u32(x, "timestamp");
-  out.from_uid = x.name("from_uid");
+  // Accept all that fits into a log record. One rejected message would block
+  // the import of all later messages of its channel. The frame size of the
+  // client protocol does not matter, because imported messages are not pushed.
+  out.from_uid = x.text("from_uid", imported_text_bytes_max);
   if (out.from_uid.empty())
     out.from_uid = well_known::system_uid;
-  // Accept the same lengths as v2. One rejected message would block the import
-  // of all later messages of its channel.
-  out.client_msg_no = x.text("client_msg_no", limits::wire_string_bytes_max);
-  out.topic = x.text("topic", limits::wire_string_bytes_max);
-  out.payload = x.bytes("payload", limits::payload_bytes_max);
+  out.client_msg_no = x.text("client_msg_no", imported_text_bytes_max);
+  out.topic = x.text("topic", imported_text_bytes_max);
+  out.payload = x.bytes("payload", imported_message_bytes_max);
   x.refuse_if(to.imported_seq == 0, "message_seq must not be 0");
   x.refuse_if(out.time == 0, "timestamp must not be 0");
   return out;
@@ -69,8 +71,13 @@ imported_history read_imported_history(json_fields& x) {
   imported_history out{read_stored_channel(x), {}};
   message_seq before = 0;
   for (auto& one : import_rows(x, "messages")) {
-    auto seq = out.messages.emplace_back(read_imported_message(one))
-                 .numbers.imported_seq;
+    const auto& added = out.messages.emplace_back(read_imported_message(one));
+    auto seq = added.numbers.imported_seq;
+    x.refuse_if(out.channel.id.size() + added.from_uid.size()
+                    + added.client_msg_no.size() + added.topic.size()
+                    + added.payload.size()
+                  > imported_message_bytes_max,
+                "the payload and the names of a message are too long");
     if (before != 0 && seq != before + 1)
       x.refuse_if(true, gap_in(out.channel, before, seq).text);
     before = seq;
@@ -151,6 +158,16 @@ parse_imported_conversations(json_fields& x) {
     to.deleted_at = read_u32(row, "deleted_at_msg_seq");
     to.how = command::conversation_put::mode::overwrite;
   }
+  return out;
+}
+
+std::vector<command::conversation_drop>
+parse_removed_conversations(json_fields& x) {
+  auto rows = import_rows(x, "conversations");
+  std::vector<command::conversation_drop> out;
+  out.reserve(rows.size());
+  for (auto& row : rows)
+    out.push_back({needed_name(row, "uid"), read_stored_channel(row)});
   return out;
 }
 

@@ -53,4 +53,8 @@ std::vector<imported_history> parse_imported_histories(json_fields& x);
 std::vector<command::conversation_put>
 parse_imported_conversations(json_fields& x);
 
+/// Parses the body of POST /import/conversations_remove.
+std::vector<command::conversation_drop>
+parse_removed_conversations(json_fields& x);
+
 } // namespace jindou::actors::http

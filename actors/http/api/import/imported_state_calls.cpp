@@ -1,0 +1,189 @@
+#include "actors/http/api/import/imported_state_calls.hpp"
+
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/call_barriers.hpp"
+
+#include <algorithm>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The users or channels whose queries are in the applier's queue together.
+/// Entries that are to be applied wait for them.
+constexpr std::size_t states_at_once = 128;
+
+constexpr std::size_t stored_conversations_at_once = 500;
+
+/// The size of a response at which the request is rejected. It is enough for a
+/// list of 3,000,000 uids.
+constexpr std::size_t state_bytes_max = 96 << 20;
+
+/// Sends all queries to the applier at once. The caller has caught up.
+template <class T, class Query>
+waiting<result<std::vector<T>>>
+fetch_together(http_call& call,
+               const std::function<void(std::shared_ptr<Query>)>& by,
+               std::vector<Query> all) {
+  call.renew_deadline();
+  auto slots = make_slots<T>(call, all.size());
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    all[i].answer = make_reply<T>(answer_to(slots, i));
+    by(std::make_shared<Query>(std::move(all[i])));
+  }
+  co_await slots->wait();
+  std::vector<T> out;
+  out.reserve(all.size());
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    auto x = slots->take(i);
+    if (!x)
+      co_return x.error();
+    out.push_back(*std::move(x));
+  }
+  co_return out;
+}
+
+/// Appends the further pages to `all`, which is a full first page.
+waiting<errc> read_further_pages(http_call& call, const std::string& uid,
+                                 std::uint8_t kind,
+                                 std::vector<conversation_view>& all) {
+  for (auto got = all.size(); got == stored_conversations_at_once;) {
+    call.renew_deadline();
+    auto page = co_await read_conversations(call, uid, kind, all.back().channel,
+                                            stored_conversations_at_once);
+    if (!page)
+      co_return page.error();
+    got = page->size();
+    all.insert(all.end(), page->begin(), page->end());
+  }
+  co_return errc::none;
+}
+
+void append_element(std::string& array, const std::string& element) {
+  if (array.back() != '[')
+    array += ',';
+  array += element;
+}
+
+std::size_t views_of(const expected_user& x) {
+  return std::max<std::size_t>(x.devices.size(), 1);
+}
+
+waiting<errc> append_users(http_call& call, std::span<const expected_user> wave,
+                           std::string& out) {
+  namespace kind = command::conversation_kind;
+  std::vector<fetch_user> devices;
+  std::vector<fetch_conversations> pages;
+  for (const auto& x : wave) {
+    for (std::size_t i = 0; i < views_of(x); ++i)
+      devices.push_back(
+        {x.uid, x.devices.empty() ? -1 : x.devices[i].flag, {}, i == 0});
+    for (const auto one : {kind::chat, kind::command})
+      pages.push_back({x.uid, one, {}, stored_conversations_at_once, {}});
+  }
+  const auto& node = call.options.node;
+  auto views = co_await fetch_together<user_view>(call, node.fetch_user,
+                                                  std::move(devices));
+  auto lists = co_await fetch_together<std::vector<conversation_view>>(
+    call, node.fetch_conversations, std::move(pages));
+  if (!views || !lists)
+    co_return views ? lists.error() : views.error();
+  for (std::size_t i = 0; i < lists->size(); ++i) {
+    if ((*lists)[i].size() < stored_conversations_at_once)
+      continue;
+    const auto e = co_await read_further_pages(
+      call, wave[i / 2].uid, static_cast<std::uint8_t>(i % 2), (*lists)[i]);
+    if (e != errc::none)
+      co_return e;
+  }
+  std::span<const user_view> left{*views};
+  for (std::size_t i = 0; i < wave.size(); ++i) {
+    append_element(out, user_state_json(wave[i], left, (*lists)[2 * i],
+                                        (*lists)[2 * i + 1]));
+    left = left.subspan(views_of(wave[i]));
+  }
+  co_return errc::none;
+}
+
+waiting<errc> append_channels(http_call& call,
+                              std::span<const channel_key> wave,
+                              std::string& out) {
+  std::vector<fetch_channel> all;
+  all.reserve(wave.size());
+  for (const auto& x : wave)
+    all.push_back({x, {}, true});
+  auto views = co_await fetch_together<channel_view>(
+    call, call.options.node.fetch_channel, std::move(all));
+  if (!views)
+    co_return views.error();
+  for (const auto& x : *views)
+    append_element(out, channel_state_json(x));
+  co_return errc::none;
+}
+
+waiting<errc> append_histories(http_call& call,
+                               std::span<const channel_key> wave,
+                               std::string& out) {
+  std::vector<conversation_view> all(wave.size());
+  for (std::size_t i = 0; i < wave.size(); ++i)
+    all[i].channel = wave[i];
+  call.renew_deadline();
+  auto ends = co_await read_ends(call, all);
+  if (!ends)
+    co_return ends.error();
+  for (const auto& x : *ends)
+    append_element(out, history_state_json(x));
+  co_return errc::none;
+}
+
+template <class T>
+waiting<errc> append_in_waves(http_call& call, const std::vector<T>& all,
+                              waiting<errc> (*append)(http_call&,
+                                                      std::span<const T>,
+                                                      std::string&),
+                              std::string& out) {
+  for (std::span left{all}; !left.empty();) {
+    const auto wave = left.first(std::min(states_at_once, left.size()));
+    left = left.subspan(wave.size());
+    if (const auto e = co_await append(call, wave, out); e != errc::none)
+      co_return e;
+    if (out.size() > state_bytes_max)
+      co_return errc::too_large;
+  }
+  co_return errc::none;
+}
+
+/// `read_ends` catches up by itself, so the histories are not included.
+key_hashes keys_in(const imported_state_request& request) {
+  key_hashes res;
+  res.reserve(request.users.size() + request.channels.size());
+  for (const auto& x : request.users)
+    res.push_back(hash_of_user(x.uid));
+  for (const auto& x : request.channels)
+    res.push_back(hash_of_key(x));
+  return res;
+}
+
+} // namespace
+
+waiting<result<std::string>>
+read_imported_state(http_call& call, imported_state_request request) {
+  const auto keys = keys_in(request);
+  if (auto here = co_await catch_up(call, keys); !here)
+    co_return here.error();
+  std::string out = R"({"users":[)";
+  auto e = co_await append_in_waves(call, request.users, append_users, out);
+  out += R"(],"channels":[)";
+  if (e == errc::none)
+    e = co_await append_in_waves(call, request.channels, append_channels, out);
+  out += R"(],"histories":[)";
+  if (e == errc::none)
+    e = co_await append_in_waves(call, request.histories, append_histories,
+                                 out);
+  if (e != errc::none)
+    co_return e;
+  out += "]}";
+  co_return out;
+}
+
+} // namespace jindou::actors::http

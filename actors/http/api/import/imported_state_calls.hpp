@@ -1,0 +1,15 @@
+#pragma once
+
+#include "actors/http/api/import/imported_state.hpp"
+#include "actors/http/api/node_calls.hpp"
+
+#include <string>
+
+namespace jindou::actors::http {
+
+/// The action of POST /import/state. Returns the JSON of the response.
+/// Errors: `errc::too_large` if the caller must ask for less.
+waiting<result<std::string>>
+read_imported_state(http_call& call, imported_state_request request);
+
+} // namespace jindou::actors::http
