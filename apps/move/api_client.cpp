@@ -57,6 +57,8 @@ api_client::api_client(const api_access& to, std::chrono::seconds patience,
   auto* x = curl_.get();
   curl_easy_setopt(x, CURLOPT_HTTPHEADER, headers_.get());
   curl_easy_setopt(x, CURLOPT_PROTOCOLS_STR, "http,https");
+  // A node that only receives a move accepts writes only from this agent.
+  curl_easy_setopt(x, CURLOPT_USERAGENT, "jindou-move");
   // Never use a proxy, because the responses contain the tokens of all users.
   curl_easy_setopt(x, CURLOPT_PROXY, "");
   // Do not normalize the path, because ".." is a valid channel id.
@@ -74,7 +76,7 @@ answer api_client::get(const std::string& path, const std::string& node) {
 
 answer api_client::post(const std::string& path, const json& body,
                         const std::string& node) {
-  auto text = body.dump(-1, ' ', false, json::error_handler_t::replace);
+  auto text = text_of(body);
   curl_easy_setopt(curl_.get(), CURLOPT_POSTFIELDS, text.c_str());
   return call(node.empty() ? url_ : node, path);
 }
@@ -109,7 +111,9 @@ answer api_client::call(const std::string& node, const std::string& path) {
                   + " wants another manager token; see "
                     "--from-token-file and --to-token-file");
     else if (!is_temporary(got.status, why))
-      return refusal{fmt::format("{}: {}", url, why)};
+      return refusal{fmt::format("{}: {}", url, why),
+                     got.status == 413 || why == "too_large",
+                     got.status == 404};
     else if (std::chrono::steady_clock::now() >= until)
       log_.stop(exit_code::cannot_connect, fmt::format("{}: {}", url, why));
     else

@@ -15,8 +15,10 @@ namespace jindou::moving {
 /// The reason why an HTTP request failed.
 struct refusal {
   std::string text;
-  /// True if the response exceeded the size limit.
+  /// True if the request or the response exceeded a size limit.
   bool too_large = false;
+  /// True for status 404.
+  bool no_such_route = false;
 };
 
 using answer = result<json, refusal>;

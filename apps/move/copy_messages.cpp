@@ -1,15 +1,11 @@
-#include "apps/exit_code.hpp"
+#include "apps/move/channel_copy.hpp"
 #include "apps/move/copy.hpp"
-#include "apps/move/old_messages.hpp"
+#include "apps/move/storable.hpp"
 #include "messages/basics/channel_id.hpp"
-
-#include <nlohmann/json.hpp>
-#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <list>
-#include <optional>
-#include <utility>
+#include <span>
 #include <vector>
 
 namespace jindou::moving {
@@ -21,146 +17,15 @@ namespace {
 constexpr std::size_t channels_per_call = 50;
 constexpr message_seq messages_per_call = 500;
 
-/// An import request is sent when its payloads reach this size, which is a
-/// quarter of the largest request that jindou accepts.
-constexpr std::size_t import_bytes_enough = 4 << 20;
-
-/// Copies the messages of one channel from v2 to jindou, page by page.
-class channel_copy {
-public:
-  channel_copy(worker& by, const used_channels::value_type& of)
-      : by_(by), key_(of.first), last_(of.second.last_seq) {
-    auto there = seq_at_node();
-    before_ = have_ = there.value_or(0);
-    if (have_ > last_)
-      stop_for_own_messages();
-    // The final run of the import also reads channels that are already fully
-    // copied. This makes jindou compare the newest message of every channel
-    // with the one in v2.
-    done_ = !there || (have_ == last_ && !by.options.last_run);
-  }
-
-  const channel_key& key() const {
-    return key_;
-  }
-
-  bool done() const {
-    return done_;
-  }
-
-  /// Builds the JSON that asks v2 for the next page of this channel's messages.
-  /// The page starts with the last message that jindou already has, for two
-  /// reasons. First, v2 omits the flags of the first message of a page. Second,
-  /// jindou checks that this message equals its own copy.
-  json question() const {
-    auto res = json_of(key_);
-    res["last_msg_seq"] = std::max<message_seq>(have_, 1);
-    return res;
-  }
-
-  void take(const json& page) {
-    auto had = have_;
-    for (auto i = page.begin(); i != page.end() && !done_; ++i)
-      if (number_in(*i, "message_seq") <= last_)
-        add(*i);
-    send();
-    if (!done_ && have_ == had && have_ < last_)
-      give_up(fmt::format("v2 gives out none behind {} of {}", have_, last_));
-    done_ = done_ || have_ == last_;
-  }
-
-  void give_up(const std::string& why) {
-    by_.log.fault("messages of " + name_of(key_) + ": " + why);
-    done_ = true;
-  }
-
-  /// Checks that jindou has all messages that were sent to it, and adds this
-  /// channel's totals to the report.
-  void count() {
-    auto there = have_ == before_ ? have_ : seq_at_node().value_or(0);
-    if (there != have_)
-      give_up(fmt::format("jindou has {}, not {}", there, have_));
-    by_.log.count(subject::messages, {last_, there, 0});
-    by_.log.count(subject::channels,
-                  {1, there == last_ ? 1U : 0U, have_ == before_ ? 0U : 1U});
-  }
-
-private:
-  std::optional<message_seq> seq_at_node() {
-    auto x = by_.node.get("/channel/max_message_seq" + query_of(key_));
-    if (!by_.got(x, "messages of " + name_of(key_)))
-      return {};
-    return number_in(*x, "message_seq");
-  }
-
-  void stop_for_own_messages() {
-    by_.log.stop(exit_code::refused,
-                 "jindou has messages that v2 has not, in " + name_of(key_)
-                   + "; move into a node that nobody has written to");
-  }
-
-  void add(const json& message) {
-    auto seq = number_in(message, "message_seq");
-    if (seq > have_ && !copy_streams(message)) {
-      done_ = true;
-      return;
-    }
-    auto& row = rows_.emplace_back();
-    for (auto* name :
-         {"header", "setting", "message_id", "client_msg_no", "message_seq",
-          "from_uid", "topic", "expire", "timestamp", "payload"})
-      row[name] = field(message, name);
-    if (seq == 1 && have_ == 0)
-      row["header"] = first_header(by_, key_, message);
-    for (auto* name : {"payload", "topic", "client_msg_no"})
-      bytes_ += text_in(message, name).size();
-    if (bytes_ >= import_bytes_enough)
-      send();
-  }
-
-  /// Imports the streams of `message`, which hold content that was sent in
-  /// parts. They must be imported before the message, because the next run
-  /// continues after the last imported message. Returns false if a stream is
-  /// still open, so that the message has to wait for a later run.
-  bool copy_streams(const json& message) {
-    if (!by_.options.last_run && is_streaming(message)) {
-      by_.log.note("a stream is open in " + name_of(key_)
-                   + "; the next run goes on from there");
-      return false;
-    }
-    if (auto rows = streams_of(by_, key_, message); !rows.empty())
-      by_.got(by_.node.post("/import/events", {{"events", std::move(rows)}}),
-              fmt::format("streams of message {} of {}",
-                          number_in(message, "message_seq"), name_of(key_)));
-    return true;
-  }
-
-  void send() {
-    if (rows_.empty())
-      return;
-    auto seq = std::max(have_, number_in(rows_.back(), "message_seq"));
-    json body;
-    body["channels"].emplace_back(json_of(key_))["messages"]
-      = std::exchange(rows_, json::array());
-    bytes_ = 0;
-    auto stored = by_.node.post("/import/messages", body);
-    if (stored)
-      return by_.log.count(subject::messages,
-                           {0, 0, seq - std::exchange(have_, seq)});
-    give_up(stored.error().text);
-    for (auto* words : {"was sent to this server", "is another one here"})
-      if (stored.error().text.find(words) != std::string::npos)
-        stop_for_own_messages();
-  }
-
-  worker& by_;
-  const channel_key& key_;
-  message_seq last_;
-  message_seq before_ = 0;
-  message_seq have_ = 0;
-  bool done_ = false;
-  json rows_ = json::array();
-  std::size_t bytes_ = 0;
+/// A channel of v2, and where it ends in jindou.
+struct channel_task {
+  used_channels::value_type* channel = nullptr;
+  /// Why jindou cannot use the channel id, or "".
+  std::string why_left;
+  message_seq have = 0;
+  message_id last_id = 0;
+  /// False if jindou has not said where the channel ends.
+  bool known = true;
 };
 
 /// A group of channels whose messages are read in one request, from the v2 node
@@ -168,75 +33,170 @@ private:
 /// several channels whose messages fit into one response.
 struct channel_batch {
   std::string leader;
-  std::vector<const used_channels::value_type*> channels;
+  std::vector<channel_task> tasks;
   message_seq messages = 0;
 };
 
+/// Returns why the messages of a channel stay behind, and reports it.
+std::string why_left(worker& by, const channel_key& key) {
+  const auto name = "messages of " + name_of(key);
+  // v2 accepts a sender uid that contains "@", which makes the id of a
+  // one-to-one chat ambiguous. No client can name such a chat.
+  if (key.type == channel_type::person && !split_channel_id(key.id)) {
+    std::string why = "that id does not name two users";
+    by.log.note(name + " stay behind: " + why);
+    return why;
+  }
+  auto why = why_unusable(key);
+  if (!why.empty())
+    by.files.skip(name, why, json_of(key));
+  return why;
+}
+
+void read_ends(worker& by, std::span<channel_task> all) {
+  auto rows = json::array();
+  for (const auto& x : all)
+    if (x.why_left.empty())
+      rows.push_back(json_of(x.channel->first));
+  const auto ends = read_back(by, "histories", std::move(rows));
+  auto end = ends.begin();
+  for (auto& x : all)
+    if (x.why_left.empty()) {
+      x.known = !end->is_null();
+      x.have = number_in(*end, "message_seq");
+      x.last_id = number_in(*end++, "message_id");
+    }
+}
+
+answer read_pages(worker& by, const std::string& leader, json channels,
+                  message_seq each) {
+  json question{{"uid", "____mover"}, {"msg_count", each}};
+  question["channels"] = std::move(channels);
+  return by.old.post("/conversation/syncMessages", question, leader);
+}
+
 const json& page_in(const json& all, const channel_key& key) {
   static const json none;
-  for (auto& x : all)
+  for (const auto& x : all)
     if (channel_in(x) == key)
       return field(x, "messages");
   return none;
 }
 
-void copy_batch(worker& by, const channel_batch& batch) {
-  std::list<channel_copy> all;
-  for (auto* x : batch.channels)
-    all.emplace_back(by, *x);
-  auto counted = [](channel_copy& x) {
-    if (x.done())
-      x.count();
-    return x.done();
-  };
-  auto each = messages_per_call;
-  for (all.remove_if(counted); !all.empty(); all.remove_if(counted)) {
-    json question{{"uid", "____mover"}, {"msg_count", each}};
-    for (auto& x : all)
-      question["channels"].push_back(x.question());
-    auto pages
-      = by.old.post("/conversation/syncMessages", question, batch.leader);
+/// Imports the streams again that got events after their message was imported.
+/// It searches from the newest message, because such messages are recent.
+void update_streams(worker& by, const std::string& leader,
+                    used_channels::value_type& of) {
+  auto& left = of.second.changed_streams;
+  for (auto end = of.second.last_seq; end > 0 && !left.empty();) {
+    const auto each = std::min<message_seq>(end, 50);
+    auto question = json_of(of.first);
+    question["last_msg_seq"] = (end -= each) + 1;
+    const auto pages = read_pages(by, leader, json::array({question}), each);
+    if (!by.got(pages, "streams of " + name_of(of.first)))
+      return;
+    for (const auto& message : page_in(*pages, of.first)) {
+      const auto number = text_in(message, "client_msg_no");
+      if (left.contains(number) && !copy_streams(by, of.first, message))
+        return;
+      left.erase(number);
+    }
+  }
+  left.clear();
+}
+
+void copy_pages(worker& by, const std::string& leader,
+                std::vector<channel_copy*> open) {
+  for (auto each = messages_per_call; !open.empty();) {
+    auto questions = json::array();
+    for (const auto* x : open)
+      questions.push_back(x->question());
+    const auto pages = read_pages(by, leader, std::move(questions), each);
     if (!pages && pages.error().too_large && each > 2) {
       each = std::max<message_seq>(2, each / 8);
       continue;
     }
-    for (auto& x : all)
+    for (auto* x : open)
       if (pages)
-        x.take(page_in(*pages, x.key()));
+        x->take(page_in(*pages, x->key()));
       else
-        x.give_up(pages.error().text);
+        x->give_up(pages.error().text);
+    std::erase_if(open, [](const channel_copy* x) { return x->done(); });
   }
+}
+
+void copy_batch(worker& by, channel_batch& batch) {
+  std::list<channel_copy> all;
+  std::vector<channel_copy*> open;
+  open.reserve(batch.tasks.size());
+  for (const auto& x : batch.tasks)
+    open.push_back(&all.emplace_back(by, *x.channel, x.have, x.why_left));
+  copy_pages(by, batch.leader, std::move(open));
+  read_ends(by, batch.tasks);
+  auto copy = all.begin();
+  for (const auto& x : batch.tasks) {
+    copy++->count(x.have);
+    if (x.have == x.channel->second.last_seq)
+      update_streams(by, batch.leader, *x.channel);
+  }
+}
+
+/// Returns false, and counts the channel, if there is nothing to read from v2.
+/// With `must_compare`, that requires the id of the last message to be equal.
+bool needs_reading(worker& by, const channel_task& x, bool must_compare) {
+  const auto& [key, old] = *x.channel;
+  if (x.have > old.last_seq)
+    stop_for_own_messages(by.log, key);
+  const auto is_equal = old.last_id != 0 && old.last_id == x.last_id;
+  if (x.known
+      && (x.have < old.last_seq || !old.changed_streams.empty()
+          || (must_compare && !is_equal)))
+    return true;
+  by.log.count(subject::messages, {old.last_seq, x.have, 0});
+  by.log.count(subject::channels, {1, x.known ? 1U : 0U, 0});
+  return false;
+}
+
+std::vector<channel_batch> batches_of(std::vector<channel_task> tasks,
+                                      const old_cluster& from) {
+  std::vector<channel_batch> res;
+  // For each v2 node, the index in `res` of the batch that is being filled with
+  // the channels that this node leads.
+  std::map<std::uint64_t, std::size_t> open;
+  for (auto& x : tasks) {
+    const auto& old = x.channel->second;
+    const auto messages = old.last_seq - x.have + 1;
+    const auto [i, is_new] = open.try_emplace(old.leader, 0);
+    if (is_new || res[i->second].tasks.size() == channels_per_call
+        || res[i->second].messages + messages > messages_per_call) {
+      i->second = res.size();
+      res.push_back({from.url_of(old.leader), {}});
+    }
+    res[i->second].tasks.push_back(std::move(x));
+    res[i->second].messages += messages;
+  }
+  return res;
 }
 
 } // namespace
 
-void copy_messages(worker& by, const old_nodes& nodes,
-                   const used_channels& used) {
-  std::vector<channel_batch> all;
-  // For each v2 node, the index in `all` of the batch that is being filled with
-  // the channels that this node leads.
-  std::map<std::uint64_t, std::size_t> open;
-  for (auto& x : used) {
-    auto [last_seq, leader] = x.second;
-    // v2 accepts a sender uid that contains "@", which makes the id of a
-    // one-to-one chat ambiguous. Such a chat is skipped. The report gets only a
-    // note, because an error would make every run fail.
-    if (x.first.type == channel_type::person && !split_channel_id(x.first.id)) {
-      by.log.note("messages of " + name_of(x.first)
-                  + " stay behind: that id does not name two users");
-      by.log.count(subject::messages, {last_seq, 0, 0});
-      by.log.count(subject::channels, {1, 0, 0});
-      continue;
-    }
-    auto [i, fresh] = open.try_emplace(leader, 0);
-    if (fresh || all[i->second].channels.size() == channels_per_call
-        || all[i->second].messages + last_seq > messages_per_call) {
-      i->second = all.size();
-      all.push_back({nodes.contains(leader) ? nodes.at(leader) : "", {}});
-    }
-    all[i->second].channels.push_back(&x);
-    all[i->second].messages += last_seq;
-  }
+void copy_messages(worker& by, const old_cluster& from, old_state& state) {
+  std::vector<channel_task> tasks;
+  for (auto& x : state.used)
+    if (x.second.last_seq > 0)
+      tasks.push_back({&x, why_left(by, x.first)});
+  by.in_batches("histories", tasks.size(),
+                [&](worker& one, std::size_t first, std::size_t n) {
+                  read_ends(one, std::span{tasks}.subspan(first, n));
+                });
+  // A run that saves its state compares early, so that the last run need not.
+  const auto must_compare = by.options.last_run || !state.log.empty();
+  std::erase_if(tasks, [&](const channel_task& x) {
+    return !needs_reading(by, x, must_compare);
+  });
+  if (by.log.stopped())
+    return;
+  auto all = batches_of(std::move(tasks), from);
   by.in_parallel("messages", all.size(),
                  [&](worker& one, std::size_t i) { copy_batch(one, all[i]); });
 }

@@ -1,150 +1,205 @@
 #include "apps/move/copy.hpp"
+#include "apps/move/rules.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
 
-#include <algorithm>
+#include <span>
 #include <vector>
-
-// Imports tokens, channel records and conversations. No route of jindou returns
-// them exactly as they are stored. Each run therefore writes all of them, and
-// counts those that jindou acknowledged.
 
 namespace jindou::moving {
 
 namespace {
 
-/// The maximum number of conversations that /conversation/sync of v2 returns.
-constexpr std::size_t synced_chats_max = 1'000;
+/// A request is sent when its rows reach one of these limits. jindou accepts
+/// 10,000 rows and 16 MiB, and JSON needs up to 6 bytes for one byte of text.
+constexpr std::size_t rows_per_call = 2'000;
+constexpr std::size_t text_bytes_per_call = 2 << 20;
 
-constexpr std::size_t conversations_per_call = 2'000;
+/// How often differences are written. The second round revokes the tokens that
+/// only jindou has, because they show only when all others are equal.
+constexpr unsigned write_rounds = 2;
 
-/// Calls `job(worker, key, value)` for each entry of `rows`, in parallel.
-template <class Map, class Job>
-void for_each_row(worker& by, const char* title, Map& rows, const Job& job) {
-  std::vector<decltype(&*rows.begin())> all;
-  all.reserve(rows.size());
-  for (auto& x : rows)
-    all.push_back(&x);
-  by.in_parallel(title, all.size(), [&](worker& one, std::size_t i) {
-    job(one, all[i]->first, all[i]->second);
-  });
-}
+using user_row = std::pair<const std::string, old_user>;
 
-tally tally_of(bool written, std::uint64_t n = 1) {
-  return {n, written ? n : 0, written ? n : 0};
-}
+/// Collects the rows of many users for one import route.
+struct row_batch {
+  worker& by;
+  const char* path;
+  const char* name;
+  subject counted;
+  json rows = json::array();
+  std::size_t bytes = 0;
 
-answer put_token(worker& by, const std::string& uid, const json& device) {
-  auto done = by.node.post("/user/token", device);
-  if (!done || number_in(*done, "status") == 200)
-    return done;
-  // jindou rejected the token, because an earlier run banned this user. Lift
-  // the ban and retry. The channel records are imported next and restore the
-  // ban.
-  done = by.node.post("/channel/info", json_of({channel_type::person, uid}));
-  return done ? by.node.post("/user/token", device) : done;
-}
-
-void copy_token(worker& by, const std::pair<std::string, std::uint64_t>& of,
-                const old_device& x) {
-  json device{{"uid", of.first},
-              {"device_flag", of.second},
-              {"token", x.token},
-              {"device_level", x.level}};
-  auto done = x.token.empty() ? by.node.post("/user/device_quit", device)
-                              : put_token(by, of.first, device);
-  by.log.count(subject::tokens,
-               tally_of(by.got(done, "token of " + of.first.substr(0, 200))));
-}
-
-void copy_record(worker& by, const channel_key& key, const old_record& x) {
-  auto record = json_of(key);
-  record["ban"] = x.ban;
-  record["disband"] = x.disband;
-  auto done = by.node.post("/channel/info", record);
-  by.log.count(subject::records,
-               tally_of(by.got(done, "record of " + name_of(key))));
-}
-
-/// Finds out how far the user has deleted each conversation in `shown`, and
-/// returns that sequence number. v2 does not report this number, but it hides
-/// the deleted messages. So if v2 returned fewer messages than the `asked`
-/// number, the deleted part ends just before the oldest returned message.
-std::map<channel_key, message_seq>
-deleted_of_shown(const std::string& uid, const json& shown, std::size_t asked) {
-  std::map<channel_key, message_seq> res;
-  for (auto& chat : shown) {
-    auto key = channel_in(chat);
-    if (key.type == channel_type::person)
-      key.id = person_channel_id(uid, key.id);
-    // `recents` lists the newest message first.
-    auto& recents = field(chat, "recents");
-    auto oldest = recents.empty() || recents.size() >= asked
-                    ? 0
-                    : number_in(recents.back(), "message_seq");
-    res[key] = std::max<message_seq>(oldest, 1) - 1;
+  void add(const std::string& uid, json row) {
+    bytes += uid.size() + text_in(row, "channel_id").size()
+             + text_in(row, "token").size();
+    row["uid"] = uid;
+    rows.push_back(std::move(row));
+    if (rows.size() == rows_per_call || bytes >= text_bytes_per_call)
+      send();
   }
-  return res;
-}
 
-void find_deleted(worker& by, const std::string& uid, old_conversations& all,
-                  const used_channels& used) {
-  auto shown = as_list(by.old.post(
-    "/conversation/sync", {{"uid", uid}, {"msg_count", by.options.recents}}));
-  if (!by.got(shown, "deleted chats of " + uid.substr(0, 200)))
-    return;
-  auto deleted = deleted_of_shown(uid, *shown, by.options.recents);
-  auto never_shown = person_channel_id(uid, well_known::system_uid);
-  for (auto& [key, x] : all)
-    if (deleted.contains(key))
-      x.deleted_at = deleted[key];
-    else if (x.listed && used.contains(key) && !is_command_channel(key.id)
-             && key.id != never_shown && all.size() <= synced_chats_max)
-      x.deleted_at = used.at(key).last_seq;
-}
-
-void put_conversations(worker& by, const std::string& uid,
-                       const old_conversations& all) {
-  for (auto i = all.begin(); i != all.end();) {
+  void send() {
+    if (rows.empty())
+      return;
     json body;
-    auto& rows = body["conversations"];
-    for (; i != all.end() && rows.size() < conversations_per_call; ++i) {
-      auto& row = rows.emplace_back(json_of(i->first));
-      row["uid"] = uid;
-      row["type"] = is_command_channel(i->first.id) ? 1 : 0;
-      row["readed_to_msg_seq"] = i->second.read_to;
-      row["deleted_at_msg_seq"] = i->second.deleted_at;
-    }
-    auto done = by.got(by.node.post("/import/conversations", body),
-                       "conversations of " + uid.substr(0, 200));
-    by.log.count(subject::conversations, tally_of(done, rows.size()));
+    const auto& sent = body[name] = std::exchange(rows, json::array());
+    bytes = 0;
+    if (by.got(by.node.post(path, body), name))
+      by.log.count(counted, {0, 0, sent.size()});
   }
+};
+
+json json_of_device(std::uint64_t flag, const old_device& x) {
+  return {{"device_flag", flag}, {"device_level", x.level}, {"token", x.token}};
+}
+
+/// What differs between one user of v2 and what jindou has returned for it.
+struct user_difference {
+  user_difference(const user_row& x, const json& there)
+      : uid(x.first), user(x.second), devices(devices_to_put(user, there)) {
+    // Conversations that could not be read from v2 stay as they are.
+    if (!user.stale)
+      conversations = changes_for(user.conversations, there);
+  }
+
+  bool any() const {
+    return !devices.empty() || !conversations.put.empty()
+           || !conversations.remove.empty();
+  }
+
+  const std::string& uid;
+  const old_user& user;
+  std::map<std::uint64_t, old_device> devices;
+  conversation_changes conversations;
+};
+
+struct user_writer {
+  row_batch devices;
+  row_batch put;
+  row_batch removed;
+
+  void add(const user_difference& x) {
+    for (const auto& [flag, device] : x.devices)
+      devices.add(x.uid, json_of_device(flag, device));
+    for (const auto& key : x.conversations.remove)
+      removed.add(x.uid, json_of(key));
+    for (const auto& key : x.conversations.put) {
+      auto row = json_of(key);
+      row["type"] = is_command_channel(key.id) ? 1 : 0;
+      row["readed_to_msg_seq"] = x.user.conversations.at(key).read_to;
+      row["deleted_at_msg_seq"] = x.user.conversations.at(key).deleted_at;
+      put.add(x.uid, std::move(row));
+    }
+  }
+};
+
+/// Names the chats that jindou can show although v2 does not.
+void note_unlisted(report& log, const std::string& uid, const old_user& user) {
+  const auto never_shown = person_channel_id(uid, well_known::system_uid);
+  std::size_t listed = 0;
+  std::size_t hidden = 0;
+  for (const auto& [key, x] : user.conversations) {
+    if (is_command_channel(key.id))
+      continue;
+    if (x.stored)
+      ++(x.listed ? listed : hidden);
+    else if (!x.listed && key.id != never_shown)
+      log.detail("v2 has lost the conversation of " + shortened(uid) + " with "
+                 + name_of(key) + "; jindou shows it");
+  }
+  if (hidden > 0)
+    log.detail(fmt::format("v2 shows only {} of the {} conversations of {} "
+                           "(conversation.userMaxCount); jindou has all, and "
+                           "shows up to conversation.user-max-count",
+                           listed, listed + hidden, shortened(uid)));
+}
+
+/// Adds the totals to the report, and a fault for each difference.
+void conclude(report& log, const user_difference& x, const json& there) {
+  const auto devices = x.user.devices.size();
+  log.count(subject::tokens,
+            {devices, devices - field(there, "different_devices").size(), 0});
+  log.count(subject::conversations,
+            {x.user.conversations.size(),
+             field(there, "chats").size() + field(there, "commands").size(),
+             0});
+  if (!x.devices.empty())
+    log.fault("token of " + shortened(x.uid) + ": jindou has others than v2");
+  for (const auto* keys : {&x.conversations.put, &x.conversations.remove})
+    for (const auto& key : *keys)
+      log.fault("conversation of " + shortened(x.uid) + " with " + name_of(key)
+                + ": jindou shows another state than v2");
+  if (x.uid.find("\ufffd") != std::string::npos)
+    log.detail("v2 has replaced bytes that are not UTF-8 in the uid "
+               + shortened(x.uid) + "; that user cannot log in to jindou");
+  if (!x.user.stale)
+    note_unlisted(log, x.uid, x.user);
+}
+
+/// With `may_write`, it writes the differences and returns the users who must
+/// be compared again.
+std::vector<const user_row*>
+compare_users(worker& by, const std::vector<const user_row*>& all,
+              bool may_write) {
+  auto rows = json::array();
+  for (const auto* x : all) {
+    auto& row = rows.emplace_back();
+    row["uid"] = x->first;
+    for (const auto& [flag, device] : x->second.devices)
+      row["devices"].push_back(json_of_device(flag, device));
+  }
+  const auto there = read_back(by, "users", std::move(rows));
+  user_writer out{
+    {by, "/import/devices", "devices", subject::tokens},
+    {by, "/import/conversations", "conversations", subject::conversations},
+    {by, "/import/conversations_remove", "conversations",
+     subject::conversations}};
+  std::vector<const user_row*> written;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (there[i].is_null())
+      continue;
+    if (const user_difference x{*all[i], there[i]}; may_write && x.any()) {
+      out.add(x);
+      written.push_back(all[i]);
+    } else {
+      conclude(by.log, x, there[i]);
+    }
+  }
+  for (auto* batch : {&out.devices, &out.put, &out.removed})
+    batch->send();
+  return written;
+}
+
+void note_deleted_unread(report& log, const old_state& state) {
+  std::size_t n = 0;
+  for (const auto& user : state.users)
+    for (const auto& [key, x] : user.second.conversations)
+      n += x.deleted_at > x.read_to ? 1 : 0;
+  if (n > 0)
+    log.note(fmt::format("{} conversations were deleted with unread messages; "
+                         "v2 counts these messages as unread, and jindou does "
+                         "not",
+                         n));
 }
 
 } // namespace
 
-void copy_tokens_and_records(worker& by, const old_tables& from) {
-  for_each_row(by, "tokens", from.devices, copy_token);
-  for_each_row(by, "channel records", from.records, copy_record);
-}
-
-void copy_conversations(worker& by, old_tables& from,
-                        const used_channels& used) {
-  auto copy = [&](worker& one, const std::string& uid, old_conversations& all) {
-    // v2 keeps new conversations in memory and stores only 100 per minute. This
-    // request also returns those that are not stored yet.
-    auto known
-      = as_list(one.old.post("/conversation/channels", {{"uid", uid}}));
-    if (one.got(known, "chats of " + uid.substr(0, 200)))
-      for (auto& x : *known)
-        all[channel_in(x)].listed = true;
-    if (all.empty())
-      return;
-    find_deleted(one, uid, all, used);
-    put_conversations(one, uid, all);
-  };
-  for_each_row(by, "conversations", from.users, copy);
+void copy_users(worker& by, const old_state& state) {
+  note_deleted_unread(by.log, state);
+  std::vector<const user_row*> all;
+  all.reserve(state.users.size());
+  for (const auto& x : state.users)
+    all.push_back(&x);
+  by.in_batches("tokens", all.size(),
+                [&](worker& one, std::size_t first, std::size_t n) {
+                  const auto part = std::span{all}.subspan(first, n);
+                  std::vector<const user_row*> left{part.begin(), part.end()};
+                  for (unsigned round = 0; !left.empty(); ++round)
+                    left = compare_users(one, left, round < write_rounds);
+                });
 }
 
 } // namespace jindou::moving

@@ -1,6 +1,9 @@
 #include "apps/move/json_values.hpp"
 
+#include "messages/basics/channel_id.hpp"
+
 #include <nlohmann/json.hpp>
+#include <spdlog/fmt/fmt.h>
 
 #include <curl/curl.h>
 #include <memory>
@@ -23,14 +26,30 @@ std::uint64_t number_in(const json& x, const char* name) {
   return value.is_number_unsigned() ? value.get<std::uint64_t>() : 0;
 }
 
+std::string text_of(const json& x) {
+  return x.dump(-1, ' ', false, json::error_handler_t::replace);
+}
+
+bool is_blank_name(std::string_view name) {
+  return name.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos;
+}
+
+std::string shortened(const std::string& name) {
+  std::size_t end = 200;
+  if (name.size() <= end)
+    return name;
+  // Do not split a UTF-8 character.
+  while (end > 0 && (static_cast<unsigned char>(name[end]) & 0xc0U) == 0x80U)
+    --end;
+  return fmt::format("{}... (CRC-32 {:08x})", name.substr(0, end),
+                     crc32_of(name));
+}
+
 uid_set uids_in(const json& xs) {
   uid_set res;
   for (auto& x : xs)
     res.insert(x.is_string() ? x.get<std::string>() : text_in(x, "uid"));
-  // Drop blank uids. v2 stores them, but jindou ignores them.
-  std::erase_if(res, [](const std::string& uid) {
-    return uid.find_first_not_of(" \t\r\n\v\f") == std::string::npos;
-  });
+  std::erase_if(res, is_blank_name);
   return res;
 }
 
@@ -49,7 +68,7 @@ std::string query_of(const channel_key& x) {
 }
 
 std::string name_of(const channel_key& x) {
-  return x.id.substr(0, 200) + " (type " + std::to_string(x.type) + ")";
+  return shortened(x.id) + " (type " + std::to_string(x.type) + ")";
 }
 
 std::string percent_encoded(const std::string& text) {

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
 
 /// Helpers that read JSON responses. v2 omits fields whose value is zero. A
 /// field that is missing or has the wrong type is therefore read as null, 0 or
@@ -19,6 +20,17 @@ using uid_set = std::set<std::string>;
 const json& field(const json& x, const char* name);
 std::string text_in(const json& x, const char* name);
 std::uint64_t number_in(const json& x, const char* name);
+
+/// Returns `x` as compact JSON. Bytes that are not UTF-8 become U+FFFD.
+std::string text_of(const json& x);
+
+/// True if `name` is only white space. v2 stores such names, but jindou ignores
+/// them.
+bool is_blank_name(std::string_view name);
+
+/// Returns `name` for a line of the report. A long name is shortened and gets a
+/// checksum, so that different names stay different.
+std::string shortened(const std::string& name);
 
 /// Returns the uids in a JSON array, without blank ones. Each element is either
 /// a string or an object with the field `uid`.

@@ -57,13 +57,23 @@ void add_options(CLI::App& app, moving::move_options& x) {
   auto* last = app.add_flag(
     "--final", x.last_run,
     "Last run, after writes to v2 have stopped. Also copies unfinished "
-    "streams. Fails if v2 gets new messages during the run");
+    "streams and pending commands. "
+    "Fails if v2 changes during the run. Marks the move as "
+    "complete");
+  app.add_flag("--skip-unstorable", x.skip_unstorable,
+               "Continue without the items that jindou cannot store, such as "
+               "a message above 1 MiB. The report names them, and they are "
+               "saved in skipped.jsonl in --work-dir");
   app
     .add_flag("--messages-only", x.messages_only,
               "Copy only messages and their streams. Skip tokens, channel "
               "records, lists and conversations")
     ->excludes(last);
   app.option_defaults()->always_capture_default();
+  app.add_option("--work-dir", x.work_dir,
+                 "Folder for skipped items and for the state of v2, which "
+                 "includes tokens. Use the same folder in all runs, so that a "
+                 "run reads only what has changed");
   app.add_option("--connections", x.connections, "Number of parallel requests")
     ->check(CLI::Range(1, 64));
   app

@@ -5,7 +5,24 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
+
 namespace jindou::moving {
+
+namespace {
+
+std::string labelled(const char* label, const std::set<std::string>& lines,
+                     std::size_t most) {
+  std::string res;
+  auto line = lines.begin();
+  for (std::size_t i = 0; i < std::min(most, lines.size()); ++i)
+    res += fmt::format("{}: {}\n", label, *line++);
+  if (lines.size() > most)
+    res += fmt::format("{}: and {} more\n", label, lines.size() - most);
+  return res;
+}
+
+} // namespace
 
 void report::count(subject what, const tally& x) {
   std::lock_guard guard{mx_};
@@ -23,7 +40,13 @@ tally report::counted(subject what) const {
 void report::note(const std::string& text) {
   std::lock_guard guard{mx_};
   if (!stopped())
-    notes_.add(text);
+    notes_.insert(visible(text));
+}
+
+void report::detail(const std::string& text) {
+  const std::lock_guard guard{mx_};
+  if (!stopped())
+    details_.insert(visible(text));
 }
 
 void report::fault(const std::string& text) {
@@ -31,7 +54,7 @@ void report::fault(const std::string& text) {
   // An error after the stop is only a result of the stop, so it is not
   // reported.
   if (!stopped())
-    faults_.add(text);
+    faults_.insert(visible(text));
 }
 
 void report::stop(int exit_code, const std::string& why) {
@@ -46,17 +69,17 @@ int report::exit_code() const {
   std::lock_guard guard{mx_};
   if (stopped())
     return stop_code_;
-  return faults_.count == 0 ? exit_code::ok : exit_code::failed;
+  return faults_.empty() ? exit_code::ok : exit_code::failed;
 }
 
-std::string report::text() const {
+std::string report::text(std::size_t most) const {
   constexpr std::array names{
     "used channels",   "messages",        "tokens",
     "channel records", "subscribers",     "denied",
     "allowed",         "system accounts", "conversations"};
   std::lock_guard guard{mx_};
   if (stopped())
-    return faults_.text("fault") + "stopped: " + why_stopped_ + "\n";
+    return labelled("fault", faults_, most) + "stopped: " + why_stopped_ + "\n";
   auto line = [](const char* name, auto old, auto here, auto written) {
     return fmt::format("{:<16}{:>12}{:>12}{:>12}\n", name, old, here, written);
   };
@@ -64,22 +87,13 @@ std::string report::text() const {
   for (std::size_t i = 0; i < rows_.size(); ++i)
     if (auto& x = rows_[i]; x.old + x.here + x.written > 0)
       res += line(names.at(i), x.old, x.here, x.written);
-  return res + notes_.text("note") + faults_.text("fault");
+  return res + labelled("note", notes_, most) + labelled("note", details_, most)
+         + labelled("fault", faults_, most);
 }
 
-void report::lines::add(const std::string& text) {
-  constexpr std::size_t lines_max = 1'000;
-  if (++count <= lines_max)
-    first.push_back(visible(text));
-}
-
-std::string report::lines::text(const std::string& label) const {
-  std::string res;
-  for (auto& x : first)
-    res += fmt::format("{}: {}\n", label, x);
-  if (count > first.size())
-    res += fmt::format("{}: and {} more\n", label, count - first.size());
-  return res;
+bool report::is_long() const {
+  const std::lock_guard guard{mx_};
+  return std::max({notes_.size(), details_.size(), faults_.size()}) > lines_max;
 }
 
 } // namespace jindou::moving

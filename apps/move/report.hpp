@@ -4,8 +4,8 @@
 #include <atomic>
 #include <cstdint>
 #include <mutex>
+#include <set>
 #include <string>
-#include <vector>
 
 namespace jindou::moving {
 
@@ -40,6 +40,10 @@ public:
   /// run will import. A note does not make the run fail.
   void note(const std::string& text);
 
+  /// Records a `note:` line of a kind that can occur for many users or
+  /// channels. These lines come last, so that they do not displace other notes.
+  void detail(const std::string& text);
+
   /// Records a `fault:` line about data that was not imported. The run
   /// continues, but it ends with exit code 1.
   void fault(const std::string& text);
@@ -56,21 +60,23 @@ public:
 
   /// Returns the report: a table of totals, and a line for each note and error.
   /// For a stopped run, it returns the errors and the reason for the stop.
-  std::string text() const;
+  /// It has at most `most` lines of each kind.
+  std::string text(std::size_t most = lines_max) const;
+
+  /// True if `text()` omits lines.
+  bool is_long() const;
 
 private:
-  /// The first 1,000 notes or errors, and their total number.
-  struct lines {
-    std::vector<std::string> first;
-    std::uint64_t count = 0;
+  static constexpr std::size_t lines_max = 1'000;
 
-    void add(const std::string& text);
-    std::string text(const std::string& label) const;
-  };
+  /// Sorted and without duplicates, so that the threads do not change the
+  /// order.
+  using lines = std::set<std::string>;
 
   mutable std::mutex mx_;
   std::array<tally, static_cast<std::size_t>(subject::conversations) + 1> rows_;
   lines notes_;
+  lines details_;
   lines faults_;
   std::atomic<int> stop_code_{0};
   std::string why_stopped_;

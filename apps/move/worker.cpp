@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
 #include <atomic>
 #include <cstdio>
 #include <future>
@@ -23,7 +24,7 @@ void worker::in_parallel(const char* title, std::size_t count,
   std::atomic<std::size_t> next{0};
   std::atomic<std::size_t> done{0};
   auto work = [&] {
-    worker one{options, log};
+    worker one{options, log, files};
     for (auto i = next++; i < count && !log.stopped(); i = next++, ++done)
       job(one, i);
   };
@@ -42,6 +43,19 @@ void worker::in_parallel(const char* title, std::size_t count,
     x.get();
   }
   print_progress();
+}
+
+void worker::in_batches(
+  const char* title, std::size_t count,
+  const std::function<void(worker&, std::size_t, std::size_t)>& job) {
+  // A small table is also spread over all threads, because writes wait for the
+  // disk.
+  const auto size
+    = std::clamp<std::size_t>(count / options.connections, 1, 1'000);
+  in_parallel(title, (count + size - 1) / size,
+              [&](worker& one, std::size_t i) {
+                job(one, i * size, std::min(size, count - i * size));
+              });
 }
 
 } // namespace jindou::moving

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/move/api_client.hpp"
+#include "apps/move/work_folder.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -15,6 +16,8 @@ struct move_options {
   api_access from;
   api_access to;
   std::map<std::uint64_t, std::string> from_nodes;
+  std::string work_dir = "jindou-move-files";
+  bool skip_unstorable = false;
   bool last_run = false;
   bool messages_only = false;
   unsigned connections = 8;
@@ -25,9 +28,10 @@ struct move_options {
 /// The state of one worker thread. It has one HTTP client for v2 (`old`) and
 /// one for jindou (`node`).
 struct worker {
-  worker(const move_options& chosen, report& to)
+  worker(const move_options& chosen, report& to, work_folder& folder)
       : options(chosen),
         log(to),
+        files(folder),
         old(chosen.from, std::chrono::seconds{chosen.patience_s}, to),
         node(chosen.to, std::chrono::seconds{chosen.patience_s}, to) {
     // nop
@@ -43,8 +47,15 @@ struct worker {
   void in_parallel(const char* title, std::size_t count,
                    const std::function<void(worker&, std::size_t)>& job);
 
+  /// Like `in_parallel`, but `job` gets the first index and the size of a
+  /// range.
+  void
+  in_batches(const char* title, std::size_t count,
+             const std::function<void(worker&, std::size_t, std::size_t)>& job);
+
   const move_options& options;
   report& log;
+  work_folder& files;
   api_client old;
   api_client node;
 };

@@ -29,7 +29,8 @@ async function move(end, ...more) {
   const [error, out, err] = await new Promise((done) => {
     mover = execFile(join(binFolder, 'jindou-move'), ['--from', from,
       '--from-token-file', file('v2.token'), '--to', `http://${node.http}/`,
-      '--to-token-file', file('manager.token'), '--recents=4', ...more],
+      '--to-token-file', file('manager.token'), '--recents=4',
+      '--work-dir', file('move'), ...more],
     { timeout: 300_000 }, (...all) => done(all));
   });
   assert.equal(error?.signal ?? error?.code ?? 0, end, out + err);
