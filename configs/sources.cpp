@@ -10,8 +10,21 @@ namespace {
 
 constexpr std::size_t warnings_max = 200;
 
+/// `--dump-config` turns a line with a secret into a comment. A node that loads
+/// such a file would otherwise run without its webhooks and not say so.
+void warn_of_hidden_options(const std::string& path, configuration& to) {
+  auto text = read_file(path);
+  if (text && text->find("<hidden>") != std::string::npos)
+    to.values.warnings.push_back(
+      path
+      + " has lines with <hidden>, which set nothing. Set these options again, "
+        "and remove the lines");
+}
+
 void load_file(const std::string& path, configuration& to) {
   auto report = strict_load_file(path, to.values);
+  if (report.errors.empty())
+    warn_of_hidden_options(path, to);
   for (auto& x : report.errors) {
     if (x.file.empty())
       x.file = "--config-file";

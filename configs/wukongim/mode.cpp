@@ -1,6 +1,7 @@
 #include "configs/wukongim/mode.hpp"
 
 #include "configs/address.hpp"
+#include "configs/scalar.hpp"
 #include "configs/strict_load.hpp"
 
 #include <arpa/inet.h>
@@ -10,6 +11,7 @@
 #include <ifaddrs.h>
 #include <memory>
 #include <net/if.h>
+#include <netdb.h>
 #include <pwd.h>
 #include <unistd.h>
 
@@ -43,8 +45,12 @@ result<settings, config_error> read_sources(const wukongim_flags& flags,
   // Without --config, use the flags of the entry point of v2's image.
   auto path = flags.config.value_or(usual_root(variables) / "wk.yaml");
   auto may_be_missing = flags.ignore_missing_config || !flags.config;
-  std::error_code code;
-  if (path.empty() || (may_be_missing && !fs::exists(path, code) && !code))
+  // Docker mounts a directory if the file to be mounted does not exist.
+  std::error_code ignored;
+  auto found = fs::status(path, ignored).type();
+  auto missing
+    = found == fs::file_type::not_found || found == fs::file_type::directory;
+  if (path.empty() || (may_be_missing && missing))
     return read_settings("", path, variables);
   auto text = read_file(path);
   if (!text)
@@ -52,8 +58,25 @@ result<settings, config_error> read_sources(const wukongim_flags& flags,
   return read_settings(*text, path, variables);
 }
 
+/// Returns the folder of v2 if no setting names it. The wk.yaml in v2's image
+/// sets `rootDir` to `./wukongimdata`, and that file goes away with the image.
+fs::path unnamed_root(translation& to, const environment& variables) {
+  auto usual = usual_root(variables);
+  auto of_image = full_path("wukongimdata");
+  std::error_code ignored;
+  if (to.data_dir || fs::exists(usual / "data", ignored)
+      || fs::exists(usual / "jindou", ignored)
+      || !fs::is_directory(of_image, ignored))
+    return usual;
+  to.notes.push_back({"rootDir is not set and " + usual.native()
+                      + " has no data, so the node uses " + of_image.native()
+                      + ", as v2's image does. Set WK_ROOTDIR to choose the "
+                        "directory"});
+  return of_image;
+}
+
 void choose_folders(translation& to, const environment& variables) {
-  auto root = to.root_dir.value_or(setting{usual_root(variables)});
+  auto root = to.root_dir ? *to.root_dir : setting{unnamed_root(to, variables)};
   auto data = to.data_dir.value_or(setting{root.text + "/data"});
   to.root_dir = {full_path(root.text), root.from};
   to.data_dir = {full_path(data.text), data.from};
@@ -74,6 +97,48 @@ void choose_folders(translation& to, const environment& variables) {
       x.text = (fs::path{to.root_dir->text} / x.text).lexically_normal();
 }
 
+// -- listeners ----------------------------------------------------------------
+
+std::string ipv4_text(const sockaddr& x) {
+  sockaddr_in in{};
+  std::memcpy(&in, &x, sizeof(in));
+  std::array<char, INET_ADDRSTRLEN> text{};
+  return ::inet_ntop(AF_INET, &in.sin_addr, text.data(), text.size());
+}
+
+/// v2 also listens on a host name, such as the name of its container. A name
+/// that cannot be resolved stays, and the validation reports it.
+void resolve_listen_address(std::string& x) {
+  auto colon = x.rfind(':');
+  if (colon == x.npos || parse_address(x))
+    return;
+  addrinfo wanted{};
+  wanted.ai_family = AF_INET;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(x.substr(0, colon).c_str(), nullptr, &wanted, &found) != 0)
+    return;
+  x.replace(0, colon, ipv4_text(*found->ai_addr));
+  ::freeaddrinfo(found);
+}
+
+/// v2 starts with `wssAddr` and no certificate. Clients then use TLS only
+/// through a proxy, which `external.wssAddr` names.
+void drop_wss_without_certificate(configuration& to) {
+  auto& gateway = to.values.gateway;
+  auto i = to.origins.find("gateway.wss-addr");
+  if (i == to.origins.end() || !gateway.tls_cert_file.empty()
+      || !gateway.tls_key_file.empty())
+    return;
+  auto name = lower_case(i->second.name);
+  if (name != "wssaddr" && name != "wk_wssaddr")
+    return;
+  to.values.warnings.push_back(
+    i->second.name
+    + " has no effect: it needs wssConfig.certFile and wssConfig.keyFile");
+  gateway.wss_addr.clear();
+  to.origins.erase(i);
+}
+
 // -- the address for /route ---------------------------------------------------
 
 /// Returns the address that v2 names if `external.ip` is empty: the first
@@ -92,10 +157,9 @@ std::string first_private_ip() {
     sockaddr_in in{};
     std::memcpy(&in, x->ifa_addr, sizeof(in));
     auto ip = ntohl(in.sin_addr.s_addr);
-    std::array<char, INET_ADDRSTRLEN> text{};
     // These are 10.0.0.0/8, 172.16.0.0/12 and 192.168.0.0/16.
     if (ip >> 24 == 10 || ip >> 20 == 0xac1 || ip >> 16 == 0xc0a8)
-      return ::inet_ntop(AF_INET, &in.sin_addr, text.data(), text.size());
+      return ipv4_text(*x->ifa_addr);
   }
   return {};
 }
@@ -171,12 +235,16 @@ read_installation(const wukongim_flags& flags, const environment& variables) {
     all->try_emplace("mode", setting{flags.mode, {origin::kind::flag, "mode"}});
   auto res = translate(*std::move(all));
   choose_folders(res, variables);
+  for (auto& x : res.given)
+    if (x.to->unit == "ip:port")
+      resolve_listen_address(x.text);
   return res;
 }
 
 void complete_mode(const translation& v2, configuration& to) {
   to.values.wukongim = {v2.root_dir->text, v2.data_dir->text};
   apply_token_default(to);
+  drop_wss_without_certificate(to);
   choose_external_ip(to);
   warn_of_open_defaults(to);
   if (v2.seed)

@@ -39,7 +39,7 @@ constexpr counterpart all_counterparts[]{
   {"cluster.nodeId", type::number, "node.id", "1001"},
   {"cluster.initNodes", type::list, "cluster.members"},
   {"cluster.addr", type::string, "cluster.listen-addr", "", listen_address},
-  {"cluster.seed", type::list},
+  {"cluster.seed", type::string},
   {"addr", type::string, "gateway.tcp-addr", "0.0.0.0:5100", listen_address},
   {"wsAddr", type::string, "gateway.ws-addr", "0.0.0.0:5200", listen_address},
   {"wssAddr", type::string, "gateway.wss-addr", "", listen_address},

@@ -99,6 +99,9 @@ private:
     if (value.value_or(0) == 0)
       return false;
     const auto& to = *find_option(row.option);
+    // With a negative time, v2 never closes an idle connection.
+    if (row.key == "connIdleTime" && *value < 0)
+      value = to.max + 1;
     // Another node id would be another node, and the log level is a string.
     auto allowed = row.option == "node.id" || row.convert != nullptr
                      ? *value

@@ -98,8 +98,7 @@ TEST_F(sources_test, lets_flags_win_over_variables_and_those_over_the_file) {
 
 TEST_F(sources_test, names_the_variable_with_a_wrong_value) {
   for (const std::string name :
-       {"JINDOU_NODE_ID", "JINDOU_HTTP_ADDR", "JINDOU_WEBHOOK_GRPC_ADDR",
-        "JINDOU_WUKONGIM"}) {
+       {"JINDOU_NODE_ID", "JINDOU_HTTP_ADDR", "JINDOU_WUKONGIM"}) {
     auto done = ended({{name, "http://a:1"}});
     EXPECT_EQ(done.code, exit_config);
     EXPECT_TRUE(done.text.starts_with(name + ": ")) << done.text;
@@ -160,6 +159,16 @@ TEST_F(sources_test, hides_secrets_and_loads_none_from_a_dump) {
     for (const auto& x : changes({}, started(all)))
       EXPECT_FALSE(has_part(x.after, "s3cret")) << x.after;
   }
+}
+
+TEST_F(sources_test, warns_if_a_loaded_dump_lacks_a_hidden_option) {
+  auto warnings = [this](const char* url) {
+    auto dumped = ended({{"JINDOU_WEBHOOK_VETO_ADDR", url}}, {"--dump-config"});
+    return started({{"JINDOU_CONFIG_FILE", written("a.conf", dumped.text)}})
+      .warnings.size();
+  };
+  EXPECT_EQ(warnings("http://a/veto"), 0U);
+  EXPECT_EQ(warnings("http://a/veto?key=s3cret"), 1U);
 }
 
 TEST_F(sources_test, rejects_wrong_secrets_without_printing_them) {
@@ -289,6 +298,38 @@ TEST_F(wukongim_mode_test, keeps_its_data_beside_the_data_of_v2) {
   EXPECT_EQ(x.node.data_dir, "/a/jindou");
   EXPECT_EQ(x.wukongim.data_dir, "/a/b");
   EXPECT_EQ(started({{"WK_DATADIR", "/ab"}}).node.data_dir, "/ab/jindou");
+}
+
+TEST_F(wukongim_mode_test, finds_the_folder_that_the_image_of_v2_used) {
+  auto before = std::filesystem::current_path();
+  std::filesystem::current_path(home.path());
+  auto of_image = std::filesystem::current_path() / "wukongimdata";
+  std::filesystem::create_directory(of_image);
+  auto x = started({});
+  EXPECT_EQ(x.node.data_dir, of_image / "jindou");
+  EXPECT_EQ(x.wukongim.data_dir, of_image / "data");
+  EXPECT_EQ(mentions(x, "WK_ROOTDIR"), 1);
+  for (const auto* used : {"wukongim/data", "wukongim/jindou"}) {
+    std::filesystem::create_directories(home / used);
+    EXPECT_EQ(started({}).node.data_dir, home / "wukongim/jindou");
+    std::filesystem::remove(home / used);
+  }
+  std::filesystem::current_path(before);
+}
+
+TEST_F(wukongim_mode_test, starts_with_odd_settings_that_v2_starts_with) {
+  // The resolver reads 127.2 as an address, so the test needs no name server.
+  auto x = with_yaml("httpAddr: 127.2:5001\nwssAddr: wss://0.0.0.0:5210\n"
+                     "connIdleTime: -1s\ncluster: {seed: [1@a:1]}\n");
+  EXPECT_EQ(x.http.addr, "127.0.0.2:5001");
+  EXPECT_EQ(x.gateway.wss_addr, "");
+  EXPECT_EQ(x.gateway.conn_idle_time, 24h);
+  EXPECT_EQ(mentions(x, "wssAddr has no") + mentions(x, "seed has no"), 2);
+  EXPECT_EQ(ended({{"JINDOU_GATEWAY_WSS_ADDR", "0.0.0.0:1"}}).code,
+            exit_config);
+  std::filesystem::remove(home / "wukongim/wk.yaml");
+  std::filesystem::create_directory(home / "wukongim/wk.yaml");
+  EXPECT_EQ(started({}).node.id, 1'001U);
 }
 
 TEST_F(wukongim_mode_test, takes_the_flags_of_v2) {
