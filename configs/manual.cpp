@@ -120,9 +120,11 @@ std::string dumped_line(const option& x, const options& values,
                         const std::map<std::string, origin>& origins) {
   auto text = render_without_secrets(x, values);
   auto from = origins.find(full_name(x));
-  return (text == render(x, values) ? "" : "; ") + std::string{x.name} + " = "
-         + text + " ; "
-         + (from == origins.end() ? "default" : to_string(from->second)) + "\n";
+  // The origin has a line of its own, because scripts read the value up to the
+  // end of its line.
+  return "; " + (from == origins.end() ? "default" : to_string(from->second))
+         + (text == render(x, values) ? "\n" : "\n; ") + std::string{x.name}
+         + " = " + text + "\n";
 }
 
 /// Returns a description as wrapped lines, with its final full stop.

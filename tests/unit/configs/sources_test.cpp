@@ -134,12 +134,12 @@ TEST_F(sources_test, dumps_the_origin_of_each_value) {
                      "--backup.keep=2"})
                 .text;
   for (const auto& line : std::vector<std::string>{
-         "id = 7 ; environment JINDOU_NODE_ID", "keep = 2 ; flag --backup.keep",
-         "manager-uid = \"boss\" ; environment WK_MANAGERUID",
-         "level = \"error\" ; file " + yaml + ":2 (logger.level)",
-         "on = false ; file " + path + ":4", "readers = 2 ; default",
-         "token-auth-on = false ; default of WuKongIM v2"})
-    EXPECT_TRUE(has_part(text, "\n" + line + "\n")) << line;
+         "environment JINDOU_NODE_ID\nid = 7", "flag --backup.keep\nkeep = 2",
+         "environment WK_MANAGERUID\nmanager-uid = \"boss\"",
+         "file " + yaml + ":2 (logger.level)\nlevel = \"error\"",
+         "file " + path + ":4\non = false", "default\nreaders = 2",
+         "default of WuKongIM v2\ntoken-auth-on = false"})
+    EXPECT_TRUE(has_part(text, "\n; " + line + "\n")) << line;
 }
 
 TEST_F(sources_test, hides_secrets_and_loads_none_from_a_dump) {
