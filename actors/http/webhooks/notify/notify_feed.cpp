@@ -24,8 +24,7 @@ void notify_feed::step(bool stopping) {
   watch_other_nodes();
   std::erase_if(unreported_,
                 [&](auto& x) { return !positions_.leads(x.first); });
-  if (page_)
-    leave_out_lost_groups();
+  leave_out_lost_groups();
   if (busy_)
     return;
   if (page_) {
@@ -83,8 +82,11 @@ bool notify_feed::open_page::covers(group_id group) const {
 /// Another leader can change the progress of a group. The open page must not
 /// move that progress afterwards, even if this node leads the group again.
 void notify_feed::leave_out_lost_groups() {
-  std::erase_if(page_->ends,
-                [this](auto& x) { return !positions_.leads(x.group); });
+  auto is_lost = [this](auto& x) { return !positions_.leads(x.group); };
+  if (page_)
+    std::erase_if(page_->ends, is_lost);
+  if (slow_retry_)
+    std::erase_if(slow_retry_->ends, is_lost);
 }
 
 // -- accepted requests of other nodes -----------------------------------------
@@ -180,7 +182,8 @@ void notify_feed::retry(std::int64_t now_ms) {
     for (auto& [number, x] : positions_.progress(group).held) {
       x.selected = false;
       if (!x.blocked || x.blocked->due_ms(at) >= earliest_ms
-          || (only_urgent && !x.blocked->is_urgent(at)))
+          || (only_urgent && !x.blocked->is_urgent(at))
+          || (slow_retry_ && x.blocked->is_slow()))
         continue;
       earliest_ms = x.blocked->due_ms(at);
       chosen = &x;

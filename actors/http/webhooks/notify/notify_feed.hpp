@@ -14,7 +14,8 @@ namespace jindou::actors::webhooks {
 ///
 /// If a request fails, the page is sent in smaller and smaller requests. Either
 /// the size was the cause, or a single message fails. The channel of that
-/// message is then held (`log_progress`), and the other channels continue.
+/// message is then held (`log_progress`), and the other channels continue. If
+/// the message fails slowly, it is retried in a second request beside theirs.
 class notify_feed final : public feed {
 public:
   /// Shape: `which` is `hook::notify` or `hook::agent`.
@@ -28,7 +29,7 @@ public:
   }
 
   bool drained() const override {
-    return !busy_ && !skipped_.adding() && positions_.saved();
+    return !busy_ && !slow_retry_ && !skipped_.adding() && positions_.saved();
   }
 
   webhook_backlog backlog() const override;
@@ -60,6 +61,10 @@ private:
     /// Cleared when a single message explains the failure.
     std::optional<std::uint64_t> failed_after = {};
     bool single_failed = false;
+    /// When the last request was sent.
+    std::int64_t sent_ms = 0;
+    /// Until this time, each request has a single message.
+    std::int64_t singles_until_ms = 0;
 
     bool covers(group_id group) const;
   };
@@ -91,6 +96,8 @@ private:
   void pass_selected(const log_cursor& end);
 
   void send();
+  void send_slow_retry(std::string body);
+  void on_response(std::size_t count, const response& answer);
   void on_accepted(std::size_t count);
   held_channel* pass_held(group_id group, std::uint32_t chan_no,
                           record::log_index index);
@@ -108,6 +115,9 @@ private:
   skipped_list& skipped_;
   std::map<group_id, unreported> unreported_;
   std::optional<open_page> page_;
+  /// The page of a slow retry that is in flight. Other pages do not wait for
+  /// it.
+  std::optional<open_page> slow_retry_;
   batch_size size_;
   /// `pause_` delays everything, `held_pause_` all reads for held channels, and
   /// `retry_pause_` the retries that are not urgent.
@@ -117,7 +127,6 @@ private:
   /// batch of any size is sent.
   std::int64_t next_look_ms_ = 0;
   std::int64_t next_push_ms_ = 0;
-  std::int64_t sent_ms_ = 0;
   /// The number of this node's accepted requests, and the wall-clock time of
   /// the last accepted request of any node.
   std::uint64_t accepted_ = 0;

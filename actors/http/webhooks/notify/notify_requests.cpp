@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 namespace jindou::actors::webhooks {
 
@@ -40,29 +41,53 @@ std::string describe(const logged_message& x) {
 } // namespace
 
 void notify_feed::send() {
-  auto count = std::min(page_->request_size, page_->unsent.size());
+  page_->sent_ms = services_.steady_ms();
+  auto count = page_->sent_ms < page_->singles_until_ms
+                 ? 1
+                 : std::min(page_->request_size, page_->unsent.size());
   auto body = http::json_array(std::span{page_->unsent}.first(count),
                                [](const logged_message& x) {
                                  return http::message_json(x.channel, x.stored);
                                });
-  sent_ms_ = services_.steady_ms();
+  if (page_->read_for == purpose::retry && !slow_retry_) {
+    const auto& blocked = held_of(page_->unsent.front())->blocked;
+    if (blocked && blocked->is_slow())
+      return send_slow_retry(std::move(body));
+  }
   services_.post(which_, std::move(body), [this, count](const response& x) {
     busy_ = false;
-    if (x.taken())
-      on_accepted(count);
-    else
-      on_failed(count, x);
+    on_response(count, x);
     if (page_->unsent.empty())
       close_page();
   });
   busy_ = true;
 }
 
+/// Sends the open page, which is a retry, and lets other pages be read in the
+/// meantime. Its channel stays blocked, so they contain none of its messages.
+void notify_feed::send_slow_retry(std::string body) {
+  held_of(page_->unsent.front())->selected = false;
+  slow_retry_ = std::exchange(page_, std::nullopt);
+  services_.post(which_, std::move(body), [this](const response& x) {
+    auto other = std::exchange(page_, std::exchange(slow_retry_, std::nullopt));
+    on_response(1, x);
+    // `close_page` would move the channels that the other page has selected.
+    page_ = std::move(other);
+  });
+}
+
+void notify_feed::on_response(std::size_t count, const response& answer) {
+  if (answer.taken())
+    on_accepted(count);
+  else
+    on_failed(count, answer);
+}
+
 void notify_feed::on_accepted(std::size_t count) {
   services_.stats->add(counter::webhook_reports, count);
   ++accepted_;
   accepted_ms_ = services_.now_ms();
-  auto sent_at_ms = accepted_ms_ - (services_.steady_ms() - sent_ms_);
+  auto sent_at_ms = accepted_ms_ - (services_.steady_ms() - page_->sent_ms);
   singles_failed_ = 0;
   pause_ = held_pause_ = retry_pause_ = {};
   for (const auto& x : std::span{page_->unsent}.first(count)) {
@@ -108,6 +133,11 @@ void notify_feed::on_failed(std::size_t count, const response& answer) {
     retry_pause_.fail(now, backoff::of_receiver_ms);
   else if (outage || singles_failed_ >= rejections_without_pause)
     pause_.fail(now, backoff::of_receiver_ms);
+  // If a message makes the back end hang, each halving would cost another
+  // timeout. Single messages find it with one.
+  auto took_ms = now - page_->sent_ms;
+  page_->singles_until_ms
+    = count > 1 && is_slow_failure(took_ms) ? now + took_ms : 0;
   if (count > 1)
     return;
   page_->single_failed = true;
@@ -174,7 +204,7 @@ void notify_feed::block(const logged_message& x, const response& answer) {
   held.selected = false;
   auto at = context();
   auto& state = held.blocked.value();
-  state.fail(answer, sent_ms_, at);
+  state.fail(answer, page_->sent_ms, at);
   if (!held.logged && (!is_outage(answer) || state.is_confirmed(at))
       && may_log()) {
     held.logged = true;
@@ -183,7 +213,8 @@ void notify_feed::block(const logged_message& x, const response& answer) {
                name_of(which_), describe(x), answer.summary());
   }
   // Only retries skip, because their pauses limit what an outage can cost.
-  if (page_->read_for == purpose::retry && state.is_final(at))
+  if (page_->read_for == purpose::retry && state.is_final(at)
+      && !skipped_.adding())
     skip(x, answer.status, state);
 }
 

@@ -17,6 +17,12 @@ inline bool is_outage(const response& x) {
          || (x.status >= 502 && x.status <= 504);
 }
 
+/// True if a request that failed after this time delayed other channels
+/// noticeably. Usually the back end hung until the timeout.
+inline bool is_slow_failure(std::int64_t duration_ms) {
+  return duration_ms >= 1'000;
+}
+
 /// Decides when to retry and when to skip a message that failed as the only
 /// message of a request. Pure.
 ///
@@ -54,14 +60,15 @@ public:
     pause_.fail(at.now_ms, backoff::of_report_ms);
     due_ms_ = pause_.until_ms();
     counted_ = !is_outage(x);
+    slow_ = is_slow_failure(at.now_ms - sent_ms);
     if (counted_)
       ++refusals_;
     if (!is_confirmed(at))
       return;
     if (counted_)
       ++confirmed_refusals_;
-    // Other channels wait during a retry. If the message makes the back end
-    // hang, its retries get at most a fifth of the time.
+    // The retries of a message occupy the back end for at most a fifth of the
+    // time.
     due_ms_ = std::max(due_ms_, at.now_ms + (4 * (at.now_ms - sent_ms)));
   }
 
@@ -87,6 +94,11 @@ public:
                || confirmed_refusals_ >= confirmed_refusals_max);
   }
 
+  /// True if the last failure was slow.
+  bool is_slow() const {
+    return slow_;
+  }
+
   std::uint32_t refusals() const {
     return refusals_;
   }
@@ -105,6 +117,7 @@ private:
   std::uint32_t refusals_ = 0, confirmed_refusals_ = 0;
   /// True if the last failure was not an outage.
   bool counted_ = false;
+  bool slow_ = false;
 };
 
 } // namespace jindou::actors::webhooks

@@ -17,6 +17,27 @@ protected:
       say("stuck" + std::to_string(i), "bad");
   }
 
+  /// Makes the response to a body with a "bad" message arrive after `ms`.
+  void delay_bad(std::int64_t ms) {
+    services.post = [this, ms, post = services.post](hook which, auto body,
+                                                     const auto& done) {
+      if (body.find("\"bad") == std::string::npos)
+        return post(which, body, done);
+      post(which, body, [this, done, due = now + ms](const response& x) {
+        late.emplace(due, [done, x] { done(x); });
+      });
+    };
+  }
+
+  /// Like `pass`, but also delivers the delayed responses.
+  void wait(std::int64_t ms) {
+    for (auto end = now + ms; now < end; pass(poll_interval_ms))
+      while (!late.empty() && late.begin()->first <= now)
+        late.extract(late.begin()).mapped()();
+  }
+
+  std::multimap<std::int64_t, std::function<void()>> late;
+
   /// Makes one random change to the messages, the back end or the node.
   void disturb(std::minstd_rand& random, std::map<char, int>& counts) {
     constexpr std::array statuses{200U, 200U, 200U, 400U, 500U, 503U, 0U};
@@ -32,9 +53,10 @@ protected:
     } else if (what == 33) {
       logs[1].led = !logs[1].led;
     } else if (what == 34) {
+      late.clear();
       start();
     } else {
-      pass(static_cast<std::int64_t>(random() % 1'500));
+      wait(static_cast<std::int64_t>(random() % 1'500));
     }
   }
 };
@@ -66,6 +88,35 @@ TEST_F(held_channels_test, a_message_that_gets_no_response_holds_one_channel) {
   say("b", "b1");
   pass(1'500);
   EXPECT_EQ(delivered(), texts{"b1"});
+}
+
+TEST_F(held_channels_test, finding_a_message_that_hangs_costs_two_timeouts) {
+  delay_bad(10'000);
+  start();
+  status_of_bad = 0;
+  say("a", "bad");
+  auto others = store_many(1, 99);
+  wait(22'000);
+  EXPECT_EQ(delivered(), others);
+}
+
+TEST_F(held_channels_test, retries_of_messages_that_hang_delay_no_others) {
+  delay_bad(10'000);
+  start();
+  status_of_bad = 0;
+  store_rejected(6);
+  say("stuck0", "behind");
+  wait(150'000);
+  for (std::size_t i = 1; i <= 100; ++i) {
+    say("b", "other");
+    wait(1'000);
+    ASSERT_EQ(delivered().size(), i);
+    ASSERT_LE(late.size(), 1U);
+  }
+  status_of_bad = 200;
+  wait(150'000);
+  EXPECT_EQ(delivered().size(), 107U);
+  EXPECT_EQ(tested->backlog().channels_held, 0U);
 }
 
 TEST_F(held_channels_test, a_restart_repeats_no_other_channel_and_loses_none) {
@@ -139,7 +190,9 @@ TEST_F(held_channels_test, an_outage_holds_few_channels_and_is_not_flooded) {
 }
 
 TEST_F(held_channels_test, random_failures_keep_the_order_and_lose_nothing) {
-  for (unsigned seed = 1; seed <= 10; ++seed) {
+  for (unsigned seed = 1; seed <= 20; ++seed) {
+    if (seed == 11)
+      delay_bad(1'000);
     SCOPED_TRACE("seed " + std::to_string(seed));
     std::minstd_rand random{seed};
     std::map<char, int> counts, reported;
@@ -150,7 +203,7 @@ TEST_F(held_channels_test, random_failures_keep_the_order_and_lose_nothing) {
       disturb(random, counts);
     status = status_of_bad = 200;
     logs[1].led = true;
-    pass(10'000);
+    wait(seed < 11 ? 10'000 : 100'000);
     for (auto text : delivered()) {
       text.erase(0, text.starts_with("bad ") ? 4 : 0);
       auto number = std::stoi(text.substr(1));
