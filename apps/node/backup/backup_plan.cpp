@@ -45,8 +45,10 @@ void backup_plan::failed(std::int64_t now, std::string why) {
 
 void backup_plan::lost(std::int64_t begun, std::int64_t now, std::string why) {
   if (is_newest(begun)) {
+    // A backup that is already due does not wait for the retry.
+    failed(due(now) ? failed_ : now, std::move(why));
     whole_ = 0;
-    return failed(now, std::move(why));
+    return;
   }
   lost_ = now;
   loss_ = std::move(why);

@@ -48,6 +48,12 @@ TEST_F(backup_plan_test, replaces_the_newest_backup_an_hour_after_its_loss) {
   EXPECT_EQ(plan.fault(today + 3 * hour), "gone");
 }
 
+TEST_F(backup_plan_test, does_not_delay_a_due_backup_after_a_loss) {
+  plan.lost(today, today + 25 * hour, "corrupt");
+  EXPECT_TRUE(plan.due(today + 25 * hour));
+  EXPECT_EQ(plan.fault(today + 25 * hour), "corrupt");
+}
+
 TEST_F(backup_plan_test, reports_the_loss_of_an_older_backup_for_an_hour) {
   plan.lost(today - 24 * hour, today, "gone");
   EXPECT_EQ(plan.fault(today + hour - 1), "gone");
