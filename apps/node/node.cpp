@@ -73,6 +73,7 @@ result<void, start_error> node::impl::build() {
     return ok;
   add_gauges();
   open_shell_port();
+  built_ = true;
   return {};
 }
 
@@ -100,7 +101,9 @@ result<void, start_error> node::impl::open_store() {
   replicas_ = *std::move(replicas);
   backup_scheduler_ = std::make_shared<backup_scheduler>(
     config_, replicas_->lineage(), replicas_->backups(),
-    [of = replicas_->slots()->cache_validity] { return of->serves(); });
+    [this, of = replicas_->slots()->cache_validity] {
+      return built_ && of->serves();
+    });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),

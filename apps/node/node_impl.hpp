@@ -118,6 +118,8 @@ private:
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
   std::unique_ptr<actors::inspection::shell_port> shells_;
+  /// Set at the end of the start, when the node has created all its secrets.
+  std::atomic<bool> built_{false};
   std::atomic<bool> stopping_{false};
   request requested_ = request::none;
   bool stopped_ = false;

@@ -79,6 +79,18 @@ describe('a node', { concurrency: true }, () => {
     assert.deepEqual(list(), names);
   });
 
+  test('has the secrets of its first start in its first backup', async (t) => {
+    const { dir, list, options } = await series();
+    const node = new NodeProcess();
+    t.after(() => node.discard());
+    node.options = [...options, '--webhook.http-addr=http://127.0.0.1:1/',
+      `--webhook.secret-file=${join(node.dataFolder, 'signing')}`];
+    await node.run();
+    await backedUp(node);
+    assert.equal(readFileSync(join(dir, list()[0], 'secrets.txt'), 'utf8'),
+      'look.secret\nmanager.token\noperate.secret\nsigning\n');
+  });
+
   test('keeps its old backups and alerts if the disk is too full', async (t) => {
     const node = await started(t);
     const { list, options } = await series(node, day(1), day(2));
