@@ -99,12 +99,16 @@ result<std::string, start_error> read_secret(const secret_file& x) {
 
 result<std::string, start_error> secret_of(const secret_file& x) {
   struct stat info {};
-  // The group may have access, because Kubernetes mounts secrets that way.
-  if (stat(x.path.c_str(), &info) == 0)
+  if (stat(x.path.c_str(), &info) == 0) {
+    // Docker mounts an empty directory if the file is missing on the host.
+    if (S_ISDIR(info.st_mode))
+      return content_fault(x, "this is a directory, but it must be a file");
+    // The group may have access, because Kubernetes mounts secrets that way.
     return (info.st_mode & S_IRWXO) == 0
              ? read_secret(x)
              : content_fault(x, "the file is readable by others. Run chmod 600 "
                                 "on it, or mount it with mode 0440");
+  }
   auto secret = random_secret();
   if (secret.empty())
     return start_error{1, about(x, "the random number generator failed")};

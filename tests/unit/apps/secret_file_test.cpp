@@ -66,7 +66,7 @@ TEST_F(secret_file_test, takes_one_that_was_written_by_hand) {
   EXPECT_EQ(*got, "a token");
 }
 
-TEST_F(secret_file_test, rejected_one_that_its_group_can_access) {
+TEST_F(secret_file_test, accepts_one_that_its_group_can_access) {
   write("secret\n");
   for (auto mode : {0440, 0660}) {
     fs::permissions(path, static_cast<fs::perms>(mode));
@@ -78,6 +78,11 @@ TEST_F(secret_file_test, refuses_one_that_others_can_read) {
   write("secret\n");
   fs::permissions(path, fs::perms::others_read, fs::perm_options::add);
   EXPECT_NE(refusal().find("chmod 600"), std::string::npos);
+}
+
+TEST_F(secret_file_test, says_that_a_directory_is_not_a_file) {
+  fs::create_directory(path);
+  EXPECT_NE(refusal().find("is a directory"), std::string::npos);
 }
 
 TEST_F(secret_file_test, refuses_an_empty_one_and_one_without_end) {
