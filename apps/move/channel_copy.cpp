@@ -3,6 +3,7 @@
 #include "apps/exit_code.hpp"
 #include "apps/move/storable.hpp"
 #include "apps/move/v2/old_messages.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -103,8 +104,12 @@ void channel_copy::add(const json& message) {
     row[name] = field(message, name);
   if (!why.empty())
     make_placeholder(row);
-  if (seq == 1 && have_ == 0)
-    row["header"] = first_header(by_, key_, message);
+  if (seq == 1 && have_ == 0) {
+    auto& header = row["header"] = first_header(by_, key_, message);
+    used_.flags_guessed = header.is_null();
+    if (used_.flags_guessed)
+      header[is_command_channel(key_.id) ? "sync_once" : "red_dot"] = 1;
+  }
   bytes_ += text_in(row, "payload").size();
   // JSON needs up to 6 bytes for one byte of text.
   for (const auto* name : {"from_uid", "topic", "client_msg_no"})

@@ -1,6 +1,7 @@
 #include "apps/move/copy.hpp"
 
 #include "apps/exit_code.hpp"
+#include "apps/move/rules.hpp"
 #include "apps/move/storable.hpp"
 #include "apps/move/v2/log_entries.hpp"
 #include "apps/move/v2/old_details.hpp"
@@ -39,8 +40,8 @@ public:
     else
       list_used_channels(by_, from_, state_);
     copy_messages(by_, from_, state_);
-    if (!resumed)
-      read_tables(by_, from_, state_);
+    if (!resumed && !read_tables(by_, from_, state_) && !state_.log.empty())
+      continue_without_logs("they lack the oldest token");
     read_details();
     check_leaders();
     if (!by_.log.stopped() && !state_.log.empty())
@@ -69,13 +70,16 @@ private:
     state_ = {};
     if (const auto done = apply_new_entries(); !done) {
       state_ = {};
-      by_.log.note("the logs of v2 cannot be read, so each run reads all "
-                   "tables: "
-                   + done.error().text);
-      by_.log.note(
-        "v2 does not tell send_ban; set it again after the last run");
+      continue_without_logs(done.error().text);
     }
     return false;
+  }
+
+  void continue_without_logs(const std::string& why) {
+    state_.log.clear();
+    by_.log.note("the logs of v2 cannot be used, so each run reads all tables: "
+                 + why);
+    by_.log.note("v2 does not tell send_ban; set it again after the last run");
   }
 
   /// Users name further channels, and channels name further users.
@@ -98,6 +102,9 @@ private:
       return;
     if (by_.options.last_run)
       read_pending_commands(by_, from_, state_);
+    else if (!users_with_unstored_commands(state_).empty())
+      by_.log.note(
+        "v2 can hold further pending commands in memory; --final copies them");
     remove_unstorable(state_, [this](auto& name, auto& why, auto& item) {
       by_.files.skip(name, why, item);
     });
@@ -125,7 +132,8 @@ private:
       if (x.devices != state_.users[uid].devices)
         changed("token of " + shortened(uid));
     for (const auto& [key, x] : now.channels)
-      if (x.flags != 0 && x.flags != state_.channel(key).flags)
+      if (x.flags != 0
+          && x.flags != (state_.channel(key).flags & flags_in_tables))
         changed("record of " + name_of(key));
     list_used_channels(by_, from_, now);
   }
@@ -156,9 +164,8 @@ private:
         by_.log.fault("v2 still takes messages, in " + name_of(key));
     if (by_.log.exit_code() != exit_code::ok)
       return;
-    const auto marked = by_.node.post("/import/complete", json::object());
-    if ((!marked && marked.error().no_such_route)
-        || by_.got(marked, "marking the move as complete"))
+    if (by_.got(by_.node.post("/import/complete", json::object()),
+                "marking the move as complete"))
       by_.files.remove_state();
   }
 

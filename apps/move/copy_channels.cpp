@@ -92,9 +92,9 @@ public:
   channel_comparison(worker& by, const channel_entry& x, const json& there,
                      bool has_log)
       : by_(by), key_(x.first), old_(x.second), flags_(flags_in(there)) {
-    namespace bits = command::channel_flags;
     // jindou also creates a record when it gets subscribers.
-    const auto kept = has_log ? bits::exists : ~(bits::ban | bits::disband);
+    const auto kept
+      = command::channel_flags::exists | (has_log ? 0 : ~flags_in_tables);
     wanted_flags_ = old_.stale_flags ? flags_ : old_.flags | (flags_ & kept);
     for (std::size_t i = 0; i < lists_.size(); ++i)
       lists_.at(i) = uids_in(field(there, list_names.at(i)));

@@ -199,6 +199,10 @@ void copy_messages(worker& by, const old_cluster& from, old_state& state) {
   auto all = batches_of(std::move(tasks), from);
   by.in_parallel("messages", all.size(),
                  [&](worker& one, std::size_t i) { copy_batch(one, all[i]); });
+  for (const auto& [key, x] : state.used)
+    if (x.flags_guessed)
+      by.log.detail("v2 does not tell the flags of message 1 of " + name_of(key)
+                    + "; it has the usual ones");
 }
 
 } // namespace jindou::moving

@@ -69,7 +69,7 @@ bool work_folder::save(const std::string& name, const std::string& why,
     out << text_of({{"name", name}, {"reason", why}, {"data", item}}) << '\n';
     out.close();
     if (!out) {
-      log_.fault(name + " cannot be stored (" + why + "), and "
+      log_.fault("cannot store " + name + " (" + why + "), and "
                  + (path_ / skipped_name).string()
                  + " cannot be written; see --work-dir");
       return false;
@@ -84,9 +84,9 @@ bool work_folder::skip(const std::string& name, const std::string& why,
   if (!save(name, why, item))
     return false;
   if (may_skip_)
-    log_.note(name + " is skipped: " + why + where_saved());
+    log_.note("skipped " + name + ": " + why + where_saved());
   else
-    log_.fault(name + " cannot be stored: " + why + where_saved()
+    log_.fault("cannot store " + name + ": " + why + where_saved()
                + "; to continue without it, add --skip-unstorable");
   return may_skip_;
 }
@@ -95,7 +95,7 @@ void work_folder::note_earlier_skips() const {
   for (const auto& [name, x] : saved_)
     if (!x.in_this_run
         && (name.starts_with("message ") || name.starts_with("streams ")))
-      log_.note(name + " is skipped: " + x.why + where_saved());
+      log_.note("skipped " + name + ": " + x.why + where_saved());
 }
 
 void work_folder::save_long_report() const {
@@ -110,7 +110,7 @@ void work_folder::save_long_report() const {
 }
 
 std::string work_folder::where_saved() const {
-  return "; it is saved in " + (path_ / skipped_name).string();
+  return "; saved in " + (path_ / skipped_name).string();
 }
 
 } // namespace jindou::moving

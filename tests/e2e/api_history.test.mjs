@@ -163,6 +163,21 @@ test('imported chats and commands keep their order and read positions', async ()
   assert.deepEqual(await api.ok('/message/sync', { uid }), []);
 });
 
+test('imported state is read back completely, and without tokens', async () => {
+  const conversations = Array.from({ length: 1_001 },
+    (_, i) => ({ uid: 'many', ...group(`many-${i}`), readed_to_msg_seq: 1 }));
+  const devices = [0, 1, 2].map((device_flag) => ({ device_flag, token: 'secret' }));
+  await api.ok('/import/conversations', { conversations });
+  await api.ok('/import/conversations_remove', { conversations: [conversations[7]] });
+  await api.ok('/import/devices', { devices: devices.map((x) => ({ uid: 'many', ...x })) });
+  const { users } = await api.ok('/import/state', { users: [{ uid: 'nobody' },
+    { uid: 'many', devices: [devices[0], { ...devices[1], token: 'secreT' },
+      { ...devices[2], device_level: 1 }, { device_flag: 3 }] }] });
+  assert.deepEqual(users.map((x) => ({ ...x, chats: x.chats?.length })), [
+    { tokens: 0, chats: undefined },
+    { tokens: 3, different_devices: [1, 2, 3], chats: 1_000 }]);
+});
+
 test('an imported stream keeps its newest state', async () => {
   const g = group('told');
   await move(moved(g, 1, 1, { setting: 2 }));

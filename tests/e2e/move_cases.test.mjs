@@ -9,7 +9,7 @@ import { after, before, test } from 'node:test';
 
 import { Cluster } from './support/cluster.mjs';
 import { FakeV2 } from './support/fake_v2.mjs';
-import { binFolder } from './support/node_process.mjs';
+import { binFolder, NodeProcess } from './support/node_process.mjs';
 
 let cluster, node;
 before(async () => {
@@ -101,7 +101,7 @@ test('commands that v2 holds in memory reach those who missed them', async () =>
   v2.converse('done', 'recalls____cmd', { readed_to_msg_seq: 1 });
   v2.unsubscribe('recalls', 'left');
   v2.command('away@lost', ['away'], 1);
-  await v2.move(0);
+  assert.match(await v2.move(0), /^note: .* commands .* --final copies/m);
   assert.ok(!v2.calls.includes('/message/sync'), 'clients still use v2');
   const pending = (uid) => ask('/message/sync', { uid }).then((x) => x.length);
   await v2.move(0, '--final');
@@ -130,15 +130,15 @@ test('what cannot be stored is named, saved, and skipped on request', async () =
   v2.send('huge');
   v2.add('huge', 'denylist', [long, 'short']);
   v2.send(long);
-  assert.match(await v2.move(1), /^fault: message 2 of huge .* add --skip-unstorable$/m);
+  assert.match(await v2.move(1), /^fault: cannot store message 2 of huge .* add --skip-unstorable$/m);
   assert.deepEqual((await stateOf('huge')).denylist, ['short']);
-  assert.match(await v2.move(0, '--skip-unstorable'), /^note: message 2 of huge .* is skipped/m);
+  assert.match(await v2.move(0, '--skip-unstorable'), /^note: skipped message 2 of huge/m);
   assert.deepEqual((await historyOf('huge')).map((x) =>
     [x.message_seq, atob(x.payload).length, x.from_uid.length]),
   [[1, 800_000, 2_000], [2, 0, 6], [3, 2, 6]]);
   const out = await v2.move(0, '--final', '--skip-unstorable');
   for (const name of [/message 2 of huge/, /u+\.\.\. .* in the denylist of huge/, /messages of u+/])
-    assert.match(out, RegExp(`^note: ${name.source}.* is skipped`, 'm'));
+    assert.match(out, RegExp(`^note: skipped ${name.source}`, 'm'));
   const file = join(v2.folder, 'skipped.jsonl');
   const saved = readFileSync(file, 'utf8').trim().split('\n').map((x) => JSON.parse(x).data);
   assert.equal(saved.filter((x) => x.payload === payload).length, 1);
@@ -180,6 +180,20 @@ test('the final pass reads only what has changed, on either side', async () => {
   assert.ok(!existsSync(join(v2.folder, 'v2-state.jsonl')), 'it holds tokens');
 });
 
+test('a node that only receives the move takes all of it', async (t) => {
+  const target = new NodeProcess(['--node.receive-move=true', '--http.manager-token-on=false']);
+  target.readyStatus = 503;
+  t.after(() => target.discard());
+  await target.run();
+  const v2 = Object.assign(await startV2(), { to: target.http });
+  v2.token('r1', 't');
+  v2.add('received', 'subscribers', ['r1']);
+  v2.send('received');
+  await v2.move(0, '--final');
+  assert.match(await fetch(`http://${target.monitor}/readyz`).then((x) => x.text()),
+    /move-complete/);
+});
+
 test('the state of another v2 is not used', async () => {
   const [one, other] = [await startV2(), await startV2()];
   one.token('twin', 'one');
@@ -187,6 +201,23 @@ test('the state of another v2 is not used', async () => {
   await one.move(0);
   await Object.assign(other, { folder: one.folder }).move(0, '--final');
   assert.ok(await hasToken('twin', 'other'));
+});
+
+test('logs that lack the oldest data are not trusted', async () => {
+  const v2 = await startV2();
+  v2.token('ancient', 't');
+  v2.add('x/y', 'denylist', ['ancient']);
+  v2.record('x/y');
+  v2.logs = v2.logs.map(() => []);
+  v2.record('ancient', { send_ban: true }, 1);
+  assert.match(await v2.move(0, '--final'), /^note: v2 does not tell the deny list of x\/y/m);
+});
+
+test('the final report names the flags that an earlier run had to guess', async () => {
+  const v2 = await startV2();
+  v2.command('guess@me', [], 1);
+  await v2.move(0);
+  assert.match(await v2.move(0, '--final'), /^note: .* flags of message 1 of guess@me/m);
 });
 
 test('a change of v2 during the final pass fails it', async () => {
@@ -203,8 +234,9 @@ test('writes that jindou confirms but does not keep fail the run', async (t) => 
     const body = Buffer.concat(await req.toArray()).toString();
     seen.push(req.url);
     const reads = req.method === 'GET' || /^\/import\/(state|messages)/.test(req.url);
-    res.end(reads ? await fetch(`http://${node.http}${req.url}`, { method: req.method,
-      headers: { token: node.token }, body: body || undefined }).then((x) => x.text()) : '{}');
+    const real = reads ? await fetch(`http://${node.http}${req.url}`, { method: req.method,
+      headers: { token: node.token }, body: body || undefined }) : new Response('{}');
+    res.writeHead(real.status).end(await real.text());
   });
   await new Promise((done) => { proxy.listen(0, '127.0.0.1', done); });
   t.after(() => proxy.close());

@@ -56,9 +56,7 @@ json first_header(worker& by, const channel_key& channel, const json& message) {
     for (auto& x : field(*found, "messages"))
       if (field(x, "message_id") == field(message, "message_id"))
         return field(x, "header");
-  by.log.detail("v2 does not tell the flags of message 1 of " + name_of(channel)
-                + "; it gets the usual ones");
-  return {{is_command_channel(channel.id) ? "sync_once" : "red_dot", 1}};
+  return {};
 }
 
 /// True if the streamed message can still get more parts (events). A message

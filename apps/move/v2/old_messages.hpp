@@ -7,8 +7,7 @@ namespace jindou::moving {
 
 /// Returns the header flags of the first message of a channel. They need an
 /// extra request, because v2 omits the flags of the oldest message of each
-/// page. If v2 does not find the message, it returns the usual flags and adds
-/// a note to the report.
+/// page. Returns null if v2 does not find the message.
 json first_header(worker& by, const channel_key& channel, const json& message);
 
 /// True if the message is a stream that can still get events. Such a message

@@ -32,6 +32,12 @@ bool has_own_lists(const channel_key& key) {
          && (key.type != channel_type::temp || !is_command_channel(key.id));
 }
 
+/// True if v2 creates the chats in memory when the channel gets its first
+/// message.
+bool creates_chats(std::uint8_t type) {
+  return type == channel_type::person || type == channel_type::customer_service;
+}
+
 /// Returns the receivers of a channel that its id names.
 uid_set users_in_id(const channel_key& key) {
   const auto id = without_command_suffix(key.id);
@@ -77,9 +83,7 @@ void old_state::raise_last_seq(const channel_key& key, message_seq seq) {
 }
 
 void old_state::touch_unstored_chat(const channel_key& key) {
-  if (!is_command_channel(key.id)
-      && (key.type == channel_type::person
-          || key.type == channel_type::customer_service))
+  if (!is_command_channel(key.id) && creates_chats(key.type))
     for (const auto& uid : receivers_of(key))
       users[uid].stale = true;
 }
@@ -96,7 +100,8 @@ void old_state::discover() {
   for (const auto& [key, x] : used) {
     if (has_own_lists(key))
       channel(base_of(key));
-    if (x.last_seq > 0)
+    if (x.last_seq > 0
+        && (is_command_channel(key.id) || creates_chats(key.type)))
       add_users_in_id(*this, key);
   }
   for (const auto& [key, x] : channels)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/move/json_values.hpp"
+#include "messages/log/command_parts.hpp"
 
 #include <array>
 #include <cstdint>
@@ -22,6 +23,8 @@ struct used_channel {
   message_id last_id = 0;
   /// The client message numbers whose streams got events that jindou may lack.
   uid_set changed_streams;
+  /// True if v2 did not give the flags of the first message.
+  bool flags_guessed = false;
 
   bool operator==(const used_channel&) const = default;
 };
@@ -64,6 +67,11 @@ struct old_user {
 
 /// The names of the lists in URLs and in JSON, by `command::list`.
 constexpr std::array list_names{"subscribers", "denylist", "allowlist"};
+
+/// The flags that the tables of v2 show. Only its log shows the others.
+constexpr std::uint32_t flags_in_tables = command::channel_flags::exists
+                                          | command::channel_flags::ban
+                                          | command::channel_flags::disband;
 
 struct old_channel {
   /// The `command::channel_flags`.

@@ -117,17 +117,25 @@ void refresh_last_seqs(worker& by, const old_cluster& from, old_state& to) {
       to.raise_last_seq(*x.channels[i], x.last_seqs[i]);
 }
 
-void read_tables(worker& by, const old_cluster& from, old_state& to) {
+bool read_tables(worker& by, const old_cluster& from, old_state& to) {
   walk_at_leaders(by, from, "users", "uid", [&](const json& x) {
     to.users.try_emplace(text_in(x, "uid"));
   });
+  auto oldest = UINT64_MAX;
+  auto knew_oldest = true;
   walk_at_leaders(by, from, "devices", "uid", [&](const json& x) {
-    to.users[text_in(x, "uid")].devices[number_in(x, "device_flag")]
-      = {text_in(x, "token"), number_in(x, "device_level")};
+    const auto added = to.users[text_in(x, "uid")].devices.insert_or_assign(
+      number_in(x, "device_flag"),
+      old_device{text_in(x, "token"), number_in(x, "device_level")});
+    if (number_in(x, "created_at") < oldest) {
+      oldest = number_in(x, "created_at");
+      knew_oldest = !added.second;
+    }
   });
   walk_at_leaders(by, from, "channels", "channel_id", [&](const json& x) {
     take_record(x, to.channel(channel_in(x)));
   });
+  return knew_oldest;
 }
 
 /// v2 pages this table by offset, so rows can shift between pages while v2 is
@@ -155,10 +163,8 @@ void read_conversation_table(
 }
 
 void take_record(const json& row, old_channel& to) {
-  namespace bits = command::channel_flags;
-  // The row does not have the other flags. Only the log shows them.
-  constexpr auto shown = bits::ban | bits::disband;
-  to.flags = (to.flags & ~shown) | (flags_in(row) & shown) | bits::exists;
+  to.flags = (to.flags & ~flags_in_tables) | (flags_in(row) & flags_in_tables)
+             | command::channel_flags::exists;
   to.stale_flags = false;
 }
 

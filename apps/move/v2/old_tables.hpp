@@ -16,8 +16,9 @@ void list_used_channels(worker& by, const old_cluster& from, old_state& to);
 /// times faster than `list_used_channels`, but it finds no new channel.
 void refresh_last_seqs(worker& by, const old_cluster& from, old_state& to);
 
-/// Reads the users, their devices and the listed channel records.
-void read_tables(worker& by, const old_cluster& from, old_state& to);
+/// Reads the users, their devices and the listed channel records. Returns false
+/// if the oldest device was not yet in `to`.
+bool read_tables(worker& by, const old_cluster& from, old_state& to);
 
 /// Reads the stored conversations of all users for whom `wanted` is true.
 void read_conversation_table(

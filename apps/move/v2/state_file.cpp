@@ -57,7 +57,8 @@ void take_line(const json& x, old_state& to) {
   if (kind == "slot")
     to.log.push_back({x.at(1), x.at(2)});
   else if (kind == "used")
-    to.used[key_at(x, 1)] = {x.at(3), x.at(4), x.at(5), uids_in(x.at(6))};
+    to.used[key_at(x, 1)]
+      = {x.at(3), x.at(4), x.at(5), uids_in(x.at(6)), x.at(7)};
   else if (kind == "user")
     take_user_line(x, to.users[x.at(1)]);
   else
@@ -82,7 +83,7 @@ void write_state(const old_state& x, std::ostream& out) {
     write({"slot", slot.index, slot.entry});
   for (const auto& [key, c] : x.used)
     write({"used", key.type, key.id, c.last_seq, c.leader, c.last_id,
-           c.changed_streams});
+           c.changed_streams, c.flags_guessed});
   for (const auto& [uid, user] : x.users)
     write(line_of(uid, user));
   for (const auto& [key, c] : x.channels)

@@ -74,7 +74,7 @@ TEST(move_test, chats_in_the_memory_of_v2_are_read_again_when_they_can_change) {
 TEST(move_test, the_state_file_is_read_completely_or_not_at_all) {
   auto x = recorded_state();
   x.log = {{0, ""}, {39, "1/1"}};
-  x.used[group("old")] = {3, 2, UINT64_MAX, {"n"}};
+  x.used[group("old")] = {3, 2, UINT64_MAX, {"n"}, true};
   x.users["ann"].conversations[group("old")] = {1, 2, true, false};
   std::stringstream file;
   write_state(x, file);
