@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual upgrade-test fuzz api-fuzz deb deb-test year docs format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual upgrade-test fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -75,6 +75,9 @@ deb: ## a Debian package, in build/package
 
 deb-test: ## installs, upgrades and removes it in a clean root, runs its unit
 	@scripts/deb-test.sh
+
+image-test: ## builds and runs both images and the compose files; PACKAGE=file.deb V2=program
+	@scripts/image-test.sh
 
 year: ## the operating guides, command by command, from release 0.1.0 on
 	@scripts/year.sh

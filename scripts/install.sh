@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on Debian 12.
-# usage: scripts/install.sh build|test|peers|profile|fuzz|python|lint|package|root
+# usage: scripts/install.sh build|test|peers|profile|fuzz|python|lint|package|root|images
 set -euo pipefail
 
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
@@ -20,6 +20,7 @@ declare -A more_packages=(
   [lint]="clang-tidy-22 shellcheck flake8" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
+  [images]="debootstrap buildah iproute2" # image-test.sh
 )
 
 is_installed() {
