@@ -1,0 +1,106 @@
+{{/*
+Adds the options below .value to the dictionary .into, by the names of their
+variables. .name is the name so far.
+*/}}
+{{- define "jindou.flatten" -}}
+{{- if kindIs "map" .value -}}
+  {{- range $key, $value := .value -}}
+    {{- $name := printf "%s_%s" $.name (regexReplaceAll "[.-]" (upper $key) "_") -}}
+    {{- include "jindou.flatten" (dict "into" $.into "name" $name "value" $value) -}}
+  {{- end -}}
+{{- else if kindIs "string" .value -}}
+  {{- $_ := set .into .name .value -}}
+{{- else if kindIs "slice" .value -}}
+  {{- $_ := set .into .name (join "," .value) -}}
+{{- else if not (kindIs "invalid" .value) -}}
+  {{- /* Helm itself would print a large number as 2.147483648e+09. */ -}}
+  {{- $_ := set .into .name (toJson .value) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The options on which the ports, volumes and scripts of the chart depend. */}}
+{{- define "jindou.fixedOptions" -}}
+{{- $listen := .Values.listenAddress -}}
+{{- $members := list -}}
+{{- range $i := until (int .Values.replicaCount) -}}
+{{- $members = append $members (printf "%d@%s" (add1 $i) (include "jindou.peerAddress" (list $ $i))) -}}
+{{- end -}}
+JINDOU_NODE_DATA_DIR: /var/lib/jindou
+JINDOU_CLUSTER_MEMBERS: {{ join "," $members | quote }}
+JINDOU_CLUSTER_LISTEN_ADDR: {{ print $listen ":5400" | quote }}
+JINDOU_CLUSTER_TLS_CERT_FILE: /etc/jindou/peer-tls/tls.crt
+JINDOU_CLUSTER_TLS_KEY_FILE: /etc/jindou/peer-tls/tls.key
+JINDOU_CLUSTER_TLS_CA_FILE: /etc/jindou/peer-tls/ca.crt
+JINDOU_GATEWAY_TCP_ADDR: {{ print $listen ":5100" | quote }}
+JINDOU_GATEWAY_WS_ADDR: {{ print $listen ":5200" | quote }}
+JINDOU_HTTP_ADDR: {{ print $listen ":5001" | quote }}
+JINDOU_HTTP_MANAGER_TOKEN_FILE: /etc/jindou/secrets/manager.token
+JINDOU_MONITOR_ADDR: {{ print $listen ":5300" | quote }}
+JINDOU_INSPECTION_ADDR: 127.0.0.1:5301
+JINDOU_INSPECTION_SECRET_DIR: /var/lib/jindou
+{{- if .Values.clientTls.existingSecret }}
+JINDOU_GATEWAY_TLS_ADDR: {{ print $listen ":5110" | quote }}
+JINDOU_GATEWAY_WSS_ADDR: {{ print $listen ":5210" | quote }}
+JINDOU_GATEWAY_TLS_CERT_FILE: /etc/jindou/client-tls/tls.crt
+JINDOU_GATEWAY_TLS_KEY_FILE: /etc/jindou/client-tls/tls.key
+{{- end }}
+{{- end -}}
+
+{{/* The options that `options` and `extraEnv` can replace. */}}
+{{- define "jindou.defaultOptions" -}}
+{{- $host := printf "%s.%s" (include "jindou.name" .) (include "jindou.domain" .) -}}
+{{- $ports := .Values.clientService.ports -}}
+{{- $tcp := printf "%s:%d" $host (int $ports.tcp) -}}
+{{- $wss := ternary "" (printf "wss://%s:%d" $host (int $ports.wss)) (empty .Values.clientTls.existingSecret) -}}
+JINDOU_CLUSTER_ID: {{ include "jindou.name" . | quote }}
+JINDOU_WEBHOOK_SECRET_FILE: /etc/jindou/secrets/webhook.secret
+JINDOU_GATEWAY_INTRANET_TCP_ADDR: {{ quote $tcp }}
+JINDOU_GATEWAY_EXTERNAL_TCP_ADDR: {{ .Values.route.tcp | default $tcp | quote }}
+JINDOU_GATEWAY_EXTERNAL_WS_ADDR: {{ .Values.route.ws | default (printf "ws://%s:%d" $host (int $ports.ws)) | quote }}
+{{- with .Values.route.wss | default $wss }}
+JINDOU_GATEWAY_EXTERNAL_WSS_ADDR: {{ quote . }}
+{{- end }}
+{{- if .Values.backupVolume.enabled }}
+JINDOU_BACKUP_DIR: /var/backups/jindou
+{{- end }}
+{{- end -}}
+
+{{/* The variables that the scripts in files/ read, apart from POD_NAME. */}}
+{{- define "jindou.scriptVariables" -}}
+SECRETS_DIR: /etc/jindou/secrets
+REPLICA_COUNT: {{ int .Values.replicaCount | quote }}
+STOP_WAIT_SECONDS: {{ int .Values.stopWaitSeconds | quote }}
+READY_PODS_NAME: {{ printf "%s-ready.%s." (include "jindou.name" .) (include "jindou.domain" .) | quote }}
+KUBERNETES_NAME: {{ printf "kubernetes.default.svc.%s." .Values.clusterDomain | quote }}
+{{- end -}}
+
+{{/* The list `env` of the container. Each name occurs once. */}}
+{{- define "jindou.environment" -}}
+{{- $fixed := merge (include "jindou.fixedOptions" . | fromYaml) (include "jindou.scriptVariables" . | fromYaml) -}}
+{{- $all := include "jindou.defaultOptions" . | fromYaml -}}
+{{- include "jindou.flatten" (dict "into" $all "name" "JINDOU" "value" .Values.options) -}}
+{{- $names := keys $all -}}
+{{- range .Values.extraEnv -}}
+  {{- $names = append $names .name -}}
+  {{- $_ := unset $all .name -}}
+{{- end -}}
+{{- range $names -}}
+  {{- if or (hasKey $fixed .) (has . (list "JINDOU_NODE_ID" "POD_NAME")) -}}
+    {{- fail (printf "The chart sets %s itself. Remove it from options and extraEnv." .) -}}
+  {{- end -}}
+{{- end -}}
+{{- if has "JINDOU_GATEWAY_EXTERNAL_IP" $names -}}
+  {{- fail "gateway.external-ip has no effect with this chart. Set route.tcp and route.ws instead." -}}
+{{- end -}}
+- name: POD_NAME
+  valueFrom:
+    fieldRef: {fieldPath: metadata.name}
+{{- range $name, $value := merge $all $fixed }}
+- name: {{ quote $name }}
+  {{- /* Kubernetes would expand $(NAME), and it turns $$ into $. */}}
+  value: {{ replace "$" "$$" $value | quote }}
+{{- end }}
+{{- with .Values.extraEnv }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
