@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual upgrade-test fuzz api-fuzz deb deb-test image-test year docs format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual helm-test upgrade-test fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -84,6 +84,9 @@ year: ## the operating guides, command by command, from release 0.1.0 on
 
 cluster-manual: ## the cluster page, command by command, on five simulated machines
 	@scripts/cluster-manual.sh
+
+helm-test: ## the Helm chart, and its pods in network namespaces; needs helm on the PATH
+	@scripts/helm-test.sh $(ARGS)
 
 docs: ## regenerates configs/node.conf and the generated reference pages
 	@scripts/docs.sh
