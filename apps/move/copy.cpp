@@ -53,10 +53,18 @@ public:
   }
 
 private:
+  void note_unknown(const std::string& command) {
+    has_unknown_entries_ = true;
+    by_.log.note("cannot interpret " + shortened(command)
+                 + " in the log of v2, so this run reads all tables");
+  }
+
   result<void, refusal> apply_new_entries() {
     return follow_logs(by_, from_, state_.log,
                        [this](const std::string& name, const json& x) {
                          apply_entry(name, x, state_);
+                         if (!is_understood(name, x))
+                           note_unknown(name);
                        });
   }
 
@@ -65,7 +73,7 @@ private:
   /// state of an earlier run.
   bool start_from_log() {
     state_ = by_.files.load_state();
-    if (!state_.log.empty() && apply_new_entries())
+    if (!state_.log.empty() && apply_new_entries() && !has_unknown_entries_)
       return true;
     state_ = {};
     if (const auto done = apply_new_entries(); !done) {
@@ -172,6 +180,7 @@ private:
   worker& by_;
   old_cluster from_;
   old_state state_;
+  bool has_unknown_entries_ = false;
 };
 
 } // namespace

@@ -79,6 +79,31 @@ test('outdated rows of former replicas restore no token and lift no ban', async 
   }
 });
 
+test('of several rows for one device, the last updated one has the token', async () => {
+  const v2 = await startV2();
+  for (const [uid, used] of [['twice0', 0], ['twice1', 1]]) {
+    v2.token(uid, 'current');
+    const row = v2.devices.get(uid);
+    v2.devices.delete(uid);
+    for (const i of [0, 1])
+      v2.devices.set(`${uid}/${i}`, { ...row, created_at: ++v2.clock,
+        ...i === used ? { updated_at: 99 } : { updated_at: 9, token: 'outdated' } });
+  }
+  await v2.move(0, '--final');
+  for (const uid of ['twice0', 'twice1'])
+    assert.ok(await hasToken(uid, 'current'), uid);
+});
+
+test('after a log entry that it cannot interpret, a run reads all tables', async () => {
+  const v2 = await startV2();
+  v2.token('unknown', 'first');
+  await v2.move(0);
+  v2.devices.get('unknown').token = 'second';
+  v2.log('unknown', 'ReplaceDevice', { uid: 'unknown' });
+  assert.match(await v2.move(0, '--final'), /^note: cannot interpret CMDReplaceDevice/m);
+  assert.ok(await hasToken('unknown', 'second'));
+});
+
 test('ids with a slash, a percent sign or a question mark keep their lists', async () => {
   const v2 = await startV2(3);
   const ids = ['a/b', 'g%2F2', 'p%20q', 'g?5', 'g?6', 'h%3F'];

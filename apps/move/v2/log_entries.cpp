@@ -4,6 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+#include <array>
+
 namespace jindou::moving {
 
 namespace {
@@ -30,6 +33,17 @@ constexpr list_command list_commands[]{
   {"CMDAddAllowlist", 2, list_edit::add},
   {"CMDRemoveAllowlist", 2, list_edit::remove},
   {"CMDRemoveAllAllowlist", 2, list_edit::clear}};
+
+/// These change nothing that is moved, or what every run reads anyway.
+constexpr auto ignored_commands = std::to_array<std::string_view>(
+  {"CMDUpdateUser", "CMDSystemUIDsAdd", "CMDSystemUIDsRemove",
+   "CMDAddOrUpdateTester", "CMDRemoveTester", "CMDUpdateUserPluginNo",
+   "CMDRemovePluginUser"});
+
+/// What `apply_entry` handles, apart from lists and conversations.
+constexpr auto other_commands = std::to_array<std::string_view>(
+  {"CMDAddDevice", "CMDUpdateDevice", "CMDAddUser", "CMDAddChannelInfo",
+   "CMDUpdateChannelInfo", "CMDAppendMessageEvent", assigns_channel});
 
 /// Entries name their channel in one of two spellings.
 channel_key channel_of_entry(const json& x) {
@@ -96,6 +110,20 @@ void apply_entry(std::string_view command, const json& content, old_state& to) {
       touch_conversation(command, x, to);
   else
     touch_conversation(command, content, to);
+}
+
+bool is_understood(std::string_view command, const json& content) {
+  const auto is_this = [command](std::string_view x) { return x == command; };
+  const auto names_user = [](const json& x) { return x.contains("uid"); };
+  if (std::ranges::any_of(ignored_commands, is_this))
+    return true;
+  if (command.find("Conversation") != std::string_view::npos)
+    return content.is_array()
+             ? std::all_of(content.begin(), content.end(), names_user)
+             : names_user(content);
+  return (std::ranges::any_of(other_commands, is_this)
+          || std::ranges::any_of(list_commands, is_this, &list_command::name))
+         && (names_user(content) || !channel_of_entry(content).id.empty());
 }
 
 bool is_outside_change(std::string_view command) {

@@ -14,6 +14,10 @@ namespace jindou::moving {
 /// was read from v2 after they were written.
 void apply_entry(std::string_view command, const json& content, old_state& to);
 
+/// False if `apply_entry` can miss what an entry changes. Another version of v2
+/// can have other commands, or show an entry without its content.
+bool is_understood(std::string_view command, const json& content);
+
 /// True if a client or a back end must have caused an entry. v2 writes the
 /// others by itself or for a read.
 bool is_outside_change(std::string_view command);

@@ -123,13 +123,19 @@ bool read_tables(worker& by, const old_cluster& from, old_state& to) {
   });
   auto oldest = UINT64_MAX;
   auto knew_oldest = true;
+  // Concurrent first calls of /user/token leave several rows for one device.
+  // Later calls update only one of them, so the others have outdated tokens.
+  std::map<const old_device*, std::uint64_t> updated;
   walk_at_leaders(by, from, "devices", "uid", [&](const json& x) {
-    const auto added = to.users[text_in(x, "uid")].devices.insert_or_assign(
-      number_in(x, "device_flag"),
-      old_device{text_in(x, "token"), number_in(x, "device_level")});
+    const auto [i, is_new] = to.users[text_in(x, "uid")].devices.try_emplace(
+      number_in(x, "device_flag"));
+    if (auto& time = updated[&i->second]; number_in(x, "updated_at") >= time) {
+      time = number_in(x, "updated_at");
+      i->second = {text_in(x, "token"), number_in(x, "device_level")};
+    }
     if (number_in(x, "created_at") < oldest) {
       oldest = number_in(x, "created_at");
-      knew_oldest = !added.second;
+      knew_oldest = !is_new;
     }
   });
   walk_at_leaders(by, from, "channels", "channel_id", [&](const json& x) {

@@ -23,8 +23,13 @@ channel_key group(std::string id) {
 /// Applies the log that a real v2 wrote for one call of each kind.
 void apply_recorded_log(old_state& to) {
   std::ifstream in{JINDOU_SOURCE_DIR "/tests/golden/v2-move/slot-log.json"};
-  for (const auto& x : json::parse(in))
-    apply_entry(text_in(x, "cmd"), json::parse(text_in(x, "data")), to);
+  for (const auto& x : json::parse(in)) {
+    const auto content = json::parse(text_in(x, "data"));
+    EXPECT_TRUE(is_understood(text_in(x, "cmd"), content)) << x;
+    EXPECT_FALSE(is_understood(text_in(x, "cmd"), json{})) << x;
+    EXPECT_FALSE(is_understood("CMDUnknown[99]", content)) << x;
+    apply_entry(text_in(x, "cmd"), content, to);
+  }
 }
 
 old_state recorded_state() {
