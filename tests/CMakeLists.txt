@@ -14,7 +14,7 @@ jindou_test(apps unit/apps MAY_USE jindou_app_bench jindou_app_client jindou_app
 jindou_test(whole_cluster whole_cluster OPTIMISED MAY_USE jindou_app_node LABELS unit)
 jindou_test(
   fuzz fuzz
-  MAY_USE jindou_actors jindou_cluster jindou_configs jindou_test_stores
+  MAY_USE jindou_actors jindou_app_move jindou_cluster jindou_configs jindou_test_stores
   LABELS unit)
 jindou_test(mutants mutants MAY_USE jindou_test_stores LABELS unit)
 jindou_test(tidy tidy LABELS tidy)

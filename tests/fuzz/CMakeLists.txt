@@ -1,6 +1,7 @@
 # The preset `fuzz`: one program per target, with clang's libFuzzer, of nothing
 # but the sources that decode. Elsewhere the targets run as test_fuzz, on their
 # seeds (tests/CMakeLists.txt).
+find_package(CURL REQUIRED)
 include(sources.cmake)
 list(TRANSFORM sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 list(TRANSFORM decoders PREPEND "${PROJECT_SOURCE_DIR}/")
@@ -14,7 +15,7 @@ target_compile_definitions(jindou_decoders
 target_link_libraries(
   jindou_decoders
   PUBLIC jindou_flags jindou_asio CAF::core OpenSSL::SSL SQLite::SQLite3
-         spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp)
+         spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp CURL::libcurl)
 
 foreach(target ${targets})
   add_executable(fuzz_${target} chosen_target.cpp)

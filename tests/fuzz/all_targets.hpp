@@ -35,6 +35,7 @@ inline const target* const all_targets[] = {&frames,
                                             &raft_records,
                                             &member_records,
                                             &wk_yaml,
+                                            &move_inputs,
                                             &session_journals,
                                             &grpc_responses};
 

@@ -257,6 +257,9 @@ inputs seeds() {
     R"("message_idstr":"5","timestamp":1}]}],"events":[{"channel_id":"g",)"
     R"("client_msg_no":"n","status":"open","snapshot":"[1]"}],)"
     R"("conversations":[{"uid":"u","channel_id":"g","type":1}]})",
+    R"({"devices":[{"uid":"u","token":"t","device_flag":1,"device_level":1}],)"
+    R"("users":[{"uid":"u","devices":[{"token":"t","device_flag":1}]}],)"
+    R"("histories":[{"channel_id":"g","channel_type":2}]})",
     R"({"channel_id":"a\u0000\ud83d\ude00","CHANNEL_TYPE":1e2,"uids":[[]]})"};
   inputs res;
   for (unsigned which = 0; which < std::size(parsers); ++which)

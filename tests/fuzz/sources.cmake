@@ -4,7 +4,7 @@ set(targets
     addresses apply_log blocks config crypto forwarded frame_stream frames
     grpc_responses
     http_body http_head http_query journal json_frames json_stream json_text log_tail
-    member_records presence_updates raft_records session_journals wk_yaml
+    member_records move_inputs presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
@@ -80,6 +80,9 @@ list(APPEND decoders
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
+list(APPEND decoders
+     apps/move/json_values.cpp apps/move/v2/log_entries.cpp apps/move/v2/old_state.cpp
+     apps/move/v2/state_file.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"

@@ -44,6 +44,7 @@ extern const target webhook_answers;
 extern const target grpc_responses;
 extern const target config;
 extern const target wk_yaml;
+extern const target move_inputs;
 extern const target raft_records;
 extern const target member_records;
 extern const target records;

@@ -162,8 +162,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
     return room == "actors";
   if (starts_with(path, "tests/whole_cluster/"))
     return true;
-  if (starts_with(path, "tests/fuzz/"))
-    return room != "apps"; // a target takes one decoder of any room
+  if (starts_with(path, "tests/fuzz/")) // a target takes a decoder of any room
+    return room != "apps" || starts_with(wanted, "apps/move/v2/");
   auto own = tested_room(path);
   return own == "node" || own == room; // node: apps see all
 }

@@ -37,6 +37,12 @@ json line_of(const std::string& uid, const old_user& x) {
           std::move(deletions)};
 }
 
+/// Only a corrupt file has a float, and its conversion to an integer can be
+/// undefined behaviour.
+bool is_no_float(int, json::parse_event_t, const json& x) {
+  return !x.is_number_float();
+}
+
 channel_key key_at(const json& x, std::size_t i) {
   return {x.at(i).get<std::uint8_t>(), x.at(i + 1).get<std::string>()};
 }
@@ -100,7 +106,7 @@ old_state read_state(std::istream& in) {
       if (line == std::to_string(sum))
         return res;
       sum = checksum_with(sum, line);
-      take_line(json::parse(line), res);
+      take_line(json::parse(line, is_no_float), res);
     }
   } catch (const json::exception&) {
     return {};
