@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual helm-test upgrade-test fuzz api-fuzz deb deb-test image-test year docs format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -63,6 +63,9 @@ cluster-campaign: ## CORES=50000 A=50000 B=5000 C=1000 X=1 MUTANTS=1 ROUNDS=100;
 
 upgrade-test: ## a cluster under load from release 0.2.0 to this one; OLD=its build/bin
 	@scripts/upgrade-test.sh
+
+move-live: ## moves a real WuKongIM v2 and compares; V2=its program; ARGS=speed
+	@scripts/move-live.sh "$(V2)" $(ARGS)
 
 fuzz: ## every decoder for SECONDS=60 with hostile bytes; TARGETS="..."
 	@scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
