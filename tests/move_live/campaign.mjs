@@ -84,6 +84,7 @@ async function moveAll(targets, more) {
     Object.assign(x,
       await rig.move(x.from, x.nodes[0], [...moveOptions, ...more]));
     say(`jindou-move ${more} from node ${x.from.id}: exit code ${x.code}`);
+    assert.doesNotMatch(x.report, /^stopped: /m);
   }
 }
 
