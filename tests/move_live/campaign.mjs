@@ -1,5 +1,5 @@
-// Moves a real WuKongIM v2 to jindou and compares both as a black box. README.md
-// describes the steps and the options.
+// Moves a real WuKongIM v2 to jindou and compares both as a black box.
+// README.md describes the steps and the options.
 import assert from 'node:assert/strict';
 import { parseArgs } from 'node:util';
 
@@ -10,7 +10,7 @@ import { Observer } from './observe.mjs';
 import { restartJindou, Rig, say } from './rig.mjs';
 import { World } from './world.mjs';
 
-const { values: options, positionals: moveOptions } = parseArgs({
+const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     v2: { type: 'string' },
@@ -23,6 +23,7 @@ const { values: options, positionals: moveOptions } = parseArgs({
 const size = sizes[options.size];
 assert.ok(options.v2 && size && ['1', '3'].includes(options.nodes),
   'usage: campaign.mjs --v2 PROGRAM [--nodes 1|3] [--size small|full]');
+const moveOptions = positionals.length ? positionals : ['--skip-unstorable'];
 const grows = options.nodes === '3';
 
 // With two replicas of each slot, the third node replaces some replicas, as the
@@ -118,7 +119,8 @@ async function observeAll(targets) {
   await onAll((x) => x.permissionsWithoutBans());
   await revealMore(targets);
   await onAll((x) => x.conversations(collector));
-  await onAll((x) => x.permissions('friends only', (y) => y.channel_type === 1));
+  await onAll((x) =>
+    x.permissions('friends only', (y) => y.channel_type === 1));
   await onAll((x) => x.nextSeqs());
   return all.map((x) => x.facts);
 }

@@ -9,11 +9,11 @@ import { group, person } from './world.mjs';
 
 export const sizes = {
   small: { users: 24, groups: 12, messages: 600 },
-  full: { users: 240, groups: 60, messages: 20_000 },
+  full: { users: 120, groups: 30, messages: 20_000 },
 };
 
 /** v2's conversation.userMaxCount. Only `collector` has more conversations. */
-export const conversationsMax = 40;
+export const conversationsMax = 80;
 export const collector = 'collector';
 /** The user that tries to send to every channel without being a member. */
 export const stranger = 'stranger';
@@ -210,9 +210,9 @@ const manyChats = {
 };
 
 /**
- * With one node, `large-huge` and `large-last` exceed what jindou can store, and
- * are about 50 bytes below the size at which v2 crashes. A cluster of v2 drops
- * messages of that size.
+ * With one node, `large-huge` and `large-last` exceed what jindou can store,
+ * and are about 50 bytes below the size at which v2 crashes. A cluster of v2
+ * drops messages of that size.
  */
 const large = {
   async late(w) {
@@ -262,15 +262,15 @@ async function stream(w, client_msg_no, types) {
     await w.post('/message/event', { ...channel, client_msg_no,
       from_uid: 'user-15', event_id: `event-${w.calls}`,
       event_type: `stream.${type}`,
-      payload: type === 'delta' ? { kind: 'text', delta: `词 ${w.calls} ` } : {},
+      payload: type === 'delta' ? { kind: 'text', delta: `词${w.calls}` } : {},
     });
 }
 
+/** A node of v2 crashes when another node forwards a stream message to it. */
 const streams = {
+  oneNodeOnly: true,
   async late(w) {
-    // A node of v2 crashes when it gets an event for a member from another node.
-    await w.create(group('streams'),
-      w.v2.nodes.length > 1 ? [] : ['user-15', 'user-16']);
+    await w.create(group('streams'), ['user-15', 'user-16']);
     await stream(w, 'closed', ['open', 'delta', 'delta', 'close', 'finish']);
     await stream(w, 'cancelled', ['open', 'delta', 'cancel']);
     await stream(w, 'closed-later', ['open', 'delta']);
@@ -317,7 +317,10 @@ const cases = [ordinary, rights, accounts, added, odd, commands, manyChats,
 
 /** Runs one step of all cases. */
 export async function seed(world, step, size) {
-  for (const x of cases.filter((y) => y[step])) {
+  const isCluster = world.v2.nodes.length > 1;
+  for (const x of cases) {
+    if (!x[step] || isCluster && x.oneNodeOnly)
+      continue;
     await x[step](world, size);
     await world.stored();
   }

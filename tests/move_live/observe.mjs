@@ -111,8 +111,9 @@ export class Observer {
    */
   async login(uid, { flag, token }) {
     for (let attempt = 0; attempt < 2; ++attempt) {
+      // Pushes are ignored. v2 can send one before the CONNACK.
       const client = new Client(uid, token,
-        { deviceFlag: flag, acknowledges: false });
+        { deviceFlag: flag, takeRecv() {} });
       await client.open(this.node.tcp);
       client.socket.write(client.connectFrame());
       await within(30_000, () => client.connack ?? client.closed);
@@ -140,7 +141,8 @@ export class Observer {
         if (client)
           this.valid.set(uid, login);
         if (client && login.flag === 1)
-          this.record('device level', where, await this.isMaster(client, login));
+          this.record('device level', where,
+            await this.isMaster(client, login));
         client?.close();
       }
     }, 400);
@@ -170,7 +172,7 @@ export class Observer {
       (where, ack) => this.record('send', { ...where, detail }, ack?.reason));
   }
 
-  /** A ban hides the lists of a group, so this lifts all bans and tries again. */
+  /** A ban hides the lists of a group, so this lifts the bans and retries. */
   async permissionsWithoutBans() {
     const banned = new Set([...this.facts.values()]
       .filter((x) => x.kind === 'send' && [19, 24].includes(x.value))

@@ -1,5 +1,5 @@
 // Writes to v2 as a back end does, and remembers which users, tokens and
-// channels exist. It keeps no expected results, because v2 itself supplies them.
+// channels exist. It keeps no expected results, because v2 supplies them.
 import { call, sleep } from './http.mjs';
 
 export const person = (channel_id) => ({ channel_id, channel_type: 1 });
