@@ -18,9 +18,12 @@ export function say(text) {
   console.log(`[${String(seconds).padStart(4)} s] ${text}`);
 }
 
-/** Stops the nodes that run, and starts all with these variables and flags. */
+/**
+ * Kills the nodes that run, and starts all with these variables and flags. So
+ * the comparison sees only what the move has made durable.
+ */
 export async function restartJindou(nodes, env = {}, flags = []) {
-  await Promise.all(nodes.filter((x) => x.child).map((x) => x.stop()));
+  await Promise.all(nodes.filter((x) => x.child).map((x) => x.kill()));
   await Promise.all(nodes.map(async (x) => {
     Object.assign(x,
       { env, options: flags, more: flags, readyStatus: undefined });
