@@ -35,13 +35,13 @@ public:
 
   void run() {
     const auto resumed = start_from_log();
+    if (!resumed && !read_tables(by_, from_, state_) && !state_.log.empty())
+      continue_without_logs("they lack the oldest token");
     if (resumed)
       refresh_last_seqs(by_, from_, state_);
     else
       list_used_channels(by_, from_, state_);
     copy_messages(by_, from_, state_);
-    if (!resumed && !read_tables(by_, from_, state_) && !state_.log.empty())
-      continue_without_logs("they lack the oldest token");
     read_details();
     check_leaders();
     if (!by_.log.stopped() && !state_.log.empty())

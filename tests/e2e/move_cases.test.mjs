@@ -238,6 +238,19 @@ test('logs that lack the oldest data are not trusted', async () => {
   assert.match(await v2.move(0, '--final'), /^note: v2 does not tell the deny list of x\/y/m);
 });
 
+test('channels that the pages of v2 leave out are moved, with and without logs', async () => {
+  for (const hasLogs of [true, false]) {
+    const v2 = Object.assign(await startV2(), { hasLogs });
+    const [oldest, ...others] = Array.from({ length: 1_001 }, (_, i) => `paged-${hasLogs}-${i}`);
+    v2.send(oldest);
+    // Channels without a message fill the first page, and cost no import.
+    for (const id of others)
+      v2.channel(`${id}@x`, 1).assigned = true;
+    await v2.move(0);
+    assert.equal((await historyOf(oldest)).length, 1);
+  }
+});
+
 test('the final report names the flags that an earlier run had to guess', async () => {
   const v2 = await startV2();
   v2.command('guess@me', [], 1);

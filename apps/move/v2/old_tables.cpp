@@ -46,6 +46,24 @@ void walk_by_time(worker& by, const std::string& node, const std::string& path,
   }
 }
 
+/// Calls `take` for each row of a list, which it reads in one response. v2
+/// reserves memory for `limit` rows, so the limit starts small.
+void read_at_once(worker& by, const std::string& node, const std::string& path,
+                  const row_fun& take) {
+  for (auto limit = rows_per_page;; limit *= 8) {
+    const auto page = page_of(
+      by, fmt::format("{}limit={}&offset_created_at=0", path, limit), node);
+    const auto& rows = field(page, "data");
+    if (number_in(page, "more") == 0) {
+      for (const auto& row : rows)
+        take(row);
+      return;
+    }
+    if (rows.size() < limit)
+      return by.log.stop(exit_code::failed, path + " gives only some rows");
+  }
+}
+
 /// Reads each node's own copy of a table, and keeps the rows of the slots that
 /// this node leads. The field `key` selects the slot of a row.
 void walk_at_leaders(worker& by, const old_cluster& from, const char* table,
@@ -90,11 +108,18 @@ void list_used_channels(worker& by, const old_cluster& from, old_state& to) {
     to.raise_last_seq(key, number_in(row, "last_message_seq"));
     to.used[key].leader = number_in(row, "leader_id");
   };
-  // Read from newest to oldest. In the other direction, v2 drops two rows of
-  // each page.
-  for (const auto& [id, url] : from.nodes)
-    walk_by_time(by, url, fmt::format("/cluster/nodes/{}/channels?", id), false,
-                 take);
+  // The pages of this list are unreliable: v2 ends them at the first channel
+  // that it has assigned twice, and says that nothing follows. The logs name
+  // the missing channels. Without logs, only a single response is complete.
+  for (const auto& [id, url] : from.nodes) {
+    const auto path = fmt::format("/cluster/nodes/{}/channels?", id);
+    if (to.log.empty())
+      read_at_once(by, url, path, take);
+    else // From oldest to newest, v2 would also drop two rows of each page.
+      walk_by_time(by, url, path, false, take);
+  }
+  if (!to.log.empty())
+    refresh_last_seqs(by, from, to);
 }
 
 void refresh_last_seqs(worker& by, const old_cluster& from, old_state& to) {

@@ -10,6 +10,7 @@
 namespace jindou::moving {
 
 /// Lists all channels that were ever used, with their last sequence numbers.
+/// If `to` has log positions, it must have the channels that those logs name.
 void list_used_channels(worker& by, const old_cluster& from, old_state& to);
 
 /// Reads the last sequence numbers of the channels in `to.used`. This is many

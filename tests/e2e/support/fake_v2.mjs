@@ -164,6 +164,16 @@ export class FakeV2 {
       ? x[key] === query.get(key) : x.created_at !== 0)) };
   }
 
+  /** v2 ends the list at a channel that it has assigned twice, here the first of page 2. */
+  usedChannels(node, query) {
+    const all = Number(query.get('offset_created_at')) > 0 ? [] : [...this.channels.values()]
+      .filter((x) => (x.messages.length || x.assigned) && this.leaderOf(x.id) === node)
+      .map((x, i) => ({ ...named(x), leader_id: node, last_message_seq: x.messages.length,
+        created_at: i + 1 }));
+    const limit = Number(query.get('limit'));
+    return { data: all.slice(-limit).reverse(), more: Number(all.length > limit) };
+  }
+
   answer(node, { pathname, searchParams: query }, body) {
     const channels = [...this.channels.values()];
     const messages = (x) => this.channels.get(x.channel_id)?.messages ?? [];
@@ -179,9 +189,7 @@ export class FakeV2 {
         return this.hasLogs && { applied: all.length, logs: all
           .slice(0, query.get('next') - 1).slice(-query.get('limit')).reverse() };
       },
-      [`/cluster/nodes/${node}/channels`]: () => ({ data: channels
-        .filter((x) => x.messages.length && this.leaderOf(x.id) === node)
-        .map((x) => ({ ...named(x), leader_id: node, last_message_seq: x.messages.length })) }),
+      [`/cluster/nodes/${node}/channels`]: () => this.usedChannels(node, query),
       '/cluster/channel/status': () => body.channels.map((x) =>
         ({ ...x, last_msg_seq: this.leaderOf(x.channel_id) === node ? messages(x).length : 0 })),
       '/cluster/users': () => ({ data: [...this.devices.values()] }),
