@@ -116,14 +116,18 @@ async function measure(title, jindou, more) {
   const { code, report } = await rig.move(from, to,
     ['--from-node', '1', from.http, ...moveOptions, ...more]);
   const after = clocks();
-  say(`${title}: exit code ${code}\n${report}`);
-  assert.equal(code, 0);
+  const lines = report.split('\n').filter((x) => !/^note: |\d%/.test(x));
+  say(`${title}: exit code ${code}\n${lines.join('\n')}`);
   const row = (value, name) => console.log(`${value}`.padStart(12), name);
   for (const name of Object.keys(after))
     row(`${(after[name] - before[name]).toFixed(1)} s`, name);
   for (const [server, counts] of Object.entries(requests))
     for (const [route, count] of [...counts].sort((a, b) => b[1] - a[1]))
       row(count, `requests, ${server} ${route}`);
+  assert.equal(code, 0);
+  // Only this mode has more channels than fit on one page of v2's list.
+  assert.equal(Number(/^messages +\d+ +(\d+)/m.exec(report)[1]),
+    await v2.messageCount(), 'jindou does not have all messages of v2');
   return after.elapsed - before.elapsed;
 }
 

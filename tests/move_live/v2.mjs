@@ -10,6 +10,8 @@ import { eventually } from '../e2e/support/node_process.mjs';
 import { call, must, sleep } from './http.mjs';
 
 class V2Node {
+  crashes = 0;
+
   /** v2 stores its addresses, so a folder keeps those of its first start. */
   static async in(folder, id) {
     const file = join(folder, 'addresses.json');
@@ -43,9 +45,10 @@ class V2Node {
     };
   }
 
-  async start(program, settings) {
+  /** Restarts the process after a crash, as a container engine does. */
+  launch(program, settings) {
     const log = join(this.folder, 'output.log');
-    const output = openSync(log, 'a');
+    const output = openSync(log, 'w');
     this.token = settings.WK_MANAGERTOKEN ?? '';
     this.child = spawn(program, [], { cwd: this.folder,
       env: { ...this.environment, ...settings },
@@ -55,14 +58,13 @@ class V2Node {
       if (this.child.killed)
         return;
       const text = readFileSync(log, 'utf8');
-      const panic = text.search(/^(panic|fatal error):|"level":"panic"/m);
-      throw new Error(`node ${this.id} of v2 ended: `
-        + text.slice(panic < 0 ? -2_000 : panic).slice(0, 2_000));
+      const why = `node ${this.id} of v2 ended: `
+        + (/^(panic|fatal error):.*/m.exec(text)?.[0] ?? text.slice(-1_000));
+      if (++this.crashes > 3)
+        throw new Error(why);
+      console.log(why);
+      this.launch(program, settings);
     });
-    await eventually(async () => {
-      await sleep(200);
-      return (await call(this, '/health').catch(() => ({}))).status === 200;
-    }, `node ${this.id} of v2`, 180_000);
   }
 
   /** At SIGTERM, v2 saves the conversations that it holds only in memory. */
@@ -106,8 +108,8 @@ export class V2 {
   async restart(changes = {}) {
     await this.stop();
     Object.assign(this.settings, changes);
-    await Promise.all(this.nodes.map((x) =>
-      x.start(this.program, this.settings)));
+    for (const x of this.nodes)
+      x.launch(this.program, this.settings);
     await this.ready();
   }
 
@@ -120,24 +122,27 @@ export class V2 {
   async grow() {
     const node = await this.addNode();
     node.clusterSettings = { WK_CLUSTER_SEED: this.nodes[0].member };
-    await node.start(this.program, this.settings);
+    node.launch(this.program, this.settings);
     // A migration of v2 sometimes stalls until the nodes restart.
-    await this.ready(40_000).catch((e) => this.recover(e.message));
+    const recover = (e) => this.recover(e.message);
+    await this.ready(40_000).catch(recover).catch(recover);
     this.hasGrown = true;
   }
 
   /** Waits until all nodes hold slots, and no slot has migrated for 2 s. */
-  async ready(ms = 120_000) {
+  async ready(ms = 90_000) {
     const settled = (x) => x.online && x.api_server_addr && x.slot_count
       && !x.export_count && !x.import_count;
     let last;
     let polls = 0;
     await eventually(async () => {
       await sleep(400);
-      last = (await call(this.nodes.at(-1), '/cluster/nodes')).body;
-      const good = last.data?.filter(settled).length === this.nodes.length;
+      last = await Promise.all(this.nodes.map((x) =>
+        call(x, '/cluster/nodes').then((res) => res.body, (e) => e.code)));
+      const good = last.every((x) =>
+        x?.data?.filter(settled).length === this.nodes.length);
       polls = good ? polls + 1 : 0;
-      return polls >= (this.nodes.length > 1 ? 5 : 1);
+      return polls >= 5;
     }, 'slots', ms).catch((cause) => {
       throw new Error(`v2 has not settled: ${JSON.stringify(last)}`, { cause });
     });
