@@ -82,8 +82,11 @@ async function hold(targets) {
 
 async function moveAll(targets, more) {
   for (const x of targets) {
-    Object.assign(x,
+    const move = async () => Object.assign(x,
       await rig.move(x.from, x.nodes[0], [...moveOptions, ...more]));
+    // Exit code 5 asks the operator to run again when v2 is healthy.
+    if ((await move()).code === 5)
+      await v2.recover(x.report).then(move);
     say(`jindou-move ${more} from node ${x.from.id}: exit code ${x.code}`);
     assert.doesNotMatch(x.report, /^stopped: /m);
   }

@@ -67,6 +67,13 @@ class V2Node {
     });
   }
 
+  /** Returns this node's list of nodes, or the reason why it is unhealthy. */
+  async view() {
+    const health = await call(this, '/health');
+    return health.status === 200 ? (await call(this, '/cluster/nodes')).body
+      : health.body;
+  }
+
   /** At SIGTERM, v2 saves the conversations that it holds only in memory. */
   async stop() {
     if (!this.running)
@@ -138,7 +145,7 @@ export class V2 {
     await eventually(async () => {
       await sleep(400);
       last = await Promise.all(this.nodes.map((x) =>
-        call(x, '/cluster/nodes').then((res) => res.body, (e) => e.code)));
+        x.view().catch((e) => e.code)));
       const good = last.every((x) =>
         x?.data?.filter(settled).length === this.nodes.length);
       polls = good ? polls + 1 : 0;
