@@ -166,10 +166,21 @@ export class Observer {
     });
   }
 
-  /** Records the reason code of SENDs that the server does not store. */
-  permissions(detail, filter = () => true) {
-    return this.sendAll(this.pairs().filter(([, x]) => filter(x)), noPersist,
-      (where, ack) => this.record('send', { ...where, detail }, ack?.reason));
+  /**
+   * Records the reason code of SENDs that the server does not store. A cluster
+   * of v2 sometimes sends no SENDACK, so those SENDs are repeated.
+   */
+  async permissions(detail, filter = () => true) {
+    let open = this.pairs().filter(([, x]) => filter(x));
+    for (let attempt = 0; attempt < 3 && open.length > 0; ++attempt) {
+      const unanswered = [];
+      await this.sendAll(open, noPersist, (where, ack) => {
+        this.record('send', { ...where, detail }, ack?.reason);
+        if (!ack)
+          unanswered.push([where.uid, where.channel]);
+      });
+      open = unanswered;
+    }
   }
 
   /** A ban hides the lists of a group, so this lifts the bans and retries. */
