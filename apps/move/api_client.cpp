@@ -41,6 +41,13 @@ bool is_temporary(long status, const std::string& why) {
          || why.ends_with("deadline exceeded");
 }
 
+std::string reason_in(const json& body, long status) {
+  const auto text = text_in(body, "msg").substr(0, 400);
+  return text.empty()
+           ? fmt::format("HTTP {}, not the JSON of this call", status)
+           : text;
+}
+
 } // namespace
 
 api_client::api_client(const api_access& to, std::chrono::seconds patience,
@@ -102,9 +109,7 @@ answer api_client::call(const std::string& node, const std::string& path) {
     auto body = json::parse(got.body, nullptr, false);
     if (got.status == 200 && !body.is_discarded() && !is_too_deep(body))
       return body;
-    auto why = got.status == 0 ? got.body : text_in(body, "msg").substr(0, 400);
-    if (why.empty())
-      why = fmt::format("HTTP {}, not the JSON of this call", got.status);
+    const auto why = got.status == 0 ? got.body : reason_in(body, got.status);
     if (got.status == 401)
       log_.stop(exit_code::refused,
                 url

@@ -139,12 +139,13 @@ private:
                                     : usual.interval.count();
     auto wanted
       = scan != nullptr ? *parse_time(scan->text) : usual.scan_interval.count();
-    if (wanted <= most)
+    const auto* given = scan != nullptr ? scan : interval;
+    if (given == nullptr || wanted <= most)
       return;
     if (scan != nullptr)
       warn(*scan, "is longer than messageRetry.interval, so jindou lowers it");
-    read_["messageRetry.scanInterval"] = {
-      std::to_string(most) + "ns", (scan != nullptr ? scan : interval)->from};
+    read_["messageRetry.scanInterval"]
+      = {std::to_string(most) + "ns", given->from};
   }
 
   void apply_webhook_rules() {

@@ -61,6 +61,12 @@ void add_users_in_id(old_state& to, const channel_key& key) {
   }
 }
 
+void add_subscribers(old_state& to, const old_channel& of) {
+  for (const auto* uids : {&of.lists.front(), &of.former})
+    for (const auto& uid : *uids)
+      to.users.try_emplace(uid);
+}
+
 } // namespace
 
 old_channel& old_state::channel(const channel_key& key) {
@@ -104,10 +110,8 @@ void old_state::discover() {
         && (is_command_channel(key.id) || creates_chats(key.type)))
       add_users_in_id(*this, key);
   }
-  for (const auto& [key, x] : channels)
-    for (const auto* uids : {&x.lists.front(), &x.former})
-      for (const auto& uid : *uids)
-        users.try_emplace(uid);
+  for (const auto& x : channels)
+    add_subscribers(*this, x.second);
   std::erase_if(users, [](const auto& x) {
     return is_blank_name(x.first) || x.first == well_known::system_uid;
   });

@@ -69,15 +69,19 @@ std::size_t views_of(const expected_user& x) {
   return std::max<std::size_t>(x.devices.size(), 1);
 }
 
+void add_device_queries(const expected_user& x, std::vector<fetch_user>& to) {
+  for (std::size_t i = 0; i < views_of(x); ++i)
+    to.push_back(
+      {x.uid, x.devices.empty() ? -1 : x.devices[i].flag, {}, i == 0});
+}
+
 waiting<errc> append_users(http_call& call, std::span<const expected_user> wave,
                            std::string& out) {
   namespace kind = command::conversation_kind;
   std::vector<fetch_user> devices;
   std::vector<fetch_conversations> pages;
   for (const auto& x : wave) {
-    for (std::size_t i = 0; i < views_of(x); ++i)
-      devices.push_back(
-        {x.uid, x.devices.empty() ? -1 : x.devices[i].flag, {}, i == 0});
+    add_device_queries(x, devices);
     for (const auto one : {kind::chat, kind::command})
       pages.push_back({x.uid, one, {}, stored_conversations_at_once, {}});
   }

@@ -19,8 +19,8 @@ protected:
 
   /// Makes the response to a body with a "bad" message arrive after `ms`.
   void delay_bad(std::int64_t ms) {
-    services.post = [this, ms, post = services.post](hook which, auto body,
-                                                     const auto& done) {
+    services.post = [this, ms, post = services.post](
+                      hook which, const auto& body, const auto& done) {
       if (body.find("\"bad") == std::string::npos)
         return post(which, body, done);
       post(which, body, [this, done, due = now + ms](const response& x) {
