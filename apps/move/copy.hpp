@@ -19,7 +19,7 @@ void copy_channels(worker& by, const old_state& state);
 /// Makes the tokens and conversations of all users in jindou equal to those in
 /// v2. This step comes after `copy_channels`, because changing a list creates
 /// and removes conversations.
-void copy_users(worker& by, const old_state& state);
+void copy_users(worker& by, old_state& state);
 
 /// Checks v2 and jindou, runs all steps of the import, and checks v2 again.
 void copy_all(const move_options& options, report& log);

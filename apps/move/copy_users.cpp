@@ -185,9 +185,24 @@ void note_deleted_unread(report& log, const old_state& state) {
                          n));
 }
 
+/// Both servers then show no unread message at the time of the move.
+void limit_read_positions(report& log, old_state& state) {
+  for (auto& [uid, user] : state.users)
+    for (auto& [key, x] : user.conversations) {
+      if (x.read_to != read_for_ever)
+        continue;
+      const auto used = state.used.find(key);
+      x.read_to = used == state.used.end() ? 0 : used->second.last_seq;
+      log.detail("v2 never counts unread messages in the conversation of "
+                 + shortened(uid) + " with " + name_of(key)
+                 + "; jindou counts those that arrive after the move");
+    }
+}
+
 } // namespace
 
-void copy_users(worker& by, const old_state& state) {
+void copy_users(worker& by, old_state& state) {
+  limit_read_positions(by.log, state);
   note_deleted_unread(by.log, state);
   std::vector<const user_row*> all;
   all.reserve(state.users.size());

@@ -251,6 +251,17 @@ test('channels that the pages of v2 leave out are moved, with and without logs',
   }
 });
 
+test('a read position that has overflowed in v2 leaves no message unread', async () => {
+  const v2 = await startV2();
+  v2.add('overflow', 'subscribers', ['reader']);
+  v2.converse('reader', 'overflow', { readed_to_msg_seq: 2 ** 32 - 1 });
+  v2.send('overflow');
+  await v2.move(0);
+  v2.send('overflow');
+  assert.match(await v2.move(0, '--final'), /^note: v2 never counts .* reader with overflow/m);
+  assert.deepEqual(await chatsOf('reader'), ['overflow: 0 of 2']);
+});
+
 test('the final report names the flags that an earlier run had to guess', async () => {
   const v2 = await startV2();
   v2.command('guess@me', [], 1);

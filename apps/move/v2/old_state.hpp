@@ -38,6 +38,10 @@ struct old_device {
   bool operator==(const old_device&) const = default;
 };
 
+/// Stands for the read position 2^64 - 1, which v2 stores if /setUnread finds
+/// no message in a channel. v2 then never shows an unread message in that chat.
+constexpr message_seq read_for_ever = UINT32_MAX;
+
 /// A conversation that is neither stored nor listed is a one-to-one chat that
 /// v2 has lost.
 struct old_conversation {

@@ -201,10 +201,8 @@ void take_record(const json& row, old_channel& to) {
 
 void take_conversation(const json& row, old_user& to) {
   auto& x = to.conversations[channel_in(row)];
-  // Ignore impossible values. v2 stores 2^64 - 1 after setUnread on an empty
-  // channel.
-  if (const auto seq = number_in(row, "readed_to_msg_seq"); seq <= UINT32_MAX)
-    x.read_to = std::max(x.read_to, seq);
+  const auto seq = number_in(row, "readed_to_msg_seq");
+  x.read_to = std::max(x.read_to, std::min(seq, read_for_ever));
   x.stored = true;
 }
 
