@@ -1,4 +1,5 @@
 #include "tests/fuzz/log_records.hpp"
+#include "tests/support/former_record.hpp"
 
 #include <algorithm>
 
@@ -28,7 +29,8 @@ void check_command(byte_span rec) {
 
 void raw(byte_span bytes) {
   auto head = record::read(bytes);
-  if (head) {
+  // `stamp` writes only the current format, which has a longer header.
+  if (head && head->format == record::format) {
     byte_vector copy(bytes.begin(), bytes.end());
     record::stamp(copy, *head);
     require(std::equal(copy.begin(), copy.end(), bytes.begin(), bytes.end()));
@@ -59,6 +61,7 @@ inputs seeds() {
     h.kind = record::kind::command;
     h.op = static_cast<std::uint8_t>(op);
     res.push_back(chosen(0, stamped(body, h)));
+    res.push_back(chosen(0, test::former_record(stamped(body, h))));
   }
   return res;
 }

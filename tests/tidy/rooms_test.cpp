@@ -86,6 +86,7 @@ const names pure_files{
   "storage/log/disk_space",
   "storage/state/formats/head",
   "storage/state/checkpoints/journal",
+  "tests/support/former_record",
   "tests/support/memory_tables",
   "storage/start/first_rows",
   "storage/start/member_check",
