@@ -47,8 +47,9 @@ void walk_by_time(worker& by, const std::string& node, const std::string& path,
 }
 
 /// Calls `take` for each row of a list, which it reads in one response. v2
-/// reserves memory for `limit` rows, so the limit starts small.
-void read_at_once(worker& by, const std::string& node, const std::string& path,
+/// reserves memory for `limit` rows, so the limit starts small. Returns false
+/// if the server gives fewer rows than the limit although it has more.
+bool read_at_once(worker& by, const std::string& node, const std::string& path,
                   const row_fun& take) {
   for (auto limit = rows_per_page;; limit *= 8) {
     const auto page = page_of(
@@ -57,10 +58,10 @@ void read_at_once(worker& by, const std::string& node, const std::string& path,
     if (number_in(page, "more") == 0) {
       for (const auto& row : rows)
         take(row);
-      return;
+      return true;
     }
     if (rows.size() < limit)
-      return by.log.stop(exit_code::failed, path + " gives only some rows");
+      return false;
   }
 }
 
@@ -113,10 +114,15 @@ void list_used_channels(worker& by, const old_cluster& from, old_state& to) {
   // the missing channels. Without logs, only a single response is complete.
   for (const auto& [id, url] : from.nodes) {
     const auto path = fmt::format("/cluster/nodes/{}/channels?", id);
-    if (to.log.empty())
-      read_at_once(by, url, path, take);
-    else // From oldest to newest, v2 would also drop two rows of each page.
-      walk_by_time(by, url, path, false, take);
+    if (to.log.empty()) {
+      if (read_at_once(by, url, path, take))
+        continue;
+      by.log.note(fmt::format("node {} of v2 lists its channels only in pages, "
+                              "so channels can be missing",
+                              id));
+    }
+    // From oldest to newest, v2 would also drop two rows of each page.
+    walk_by_time(by, url, path, false, take);
   }
   if (!to.log.empty())
     refresh_last_seqs(by, from, to);
