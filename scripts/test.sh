@@ -47,10 +47,10 @@ stage_asan() {
     --output-on-failure -j "$(nproc)"
 }
 
-# Against the programs of a build folder.
+# Against the programs of the build folder $1, for at most $2 seconds.
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
-  (cd tests/e2e && npm ci --no-audit --no-fund && timeout 900 npm test)
+  (cd tests/e2e && npm ci --no-audit --no-fund && timeout "$2" npm test)
 }
 
 # All suites with the sanitizers, beyond the gate.
@@ -60,7 +60,7 @@ stage_sanitize() {
   ctest --test-dir build/sanitize -E '^(tidy|mutants)$' --output-on-failure
   # The quarantine would take the memory that one test watches.
   export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=../../build/sanitize/bin
-  run_clients build/sanitize
+  run_clients build/sanitize 3600
 }
 
 # Real processes: what a node promises, and what it keeps after a SIGKILL.
@@ -70,7 +70,7 @@ stage_e2e() {
 
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
-  run_clients build
+  run_clients build 900
 }
 
 # Real clusters through each kind of failure, once, and through member changes.
