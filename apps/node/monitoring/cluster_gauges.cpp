@@ -264,10 +264,14 @@ void add_member_gauges(
   auto node_of = [](const raft_snapshot::member& x) { return x.listed.node(); };
   add_for_each(to, keyed_label{"member", node_of}, snapshot,
                &raft_snapshot::members, add_job_gauges);
-  add_for_each(
-    to, keyed_label{"member", &member_health::node},
-    [watch] { return watch->last(); },
-    &actors::inspection::watch_report::members, add_health_gauges);
+  // The watch owns the metrics, so a strong reference would form a cycle.
+  auto last_report = [weak = std::weak_ptr{watch}] {
+    auto strong = weak.lock();
+    return strong ? strong->last()
+                  : std::make_shared<const actors::inspection::watch_report>();
+  };
+  add_for_each(to, keyed_label{"member", &member_health::node}, last_report,
+               &actors::inspection::watch_report::members, add_health_gauges);
   add_for_each(
     to, keyed_label{"peer", &peer::link_status::node},
     [peer_transport] { return peer_transport->status(); },
