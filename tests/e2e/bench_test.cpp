@@ -38,8 +38,11 @@ outcome bench(const std::string& arguments) {
   return x;
 }
 
-#ifdef __SANITIZE_ADDRESS__
+// g++ defines the macro, and clang has the feature.
+#if defined(__SANITIZE_ADDRESS__)
 constexpr bool sanitized = true;
+#elif defined(__has_feature)
+constexpr bool sanitized = __has_feature(address_sanitizer);
 #else
 constexpr bool sanitized = false;
 #endif

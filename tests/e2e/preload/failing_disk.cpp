@@ -2,6 +2,8 @@
 // EIO, or take long, on files below a folder, as long as a trigger file says
 // so; or those that read a cipher. The node itself has no hook for this.
 
+#include <openssl/evp.h>
+
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -58,8 +60,7 @@ F original(const char* name) {
   return reinterpret_cast<F>(::dlsym(RTLD_NEXT, name));
 }
 
-using cipher_call = int (*)(void*, const void*, const unsigned char*,
-                            const unsigned char*, const void*);
+using cipher_call = decltype(&EVP_DecryptInit_ex2);
 using sync_call = int (*)(int);
 using write_call = ssize_t (*)(int, const void*, std::size_t, off_t);
 
@@ -68,8 +69,9 @@ using write_call = ssize_t (*)(int, const void*, std::size_t, off_t);
 extern "C" {
 
 /// Holds up whoever reads or writes an encrypted payload.
-int EVP_DecryptInit_ex2(void* to, const void* cipher, const unsigned char* key,
-                        const unsigned char* iv, const void* params) {
+int EVP_DecryptInit_ex2(EVP_CIPHER_CTX* to, const EVP_CIPHER* cipher,
+                        const unsigned char* key, const unsigned char* iv,
+                        const OSSL_PARAM params[]) {
   static const auto real = original<cipher_call>("EVP_DecryptInit_ex2");
   if (ordered("cipher"))
     ::sleep(3);
