@@ -263,4 +263,14 @@ waiting<result<void>> note_read(http_call& call, const std::string& uid,
   co_return outcome;
 }
 
+waiting<result<void>> put_control(http_call& call, command::any x) {
+  reply_ptr<std::vector<command::applied>> answer;
+  auto slots = expect_answer(call, answer);
+  call.options.node.propose_control(std::move(x), std::move(answer));
+  co_await slots->wait();
+  if (auto done = first_error(slots->take(0)); !done)
+    co_return done;
+  co_return co_await pass_control_barrier(call, true);
+}
+
 } // namespace jindou::actors::http

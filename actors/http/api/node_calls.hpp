@@ -65,6 +65,9 @@ waiting<result<void>> wait_until_visible(http_call& call);
 /// Errors: `errc::unavailable`, or `errc::unknown` with `in_force`.
 waiting<result<void>> pass_control_barrier(http_call& call, bool in_force);
 
+/// Writes `x` to the control group, and waits until it is visible on all nodes.
+waiting<result<void>> put_control(http_call& call, command::any x);
+
 /// Reads what is applied of a channel, without its lists.
 waiting<result<channel_view>> fetch_view(http_call& call, channel_key channel);
 

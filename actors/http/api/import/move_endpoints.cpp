@@ -42,15 +42,8 @@ http_answer unavailable_during_move(std::string_view text) {
 
 /// Stores the mark, and waits until it is visible on all nodes.
 waiting<result<void>> store_mark(http_call& call, move_mark x) {
-  reply_ptr<std::vector<command::applied>> answer;
-  auto slots = expect_answer(call, answer);
-  call.options.node.propose_control(
-    command::control_put{std::string{move_mark::name}, x.value()},
-    std::move(answer));
-  co_await slots->wait();
-  if (auto done = first_error(slots->take(0)); !done)
-    co_return done;
-  co_return co_await pass_control_barrier(call, true);
+  return put_control(
+    call, command::control_put{std::string{move_mark::name}, x.value()});
 }
 
 bool is_marked_unfinished(const http_options& of) {

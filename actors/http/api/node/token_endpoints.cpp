@@ -44,14 +44,7 @@ token_names(http_call& call, std::monostate) {
 
 waiting<result<void>> put_token(http_call& call, const std::string& name,
                                 const std::string& token) {
-  reply_ptr<std::vector<command::applied>> answer;
-  auto slots = expect_answer(call, answer);
-  call.options.node.propose_control(named_tokens::change(name, token),
-                                    std::move(answer));
-  co_await slots->wait();
-  if (auto done = first_error(slots->take(0)); !done)
-    co_return done;
-  co_return co_await pass_control_barrier(call, true);
+  return put_control(call, named_tokens::change(name, token));
 }
 
 /// Disconnects all sessions of the manager uid. A session does not record which
