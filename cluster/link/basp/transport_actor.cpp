@@ -6,6 +6,7 @@
 
 #include <caf/actor_registry.hpp>
 #include <caf/event_based_actor.hpp>
+#include <caf/io/network/default_multiplexer.hpp>
 #include <caf/io/system_messages.hpp>
 #include <caf/send.hpp>
 
@@ -74,6 +75,7 @@ caf::behavior transport_actor::make_behavior() {
                    + exception_text(x));
     return caf::make_error(caf::sec::runtime_error);
   });
+  set_exit_handler([this](caf::exit_msg& x) { stop(x.reason); });
   start();
   return {
     [this](const caf::io::new_data_msg& x) { on_bytes(x); },
@@ -116,6 +118,18 @@ void transport_actor::start() {
   on_tick();
 }
 
+/// CAF registers new sockets for polling only at the end of a turn of its event
+/// loop, and it never frees a socket that is closed before that. So the actor
+/// exits in a posted function, where it is safe to register them first.
+void transport_actor::stop(const caf::error& reason) {
+  backend().post([this, reason, alive = caf::actor{this}] {
+    static_cast<caf::io::network::default_multiplexer&>(backend())
+      .handle_internal_events();
+    quit(reason);
+    finalize();
+  });
+}
+
 void transport_actor::try_to_listen() {
   listen_attempt_ = std::make_shared<listen_attempt>();
   system().spawn<caf::detached>(
@@ -148,6 +162,12 @@ void transport_actor::on_exit() {
     socket.close_now();
   sockets_.clear();
   transport_.reset();
+}
+
+bool transport_actor::cleanup(caf::error&& reason, caf::execution_unit* host) {
+  close_all();
+  // NOLINTNEXTLINE(bugprone-parent-virtual-call): it closes the mailbox
+  return scheduled_actor::cleanup(std::move(reason), host);
 }
 
 void transport_actor::enqueue(caf::mailbox_element_ptr what,

@@ -37,12 +37,17 @@ public:
   caf::behavior make_behavior() override;
   void on_exit() override;
 
+  /// Also closes the mailbox, which a CAF broker leaves open. A late tick would
+  /// stay in it and keep its sender, this actor, alive.
+  bool cleanup(caf::error&& reason, caf::execution_unit* host) override;
+
 private:
   struct listen_attempt;
 
   using socket_map = std::map<connection, peer_socket>;
 
   void start();
+  void stop(const caf::error& reason);
   void try_to_listen();
   void on_listen_attempt();
   void on_accepted(caf::io::connection_handle handle);
