@@ -133,7 +133,12 @@ public:
   /// Does not wait for unwritten bytes. Otherwise a peer that does not read
   /// could keep its socket, and prevent the node from stopping.
   void graceful_shutdown() override {
+    const caf::io::scribe_ptr alive{this};
     shut_socket();
+    // The stream holds this object until CAF stops polling the socket. That
+    // never happens if CAF has not started yet, right after the accept.
+    if (stream_.eventbf() == 0)
+      stream_.removed_from_loop(caf_net::operation::read);
     scribe_impl::graceful_shutdown();
   }
 
@@ -218,6 +223,14 @@ public:
   /// CAF's own broker keeps one actor for each peer that has ever connected.
   void learned_new_node_directly(const caf::node_id&, bool) override {
     // nop
+  }
+
+  /// Unlike other actors, a CAF broker leaves its mailbox open when it exits. A
+  /// late message from itself, such as a heartbeat, would keep it alive.
+  bool cleanup(caf::error&& reason, caf::execution_unit* host) override {
+    close_all();
+    // NOLINTNEXTLINE(bugprone-parent-virtual-call): it closes the mailbox
+    return scheduled_actor::cleanup(std::move(reason), host);
   }
 
 private:
