@@ -15,6 +15,7 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 namespace {
@@ -84,17 +85,22 @@ int make_durable(int fd) {
 }
 
 template <class F>
-F* original(F*, const char* name) {
+F* original(F*, const char* name) noexcept {
   return reinterpret_cast<F*>(::dlsym(RTLD_NEXT, name));
 }
+
+/// Null until this library is initialised. It cannot be looked up at the first
+/// call: AddressSanitizer reads the clock inside malloc, and dlsym allocates.
+auto* const real_clock = original(clock_gettime, "clock_gettime");
 
 } // namespace
 
 extern "C" {
 
 int clock_gettime(clockid_t clock_id, timespec* tp) noexcept {
-  static auto* const real = original(clock_gettime, "clock_gettime");
-  auto res = real(clock_id, tp);
+  auto res = real_clock != nullptr
+               ? real_clock(clock_id, tp)
+               : static_cast<int>(::syscall(SYS_clock_gettime, clock_id, tp));
   if (clock_id == CLOCK_REALTIME || clock_id == CLOCK_REALTIME_COARSE)
     tp->tv_sec += now().clock_seconds;
   return res;
