@@ -84,6 +84,12 @@ function(jindou_test_batches)
   endforeach()
 endfunction()
 
+# The time limit of one ctest.
+set(jindou_test_seconds 600)
+if(JINDOU_SANITIZE)
+  set(jindou_test_seconds 1800)
+endif()
+
 # tests/<folder> becomes the program test_<name> and one ctest.
 # `set(unity OFF)` is for files that all define the same names. SANITIZED:
 # the gate runs it with the sanitizers, so that other presets compile it only
@@ -112,7 +118,7 @@ function(jindou_test name folder)
     set_target_properties(test_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
     return()
   endif()
-  set(properties LABELS "${TEST_LABELS}" TIMEOUT 600)
+  set(properties LABELS "${TEST_LABELS}" TIMEOUT ${jindou_test_seconds})
   if(NOT TEST_LONG)
     add_test(NAME ${name} COMMAND test_${name})
     set_tests_properties(${name} PROPERTIES ${properties})

@@ -53,13 +53,36 @@ run_clients() {
   (cd tests/e2e && npm ci --no-audit --no-fund && timeout "$2" npm test)
 }
 
-# All suites with the sanitizers, beyond the gate.
+# All suites with the sanitizers, beyond the gate. Each part is also a stage, and
+# runs even if an earlier part has failed.
 stage_sanitize() {
+  local part code=0
+  build_sanitize
+  for part in unit e2e clients; do
+    scripts/test.sh --stage "sanitize_$part" || code=1
+  done
+  return "$code"
+}
+
+build_sanitize() {
   scripts/install.sh test
   scripts/build.sh sanitize
-  ctest --test-dir build/sanitize -E '^(tidy|mutants)$' --output-on-failure
+}
+
+stage_sanitize_unit() {
+  build_sanitize
+  ctest --test-dir build/sanitize -L unit -E '^mutants$' -j "$(nproc)" --output-on-failure
+}
+
+stage_sanitize_e2e() {
+  build_sanitize
+  ctest --test-dir build/sanitize -L e2e --output-on-failure
+}
+
+stage_sanitize_clients() {
+  build_sanitize
   # The quarantine would take the memory that one test watches.
-  export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=../../build/sanitize/bin
+  export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=$PWD/build/sanitize/bin
   run_clients build/sanitize 3600
 }
 

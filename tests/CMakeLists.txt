@@ -26,7 +26,9 @@ add_library(bad_names MODULE e2e/preload/bad_names.cpp)
 add_library(failing_disk MODULE e2e/preload/failing_disk.cpp)
 add_library(bad_machine MODULE cluster/preload/bad_machine.cpp)
 foreach(preload bad_names failing_disk bad_machine)
-  target_compile_options(${preload} PRIVATE -Wall -Wextra -Wpedantic -Werror)
+  # Not instrumented, because a sanitizer calls them while it starts.
+  target_compile_options(${preload} PRIVATE -Wall -Wextra -Wpedantic -Werror
+                                            -fno-sanitize=all)
   target_link_libraries(${preload} PRIVATE ${CMAKE_DL_LIBS})
   set_target_properties(${preload} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY
                                               "${CMAKE_BINARY_DIR}/tests")
@@ -80,4 +82,24 @@ foreach(part cluster_pure presence_pure storage)
 endforeach()
 if(JINDOU_JEMALLOC)
   target_link_libraries(test_simulation PRIVATE ${JINDOU_JEMALLOC})
+endif()
+
+# The sanitizers make the simulations many times slower. Further seeds mostly repeat
+# the same code, and a search for deliberate bugs checks only the tests themselves.
+if(JINDOU_SANITIZE)
+  set_tests_properties(
+    simulation PROPERTIES COST 2 ENVIRONMENT
+                          "GTEST_FILTER=-tier_?_test.*:*.detects_every_mutant_*")
+  set(tiers a b)
+  set(tier_seeds 100 20)
+  foreach(tier seeds IN ZIP_LISTS tiers tier_seeds)
+    add_test(NAME simulation.${tier} COMMAND test_simulation
+                                             --gtest_filter=tier_${tier}_test.*)
+    set_tests_properties(simulation.${tier} PROPERTIES LABELS unit TIMEOUT ${jindou_test_seconds}
+                                                       ENVIRONMENT JINDOU_SEEDS=${seeds})
+  endforeach()
+  set_tests_properties(
+    whole_cluster PROPERTIES ENVIRONMENT
+                             "JINDOU_SEEDS=9;GTEST_FILTER=-*.detects_each_deliberate_bug")
+  set_tests_properties(crash PROPERTIES ENVIRONMENT "GTEST_FILTER=-crash_test.turns_red_*")
 endif()

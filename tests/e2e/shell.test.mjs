@@ -15,6 +15,11 @@ import { NodeProcess, eventually } from './support/node_process.mjs';
 import { ask, onTerminal, run, shellAddress, start, toNode }
   from './support/shell.mjs';
 
+// With the sanitizers, a shell needs many times as long to start.
+const sanitized = Boolean(process.env.ASAN_OPTIONS);
+const diagnosisMs = sanitized ? 6_000 : 3_500;
+const crowd = sanitized ? 20 : 100;
+
 let node;
 let folder;
 
@@ -269,7 +274,7 @@ test('an address without a node is diagnosed within three seconds', async () => 
       join(node.dataFolder, 'look.secret'), '-e', 'version']);
     assert.equal(got.code, 3, `${at}: ${got.err}`);
     assert.match(got.err, cause);
-    assert.ok(got.ms < 3_500, `${at} took ${got.ms} ms`);
+    assert.ok(got.ms < diagnosisMs, `${at} took ${got.ms} ms`);
   }
   silent.server.close();
   greeter.server.close();
@@ -287,7 +292,7 @@ test('a stopped node is named as one, and serves shells again afterwards',
     node.child.kill('SIGCONT');
     assert.equal(got.code, 3);
     assert.match(got.err, /stopped or hangs/);
-    assert.ok(got.ms < 3_500, `${got.ms} ms`);
+    assert.ok(got.ms < diagnosisMs, `${got.ms} ms`);
     open.type('version\r');
     await eventually(() => /node +1/.test(open.screen), 'the same shell goes on');
     open.type('exit\r');
@@ -319,7 +324,7 @@ test('invalid and oversized lines are rejected with a message', async () => {
   assert.equal((await run(['--colour'])).code, 2);
 });
 
-test('random bytes on the port and 100 shells at once do no harm', async () => {
+test(`random bytes on the port and ${crowd} shells at once do no harm`, async () => {
   const [host, port] = shellAddress(node).split(':');
   const strangers = Array.from({ length: 50 }, (_, i) => {
     const socket = connect(Number(port), host);
@@ -327,13 +332,13 @@ test('random bytes on the port and 100 shells at once do no harm', async () => {
     socket.write(randomBytes(1 + i * 40));
     return socket;
   });
-  const all = await Promise.all(Array.from({ length: 100 }, () =>
+  const all = await Promise.all(Array.from({ length: crowd }, () =>
     run([...toNode(node), '-e', 'version'])));
   for (const x of strangers)
     x.destroy();
   const served = all.filter((x) => x.code === 0).length;
   assert.ok(all.every((x) => x.code === 0 || /^jindou-shell: \S/.test(x.err)));
-  assert.ok(served >= 50, `${served} of 100 were served`);
+  assert.ok(served >= crowd / 2, `${served} of ${crowd} were served`);
   assert.equal((await fetch(`http://${node.monitor}/readyz`)).status, 200);
   assert.equal((await ask(node, 'version')).node, 1);
 });
@@ -357,7 +362,7 @@ test('with certificates only those of the same CA get in', async () => {
       const got = await run(args);
       assert.equal(got.code, 3, got.err);
       assert.match(got.err, /certificates|TLS/);
-      assert.ok(got.ms < 3_500, `${got.ms} ms`);
+      assert.ok(got.ms < diagnosisMs, `${got.ms} ms`);
     }
     assert.equal((await fetch(`http://${far.monitor}/readyz`)).status, 200);
   } finally {
