@@ -23,6 +23,10 @@ public:
   std::atomic<std::size_t> retention_held{0};
   /// What was removed before is erased. Units: ms since 1970.
   std::atomic<std::int64_t> erased_to_ms{0};
+  /// What was edited, deleted or removed before has left the files of the
+  /// search index. It is the maximum if there is no index. Units: ms since
+  /// 1970.
+  std::atomic<std::int64_t> search_erased_to_ms{INT64_MAX};
   /// The last log index that the applier has applied since the start, by group.
   std::array<std::atomic<std::uint64_t>, limits::slots + 1> applied{};
 

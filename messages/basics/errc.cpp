@@ -37,6 +37,10 @@ std::string_view to_string(errc e) {
     return "invalid_argument";
   case errc::vetoed:
     return "vetoed";
+  case errc::version_conflict:
+    return "version_conflict";
+  case errc::request_reused:
+    return "request_reused";
   case errc::busy:
     return "busy";
   case errc::lost:

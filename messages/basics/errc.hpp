@@ -44,6 +44,10 @@ enum class errc : std::uint8_t {
   invalid_argument,
   /// The back end was asked and has refused the message.
   vetoed,
+  /// An edit expects another version than the message has.
+  version_conflict,
+  /// The id of an edit was used before, with another version or payload.
+  request_reused = 30,
 
   // -- the pools
   // -----------------------------------------------------------------

@@ -12,7 +12,8 @@
 // value are u8; a name is u16 length + bytes, a value u32 length + bytes, a
 // channel u8 type + name, names are u16 count + names. A `trailing` u64 is left
 // out where it is 0, so that bodies from before it stay valid. A trailing pair
-// is such a u64: a u32, then an optional u32 plus 1.
+// is such a u64: a u32, then an optional u32 plus 1. Items are u16 count + the
+// `fields` of each.
 
 namespace jindou::command {
 
@@ -81,6 +82,15 @@ public:
     number(static_cast<std::uint16_t>(xs.size()));
     for (auto& x : xs)
       name(x);
+    return *this;
+  }
+
+  template <class Item>
+  writer& items(const std::vector<Item>& xs, std::size_t most) {
+    fits_ = fits_ && xs.size() <= most;
+    number(static_cast<std::uint16_t>(xs.size()));
+    for (const auto& x : xs)
+      Item::fields(x, *this);
     return *this;
   }
 
@@ -221,6 +231,16 @@ public:
       in_.refuse();
     while (xs.size() < n && in_.good())
       name(xs.emplace_back());
+    return *this;
+  }
+
+  template <class Item>
+  body_reader& items(std::vector<Item>& xs, std::size_t most) {
+    const std::size_t n = in_.number<std::uint16_t>();
+    if (n > most)
+      in_.refuse();
+    while (xs.size() < n && in_.good())
+      Item::fields(xs.emplace_back(), *this);
     return *this;
   }
 

@@ -6,6 +6,7 @@
 #include "messages/log/command_parts.hpp"
 #include "messages/log/record.hpp"
 #include "messages/log/retention_commands.hpp"
+#include "messages/log/revision_commands.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -40,6 +41,11 @@ enum class op : std::uint8_t {
   messages_remove = 17,
   message_expire = 18,
   log_trim = 19,
+  message_edit = 20,
+  messages_delete = 21,
+  user_drop = 22,
+  sender_drop = 23,
+  control_drop = 24,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -271,17 +277,22 @@ struct event_put {
 };
 
 /// One of them, in the order of `op`. A struct can be declared ahead.
-struct any : std::variant<append_message, channel_put, channel_disband,
-                          members_add, members_remove, members_clear, user_put,
-                          device_put, conversation_put, conversation_drop,
-                          control_put, conversations_open, conversation_read,
-                          conversations_drop, event_put, messages_hide,
-                          messages_remove, message_expire, log_trim> {
+struct any
+    : std::variant<append_message, channel_put, channel_disband, members_add,
+                   members_remove, members_clear, user_put, device_put,
+                   conversation_put, conversation_drop, control_put,
+                   conversations_open, conversation_read, conversations_drop,
+                   event_put, messages_hide, messages_remove, message_expire,
+                   log_trim, message_edit, messages_delete, user_drop,
+                   sender_drop, control_drop> {
   using variant::variant;
 };
 
 /// The codes are 1 to this.
 constexpr unsigned op_count = std::variant_size_v<any::variant>;
+
+/// The last code that release 0.2.0 knows. Later ones need feature level 2.
+constexpr op last_op_of_first_level = op::log_trim;
 
 op op_of(const any& x);
 

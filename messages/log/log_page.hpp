@@ -48,8 +48,8 @@ struct logged_message {
 
 struct log_page {
   std::vector<log_cursor> cursors;
-  /// The messages, ordered by group and then by log index. Imported messages
-  /// are left out.
+  /// The messages, ordered by group and then by log index. Edited messages
+  /// have their latest payload, and deleted messages are left out.
   std::vector<logged_message> messages = {};
   /// The number of rows that were skipped because they are corrupt.
   std::size_t damaged = 0;
@@ -71,6 +71,8 @@ struct log_page_request {
   /// group in that group's cursor. An empty name requests no value.
   std::string value_name = {};
   reply_ptr<log_page> answer = {};
+  /// If false, imported messages are left out.
+  bool with_imported = false;
 
   /// A log row to fetch. It is internal to the store: the applier and a reader
   /// pass it to each other.

@@ -4,6 +4,7 @@
 #include "messages/basics/reply.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/retention.hpp"
+#include "messages/log/revision.hpp"
 
 #include <map>
 #include <string>
@@ -65,7 +66,8 @@ struct fetch_stream_owner {
   reply_ptr<stream_owner> answer;
 };
 
-/// Asks, for messages of any channels, whether reads still return them.
+/// Asks, for messages of any channels, whether reads still return them as
+/// they were sent. So the response is false for an edited message.
 /// Shape: the response follows the order of `messages`. It is false for a
 /// message whose group cannot be read.
 struct fetch_readable {
@@ -139,6 +141,37 @@ struct fetch_retention {
   reply_ptr<retention_view> answer;
 };
 
+/// An edited or deleted message in its current state.
+struct message_change {
+  change_number change = 0;
+  channel_key channel;
+  stored_message message;
+};
+
+struct revision_page {
+  /// Ascending by `change`. Each message appears once, at its latest change.
+  /// Edited messages that retention has hidden are left out.
+  std::vector<message_change> changes;
+  /// The next page continues after this number. If it is below `latest`, more
+  /// changes follow.
+  change_number passed = 0;
+  /// No change that this node has applied in the group has a higher number.
+  change_number latest = 0;
+  /// For one channel: retention has hidden its messages up to here.
+  message_seq hidden_to = 0;
+};
+
+/// Asks for the edits and deletions after a change number. If the id of
+/// `channel` is empty, it asks for those of all channels of `group`. With a
+/// `limit` of 0, it asks only for the latest change number.
+struct fetch_revisions {
+  channel_key channel;
+  change_number after = 0;
+  std::size_t limit = 0;
+  reply_ptr<revision_page> answer;
+  group_id group = 0;
+};
+
 using control_values = std::map<std::string, std::string>;
 
 /// Asks for all key-value pairs of the control group, which is the Raft group
@@ -152,7 +185,7 @@ struct fetch_control {
 struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
                fetch_readable, fetch_id_spans, fetch_candidates, fetch_read_to,
-               fetch_note, fetch_retention, fetch_control>
+               fetch_note, fetch_retention, fetch_revisions, fetch_control>
     what;
 };
 

@@ -32,6 +32,8 @@ struct history_range {
   /// In place of damaged or expired messages older ones down to here are found,
   /// too; 0: none below `first`.
   message_seq spare_from = 0;
+  /// If true, the page also has the tombstones of deleted messages.
+  bool with_deleted = false;
 };
 
 /// The first seq that can be part of the answer.

@@ -31,6 +31,8 @@ struct pushed_event {
   std::string type;
   std::int64_t timestamp = 0;
   std::string json;
+  /// If true, only sessions that have asked for message updates get it.
+  bool needs_opt_in = false;
 };
 
 /// Messages of one channel in their order, shared by all parts of a fan-out.

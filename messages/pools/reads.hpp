@@ -103,6 +103,10 @@ struct read_rows {
   history_request_ptr request;
   /// `damage_list::removals` when the positions were looked up.
   std::uint64_t removals = 0;
+  /// Those of `seqs` that were edited or deleted, ascending, and the size of
+  /// their records. Their positions are 0.
+  std::vector<stored_message> revised = {};
+  std::size_t revised_bytes = 0;
 };
 using read_rows_ptr = std::shared_ptr<read_rows>;
 

@@ -190,6 +190,11 @@ public:
   take_due(std::int64_t before_ms, std::int64_t now_ms, unsigned attempts_max)
     = 0;
 
+  /// True if the client has asked for events about edited and deleted messages.
+  virtual bool wants_message_updates() const {
+    return false;
+  }
+
   virtual session_load load() const {
     return {};
   }

@@ -88,6 +88,12 @@ struct stored_message {
   command::append_message body;
   message_seq seq = 0;
   std::uint64_t time = 0; // milliseconds since 1970
+  /// The time of the last edit or of the deletion, or 0. Units: ms since 1970.
+  std::uint64_t updated = 0;
+  /// 0 as sent. Each edit and the deletion add 1.
+  std::uint32_t version = 0;
+  /// True for a tombstone. Its body has only the id and the sender.
+  bool deleted = false;
 };
 
 } // namespace jindou

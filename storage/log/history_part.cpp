@@ -30,9 +30,15 @@ void join(std::vector<T>& to, std::vector<T>& part, order which) {
 
 history history_of(const channel_key& channel,
                    std::span<const message_seq> seqs,
-                   std::span<const shared_bytes> records) {
+                   std::span<const shared_bytes> records,
+                   std::span<const stored_message> revised) {
   history res;
   for (std::size_t i = 0; i < records.size(); ++i) {
+    if (!revised.empty() && revised.front().seq == seqs[i]) {
+      res.messages.push_back(revised.front());
+      revised = revised.subspan(1);
+      continue;
+    }
     auto body = records[i].size() == 0
                   ? jindou::result<command::append_message>{errc::corrupt}
                   : command::decode_append(records[i].span());

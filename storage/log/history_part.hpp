@@ -12,10 +12,12 @@ namespace jindou::storage {
 /// Decodes log records into the messages of one channel. A record that is empty
 /// or is not a message of this channel is listed in `history::missing`. The
 /// tombstone of an expired message is skipped and does not count as missing.
-/// Shape: `records[i]` is the record of the message `seqs[i]`.
+/// Shape: `records[i]` is the record of the message `seqs[i]`, unless that
+/// message is in `revised`.
 history history_of(const channel_key& channel,
                    std::span<const message_seq> seqs,
-                   std::span<const shared_bytes> records);
+                   std::span<const shared_bytes> records,
+                   std::span<const stored_message> revised = {});
 
 /// Returns the range to read next when only `found` of the messages `seqs` were
 /// readable. The range continues the page and asks for as many messages as are

@@ -80,14 +80,16 @@ jindou::result<history> reader_state::read(const read_rows& x) {
   auto bytes = scaled_to_memory(limits::history_bytes_max, memory.limit());
   for (auto& m : x.request->so_far.messages)
     bytes -= std::min(bytes, m.record.size());
-  auto records = options_.store->records(x.positions, bytes);
+  if (x.revised_bytes > bytes)
+    return errc::too_large;
+  auto records = options_.store->records(x.positions, bytes - x.revised_bytes);
   if (!records)
     return errc_of(records.error());
-  std::size_t read_bytes = 0;
+  std::size_t read_bytes = x.revised_bytes;
   for (const auto& one : *records)
     read_bytes += one.size();
   memory.note(read_bytes);
-  auto res = history_of(x.request->range.channel, x.seqs, *records);
+  auto res = history_of(x.request->range.channel, x.seqs, *records, x.revised);
   res.last_seq = x.last_seq;
   res.own_seq = x.own_seq;
   if (!res.missing.empty() && x.removals == options_.damage->removals())

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/log/command.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
 
 #include <array>
@@ -32,6 +33,8 @@ constexpr std::array all_migrations{
   // Feature level 2: member lists and snapshots. This step runs while the node
   // serves requests, so it must be quick.
   migration{6, 19},
+  // Edits, deletions and the erasure of users. It belongs to feature level 2.
+  migration{7, 24},
 };
 
 static_assert(std::ssize(all_migrations) == version);
@@ -59,6 +62,11 @@ constexpr auto replica_index
   = "CREATE UNIQUE INDEX replica_one ON replica(grp) WHERE state IN (1,4);";
 constexpr auto channel_index
   = "CREATE UNIQUE INDEX channel_key ON channel(rep, type, id);";
+// One index for each order of `revision_range`. `k >> 26` is the replica.
+constexpr auto revision_indexes
+  = "CREATE INDEX revision_of_channel ON revision(k, change);"
+    "CREATE INDEX revision_change ON revision(k >> 26, change);"
+    "CREATE INDEX revision_entry ON revision(k >> 26, entry);";
 
 /// In the order of `table`.
 std::array<shape, table_count> all_shapes() {
@@ -83,6 +91,8 @@ std::array<shape, table_count> all_shapes() {
     with<moved_row>({"moved", 2, {{"k"}}, "", 5}),
     {"expired", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
     {"erasure", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
+    with<revision_row>({"revision", 2, {{"k"}}, revision_indexes, 8}),
+    with<edit_request_row>({"edit_request", 3, {{"k"}}, "", 8}),
   }};
 }
 

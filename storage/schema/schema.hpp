@@ -15,13 +15,20 @@ constexpr std::int64_t application_id = 0x6a646f75;
 
 /// The newest store format, which new stores have. Earlier releases must not
 /// open such a store.
-constexpr std::int64_t version = 7;
+constexpr std::int64_t version = 8;
 
 /// The format of release 0.2.0. A start migrates an old store only this far, so
 /// that a downgrade is possible until the feature level is raised. Therefore a
 /// table, column or command of a later format must not be used by a group at
 /// the first feature level.
 constexpr std::int64_t first_level_version = 6;
+
+/// Returns the format to which a start migrates a store of the format `found`.
+/// Only a store that release 0.2.0 can still open stays below the newest one.
+constexpr std::int64_t format_after_start(std::int64_t found) {
+  return found != 0 && found <= first_level_version ? first_level_version
+                                                    : version;
+}
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {
@@ -68,7 +75,7 @@ struct shape {
   int owner_columns = 0;
 };
 
-constexpr std::size_t table_count = 20;
+constexpr std::size_t table_count = 22;
 
 const shape& shape_of(table t);
 

@@ -35,6 +35,8 @@ enum class table : std::uint8_t {
   moved,
   expired,
   erasure,
+  revision,
+  edit_request,
 };
 
 /// INTEGER, TEXT or BLOB.

@@ -39,6 +39,8 @@ std::optional<replica_table> describe_table(table x) {
   case table::msg_event:
   case table::sender:
   case table::moved:
+  case table::revision:
+  case table::edit_request:
     return replica_table{x, 26};
   case table::cut:
     return replica_table{x, 0, column_named(x, "log_block")};

@@ -84,7 +84,7 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
-  auto to = found == 0 ? schema::version : schema::first_level_version;
+  auto to = schema::format_after_start(found);
   if (auto done = schema::migrate(db, found, to); !done)
     return done;
   start_report owner; // the store of another node keeps its format
@@ -246,7 +246,7 @@ result<connection> open_store(const std::string& path, const store_options& x,
   if (auto done = empty_log(*db, report); !done)
     return done.error();
   report.created = *found == 0;
-  if (*found < schema::first_level_version)
+  if (*found < schema::format_after_start(*found))
     if (auto done = bring_up_to_date(*db, *found, x); !done)
       return done.error();
   return db;

@@ -17,6 +17,7 @@ replica_store::replica_store(const replica_context& shared,
       members_(tables_, mark_.rep),
       users_(tables_, mark_.rep),
       messages_(tables_, mark_.rep),
+      revisions_(tables_, mark_),
       removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
@@ -68,7 +69,7 @@ void replica_store::drop_control(const std::string& name) {
 
 std::size_t replica_store::open_rows() const {
   return channels_.open() + members_.open() + users_.open() + messages_.open()
-         + control_.open() + removal_.open();
+         + revisions_.open() + control_.open() + removal_.open();
 }
 
 state_change replica_store::seal() {
@@ -83,6 +84,7 @@ state_change replica_store::seal() {
   members_.seal(res);
   users_.seal(res);
   messages_.seal(res);
+  revisions_.seal(res);
   control_.seal([&](const auto& name, const auto& x) {
     if (x)
       res.puts.push_back(
@@ -125,6 +127,7 @@ void replica_store::done(state_change::kind what) {
   members_.done();
   users_.done();
   messages_.done();
+  revisions_.done();
   control_.done();
   while (!log_full_.empty() && log_full_.front().sealed)
     log_full_.pop_front();

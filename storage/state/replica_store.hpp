@@ -5,6 +5,7 @@
 #include "storage/state/overlays/member_overlay.hpp"
 #include "storage/state/overlays/message_overlay.hpp"
 #include "storage/state/overlays/removal_overlay.hpp"
+#include "storage/state/overlays/revision_overlay.hpp"
 #include "storage/state/overlays/user_overlay.hpp"
 
 #include <deque>
@@ -85,6 +86,10 @@ public:
     return messages_;
   }
 
+  revision_overlay& revisions() override {
+    return revisions_;
+  }
+
   removal_overlay& removal() override {
     return removal_;
   }
@@ -116,6 +121,7 @@ private:
   member_overlay members_;
   user_overlay users_;
   message_overlay messages_;
+  revision_overlay revisions_;
   overlay<std::string, std::string> control_;
   removal_overlay removal_;
   dedupe_rows dedupe_;

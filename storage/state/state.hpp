@@ -8,6 +8,7 @@
 #include "storage/schema/tables.hpp"
 #include "storage/state/formats/dedupe_ring.hpp"
 #include "storage/state/formats/head.hpp"
+#include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
 
 #include <cstdint>
@@ -158,6 +159,27 @@ public:
     = 0;
 };
 
+/// The edited and deleted messages of those channels. A group at the first
+/// feature level has none.
+class revision_tables {
+public:
+  virtual ~revision_tables() = default;
+
+  virtual result<std::optional<revision_row>> find(chan_t chan_no,
+                                                   message_seq seq)
+    = 0;
+  virtual result<std::vector<revision_key>> list(const revision_range& x) = 0;
+  virtual void put(chan_t chan_no, revision_row x) = 0;
+
+  /// Deletes the revision of a message together with its edit requests.
+  virtual void drop(chan_t chan_no, message_seq seq) = 0;
+
+  virtual result<std::optional<edit_request_row>>
+  request(chan_t chan_no, message_seq seq, const std::string& id) = 0;
+  virtual void put(chan_t chan_no, const edit_request_row& x) = 0;
+  virtual void drop_requests(chan_t chan_no, message_seq seq) = 0;
+};
+
 /// Gives up rows of the log of a replica. Each node erases them in its own
 /// time, so nothing may depend on whether they are still there.
 class row_removal {
@@ -206,6 +228,7 @@ public:
   virtual member_tables& lists() = 0;
   virtual user_tables& users() = 0;
   virtual message_tables& messages() = 0;
+  virtual revision_tables& revisions() = 0;
   virtual row_removal& removal() = 0;
 
   /// The entry of the log that was applied last: channel 0.

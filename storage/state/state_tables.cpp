@@ -81,6 +81,7 @@ result<byte_vector> bytes_or_none(statement& from) {
 
 state_tables::state_tables(connection& db)
     : db_(&db),
+      revisions_(db),
       channel_by_key_(
         db, rows_sql(table::channel, "rep = ?1 AND type = ?2 AND id = ?3")),
       channel_by_no_(db, rows_sql(table::channel, "k = ?1")),

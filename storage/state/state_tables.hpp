@@ -3,6 +3,7 @@
 #include "storage/sqlite.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"
+#include "storage/state/revision_queries.hpp"
 #include "storage/state/state.hpp"
 
 #include <cstdint>
@@ -66,6 +67,10 @@ public:
                                             std::string_view client_msg_no);
   result<std::optional<moved_row>> moved(std::int64_t chan, message_id id);
 
+  revision_queries& revisions() {
+    return revisions_;
+  }
+
   /// A row of `expired`; empty = there is none.
   result<byte_vector> expired_node(std::int64_t key);
 
@@ -105,6 +110,7 @@ public:
 
 private:
   connection* db_;
+  revision_queries revisions_;
   statement channel_by_key_;
   statement channel_by_no_;
   statement last_channel_;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/state/state.hpp"
+#include "tests/support/memory_revisions.hpp"
 
 #include <deque>
 #include <map>
@@ -98,6 +99,10 @@ public:
     return *this;
   }
 
+  memory_revisions& revisions() override {
+    return revisions_;
+  }
+
   memory_removal& removal() override {
     return removal_;
   }
@@ -163,6 +168,7 @@ private:
   using list_key = std::pair<chan_t, command::list>;
 
   memory_messages messages_;
+  memory_revisions revisions_;
   memory_removal removal_;
   std::deque<channel> channels_; // by number, from 1
   std::map<channel_key, chan_t, std::less<>> numbers_;

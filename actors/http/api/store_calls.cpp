@@ -53,6 +53,10 @@ waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x) {
   return start_look_up(call, std::move(x));
 }
 
+waiting<result<revision_page>> ask_store(http_call& call, fetch_revisions x) {
+  return start_look_up(call, std::move(x));
+}
+
 waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
                                                            proposal_list all) {
   using outcomes = std::vector<command::applied>;

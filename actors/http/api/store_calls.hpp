@@ -23,6 +23,7 @@ waiting<result<number_candidates>> ask_store(http_call& call,
                                              fetch_candidates x);
 waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
+waiting<result<revision_page>> ask_store(http_call& call, fetch_revisions x);
 
 /// Submits the Raft proposals in `all` in limited batches (waves), one batch at
 /// a time. Each batch gets the full request timeout.

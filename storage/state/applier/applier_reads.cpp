@@ -8,6 +8,7 @@
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"
 #include "storage/state/reads/message_lookup.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -165,6 +166,10 @@ void applier_reads::on_look_up(const look_up& x) {
       on_fetch_origins(what);
     else if constexpr (std::is_same_v<Fetch, fetch_readable>)
       on_fetch_readable(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_revisions>)
+      answer_at(what, what.channel.id.empty()
+                        ? replicas_.of_group(what.group)
+                        : replicas_.of_hash(hash_of(what.channel)));
     else if constexpr (requires { view_of(what, replicas_[0], &lifetimes_); })
       answer_in_steps(what);
     else if constexpr (requires { what.channel; })

@@ -47,6 +47,7 @@ effect effect_of(command::op x) {
     return effect::channel;
   case op::user_put:
   case op::device_put:
+  case op::user_drop:
     return effect::user;
   // The effect of a new message depends on its flags, so callers handle
   // messages before they call this function.
@@ -61,6 +62,10 @@ effect effect_of(command::op x) {
   case op::messages_remove:
   case op::message_expire:
   case op::log_trim:
+  case op::message_edit:
+  case op::messages_delete:
+  case op::sender_drop:
+  case op::control_drop:
     break;
   }
   return effect::none;

@@ -11,6 +11,9 @@ namespace {
 /// locate 64 log entries each.
 constexpr std::size_t page_blocks_max = 256;
 
+/// A page takes edited messages of one group until they have this size.
+constexpr std::size_t revised_bytes_enough = 512 << 10;
+
 /// The index of the log stores a message's sequence number shortened to 16 bits
 /// (see `log_hint`). The short values repeat after this many sequence numbers.
 constexpr message_seq seqs_per_hint = 65'535;
@@ -75,13 +78,19 @@ result<message_seq> seq_of_row(state& of, channel& in,
   return seq;
 }
 
-result<void> name_row(state& of, const log_page_request::row& x, log_page& to) {
+bool is_wanted(const command::append_message& x, const log_page_request& by) {
+  return by.with_imported || (x.flags & command::append_flags::imported) == 0;
+}
+
+result<void> name_row(state& of, const log_page_request::row& x,
+                      log_page_request& request) {
+  auto& to = request.page;
   auto body = command::decode_append(x.record.span());
   if (!body || record::peek(x.record.span()).index != x.index) {
     ++to.damaged;
     return {};
   }
-  if ((body->flags & command::append_flags::imported) != 0)
+  if (!is_wanted(*body, request))
     return {};
   auto in = body->chan_no != 0
               ? of.channels().find(body->chan_no)
@@ -102,6 +111,62 @@ result<void> name_row(state& of, const log_page_request::row& x, log_page& to) {
   return {};
 }
 
+/// Adds the revision of a message in place of its log row, which can be erased
+/// already. Returns the size of what it has added.
+result<std::size_t> name_revised(state& of, const revision_key& key,
+                                 group_id group, log_page_request& to) {
+  if (key.deleted)
+    return std::size_t{0};
+  auto row = of.revisions().find(key.chan_no, key.seq);
+  if (!row)
+    return row.error();
+  auto in = of.channels().find(key.chan_no);
+  if (!in)
+    return in.error();
+  auto x = *row && *in != nullptr ? message_of(**std::move(row)) : std::nullopt;
+  to.page.damaged += x ? 0U : 1U;
+  if (!x || !is_wanted(x->body, to))
+    return std::size_t{0};
+  x->body.chan_no = key.chan_no;
+  to.page.messages.push_back({group, key.entry, (*in)->row.key, *x});
+  return x->record.size();
+}
+
+/// Adds the messages of one group's rows, which begin at `next`. It stops early
+/// if the page is full, because an edit can make a message much larger.
+result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
+  auto group = x.rows[next].group;
+  auto end = next;
+  while (end < x.rows.size() && x.rows[end].group == group)
+    ++end;
+  auto revised = of.revisions().list({.by = revision_range::order::entry,
+                                      .first = x.rows[next].index,
+                                      .last = x.rows[end - 1].index});
+  if (!revised)
+    return revised.error();
+  auto& at = *std::ranges::find(x.page.cursors, group, &log_cursor::group);
+  for (std::size_t bytes = 0; next < end && bytes < revised_bytes_enough;
+       ++next) {
+    const auto& row = x.rows[next];
+    auto key
+      = std::ranges::lower_bound(*revised, row.index, {}, &revision_key::entry);
+    if (key != revised->end() && key->entry == row.index) {
+      auto size = name_revised(of, *key, group, x);
+      if (!size)
+        return size.error();
+      bytes += *size;
+    } else if (auto done = name_row(of, row, x); !done) {
+      return done;
+    }
+    at.had_messages = true;
+  }
+  if (next < end) {
+    x.page.more = true;
+    x.keep_rows(next);
+  }
+  return {};
+}
+
 } // namespace
 
 void locate_page(served_replicas& replicas, log_page_request& x) {
@@ -118,17 +183,14 @@ void locate_page(served_replicas& replicas, log_page_request& x) {
 }
 
 void name_page(served_replicas& replicas, log_page_request& x) {
-  for (std::size_t n = 0; n < x.rows.size(); ++n) {
+  for (std::size_t n = 0; n < x.rows.size();) {
     auto i = replicas.of_group(x.rows[n].group);
     if (!i)
       return x.keep_rows(n);
-    if (auto done = name_row(replicas[*i], x.rows[n], x.page); !done) {
+    if (auto done = name_group(replicas[*i], x, n); !done) {
       replicas.failed(*i, done.error());
       return x.keep_rows(n);
     }
-    std::ranges::find(x.page.cursors, x.rows[n].group, &log_cursor::group)
-      ->had_messages
-      = true;
   }
 }
 

@@ -1,5 +1,7 @@
 #include "storage/state/reads/message_lifetimes.hpp"
 
+#include "storage/state/reads/revision_reads.hpp"
+
 #include <algorithm>
 #include <functional>
 
@@ -49,10 +51,7 @@ result<std::uint64_t> message_lifetimes::read_end(state& in, channel& of,
   if (exhausted_)
     return error{fault::full, 0, 0, "the step has read enough records"};
   ++reads_;
-  auto at = in.channels().locate(of, seq);
-  if (!at)
-    return at.error();
-  auto rec = in.channels().record_at(*at);
+  auto rec = facts_record(in, of, seq);
   if (!rec && !is_malformed_page(rec.error()))
     return rec.error();
   if (!rec)

@@ -4,6 +4,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 
 #include <algorithm>
@@ -55,10 +56,7 @@ result<void> add_candidates(const result<const position_block*>& block,
 /// corrupt and may have it.
 result<bool> may_have_number(state& in, channel& of, message_seq seq,
                              std::string_view client_msg_no) {
-  auto at = in.channels().locate(of, seq);
-  if (!at)
-    return at.error();
-  auto rec = in.channels().record_at(*at);
+  auto rec = facts_record(in, of, seq);
   if (!rec)
     return is_malformed_page(rec.error()) ? result<bool>{true} : rec.error();
   auto x = command::decode_append(*rec);
@@ -179,6 +177,10 @@ result<bool> view_of(const fetch_readable::message& what, state& of,
     return found.error();
   if (*found == nullptr || what.seq == 0 || what.seq > (*found)->head.last_seq)
     return true;
+  auto revised = of.revisions().list(
+    {.chan_no = (*found)->row.chan_no, .first = what.seq, .last = what.seq});
+  if (!revised || !revised->empty())
+    return revised ? result<bool>{false} : revised.error();
   return readable_seqs{of, **found, lifetimes}.contains(what.seq);
 }
 

@@ -2,6 +2,7 @@
 
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -66,6 +67,20 @@ result<void> add_reading(state& of, channel& in, readable_seqs& readable,
     return unread.error();
   page.expired_unread = to.seqs.back() - read_to - *unread;
   return {};
+}
+
+/// Adds where each message of a page is: in a log row, or in a revision.
+result<void> add_places(state& of, channel& in, read_rows& to) {
+  if (to.request->range.with_deleted)
+    if (auto done = add_tombstones(of, in, to.request->range, to.seqs); !done)
+      return done;
+  for (auto seq : to.seqs) {
+    auto pos = of.channels().locate(in, seq);
+    if (!pos)
+      return pos.error();
+    to.positions.push_back(*pos);
+  }
+  return add_revisions(of, in, to);
 }
 
 } // namespace
@@ -196,7 +211,7 @@ result<channel_end> end_of(const channel_key& key, state& of,
   res.last_at = *last_at;
   res.last_id = res.expired == 0 ? in.last_id : 0;
   if (res.last_id == 0) {
-    auto rec = of.channels().record_at(*last_at);
+    auto rec = facts_record(of, in, *seq);
     if (!rec)
       return rec.error();
     // The checksum is not verified, so that a corrupt payload does not change
@@ -230,12 +245,8 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
   if (!what->range.own_of.empty())
     if (auto done = add_reading(of, from, readable, *res); !done)
       return done.error();
-  for (auto seq : res->seqs) {
-    auto pos = of.channels().locate(from, seq);
-    if (!pos)
-      return pos.error();
-    res->positions.push_back(*pos);
-  }
+  if (auto done = add_places(of, from, *res); !done)
+    return done.error();
   return res;
 }
 

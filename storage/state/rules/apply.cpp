@@ -61,6 +61,10 @@ result<applied> applying::run(byte_span rec) {
     auto x = command::decode_append(rec);
     return finish(x ? on(*x) : refuse(x.error()));
   }
+  // Release 0.2.0 cannot decode later commands, and all replicas must agree.
+  if (static_cast<command::op>(head_.op) > command::last_op_of_first_level
+      && state_.mark().feature_level <= first_feature_level)
+    return finish(refuse(errc::corrupt));
   auto x = command::decode(rec);
   if (!x)
     return finish(refuse(x.error()));
@@ -148,12 +152,21 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   auto expired = expired_seqs{state_.messages(), to.row}.contains(seq);
   if (!expired)
     return expired.error();
+  auto revised = state_.revisions().find(to.row.chan_no, seq);
+  if (!revised)
+    return revised.error();
   // Whether its row is still there differs from node to node.
-  if (seq <= to.row.hidden_to || *expired) {
+  if (seq <= to.row.hidden_to || *expired || *revised) {
     request_trim(state_.mark(), head_.index);
-    repeats(to, seq, x.message_id);
+    repeats(to, seq, *revised ? (*revised)->id : x.message_id);
     return true;
   }
+  return is_same_row(to, x, seq);
+}
+
+result<bool> applying::is_same_row(channel& to,
+                                   const command::append_message& x,
+                                   message_seq seq) {
   auto at = state_.channels().locate(to, seq);
   if (!at)
     return at.error();
@@ -264,11 +277,13 @@ void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
 }
 
 /// A rejected entry can be a late copy of a removed message, or a late event of
-/// its stream. A group without removals keeps it until its first one.
+/// its stream. It can also be a late copy of an edit or a deletion. A group
+/// without removals keeps it until its first one.
 void release_rejected(cut_row& mark, const record::head& head) {
   auto op = static_cast<command::op>(head.op);
   if (head.kind == record::kind::command
-      && (op == command::op::append_message || op == command::op::event_put)
+      && (op == command::op::append_message || op == command::op::event_put
+          || op > command::last_op_of_first_level)
       && (mark.hidden_at != 0 || mark.keep_from != 0))
     request_trim(mark, head.index);
 }

@@ -48,7 +48,10 @@ result<void> applying::move_in_again(channel& to,
   // be compared.
   if (*seq != x.imported_seq && !*gone)
     return refuse(errc::not_allowed);
-  if (*gone || x.imported_seq <= to.row.hidden_to)
+  auto revised = state_.revisions().find(to.row.chan_no, x.imported_seq);
+  if (!revised)
+    return revised.error();
+  if (*gone || *revised || x.imported_seq <= to.row.hidden_to)
     request_trim(state_.mark(), head_.index);
   repeats(to, x.imported_seq, x.message_id);
   return {};

@@ -3,6 +3,8 @@
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -29,10 +31,7 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
 /// imported ids to sequence numbers. If the stored message or its page is
 /// corrupt, the id cannot be read. The mapping then stays, which is harmless.
 result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
-  auto at = in.channels().locate(of, seq);
-  if (!at)
-    return at.error();
-  auto rec = in.channels().record_at(*at);
+  auto rec = facts_record(in, of, seq);
   if (!rec)
     return rec.error();
   auto x = command::decode_append(*rec);
@@ -40,8 +39,8 @@ result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
 }
 
 /// Removes a channel's remaining messages up to the sequence number `to`. Also
-/// deletes their expiry flags and, for imported messages, the mappings from id
-/// to sequence number.
+/// deletes their expiry flags, their revisions and, for imported messages, the
+/// mappings from id to sequence number.
 result<void> remove_messages(state& in, channel& of, message_seq to) {
   expired_seqs expired{in.messages(), of.row};
   for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
@@ -51,10 +50,12 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
     if (!done)
       return done;
   }
-  return in.removal().drop_messages(of, to);
+  auto done = drop_revisions(in, of.row.chan_no, of.row.removed_to + 1, to);
+  return done ? in.removal().drop_messages(of, to) : done;
 }
 
-/// Deletes the streams and the origin of a removed message.
+} // namespace
+
 result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no) {
   if (client_msg_no.empty())
@@ -62,8 +63,6 @@ result<void> drop_streamed(state& in, chan_t chan_no,
   in.messages().drop_streams(chan_no, client_msg_no);
   return drop_stream_origin(in, chan_no, client_msg_no);
 }
-
-} // namespace
 
 void request_trim(cut_row& mark, raft::log_index to) {
   if (mark.feature_level > first_feature_level)
@@ -144,6 +143,13 @@ result<void> applying::on(const command::message_expire& x) {
   auto at = state_.channels().locate(**found, x.seq);
   if (!at)
     return at.error();
+  auto revised = state_.revisions().find(x.chan_no, x.seq);
+  if (!revised)
+    return revised.error();
+  if (*revised && (*revised)->deleted)
+    return {};
+  if (*revised)
+    state_.revisions().drop(x.chan_no, x.seq);
   expired_seqs expired{state_.messages(), (*found)->row};
   if (auto marked = expired.mark(x.seq, true); !marked)
     return marked;
@@ -164,6 +170,8 @@ result<void> applying::on(const command::log_trim& x) {
   if (x.to >= mark.applied || x.to - mark.keep_from > trimmed_entries_max)
     return refuse(errc::invalid_argument);
   if (auto gone = state_.removal().drop_entries(x.to); !gone)
+    return gone;
+  if (auto gone = release_revised_rows(state_, x.to); !gone)
     return gone;
   mark.keep_from = x.to;
   mark.apply_schema = state_by_copy;

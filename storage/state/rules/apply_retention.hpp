@@ -16,4 +16,9 @@ result<retention_view> retention_of(state& in, const channel_key& key);
 /// Shape: `to` is the entry that is being applied, or the one before it.
 void request_trim(cut_row& mark, raft::log_index to);
 
+/// Deletes the streams and the origin of a removed or deleted message. Does
+/// nothing if `client_msg_no` is empty.
+result<void> drop_streamed(state& in, chan_t chan_no,
+                           const std::string& client_msg_no);
+
 } // namespace jindou::storage

@@ -46,6 +46,19 @@ private:
   done on(const command::messages_remove& x);
   done on(const command::message_expire& x);
   done on(const command::log_trim& x);
+  done on(const command::message_edit& x);
+  done on(const command::messages_delete& x);
+  done on(const command::user_drop& x);
+  done on(const command::sender_drop& x);
+  done on(const command::control_drop& x);
+  done edit(channel& in, const command::message_edit& x);
+  done repeat_edit(const command::message_edit& x,
+                   const edit_request_row& first);
+  done delete_message(channel& in, const command::deleted_message& x,
+                      std::size_t item);
+  done forget_sender(const channel& in, const command::deleted_message& x,
+                     revision_row tombstone);
+  done revise(channel& of, revision_row x, std::uint64_t time);
   done add_event(const command::event_put& x);
   done move_in(const command::append_message& x);
   done move_in_again(channel& to, const command::append_message& x);
@@ -82,6 +95,8 @@ private:
                          std::uint64_t hash);
   result<bool> is_same(channel& to, const command::append_message& x,
                        message_seq seq);
+  result<bool> is_same_row(channel& to, const command::append_message& x,
+                           message_seq seq);
   void repeats(const channel& to, message_seq seq, message_id id);
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);

@@ -1,0 +1,117 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The commands that edit and delete messages and that erase users. All of
+/// them need feature level 2. They carry every fact that `apply` needs, because
+/// the row of a message can be corrupt or already erased on one replica alone.
+/// `revision.hpp` builds them from stored messages.
+namespace jindou::command {
+
+/// Replaces the payload of a message. The result has the new version in
+/// `changed`. It is marked as `duplicate` if the request was applied before.
+/// Errors: `not_found` if the message is not readable, `version_conflict`,
+///         `request_reused`, and `too_large` if no version number is left.
+struct message_edit {
+  channel_key channel;
+  message_seq seq = 0;
+  /// The index of the log entry that stored the message.
+  std::uint64_t entry = 0;
+  /// The time of the message. Units: ms since 1970.
+  std::uint64_t time = 0;
+  std::uint64_t expected_version = 0;
+  std::string request_id;
+  /// Tells a retry from another request with the same `request_id`.
+  std::uint64_t payload_digest = 0;
+  /// The whole message with its new payload, as a record of `append_message`.
+  byte_vector message;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.seq).number(x.entry).number(x.time);
+    f.number(x.expected_version).name(x.request_id).number(x.payload_digest);
+    f.value(x.message);
+  }
+
+  bool operator==(const message_edit&) const = default;
+};
+
+/// One message that `messages_delete` names.
+struct deleted_message {
+  message_seq seq = 0;
+  jindou::message_id message_id = 0;
+  /// The index of the log entry that stored the message.
+  std::uint64_t entry = 0;
+  /// The time of the message. Units: ms since 1970.
+  std::uint64_t time = 0;
+  /// The sender that the tombstone shows. If it is empty, an existing tombstone
+  /// loses its sender too.
+  std::string from_uid;
+  /// The message's `client_msg_no`. It is set only if the message is streamed.
+  std::string streamed;
+
+  static void fields(auto& x, auto& f) {
+    f.number(x.seq).number(x.message_id).number(x.entry).number(x.time);
+    f.name(x.from_uid).name(x.streamed);
+  }
+
+  bool operator==(const deleted_message&) const = default;
+};
+
+/// Replaces messages with tombstones. It also deletes messages that retention
+/// has hidden but not removed yet. Bit `i` of the result's `changed` is set if
+/// this command has deleted `messages[i]`.
+struct messages_delete {
+  /// The maximum size of `messages`: the number of bits in `changed`.
+  static constexpr std::size_t messages_max = 32;
+
+  channel_key channel;
+  std::vector<deleted_message> messages;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).items(x.messages, messages_max);
+  }
+
+  bool operator==(const messages_delete&) const = default;
+};
+
+/// Deletes the record and the devices of a user.
+struct user_drop {
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid);
+  }
+
+  bool operator==(const user_drop&) const = default;
+};
+
+/// Deletes the record of which message a user sent last to a channel.
+struct sender_drop {
+  channel_key channel;
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).name(x.uid);
+  }
+
+  bool operator==(const sender_drop&) const = default;
+};
+
+/// Deletes a value that `control_put` has stored.
+struct control_drop {
+  std::string name;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.name);
+  }
+
+  bool operator==(const control_drop&) const = default;
+};
+
+} // namespace jindou::command

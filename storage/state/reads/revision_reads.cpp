@@ -1,0 +1,153 @@
+#include "storage/state/reads/revision_reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// The applier applies nothing while it reads revisions. These limits keep one
+/// page of changes at about 2 ms.
+constexpr std::size_t revision_page_rows_max = 256;
+constexpr std::size_t revision_page_bytes_enough = 1 << 20;
+
+/// Adds the revision of the `i`th message of a page of history.
+result<void> add_revision(state& in, const channel& of, std::size_t i,
+                          read_rows& to) {
+  auto row = in.revisions().find(of.row.chan_no, to.seqs[i]);
+  if (!row)
+    return row.error();
+  to.positions[i] = 0;
+  auto x = *row ? message_of(**std::move(row)) : std::nullopt;
+  if (x) {
+    to.revised_bytes += x->record.size();
+    to.revised.push_back(*std::move(x));
+  }
+  return {};
+}
+
+/// Returns the size of the message, or 0 if it is left out.
+result<std::size_t> add_change(state& in, const revision_key& key,
+                               revision_page& to) {
+  auto of = in.channels().find(key.chan_no);
+  if (!of)
+    return of.error();
+  if (*of == nullptr)
+    return damaged("revision of an unknown channel");
+  if (key.seq <= (*of)->row.hidden_to && !key.deleted)
+    return std::size_t{0};
+  auto row = in.revisions().find(key.chan_no, key.seq);
+  if (!row)
+    return row.error();
+  auto x = *row ? message_of(**std::move(row)) : std::nullopt;
+  if (!x)
+    return std::size_t{0};
+  x->body.chan_no = key.chan_no;
+  to.changes.push_back({key.change, (*of)->row.key, *std::move(x)});
+  return to.changes.back().message.record.size();
+}
+
+} // namespace
+
+result<byte_vector> facts_record(state& in, channel& of, message_seq seq) {
+  auto at = in.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  auto rec = in.channels().record_at(*at);
+  if (!rec || !rec->empty())
+    return rec;
+  auto row = in.revisions().find(of.row.chan_no, seq);
+  if (!row)
+    return row.error();
+  return *row ? std::move((*row)->record) : byte_vector{};
+}
+
+result<void> add_tombstones(state& in, const channel& of,
+                            const history_range& x,
+                            std::vector<message_seq>& seqs) {
+  auto size = std::min<std::size_t>(x.limit, limits::history_rows_max);
+  auto newest = x.which == history_range::order::newest;
+  revision_range range{.chan_no = of.row.chan_no,
+                       .first
+                       = std::max(x.first, message_seq{of.row.hidden_to} + 1),
+                       .last = x.last == 0 ? of.head.last_seq : x.last,
+                       .limit = size,
+                       .descending = newest,
+                       .only_deleted = true};
+  // Tombstones beyond a full page cannot be part of it.
+  if (!seqs.empty() && seqs.size() == size && newest)
+    range.first = std::max(range.first, seqs.front());
+  else if (!seqs.empty() && seqs.size() == size)
+    range.last = seqs.back();
+  auto all = in.revisions().list(range);
+  if (!all)
+    return all.error();
+  for (const auto& key : *all)
+    seqs.push_back(key.seq);
+  std::ranges::sort(seqs);
+  if (auto extra = std::ssize(seqs) - static_cast<std::ptrdiff_t>(size);
+      extra > 0 && newest)
+    seqs.erase(seqs.begin(), seqs.begin() + extra);
+  seqs.resize(std::min(seqs.size(), size));
+  return {};
+}
+
+/// Asks for each run of consecutive sequence numbers separately, because any
+/// number of tombstones can lie between two runs.
+result<void> add_revisions(state& in, const channel& of, read_rows& to) {
+  const auto& seqs = to.seqs;
+  for (std::size_t begin = 0, end = 0; begin < seqs.size(); begin = end) {
+    for (++end; end < seqs.size() && seqs[end] == seqs[end - 1] + 1;)
+      ++end;
+    auto all = in.revisions().list(
+      {.chan_no = of.row.chan_no, .first = seqs[begin], .last = seqs[end - 1]});
+    if (!all)
+      return all.error();
+    for (const auto& key : *all) {
+      // The reader rejects such a page, so the rest need not be loaded.
+      if (to.revised_bytes > limits::history_bytes_max)
+        return {};
+      if (auto done = add_revision(in, of, begin + key.seq - seqs[begin], to);
+          !done)
+        return done;
+    }
+  }
+  return {};
+}
+
+result<revision_page> view_of(const fetch_revisions& what, state& of) {
+  revision_page res;
+  res.latest = res.passed = last_change_of(of.mark().applied);
+  revision_range range{.by = revision_range::order::change,
+                       .first = what.after + 1,
+                       .limit = std::min(what.limit, revision_page_rows_max)};
+  if (!what.channel.id.empty()) {
+    auto found = of.channels().find(what.channel.type, what.channel.id);
+    if (!found || *found == nullptr)
+      return found ? result<revision_page>{res} : found.error();
+    range.by = revision_range::order::change_in_channel;
+    range.chan_no = (*found)->row.chan_no;
+    res.hidden_to = (*found)->row.hidden_to;
+  }
+  if (what.after >= res.latest || range.limit == 0)
+    return res;
+  auto wanted = range.limit++; // one more shows whether the page is the last
+  auto all = of.revisions().list(range);
+  if (!all)
+    return all.error();
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < all->size(); ++i) {
+    if (i == wanted || bytes >= revision_page_bytes_enough) {
+      res.passed = (*all)[i - 1].change;
+      break;
+    }
+    auto size = add_change(of, (*all)[i], res);
+    if (!size)
+      return size.error();
+    bytes += *size;
+  }
+  return res;
+}
+
+} // namespace jindou::storage

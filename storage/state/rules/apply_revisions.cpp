@@ -1,0 +1,205 @@
+#include "storage/state/rules/apply_revisions.hpp"
+
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/applying.hpp"
+
+// Applies edits and deletions. No decision here reads the log row of a message,
+// because each node erases that row at its own time.
+
+namespace jindou::storage {
+
+namespace {
+
+result<void> release_row(state& in, channel& of, message_seq seq) {
+  auto at = in.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  in.removal().drop_row(*at);
+  return {};
+}
+
+/// Gives the record of a revision the header of its original message.
+void stamp_revision(revision_row& x, group_id group, std::uint64_t time) {
+  record::stamp(x.record,
+                {.group = group,
+                 .kind = record::kind::command,
+                 .op = static_cast<std::uint8_t>(command::op::append_message),
+                 .index = x.entry,
+                 .time = time});
+}
+
+byte_vector tombstone_record(const channel_row& of,
+                             const command::deleted_message& x) {
+  command::append_message body;
+  body.message_id = x.message_id;
+  body.chan_no = of.chan_no;
+  body.channel_type = of.key.type;
+  body.from_uid = x.from_uid;
+  byte_vector res;
+  command::encode(body, res); // a name always fits
+  return res;
+}
+
+} // namespace
+
+result<void> release_revised_rows(state& in, raft::log_index to) {
+  auto passed = in.revisions().list({.by = revision_range::order::entry,
+                                     .first = in.mark().keep_from + 1,
+                                     .last = to});
+  if (!passed)
+    return passed.error();
+  for (const auto& x : *passed) {
+    auto of = in.channels().find(x.chan_no);
+    if (!of)
+      return of.error();
+    if (*of == nullptr)
+      return damaged("revision of an unknown channel");
+    if (auto done = release_row(in, **of, x.seq); !done)
+      return done;
+  }
+  return {};
+}
+
+result<void> drop_revisions(state& in, chan_t chan_no, message_seq first,
+                            message_seq last) {
+  auto all
+    = in.revisions().list({.chan_no = chan_no, .first = first, .last = last});
+  if (!all)
+    return all.error();
+  for (const auto& x : *all)
+    in.revisions().drop(chan_no, x.seq);
+  return {};
+}
+
+/// Stores the next revision of a message. Its log row stays while other members
+/// may need it. If the log is already trimmed past it, it is released now.
+result<void> applying::revise(channel& of, revision_row x, std::uint64_t time) {
+  if (x.version == 1 && x.entry <= state_.mark().keep_from)
+    if (auto done = release_row(state_, of, x.seq); !done)
+      return done;
+  stamp_revision(x, head_.group, time);
+  state_.revisions().put(of.row.chan_no, std::move(x));
+  return {};
+}
+
+result<void> applying::on(const command::message_edit& x) {
+  // Whatever the result is, this entry holds a payload that can be replaced.
+  request_trim(state_.mark(), head_.index);
+  auto body = command::decode_append(x.message);
+  if (!body || x.message[0] != std::byte{record::format} || !is_editable(*body)
+      || x.entry >= head_.index)
+    return refuse(errc::invalid_argument);
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto* in = *found;
+  if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
+    return refuse(errc::not_found);
+  auto gone = expired_seqs{state_.messages(), in->row}.contains(x.seq);
+  if (!gone)
+    return gone.error();
+  if (*gone)
+    return refuse(errc::not_found);
+  res_.chan_no = in->row.chan_no;
+  res_.message_id = body->message_id;
+  res_.seq = x.seq;
+  auto before = state_.revisions().request(res_.chan_no, x.seq, x.request_id);
+  if (!before)
+    return before.error();
+  return *before ? repeat_edit(x, **before) : edit(*in, x);
+}
+
+result<void> applying::repeat_edit(const command::message_edit& x,
+                                   const edit_request_row& first) {
+  if (first.payload_digest != x.payload_digest
+      || first.version - 1 != x.expected_version)
+    return refuse(errc::request_reused);
+  res_.duplicate = true;
+  res_.changed = first.version;
+  res_.time = first.updated;
+  return {};
+}
+
+result<void> applying::edit(channel& in, const command::message_edit& x) {
+  auto old = state_.revisions().find(in.row.chan_no, x.seq);
+  if (!old)
+    return old.error();
+  auto version = *old ? (*old)->version : 0;
+  if (version != x.expected_version)
+    return refuse(errc::version_conflict);
+  if (version >= UINT32_MAX - 1) // the last version is for a deletion
+    return refuse(errc::too_large);
+  res_.changed = version + 1;
+  state_.revisions().put(in.row.chan_no,
+                         edit_request_row{x.seq, x.request_id, x.payload_digest,
+                                          res_.changed, head_.time});
+  return revise(in,
+                {x.seq, *old ? (*old)->entry : x.entry,
+                 change_number_of(head_.index, 0), false, res_.message_id,
+                 res_.changed, head_.time, x.message},
+                x.time);
+}
+
+result<void> applying::on(const command::messages_delete& x) {
+  // Retries and stream events of these messages lie before this entry, and the
+  // entry itself names their senders.
+  request_trim(state_.mark(), head_.index);
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return refuse(errc::not_found);
+  res_.chan_no = (*found)->row.chan_no;
+  for (std::size_t i = 0; i < x.messages.size(); ++i)
+    if (auto done = delete_message(**found, x.messages[i], i); !done)
+      return done;
+  return {};
+}
+
+/// A deleted message is marked like an expired one. So paging, unread counts
+/// and conversation lists skip it without reading its tombstone.
+result<void> applying::delete_message(channel& in,
+                                      const command::deleted_message& x,
+                                      std::size_t item) {
+  if (x.seq <= in.row.removed_to || x.seq > in.head.last_seq
+      || x.entry >= head_.index)
+    return {};
+  auto old = state_.revisions().find(in.row.chan_no, x.seq);
+  if (!old)
+    return old.error();
+  if (*old && (*old)->deleted)
+    return forget_sender(in, x, **std::move(old));
+  expired_seqs expired{state_.messages(), in.row};
+  auto gone = expired.contains(x.seq);
+  if (!gone || *gone)
+    return gone ? result<void>{} : gone.error();
+  if (auto done = expired.mark(x.seq, true); !done)
+    return done;
+  state_.channels().touch(in);
+  if (*old)
+    state_.revisions().drop_requests(in.row.chan_no, x.seq);
+  if (auto done = drop_streamed(state_, in.row.chan_no, x.streamed); !done)
+    return done;
+  res_.changed |= 1U << item;
+  return revise(in,
+                {x.seq, *old ? (*old)->entry : x.entry,
+                 change_number_of(head_.index, item), true, x.message_id,
+                 *old ? (*old)->version + 1 : 1, head_.time,
+                 tombstone_record(in.row, x)},
+                x.time);
+}
+
+/// The tombstone keeps its change number, so no feed reports it again.
+result<void> applying::forget_sender(const channel& in,
+                                     const command::deleted_message& x,
+                                     revision_row tombstone) {
+  if (!x.from_uid.empty())
+    return {};
+  tombstone.record = tombstone_record(in.row, x);
+  stamp_revision(tombstone, head_.group, x.time);
+  state_.revisions().put(in.row.chan_no, std::move(tombstone));
+  return {};
+}
+
+} // namespace jindou::storage
