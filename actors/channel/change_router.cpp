@@ -1,5 +1,7 @@
 #include "actors/channel/change_router.hpp"
 
+#include "actors/channel/revisions/revision_events.hpp"
+#include "actors/steady_ms.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/apply_observer.hpp"
@@ -84,9 +86,13 @@ void change_router::on_channel_change(channel_news x, const read_fun& read) {
   auto to = opened();
   if (!to)
     return;
+  auto revises = revises_messages(x);
+  if (revises)
+    for (auto& one : revised_by(x))
+      revisions_->note(one.id, std::move(one.record), steady_ms());
   // The node where a message was sent always pushes it, because the push also
   // counts the receivers that are offline.
-  auto sent_here = x.request != 0 || !to->slots->barrier;
+  auto sent_here = !revises && (x.request != 0 || !to->slots->barrier);
   x.pushed = x.pushed && (sent_here || to->may_have_receiver(x.channel));
   auto key = directory_key(x.channel);
   if (!x.pushed && !to->channels->find(key).lease)

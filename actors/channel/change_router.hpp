@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/channel/channel_directory.hpp"
+#include "actors/push/recent_revisions.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/log/applied_listener.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -46,6 +47,11 @@ public:
     return observer_;
   }
 
+  /// Returns the latest edits and deletions, which the pushers must respect.
+  const std::shared_ptr<recent_revisions>& revisions() const {
+    return revisions_;
+  }
+
   /// Releases the pools and the watchers, which hold references to the applier.
   /// The router does not call them again.
   void close();
@@ -76,6 +82,8 @@ private:
   void add_lists(const pools& of, channel_news& x, lease& to,
                  const read_fun& read) const;
 
+  const std::shared_ptr<recent_revisions> revisions_
+    = std::make_shared<recent_revisions>();
   std::mutex mx_;
   std::shared_ptr<const pools> pools_;
   std::shared_ptr<apply_observer> owned_observer_;

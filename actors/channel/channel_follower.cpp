@@ -2,6 +2,7 @@
 
 #include "actors/channel/event_push.hpp"
 #include "actors/channel/push_items.hpp"
+#include "actors/channel/revisions/revision_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
@@ -45,7 +46,9 @@ void channel_follower::take(const channel_news& x,
     reader.given_lists(x.version);
     assign(*x.lists);
   }
-  if (x.pushed)
+  if (x.pushed && revises_messages(x))
+    push_revisions(x);
+  else if (x.pushed)
     push_entries(x, origin_of);
   count(x.results);
 }
@@ -128,6 +131,23 @@ void channel_follower::push_entries(const channel_news& x,
     add_item(to, {bytes, *body, x.results[i].seq, x.results[i].time},
              own ? origin_of(x.first + i) : 0);
   }
+}
+
+/// The EVENTs take the same lanes as the messages, so they cannot overtake a
+/// RECV.
+void channel_follower::push_revisions(const channel_news& x) {
+  flush();
+  auto changes = revised_by(x);
+  if (key_.type != channel_type::person) {
+    for (auto& one : revision_pushes(x, changes))
+      pushes.push_alone(std::move(one), lists);
+    return;
+  }
+  for (const auto& both : lists.receivers(false))
+    for (const auto& uid : *both)
+      for (const auto& one : revision_pushes(x, changes, uid))
+        pushes.push_to(
+          one, {std::make_shared<const std::vector<std::string>>(1, uid)});
 }
 
 void channel_follower::push(std::shared_ptr<push_content> content,

@@ -32,8 +32,8 @@ public:
   void take(const channel_fetched& x);
 
   /// Handles a change notification: updates the lists or pushes the new
-  /// messages. A change without entries means that a snapshot has replaced the
-  /// replica.
+  /// messages and events. A change without entries means that a snapshot has
+  /// replaced the replica.
   void take(const channel_news& x, const origin_fun& origin_of);
 
   /// Updates the cached last sequence number from the results of applied
@@ -118,6 +118,7 @@ private:
   void assign(const channel_view& x);
   void edit_by(const channel_news& x);
   void push_entries(const channel_news& x, const origin_fun& origin_of);
+  void push_revisions(const channel_news& x);
   step turn_of(const channel_delivery& x);
   void release_held();
 

@@ -1,6 +1,7 @@
 #include "actors/channel/fan_out.hpp"
 
 #include "actors/push/lost_push.hpp"
+#include "actors/push/presence.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
@@ -150,6 +151,10 @@ void fan_out::push_in_pieces(push_batch all) {
 }
 
 void fan_out::push_part(push_batch part, std::int64_t places) {
+  // A burst of deletions must not fill a queue, which would disconnect the
+  // receivers of other pushes. The applier limits these pushes instead.
+  if (is_opt_in_event(*part.content))
+    places = 0;
   under_way_->fetch_add(1);
   auto ended
     = [count = under_way_, services = services_](push_batch& x, errc e) {

@@ -2,6 +2,7 @@
 
 #include "messages/limits.hpp"
 #include "messages/wire/codec.hpp"
+#include "messages/wire/update_events.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -28,6 +29,8 @@ void add_event(const wire::frame& f, inbox::batch& batch) {
     to.emplace_back(*send);
   else if (auto* sub = std::get_if<wire::sub_frame>(&f))
     to.emplace_back(sub_request{*sub, 0});
+  else if (const auto* event = std::get_if<wire::event_frame>(&f))
+    batch.add(*event);
   else
     ++batch.idle;
   if (auto* ping = std::get_if<wire::ping_frame>(&f))
@@ -41,6 +44,12 @@ void inbox::batch::add(const wire::recvack_frame& f) {
     events.emplace_back(f);
   else
     acks.push_back(static_cast<message_id>(f.message_id));
+}
+
+void inbox::batch::add(const wire::event_frame& f) {
+  ++idle; // limits their rate
+  if (auto wanted = wire::update_events::opt_in_of(f))
+    opt_ins.push_back(*wanted);
 }
 
 void inbox::add(byte_span bytes) {

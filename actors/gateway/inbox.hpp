@@ -31,6 +31,8 @@ public:
     /// Messages whose RECVACK asks for nothing but to be forgotten. They go
     /// past the user: a hop of its own for each cost more than all the rest.
     std::vector<message_id> acks;
+    /// For each opt-in, whether the client wants message updates.
+    std::vector<bool> opt_ins;
     traffic read;              // includes the frames that nobody acts on
     std::size_t sends = 0;     // SENDs and SUBs among the events
     std::size_t idle = 0;      // PINGs, and frames that nobody acts on
@@ -40,6 +42,9 @@ public:
     /// Adds a RECVACK: to `acks`, unless it is that of a command (syncOnce),
     /// which is one for the user: it says how far a conversation is read.
     void add(const wire::recvack_frame& f);
+
+    /// Adds an EVENT to `opt_ins`, or ignores it if it is no valid opt-in.
+    void add(const wire::event_frame& f);
   };
 
   /// Adds what was read.

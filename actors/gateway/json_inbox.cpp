@@ -146,6 +146,8 @@ void json_inbox::take(jsonrpc::request x, bounds& left, batch& to) {
     take_sub(*sub, std::move(x.id), to);
   } else if (auto* ack = std::get_if<wire::recvack_frame>(&x.frame)) {
     to.cut.add(*ack);
+  } else if (const auto* event = std::get_if<wire::event_frame>(&x.frame)) {
+    to.cut.add(*event);
   } else if (std::holds_alternative<wire::disconnect_frame>(x.frame)) {
     to.cut.verdict = errc::stopping;
   } else if (std::holds_alternative<wire::ping_frame>(x.frame)

@@ -4,6 +4,7 @@
 #include "actors/session/login_rules.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
+#include "messages/wire/update_events.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -245,6 +246,14 @@ void session_port::hand_over(client_input::batch x, std::int64_t read_us) {
   }
   if (!x.cut.acks.empty())
     acknowledge_all(x.cut.acks);
+  // The response is queued first, because clients ignore earlier events. This
+  // thread writes it only later, so the client misses no event after it.
+  for (const bool wanted : x.cut.opt_ins) {
+    send(encoded_frame(*identity(), transport().websocket,
+                       wire::update_events::ready_frame(wanted)),
+         shared_from_this());
+    wants_updates_ = wanted;
+  }
   if (!x.cut.events.empty())
     deliver({uid_, shared_from_this(), std::move(x.cut.bytes),
              std::move(x.cut.events)},

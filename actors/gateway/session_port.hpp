@@ -55,6 +55,10 @@ public:
                                      std::int64_t now_ms,
                                      unsigned attempts_max) override;
 
+  bool wants_message_updates() const override {
+    return wants_updates_;
+  }
+
   session_load load() const override;
 
   /// Notifies the user actor that the connection is closed.
@@ -87,8 +91,8 @@ protected:
   /// for a response.
   std::size_t requests_left() const;
 
-  /// Handles the RECVACKs in `x` and passes the other requests to the user
-  /// actor. `read_us` is the time at which they were read.
+  /// Handles the RECVACKs and opt-ins in `x` and passes the other requests to
+  /// the user actor. `read_us` is the time at which they were read.
   void hand_over(client_input::batch x, std::int64_t read_us);
 
   // -- io thread: to the client -----------------------------------------------
@@ -144,7 +148,9 @@ private:
   std::atomic<bool> has_identity_{false};
   std::shared_ptr<const session_identity> identity_;
 
-  shared_traffic in_; // Only the I/O thread writes it.
+  // Only the I/O thread writes these.
+  shared_traffic in_;
+  std::atomic<bool> wants_updates_{false};
 
   mutable std::mutex mx_;
   // The open JSON-RPC requests. Null unless the client connected with JSON-RPC.

@@ -22,6 +22,11 @@ std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
     std::ranges::count_if(x.content->items, foreign));
 }
 
+bool is_addressed(const session& to, const push_batch& x) {
+  return (!x.only || std::ranges::binary_search(*x.only, to.id()))
+         && (!is_opt_in_event(*x.content) || to.wants_message_updates());
+}
+
 } // namespace
 
 void presence::look(const session_table& logins, const push_batch& x) {
@@ -36,7 +41,7 @@ void presence::look(const session_table& logins, const push_batch& x) {
     for (auto& one : found_) {
       auto to = std::move(one);
       auto who = to->identity();
-      if (!who || (x.only && !std::ranges::binary_search(*x.only, to->id())))
+      if (!who || !is_addressed(*to, x))
         continue;
       master = master || who->level == device_level::master;
       online.push_back({std::move(to), std::move(who)});

@@ -10,6 +10,12 @@ namespace jindou::actors {
 
 class session_table;
 
+/// True if `x` is only for sessions that have asked for message updates. Each
+/// line of its `json` is then the data of one EVENT.
+inline bool is_opt_in_event(const push_content& x) {
+  return x.event && x.event->needs_opt_in;
+}
+
 /// Decides which receivers of a push are online and which are offline. The
 /// decision depends only on the logged-in sessions, not on whether the push
 /// succeeds.

@@ -43,6 +43,7 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   auto& batch = x->content;
   totals sum;
   now_ms_ = options_.steady_ms();
+  batch.content = options_.revisions->current(batch.content, now_ms_);
   writer_.begin(batch.content);
   pushed_to_.clear();
   presence_.look(*options_.sessions, batch);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/push/presence.hpp"
+#include "actors/push/recent_revisions.hpp"
 #include "actors/push/recv_writer.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/resident.hpp"
@@ -25,6 +26,9 @@ struct pusher_options {
   std::function<void(quarantine_row)> quarantine = [](const auto&) {};
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  /// The edits and deletions that a waiting push may have missed.
+  std::shared_ptr<recent_revisions> revisions
+    = std::make_shared<recent_revisions>();
 };
 
 class pusher_state;

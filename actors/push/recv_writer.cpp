@@ -111,15 +111,20 @@ void recv_writer::append(recv_block& x, const push_item& item,
                         !f.flags.no_persist, item.mark, f.message_seq});
 }
 
-/// Web clients of versions 1 and 2 would connect anew at an EVENT.
+/// Web clients of versions 1 and 2 would connect anew at an EVENT that they
+/// have not asked for.
 void recv_writer::append_event(recv_block& x, bool websocket,
                                const session_identity& who) {
-  if (!who.json_rpc && who.version <= 2)
-    return;
   const auto& event = *content_->event;
-  wire::event_frame f{{}, event.id, event.type, event.timestamp, event.json};
-  if (append_frame(who, websocket, f, out_) == errc::none)
-    x.frames.push_back({0, 0, out_.size(), false, nullptr});
+  if (!who.json_rpc && who.version <= 2 && !event.needs_opt_in)
+    return;
+  for (std::string_view rest = event.json; !rest.empty();) {
+    auto data = event.needs_opt_in ? rest.substr(0, rest.find('\n')) : rest;
+    rest.remove_prefix(std::min(rest.size(), data.size() + 1));
+    wire::event_frame f{{}, event.id, event.type, event.timestamp, data};
+    if (append_frame(who, websocket, f, out_) == errc::none)
+      x.frames.push_back({0, 0, out_.size(), false, nullptr});
+  }
 }
 
 } // namespace jindou::actors

@@ -1,10 +1,12 @@
 #include "actors/user/device_sessions.hpp"
 
 #include "actors/presence/kick_rules.hpp"
+#include "actors/push/recv_writer.hpp"
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/look_up.hpp"
+#include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <utility>
@@ -13,9 +15,48 @@ namespace jindou::actors {
 
 namespace {
 
+/// Limits the history reads that one round of retries causes for one session.
+constexpr std::size_t revised_retries_max = 32;
+
+/// Sends RECVs to one session again.
+struct recv_resender {
+  session_ptr to;
+  metrics_ptr stats;
+  traces_ptr trace;
+
+  void send(const unacked_recv& x, shared_bytes frame) const {
+    stats->add(counter::recvs_resent);
+    trace->resent(to->id(), x.id, x.attempts);
+    to->send(std::move(frame), to, {.recvs = true});
+  }
+
+  /// Sends the current state of `x`, if the history still has that message.
+  void send_latest(const unacked_recv& x, const result<history>& found) const {
+    auto who = to->identity();
+    if (!who || !found || found->messages.empty()
+        || found->messages[0].body.message_id != x.id)
+      return;
+    const auto& message = found->messages[0];
+    auto content = std::make_shared<push_content>();
+    content->channel = {x.channel_type, std::string{x.channel_id}};
+    content->channel_id = sent_id_of(content->channel, message.body);
+    content->items.push_back({message, 0, std::string{message.body.stream_no}});
+    recv_writer writer;
+    writer.begin(std::move(content));
+    send(x, writer.write(who->uid, *to, *who).bytes);
+  }
+
+  history_request query_for(const unacked_recv& x) const {
+    return {{{x.channel_type, std::string{x.channel_id}}, x.seq, x.seq, 1},
+            make_reply<history>([*this, x](const result<history>& found) {
+              send_latest(x, found);
+            })};
+  }
+};
+
 /// Sends the RECVs of `due` again whose messages are still readable. It sends
 /// them from the applier's thread, so that no purge can come between the check
-/// and the retry.
+/// and the retry. The other messages may be edited, so it reads them.
 void resend_readable(const user_services& services, const session_ptr& to,
                      std::vector<unacked_recv> due) {
   // Without a read lease, this node may have missed a purge.
@@ -31,15 +72,15 @@ void resend_readable(const user_services& services, const session_ptr& to,
     query.messages.push_back(
       {{x.channel_type, std::string{x.channel_id}}, x.seq});
   query.answer = make_reply<std::vector<bool>>(
-    [to, due = std::move(due), stats = services.stats,
-     traces = services.traces](const result<std::vector<bool>>& readable) {
-      for (std::size_t i = 0; readable && i < due.size(); ++i) {
-        if (!(*readable)[i])
-          continue;
-        stats->add(counter::recvs_resent);
-        traces->resent(to->id(), due[i].id, due[i].attempts);
-        to->send(due[i].frame, to, {.recvs = true});
-      }
+    [by = recv_resender{to, services.stats, services.traces},
+     due = std::move(due),
+     read = services.read_history](const result<std::vector<bool>>& readable) {
+      std::size_t reads = 0;
+      for (std::size_t i = 0; readable && i < due.size(); ++i)
+        if ((*readable)[i])
+          by.send(due[i], due[i].frame);
+        else if (reads++ < revised_retries_max)
+          read(by.query_for(due[i]));
     });
   services.look_up(std::make_shared<look_up>(look_up{std::move(query)}));
 }

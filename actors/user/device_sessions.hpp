@@ -32,7 +32,8 @@ public:
   void end(const kick_request& which);
 
   /// Sends a message (RECV) again if the client has not acknowledged it in
-  /// time, unless it has been purged, hidden or has expired since.
+  /// time, unless it has been deleted, purged, hidden or has expired since. An
+  /// edited message is sent with its latest payload.
   void push_again(const user_services& services);
 
 private:

@@ -13,6 +13,7 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/pools/channel.hpp"
 #include "messages/raft/cluster.hpp"
 
 #include <cstdint>
@@ -62,6 +63,7 @@ struct user_services {
   veto_fun veto;
   /// Sends a query to the applier.
   std::function<void(look_up_ptr)> look_up;
+  std::function<void(history_request)> read_history;
   /// Drops a retired user from its directory.
   std::function<void(std::string_view uid, const lease*)> forget;
   /// Keeps an event that cannot be handled.

@@ -88,7 +88,8 @@ struct refusal {
 /// Returns 32 random hex digits, for a SEND without client message number.
 std::string random_number();
 
-/// Decodes one object to CONNECT, SEND, RECVACK, PING, SUB or DISCONNECT.
+/// Decodes one object to CONNECT, SEND, RECVACK, PING, SUB, DISCONNECT, or the
+/// EVENT that asks for message updates.
 /// Errors: everything else is refused; see `encode_error`.
 result<request, refusal> decode(std::string_view text,
                                 std::string (*fresh_number)() = random_number);

@@ -3,6 +3,7 @@
 #include "messages/wire/jsonrpc.hpp"
 #include "messages/wire/jsonrpc_fields.hpp"
 #include "messages/wire/jsonrpc_params.hpp"
+#include "messages/wire/update_events.hpp"
 
 #include <openssl/rand.h>
 
@@ -116,8 +117,17 @@ outcome recv_notified(members&, number_source) {
   return not_for_servers("RecvNotification");
 }
 
-outcome event_notified(members&, number_source) {
-  return not_for_servers("EventNotification");
+outcome event_notified(members& m, number_source) {
+  event_frame f;
+  f.type = m[field::type].text;
+  f.data = m[field::data].text;
+  if (f.type != update_events::enable)
+    return not_for_servers("EventNotification");
+  if (!update_events::opt_in_of(f))
+    return joined({"jsonrpc: data of ", f.type,
+                   " must be a string that holds a JSON object with the "
+                   "boolean member enabled"});
+  return frame{f};
 }
 
 outcome disconnect_notified(members& m, number_source fresh) {

@@ -47,6 +47,8 @@ constexpr std::array<known_field, field_count> known{{
   {scope::params, "reason"},
   {scope::params, "subNo"},
   {scope::params, "param"},
+  {scope::params, "type"},
+  {scope::params, "data"},
   {scope::header, "noPersist"},
   {scope::header, "redDot"},
   {scope::header, "syncOnce"},

@@ -43,6 +43,8 @@ enum class field : std::uint8_t {
   reason,
   sub_no,
   param,
+  type,
+  data,
   // -- params.header
   no_persist,
   red_dot,

@@ -119,6 +119,8 @@ const std::vector<exception> exceptions{
    "a handle for the map of slots, with which the actor ends"},
   {"actors/channel/change_router.hpp", "std::mutex",
    "the applier runs before the pools are built and after they have ended"},
+  {"actors/push/recent_revisions.hpp", "std::mutex",
+   "the applier records edits and deletions, and pushers read them"},
   {"actors/channel/push_relay.hpp", "std::mutex",
    "channels look at the links that the hub names"},
   {"actors/directory.hpp", "std::mutex",

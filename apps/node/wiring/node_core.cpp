@@ -56,6 +56,9 @@ actors::user_services node_core::user_services_of() {
   x.look_up = [to = replicas_->applier()](look_up_ptr query) {
     caf::anon_send(to, std::move(query));
   };
+  x.read_history = [to = replicas_->applier()](history_request query) {
+    caf::anon_send(to, std::make_shared<history_request>(std::move(query)));
+  };
   x.forget = [this](std::string_view uid, const lease* who) {
     users_->forget(uid, who);
   };
@@ -79,8 +82,9 @@ void node_core::share_presence(caf::actor_system& system) {
 
 void node_core::build_pools(caf::actor_system& system) {
   ids_ = replicas_->ids();
-  actors::pusher_options push{sessions_, stats_, actors::steady_ms,
-                              replicas_->quarantine(), traces_};
+  actors::pusher_options push{sessions_,         stats_,
+                              actors::steady_ms, replicas_->quarantine(),
+                              traces_,           change_router_->revisions()};
   pushers_ = std::make_shared<actors::pusher_pool>(
     system, config_->pusher.workers, config_->pusher.queue_max, push);
   channel_services_

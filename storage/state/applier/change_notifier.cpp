@@ -17,6 +17,8 @@ struct notification_kind {
   bool pushed = false;
   /// True if only channel actors propose entries of this kind.
   bool by_channel = false;
+  /// True for an edit or a deletion.
+  bool revises = false;
 
   bool operator==(const notification_kind&) const = default;
 };
@@ -30,7 +32,7 @@ command::op op_in(const apply_item& x) {
 }
 
 /// The kind of cached or pushed data that a command changes.
-enum class effect : std::uint8_t { none, stream, channel, user };
+enum class effect : std::uint8_t { none, stream, revision, channel, user };
 
 /// Classifies an op code. The switch has no default, so a new op code does not
 /// compile until it is listed here.
@@ -39,6 +41,9 @@ effect effect_of(command::op x) {
   switch (x) {
   case op::event_put:
     return effect::stream;
+  case op::message_edit:
+  case op::messages_delete:
+    return effect::revision;
   case op::channel_put:
   case op::channel_disband:
   case op::members_add:
@@ -62,8 +67,6 @@ effect effect_of(command::op x) {
   case op::messages_remove:
   case op::message_expire:
   case op::log_trim:
-  case op::message_edit:
-  case op::messages_delete:
   case op::sender_drop:
   case op::control_drop:
     break;
@@ -83,6 +86,8 @@ notification_kind notification_kind_of(const apply_item& x) {
             .by_channel = (message->flags & imported) == 0};
   if (effect_of(op_in(x)) == effect::stream)
     return {.notified = true, .pushed = true};
+  if (effect_of(op_in(x)) == effect::revision)
+    return {.notified = true, .pushed = true, .revises = true};
   if (changes_channel(op_in(x)))
     return {.notified = true, .changes = true, .by_channel = true};
   return {};
@@ -98,6 +103,8 @@ notification_kind notification_kind_of(const apply_item& x,
     return {};
   auto res = notification_kind_of(x);
   res.pushed = res.pushed && x.pos >= first_fresh;
+  if (res.revises && (!res.pushed || result.changed == 0))
+    return {};
   return res;
 }
 

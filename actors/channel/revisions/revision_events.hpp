@@ -1,0 +1,43 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/pools/channel.hpp"
+#include "messages/pools/push.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string_view>
+#include <vector>
+
+/// Turns applied edits and deletions into EVENTs for clients. Pure.
+namespace jindou::actors {
+
+/// One edit or deletion of a message.
+struct revised_message {
+  message_id id = 0;
+  message_seq seq = 0;
+  /// The version that an edit has made. It is 0 for a deletion.
+  std::uint32_t version = 0;
+  /// The edited message as an encoded `append_message`. It is empty for a
+  /// deletion.
+  shared_bytes record = {};
+};
+
+/// True if the entries of `x` are edits and deletions. The applier never mixes
+/// them with other entries in one notification.
+bool revises_messages(const channel_news& x);
+
+/// Returns what the entries of `x` have changed, in log order.
+std::vector<revised_message> revised_by(const channel_news& x);
+
+/// Returns the pushes that announce `changes`. Each holds many EVENTs of one
+/// type, and keeps the credit of `from`. So the applier waits if the pushers
+/// fall behind. `receiver` matters only in a person channel, which the EVENTs
+/// name after the receiver's peer.
+std::vector<std::shared_ptr<push_content>>
+revision_pushes(const channel_news& from,
+                std::span<const revised_message> changes,
+                std::string_view receiver = {});
+
+} // namespace jindou::actors

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "messages/wire/frame.hpp"
+
+#include <optional>
+#include <string_view>
+
+/// The EVENTs with which a client follows edits and deletions of messages.
+namespace jindou::wire::update_events {
+
+/// The values of `event_frame::type`. Clients send only the first.
+constexpr std::string_view enable = "message_updates.enable";
+constexpr std::string_view ready = "message_updates.ready";
+constexpr std::string_view updated = "message_updated";
+constexpr std::string_view deleted = "message_deleted";
+
+/// Returns whether the client wants these events from now on. Returns nothing
+/// if `x` has another type or invalid data.
+std::optional<bool> opt_in_of(const event_frame& x);
+
+/// Returns the response to an opt-in.
+event_frame ready_frame(bool enabled);
+
+} // namespace jindou::wire::update_events
