@@ -1,6 +1,8 @@
 #include "storage/copies/copy_identity.hpp"
 
+#include "messages/log/command.hpp"
 #include "messages/log/command_parts.hpp"
+#include "messages/log/content_epoch.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 
@@ -134,6 +136,31 @@ store_lineage lineage_of(const start_report& x) {
 
 namespace {
 
+/// Appends the entry that sets the content epoch to the log of group 0. So
+/// every node that follows this log has the epoch before any later entry.
+void append_epoch(const start_report& copy, content_epoch epoch,
+                  state_change& out) {
+  auto x = std::ranges::find_if(copy.replicas, [](const replica_start& one) {
+    return one.row.group == 0 && one.healthy();
+  });
+  if (x == copy.replicas.end())
+    return;
+  const auto* last = x->tail.empty() ? nullptr : &x->tail.back();
+  byte_vector rec;
+  command::encode(command::control_put{std::string{content_epoch_name},
+                                       std::to_string(epoch)},
+                  rec); // a number always fits
+  auto head = record::peek(rec);
+  head.rep = x->row.rep;
+  head.index = x->last() + 1;
+  head.term = last != nullptr ? last->entry.term : x->cut.applied_term;
+  head.log_time = last != nullptr ? last->log_time : x->cut.log_time;
+  head.time = epoch;
+  record::stamp(rec, head);
+  out.puts.push_back(
+    {table::log, {number(copy.next_position), std::move(rec)}});
+}
+
 void rename_replicas(const start_report& copy, const replica_origin& as,
                      state_change& out) {
   for (auto x : copy.replicas) {
@@ -172,7 +199,11 @@ result<state_change> new_identity(const start_report& copy,
   // A learner catches up with the bootstrap node, so its restore does not roll
   // back anything that clients have seen.
   if (!learner) {
-    put("restored_at", now_ms);
+    // The epoch must rise even if this machine's clock is behind.
+    auto at
+      = std::max(static_cast<std::uint64_t>(now_ms), copy.restored_at + 1);
+    put("restored_at", number(at));
+    append_epoch(copy, at, res);
     res.drops.push_back({table::store_meta, {member_list_row_name}});
   }
   if (to.alone)

@@ -78,6 +78,14 @@ bool in_cluster(const http_call& call) {
   return map && map->barrier;
 }
 
+result<void, bad_request> need_newest_level(const http_call& call,
+                                            std::string_view action) {
+  if (call.options.node.has_newest_level())
+    return {};
+  return bad_request{std::string{action}
+                     + " needs `upgrade finalize` in jindou-shell"};
+}
+
 waiting<result<void>> catch_up(http_call& call, const key_hashes& keys) {
   group_set groups;
   if (in_cluster(call)) {
@@ -141,6 +149,14 @@ key_hashes keys_read_by(const fetch_ends& x) {
   res.reserve(x.channels.size());
   for (const auto& one : x.channels)
     res.push_back(hash_of_key(one));
+  return res;
+}
+
+key_hashes keys_read_by(const fetch_readable& x) {
+  key_hashes res;
+  res.reserve(x.messages.size());
+  for (const auto& one : x.messages)
+    res.push_back(hash_of_key(one.channel));
   return res;
 }
 

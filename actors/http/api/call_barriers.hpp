@@ -1,11 +1,13 @@
 #pragma once
 
 #include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/json/json_body.hpp"
 #include "messages/actors.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/look_up.hpp"
 
 #include <cstdint>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -19,6 +21,11 @@ using key_hashes = std::vector<std::uint64_t>;
 
 /// True if the node is a member of a cluster.
 bool in_cluster(const http_call& call);
+
+/// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
+/// is not finalized. Call it before proposing a command of the newest level.
+result<void, bad_request> need_newest_level(const http_call& call,
+                                            std::string_view action);
 
 /// Waits until this node has applied every write to the groups of `keys` that
 /// any node had acknowledged when the call began. A call waits at most once for
@@ -53,6 +60,7 @@ key_hashes keys_read_by(const fetch_user& x);
 key_hashes keys_read_by(const fetch_conversations& x);
 key_hashes keys_read_by(const fetch_ends& x);
 key_hashes keys_read_by(const fetch_note& x);
+key_hashes keys_read_by(const fetch_readable& x);
 
 /// The coroutine of `query_store` in a cluster.
 template <class Query, class Ask>

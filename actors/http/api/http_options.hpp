@@ -98,6 +98,8 @@ struct node_functions {
   std::function<std::string()> lacks = [] { return std::string{}; };
   /// Returns which other members are away, and why; empty: none.
   std::function<std::string()> missing = [] { return std::string{}; };
+  /// True if all Raft groups have the newest feature level.
+  std::function<bool()> has_newest_level = [] { return true; };
   /// Begins a backup into a directory; returns why not.
   std::function<std::string(const std::string& dir)> begin_backup;
   /// How far the last one is, as JSON.

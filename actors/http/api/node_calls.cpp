@@ -192,6 +192,18 @@ read_members(http_call& call, channel_key channel, command::list list) {
   }
 }
 
+waiting<result<std::vector<list_member>>> read_subscribers(http_call& call,
+                                                           channel_key channel,
+                                                           std::string after,
+                                                           std::size_t limit) {
+  return fetch(call, call.options.node.fetch_members,
+               {std::move(channel),
+                command::list::subscriber,
+                std::move(after),
+                limit,
+                {}});
+}
+
 waiting<std::vector<result<history>>>
 read_applied_all(http_call& call, const std::vector<history_range>& ranges) {
   if (in_cluster(call)) {

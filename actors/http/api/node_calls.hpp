@@ -12,6 +12,7 @@
 #include "messages/pools/views.hpp"
 
 #include <chrono>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,8 @@ struct http_call {
   const http_options& options;
   const demo_files& demo;
   synced_commands& synced;
+  /// The content epoch, once any call has read it. See `read_epoch`.
+  std::optional<std::uint64_t>& epoch;
   std::chrono::steady_clock::time_point deadline = {};
   /// The Raft groups that the call has read and changed. Null on a single node,
   /// and until the call uses a group.
@@ -38,6 +41,12 @@ struct http_call {
   /// What a rare and grave call asks for, such as "purge channel 2/g1": the log
   /// has it at level info, with the caller. Never a secret.
   std::string order = {};
+
+  /// True if one-to-one chats are named after the reader's peer. `asked` is the
+  /// request field `peer_channel_id`.
+  bool shows_peer(std::optional<bool> asked) const {
+    return asked.value_or(options.config->http.peer_channel_id);
+  }
 
   /// As long as all goes well, each part of a long answer has the time of a
   /// whole request.
@@ -95,6 +104,12 @@ read_ends(http_call& call, std::span<const conversation_view> of);
 /// Reads a list of a channel, as `read_ends` does.
 waiting<result<std::vector<list_member>>>
 read_members(http_call& call, channel_key channel, command::list list);
+
+/// Reads the first `limit` subscribers whose uid sorts after `after`.
+waiting<result<std::vector<list_member>>> read_subscribers(http_call& call,
+                                                           channel_key channel,
+                                                           std::string after,
+                                                           std::size_t limit);
 
 /// Reads history of a channel.
 waiting<result<history>> read_history(http_call& call, history_range range);

@@ -84,6 +84,31 @@ channel_key stored_channel(channel_key named, std::string_view uid,
                                                    : std::move(id)};
 }
 
+channel_key read_changed_channel(json_fields& x) {
+  auto named = read_stored_channel(x);
+  auto uid = x.name("login_uid");
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  if (named.type != channel_type::person && named.type != channel_type::agent)
+    return named;
+  auto plain = without_command_suffix(named.id);
+  auto ends = split_channel_id(plain);
+  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
+  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
+                 : stored_channel_id(uid, plain, named.type);
+  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
+                                                   : std::move(id)};
+}
+
+std::optional<std::uint64_t> decimal_in(std::string_view text) {
+  std::uint64_t res = 0;
+  const auto* end = text.data() + text.size();
+  auto read = std::from_chars(text.data(), end, res);
+  if (read.ec != std::errc{} || read.ptr != end
+      || (text.size() > 1 && text.front() == '0'))
+    return std::nullopt;
+  return res;
+}
+
 std::string parse_uid(json_fields& x) {
   return needed_name(x, "uid");
 }

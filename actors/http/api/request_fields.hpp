@@ -6,6 +6,7 @@
 #include "messages/wire/frame.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +48,15 @@ enum class channel_use : std::uint8_t { read, send };
 /// sending. Endpoints that do not act for a user take the id as written.
 channel_key stored_channel(channel_key named, std::string_view uid,
                            channel_use use);
+
+/// Reads the channel of a request that changes stored messages, and returns its
+/// stored id. The two uids of a one-to-one or agent channel are accepted in
+/// either order. Otherwise a request with the wrong order would return 200 but
+/// affect no messages.
+channel_key read_changed_channel(json_fields& x);
+
+/// Parses a number that has only digits and no leading zeros.
+std::optional<std::uint64_t> decimal_in(std::string_view text);
 
 /// Reads the field `uid`, which must not be blank.
 std::string parse_uid(json_fields& x);

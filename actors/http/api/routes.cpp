@@ -12,6 +12,7 @@
 #include <array>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace jindou::actors::http {
@@ -140,7 +141,7 @@ private:
 
   waiting<http_answer> run(http_handler handler, const http_request& request,
                            std::string caller) {
-    http_call call{request, options_, demo_, synced_};
+    http_call call{request, options_, demo_, synced_, epoch_};
     call.renew_deadline();
     auto named = !caller.empty() && caller != named_tokens::of_file;
     call.caller = std::move(caller);
@@ -160,6 +161,7 @@ private:
   http_options options_;
   demo_files demo_;
   synced_commands synced_;
+  std::optional<std::uint64_t> epoch_;
 };
 
 } // namespace
@@ -168,10 +170,10 @@ std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
     for (auto some : {channel_routes(), command_routes(), connection_routes(),
-                      conversation_routes(), event_routes(), import_routes(),
-                      message_routes(), move_routes(), retention_routes(),
-                      search_routes(), state_routes(), system_account_routes(),
-                      token_routes(), user_routes()})
+                      conversation_routes(), edit_routes(), event_routes(),
+                      import_routes(), message_routes(), move_routes(),
+                      retention_routes(), search_routes(), state_routes(),
+                      system_account_routes(), token_routes(), user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

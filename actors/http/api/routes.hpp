@@ -44,6 +44,7 @@ std::span<const route> channel_routes();
 std::span<const route> command_routes();
 std::span<const route> connection_routes();
 std::span<const route> conversation_routes();
+std::span<const route> edit_routes();
 std::span<const route> event_routes();
 std::span<const route> import_routes();
 std::span<const route> message_routes();

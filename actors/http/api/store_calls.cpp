@@ -57,6 +57,18 @@ waiting<result<revision_page>> ask_store(http_call& call, fetch_revisions x) {
   return start_look_up(call, std::move(x));
 }
 
+waiting<result<std::vector<bool>>> ask_store(http_call& call,
+                                             fetch_readable x) {
+  return start_look_up(call, std::move(x));
+}
+
+waiting<result<control_values>> read_control(http_call& call) {
+  if (auto here = co_await pass_control_barrier(call, false); !here)
+    co_return here.error();
+  fetch_control question;
+  co_return co_await send_look_up(call, std::move(question));
+}
+
 waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
                                                            proposal_list all) {
   using outcomes = std::vector<command::applied>;

@@ -24,6 +24,10 @@ waiting<result<number_candidates>> ask_store(http_call& call,
 waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
 waiting<result<revision_page>> ask_store(http_call& call, fetch_revisions x);
+waiting<result<std::vector<bool>>> ask_store(http_call& call, fetch_readable x);
+
+/// Reads all values of the control group, after a barrier in that group.
+waiting<result<control_values>> read_control(http_call& call);
 
 /// Submits the Raft proposals in `all` in limited batches (waves), one batch at
 /// a time. Each batch gets the full request timeout.

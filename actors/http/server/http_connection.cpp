@@ -272,6 +272,10 @@ std::string http_connection::head_of(const http_answer& answer,
   out += "X-Content-Type-Options: nosniff\r\n";
   if (port_ == http_port::api) // a page is to read refusals, too
     out += cors_lines;
+  if (answer.content_epoch)
+    out += fmt::format("X-WK-Content-Epoch: {}\r\n"
+                       "Access-Control-Expose-Headers: X-WK-Content-Epoch\r\n",
+                       *answer.content_epoch);
   out += keep_alive ? "Connection: keep-alive\r\n" : "Connection: close\r\n";
   auto idle = shared_.options.times.idle / std::chrono::seconds{1} - 1;
   if (keep_alive && idle > 0)

@@ -2,8 +2,10 @@
 
 #include <boost/asio/awaitable.hpp>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -37,6 +39,8 @@ struct http_answer {
   unsigned status = 200;
   std::string body;
   std::string_view content_type = "application/json; charset=utf-8";
+  /// The value of the header `X-WK-Content-Epoch`.
+  std::optional<std::uint64_t> content_epoch = {};
 };
 
 /// The return type of a coroutine that runs on the HTTP thread. Such a

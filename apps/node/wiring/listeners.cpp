@@ -110,6 +110,13 @@ ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
   };
 }
 
+/// A quarantined replica applies nothing, so its level says nothing.
+bool has_newest_level(const raft_snapshot& status) {
+  return std::ranges::all_of(status.groups, [](const auto& x) {
+    return x.level >= newest_feature_level || x.role == "aside";
+  });
+}
+
 void add_reads(const local_replicas& replicas,
                actors::http::node_functions& x) {
   auto channel = [](const auto& f) { return hash_of(f.channel); };
@@ -162,6 +169,9 @@ actors::http::node_functions node::impl::node_functions_of() {
     auto words = replicas_->health().lacks.load();
     return words ? *words : std::string{};
   };
+  if (member_) // A single node raises its level before it serves.
+    x.has_newest_level
+      = [this] { return has_newest_level(*replicas_->host()->snapshot()); };
   x.begin_backup = [this](const std::string& dir) {
     return replicas_->backups().start(dir);
   };

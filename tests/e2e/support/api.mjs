@@ -48,6 +48,7 @@ export class Api {
     });
     const type = res.headers.get('content-type').split(';')[0];
     return { status: res.status, type,
+      epoch: res.headers.get('x-wk-content-epoch'),
       body: await (type === 'application/json' ? res.json() : res.text()) };
   }
 

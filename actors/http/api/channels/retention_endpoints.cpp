@@ -27,30 +27,12 @@ struct policy_request {
   std::optional<retention_policy> policy = {};
 };
 
-/// Parses the channel of a request and returns its stored id. The two uids of a
-/// one-to-one or agent channel are accepted in either order. Otherwise a
-/// request with the wrong order would return 200 but affect no messages.
-channel_key parse_retained_channel(json_fields& x) {
-  auto named = read_stored_channel(x);
-  auto uid = x.name("login_uid");
-  x.refuse_if(named.type == 0, "channel_type must not be 0");
-  if (named.type != channel_type::person && named.type != channel_type::agent)
-    return named;
-  auto plain = without_command_suffix(named.id);
-  auto ends = split_channel_id(plain);
-  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
-  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
-                 : stored_channel_id(uid, plain, named.type);
-  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
-                                                   : std::move(id)};
-}
-
 /// Parses whether a request is for one channel or for a whole channel type. A
 /// whole type requires `all_channels`, because a forgotten `channel_id` must
 /// not delete the messages of all channels.
 policy_request parse_policy_scope(json_fields& x) {
   if (!x.flag("all_channels"))
-    return {parse_retained_channel(x)};
+    return {read_changed_channel(x)};
   auto type = read_channel(x);
   x.refuse_if(type.type == 0, "channel_type must not be 0");
   x.refuse_if(!type.id.empty(), "all_channels goes without channel_id");
@@ -135,7 +117,7 @@ std::span<const route> retention_routes() {
     {"POST", "/retention/get",
      steps<parse_policy_scope, show_policy, as_written>},
     {"POST", "/channel/purge",
-     steps<parse_retained_channel, purge_channel, ok_json>},
+     steps<read_changed_channel, purge_channel, ok_json>},
   };
   return rows;
 }

@@ -1,5 +1,6 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
@@ -98,6 +99,35 @@ waiting<errc> drop_answered(http_call& call, const std::string& uid,
   co_return errc::none;
 }
 
+/// Offers the conversations of one page. Only for those that the client has up
+/// to their newest message, it asks whether that message was edited.
+waiting<errc> offer_page(http_call& call, const conversation_sync_request& by,
+                         std::vector<conversation_view> page,
+                         newest_conversations& to) {
+  auto ends = co_await read_ends(call, page);
+  if (!ends)
+    co_return ends.error();
+  fetch_readable question;
+  std::vector<std::size_t> covered;
+  for (std::size_t i = 0; i < page.size(); ++i) {
+    if (covers_newest(by, page[i], (*ends)[i])) {
+      question.messages.push_back({page[i].channel, (*ends)[i].newest()});
+      covered.push_back(i);
+    } else {
+      to.add(std::move(page[i]), (*ends)[i]);
+    }
+  }
+  if (covered.empty())
+    co_return errc::none;
+  auto as_sent = co_await ask_store(call, std::move(question));
+  if (!as_sent)
+    co_return as_sent.error();
+  for (std::size_t n = 0; n < covered.size(); ++n)
+    if (!(*as_sent)[n])
+      to.add(std::move(page[covered[n]]), (*ends)[covered[n]], true);
+  co_return errc::none;
+}
+
 /// Finds the conversations that are asked for, the newest first.
 waiting<result<std::vector<listed_conversation>>>
 find_conversations(http_call& call, const conversation_sync_request& by) {
@@ -110,11 +140,9 @@ find_conversations(http_call& call, const conversation_sync_request& by) {
       co_return page.error();
     if (page->empty())
       break;
-    auto ends = co_await read_ends(call, *page);
-    if (!ends)
-      co_return ends.error();
-    for (std::size_t i = 0; i < page->size(); ++i)
-      all.add(std::move((*page)[i]), (*ends)[i]);
+    auto e = co_await offer_page(call, by, *std::move(page), all);
+    if (e != errc::none)
+      co_return e;
   }
   auto found = all.take();
   if (by.only_unread)
@@ -258,7 +286,8 @@ waiting<result<std::string>> sync_by_channels(http_call& call,
     co_return ends.error();
   std::vector<element> shown;
   for (std::size_t i = 0; i < asked.size(); ++i) {
-    recent_messages show{asked[i].deleted_at, request.msg_count};
+    recent_messages show{asked[i].deleted_at, request.msg_count,
+                         call.shows_peer(request.peer_channel_id)};
     shown.push_back({std::move(asked[i]), (*ends)[i].last_seq, show});
   }
   co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
@@ -312,8 +341,8 @@ sync_conversations(http_call& call, conversation_sync_request request) {
     co_return found.error();
   std::vector<element> shown;
   for (auto& x : *found) {
-    recent_messages show{shown_after(request, x.of, x.end.last_seq),
-                         request.msg_count};
+    recent_messages show{x.shown_after, request.msg_count,
+                         call.shows_peer(request.peer_channel_id)};
     shown.push_back({std::move(x.of), x.end.last_seq, show});
   }
   co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
@@ -323,7 +352,8 @@ sync_conversations(http_call& call, conversation_sync_request request) {
 std::span<const route> conversation_routes() {
   static constexpr route rows[]{
     {"POST", "/conversation/sync",
-     steps<parse_conversation_sync, sync_conversations, as_written>},
+     with_epoch<
+       steps<parse_conversation_sync, sync_conversations, as_written>>},
     {"POST", "/conversation/syncByChannels",
      steps<parse_conversations_asked, sync_by_channels, as_written>},
     {"POST", "/conversation/channels",

@@ -109,6 +109,13 @@ message_seq known_of(const conversation_sync_request& by,
   return i == by.known.end() ? 0 : i->second;
 }
 
+/// The same, but 0 if the client has that number from before a restore.
+message_seq still_known(const conversation_sync_request& by,
+                        const channel_key& channel, message_seq last) {
+  auto known = by.outdated ? 0 : known_of(by, channel);
+  return known > last ? 0 : known;
+}
+
 /// How far the user has read, and what is left.
 struct reading {
   message_seq read_to = 0;
@@ -157,6 +164,7 @@ conversation_sync_request parse_conversation_sync(json_fields& x) {
   out.page = static_cast<std::size_t>(x.number("page", 0, INT32_MAX));
   auto size = static_cast<std::size_t>(x.number("page_size", 0, INT32_MAX));
   out.page_size = size == 0 ? page_size_usual : std::min(size, page_size_max);
+  out.peer_channel_id = x.optional_flag("peer_channel_id");
   return out;
 }
 
@@ -170,6 +178,7 @@ conversations_asked parse_conversations_asked(json_fields& x) {
   out.msg_count = count_of(x);
   if (out.msg_count == 0)
     out.msg_count = msg_count_usual;
+  out.peer_channel_id = x.optional_flag("peer_channel_id");
   return out;
 }
 
@@ -215,11 +224,15 @@ history_range deciding_range(std::string_view uid, const conversation_view& of,
 
 message_seq shown_after(const conversation_sync_request& by,
                         const conversation_view& of, message_seq last) {
-  auto known = by.outdated ? 0 : known_of(by, of.channel);
-  if (known > last)
-    known = 0;
+  auto known = still_known(by, of.channel, last);
   auto after = known != 0 ? known : by.only_new ? of.read_to : 0;
   return std::max(after, of.deleted_at);
+}
+
+bool covers_newest(const conversation_sync_request& by,
+                   const conversation_view& of, const channel_end& end) {
+  return end.last_id != 0 && end.newest() > of.deleted_at
+         && end.newest() <= still_known(by, of.channel, end.last_seq);
 }
 
 std::string conversation_json(std::string_view uid, const conversation_view& of,
@@ -229,6 +242,7 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
   auto none = last == 0 || found.messages.empty();
   auto read = reading_of(of, found);
   auto seconds = none ? 0 : found.messages.back().time / 1'000;
+  auto reader = show.peer_channel_id ? uid : "";
   std::vector<const stored_message*> recents;
   for (const auto& message : std::views::reverse(found.messages))
     if (message.seq > show.after && recents.size() < show.count)
@@ -244,8 +258,9 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
     .number("offset_msg_seq", 0)
     .number("readed_to_msg_seq", read.read_to)
     .number("version", none ? of.updated * 1'000'000 : seconds * 1'000'000'000)
-    .array("recents", recents,
-           [&](auto* x) { return message_json(of.channel, *x, streams); })
+    .array(
+      "recents", recents,
+      [&](auto* x) { return message_json(of.channel, *x, streams, reader); })
     .end();
 }
 

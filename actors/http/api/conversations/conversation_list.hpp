@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +40,8 @@ struct conversation_sync_request {
   /// From 1; 0: all.
   std::size_t page = 0;
   std::size_t page_size = 0;
+  /// Overrides the option `http.peer-channel-id`.
+  std::optional<bool> peer_channel_id = {};
 };
 
 conversation_sync_request parse_conversation_sync(json_fields& x);
@@ -48,6 +51,8 @@ struct conversations_asked {
   std::string uid;
   std::vector<channel_key> channels;
   std::uint32_t msg_count = 0;
+  /// Overrides the option `http.peer-channel-id`.
+  std::optional<bool> peer_channel_id = {};
 };
 
 conversations_asked parse_conversations_asked(json_fields& x);
@@ -75,6 +80,8 @@ history_range deciding_range(std::string_view uid, const conversation_view& of,
 struct recent_messages {
   message_seq after = 0;
   std::uint32_t count = 0;
+  /// If true, a one-to-one chat is named after the user's peer in them.
+  bool peer_channel_id = false;
 };
 
 /// Says whether a client is told nothing of this conversation.
@@ -86,6 +93,11 @@ bool is_left_out(const conversation_view& x,
 /// Shape: `last` is the last seq of the channel.
 message_seq shown_after(const conversation_sync_request& by,
                         const conversation_view& of, message_seq last);
+
+/// True if the newest message is not shown only because `last_msg_seqs` covers
+/// it. It must then be shown if it was edited.
+bool covers_newest(const conversation_sync_request& by,
+                   const conversation_view& of, const channel_end& end);
 
 /// One element of the answers.
 /// Shape: `found` was read by `deciding_range`.

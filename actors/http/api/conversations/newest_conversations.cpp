@@ -14,11 +14,13 @@ bool is_newer(const listed_conversation& a, const listed_conversation& b) {
 
 } // namespace
 
-void newest_conversations::add(conversation_view of, const channel_end& end) {
-  if (end.newest() <= shown_after(by_, of, end.last_seq) || is_left_out(of, by_)
+void newest_conversations::add(conversation_view of, const channel_end& end,
+                               bool edited) {
+  auto after = edited ? end.newest() - 1 : shown_after(by_, of, end.last_seq);
+  if (end.newest() <= after || is_left_out(of, by_)
       || (by_.only_unread && end.newest() <= of.read_to))
     return;
-  kept_.push_back({std::move(of), end});
+  kept_.push_back({std::move(of), end, after});
   // Drop the oldest conversations only when the list reaches twice its limit.
   // This keeps the average cost per added conversation constant.
   if (most_ != 0 && kept_.size() >= 2 * most_)

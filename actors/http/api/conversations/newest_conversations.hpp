@@ -13,6 +13,8 @@ namespace jindou::actors::http {
 struct listed_conversation {
   conversation_view of;
   channel_end end;
+  /// The messages after this sequence number are shown.
+  message_seq shown_after = 0;
 };
 
 /// Selects the conversations with the newest messages for one response. It
@@ -27,8 +29,9 @@ public:
   }
 
   /// Offers a conversation for the selection. It is ignored if it has no
-  /// message to show or if the request filters it out.
-  void add(conversation_view of, const channel_end& end);
+  /// message to show or if the request filters it out. With `edited`, its
+  /// newest message is shown although the client has it.
+  void add(conversation_view of, const channel_end& end, bool edited = false);
 
   /// Returns the selected conversations, newest first.
   std::vector<listed_conversation> take();

@@ -158,6 +158,12 @@ bool json_fields::flag(std::string_view name) {
   return number(name, INT64_MIN, INT64_MAX) == 1;
 }
 
+std::optional<bool> json_fields::optional_flag(std::string_view name) {
+  if (find(name).is == json_kind::null)
+    return std::nullopt;
+  return flag(name);
+}
+
 std::vector<std::string> json_fields::names(std::string_view name) {
   return names_of(find(name), name);
 }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +51,9 @@ public:
 
   /// An int that is 1 for yes.
   bool flag(std::string_view name);
+
+  /// The same, but without a value if the field is absent.
+  std::optional<bool> optional_flag(std::string_view name);
 
   /// Names; blank ones are left out.
   std::vector<std::string> names(std::string_view name);

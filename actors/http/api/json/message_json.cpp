@@ -16,29 +16,66 @@ std::string header_json(std::uint16_t flags) {
     .end();
 }
 
-std::string message_object(const stored_message& x, std::string_view from,
-                           std::string_view channel_id, std::uint8_t type,
+/// What differs between the forms of a message.
+struct message_form {
+  std::string_view from;
+  std::string_view channel_id;
+  std::uint8_t channel_type = 0;
+  bool numbers_as_text = false;
+};
+
+std::string_view shown_sender(const stored_message& x) {
+  return x.body.from_uid == well_known::system_uid ? std::string_view{}
+                                                   : x.body.from_uid;
+}
+
+/// Returns how `reader` names a one-to-one chat or its command channel. Returns
+/// "" for other channels and for the chats of other users.
+std::string peer_channel_id(const channel_key& channel,
+                            std::string_view reader) {
+  if (reader.empty() || channel.type != channel_type::person)
+    return {};
+  auto ends = split_channel_id(without_command_suffix(channel.id));
+  if (!ends || (ends->first != reader && ends->second != reader))
+    return {};
+  auto peer = ends->first == reader ? ends->second : ends->first;
+  return is_command_channel(channel.id) ? command_channel_id(peer)
+                                        : std::string{peer};
+}
+
+void add_revision_fields(const stored_message& x, json_object& to) {
+  to.text("version", std::to_string(x.version));
+  if (x.deleted)
+    to.number("is_deleted", 1).number("deleted_at_ms", x.updated);
+  else
+    to.number("updated_at_ms", x.updated);
+}
+
+std::string message_object(const stored_message& x, const message_form& form,
                            const shown_streams& streams) {
   const auto& body = x.body;
   auto id = std::to_string(body.message_id);
+  auto seq = std::to_string(x.seq);
   json_object out;
   out.json("header", header_json(body.flags))
     .number("setting", body.setting)
-    .json("message_id", id)
+    .json("message_id", form.numbers_as_text ? json_text(id) : id)
     .text("message_idstr", id)
     .text("client_msg_no", body.client_msg_no);
   if (auto i = streams.find(x.seq); i != streams.end())
     out.members_of(i->second);
-  out.number("message_seq", x.seq)
-    .text("from_uid", from)
-    .text("channel_id", channel_id)
-    .number("channel_type", type);
+  out.json("message_seq", form.numbers_as_text ? json_text(seq) : seq)
+    .text("from_uid", form.from)
+    .text("channel_id", form.channel_id)
+    .number("channel_type", form.channel_type);
   if (!body.topic.empty())
     out.text("topic", body.topic);
-  return out.number("expire", body.expire)
+  out.number("expire", body.expire)
     .number("timestamp", x.time / 1000)
-    .base64("payload", body.payload)
-    .end();
+    .base64("payload", body.payload);
+  if (x.version != 0)
+    add_revision_fields(x, out);
+  return out.end();
 }
 
 } // namespace
@@ -60,17 +97,21 @@ json_object channel_json(const channel_key& x) {
 }
 
 std::string message_json(const channel_key& channel, const stored_message& x,
-                         const shown_streams& streams) {
-  const auto& body = x.body;
-  auto from = body.from_uid == well_known::system_uid ? std::string_view{}
-                                                      : body.from_uid;
-  return message_object(x, from, shown_channel_id(channel, from), channel.type,
-                        streams);
+                         const shown_streams& streams,
+                         std::string_view reader) {
+  auto from = shown_sender(x);
+  auto peer = peer_channel_id(channel, reader);
+  auto id = peer.empty() ? shown_channel_id(channel, from) : peer;
+  return message_object(x, {from, id, channel.type}, streams);
+}
+
+std::string feed_row_json(const channel_key& named, const stored_message& x) {
+  return message_object(x, {shown_sender(x), named.id, named.type, true}, {});
 }
 
 std::string sent_message_json(const channel_key& as_sent,
                               const stored_message& x) {
-  return message_object(x, x.body.from_uid, as_sent.id, as_sent.type, {});
+  return message_object(x, {x.body.from_uid, as_sent.id, as_sent.type}, {});
 }
 
 } // namespace jindou::actors::http

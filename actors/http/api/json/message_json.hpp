@@ -17,9 +17,15 @@ using shown_streams = std::map<message_seq, std::string>;
 json_object channel_json(const channel_key& x);
 
 /// Writes a stored message as v2 shows it; the channel is named as its sender
-/// named it, with the exceptions of v2.
+/// named it, with the exceptions of v2. If `reader` is one of the two users of
+/// a one-to-one chat, the channel is named after the other one instead.
 std::string message_json(const channel_key& channel, const stored_message& x,
-                         const shown_streams& streams = {});
+                         const shown_streams& streams = {},
+                         std::string_view reader = {});
+
+/// Writes a row of the update feed. It has the channel as given, and the id and
+/// the sequence number as strings.
+std::string feed_row_json(const channel_key& named, const stored_message& x);
 
 /// The channel_id of that text. For a person channel the other end than
 /// `from_uid`; of a command message the second part, its suffix included.

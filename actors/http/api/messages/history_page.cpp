@@ -96,6 +96,8 @@ sync_request parse_sync(json_fields& x) {
     std::clamp<std::int64_t>(limit, 0, std::int64_t{limits::history_rows_max}));
   out.up = x.flag("pull_mode");
   out.snapshots = x.name("event_summary_mode") != "basic";
+  out.with_deleted = x.flag("include_deleted");
+  out.peer_channel_id = x.optional_flag("peer_channel_id");
   x.refuse_if(is_blank(out.login_uid), "login_uid must not be empty");
   x.refuse_if(is_blank(named.id), "channel_id must not be empty");
   out.channel
@@ -121,6 +123,7 @@ std::optional<history_range> range_of(const sync_request& request) {
   history_range out;
   out.channel = request.channel;
   out.limit = request.limit;
+  out.with_deleted = request.with_deleted;
   if (request.limit == 0 && !request.up)
     return std::nullopt;
   out.limit = request.limit == 0 ? all : request.limit;
@@ -154,8 +157,12 @@ std::string history_json(const sync_request& request, const history& found,
   if (!page.missing.empty())
     out.array("missing_seqs", page.missing,
               [](message_seq x) { return std::to_string(x); });
-  auto json_of
-    = [&](auto& x) { return message_json(request.channel, x, streams); };
+  auto reader = request.peer_channel_id.value_or(false)
+                  ? std::string_view{request.login_uid}
+                  : "";
+  auto json_of = [&](auto& x) {
+    return message_json(request.channel, x, streams, reader);
+  };
   return out.array("messages", page.messages, json_of).end();
 }
 

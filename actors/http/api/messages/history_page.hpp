@@ -26,6 +26,10 @@ struct sync_request {
   bool up = false;
   /// Whether streams are shown with them.
   bool snapshots = true;
+  /// If true, the page also has tombstones.
+  bool with_deleted = false;
+  /// Overrides the option `http.peer-channel-id`.
+  std::optional<bool> peer_channel_id = {};
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.

@@ -1,3 +1,4 @@
+#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
@@ -131,6 +132,7 @@ struct page_read {
 };
 
 waiting<result<page_read>> read_page(http_call& call, sync_request request) {
+  request.peer_channel_id = call.shows_peer(request.peer_channel_id);
   auto range = range_of(request);
   if (!range) { // empty, but of a channel that was used it echoes the range
     auto view = co_await fetch_view(call, request.channel);
@@ -169,7 +171,8 @@ std::span<const route> message_routes() {
     {"POST", "/message/send", steps<parse_send, send_message, accepted_json>},
     {"POST", "/message/sendbatch",
      steps<parse_send_batch, send_to_each, failed_json>},
-    {"POST", "/channel/messagesync", steps<parse_sync, read_page, page_json>},
+    {"POST", "/channel/messagesync",
+     with_epoch<steps<parse_sync, read_page, page_json>>},
     {"GET", "/channel/max_message_seq",
      steps<parse_max_seq, fetch_view, max_seq_json>},
   };

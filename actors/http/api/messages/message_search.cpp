@@ -55,27 +55,27 @@ waiting<errc> bisect_all(http_call& call, const channel_key& channel,
   co_return to.verdict();
 }
 
-waiting<errc> add_by_seq(http_call& call, const channel_key& channel,
+waiting<errc> add_by_seq(http_call& call, const wanted_messages& wanted,
                          std::span<const message_seq> seqs,
                          found_messages& to) {
   std::vector<bisection> all;
   all.reserve(seqs.size());
   for (auto seq : seqs)
-    all.push_back({{seq, seq}});
-  return bisect_all(call, channel, std::move(all), to);
+    all.push_back({{seq, seq}, 0, {}, wanted.with_deleted});
+  return bisect_all(call, wanted.channel, std::move(all), to);
 }
 
-waiting<errc> add_by_id(http_call& call, const channel_key& channel,
+waiting<errc> add_by_id(http_call& call, const wanted_messages& wanted,
                         std::span<const message_id> ids, found_messages& to) {
-  fetch_id_spans question{channel, {ids.begin(), ids.end()}, {}};
+  fetch_id_spans question{wanted.channel, {ids.begin(), ids.end()}, {}};
   auto spans = co_await ask_store(call, std::move(question));
   if (!spans)
     co_return spans.error();
   std::vector<bisection> all;
   all.reserve(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i)
-    all.push_back({(*spans)[i], ids[i]});
-  co_return co_await bisect_all(call, channel, std::move(all), to);
+    all.push_back({(*spans)[i], ids[i], {}, wanted.with_deleted});
+  co_return co_await bisect_all(call, wanted.channel, std::move(all), to);
 }
 
 /// Adds the newest message for each requested `client_msg_no` to `to`, newest
@@ -92,7 +92,7 @@ waiting<errc> add_by_number(http_call& call, const wanted_messages& wanted,
       co_return some.error();
     open.up_to = some->rest;
     found_messages read;
-    auto e = co_await add_by_seq(call, open.channel, some->seqs, read);
+    auto e = co_await add_by_seq(call, wanted, some->seqs, read);
     if (e != errc::none)
       co_return e;
     for (const auto& x : read.all)
@@ -126,9 +126,9 @@ find_messages(http_call& call, const wanted_messages& wanted) {
   found_messages numbered;
   auto e = co_await add_by_number(call, wanted, numbered);
   for (std::span left{wanted.seqs}; e == errc::none && !left.empty();)
-    e = co_await add_by_seq(call, wanted.channel, take_wave(left), found);
+    e = co_await add_by_seq(call, wanted, take_wave(left), found);
   for (std::span left{wanted.ids}; e == errc::none && !left.empty();)
-    e = co_await add_by_id(call, wanted.channel, take_wave(left), found);
+    e = co_await add_by_id(call, wanted, take_wave(left), found);
   if (e != errc::none)
     co_return e;
   add_as_asked(wanted, numbered, found);

@@ -1,5 +1,6 @@
+#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/messages/history_page.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/message_search.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
@@ -15,15 +16,18 @@ namespace {
 using message_texts = std::vector<std::string>;
 
 waiting<result<message_texts>>
-show_messages(http_call& call, const channel_key& channel,
+show_messages(http_call& call, const wanted_messages& wanted,
               const std::vector<stored_message>& all) {
-  auto streams = co_await read_streams(call, channel, all);
+  auto streams = co_await read_streams(call, wanted.channel, all);
   if (!streams)
     co_return streams.error();
+  auto reader = call.shows_peer(wanted.peer_channel_id)
+                  ? std::string_view{wanted.login_uid}
+                  : "";
   message_texts out;
   out.reserve(all.size());
   for (const auto& x : all)
-    out.push_back(message_json(channel, x, *streams));
+    out.push_back(message_json(wanted.channel, x, *streams, reader));
   co_return out;
 }
 
@@ -32,16 +36,16 @@ waiting<result<message_texts>> show_wanted(http_call& call,
   auto found = co_await find_messages(call, wanted);
   if (!found)
     co_return found.error();
-  co_return co_await show_messages(call, wanted.channel, *found);
+  co_return co_await show_messages(call, wanted, *found);
 }
 
 waiting<result<message_texts>> show_last(http_call& call,
-                                         const channel_key& channel) {
-  history_range newest{.channel = channel, .limit = 1};
+                                         const wanted_messages& wanted) {
+  history_range newest{.channel = wanted.channel, .limit = 1};
   auto found = co_await read_applied(call, std::move(newest));
   if (!found)
     co_return found.error();
-  co_return co_await show_messages(call, channel, found->messages);
+  co_return co_await show_messages(call, wanted, found->messages);
 }
 
 std::string all_found_json(const message_texts& all) {
@@ -64,13 +68,13 @@ std::string one_found_json(const message_texts& all) {
 std::span<const route> search_routes() {
   static constexpr route rows[]{
     {"POST", "/messages",
-     steps<parse_wanted_messages, show_wanted, all_found_json>},
+     with_epoch<steps<parse_wanted_messages, show_wanted, all_found_json>>},
     {"POST", "/message",
      steps<parse_wanted_message, show_wanted, one_found_json>},
     {"GET", "/message/byclientmsgno",
      steps<parse_wanted_number, show_wanted, one_found_json>},
     {"GET", "/channel/last_message",
-     steps<parse_max_seq, show_last, one_found_json>},
+     steps<parse_wanted_last, show_last, one_found_json>},
   };
   return rows;
 }

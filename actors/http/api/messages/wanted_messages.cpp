@@ -1,5 +1,6 @@
 #include "actors/http/api/messages/wanted_messages.hpp"
 
+#include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -26,15 +27,35 @@ positive_numbers(const std::vector<std::int64_t>& all) {
   return out;
 }
 
+void read_shown_form(json_fields& x, wanted_messages& to) {
+  to.with_deleted = x.flag("include_deleted");
+  to.login_uid = x.name("login_uid");
+  to.peer_channel_id = x.optional_flag("peer_channel_id");
+}
+
+wanted_messages wanted_in(channel_key channel, std::string_view query) {
+  wanted_messages out;
+  out.channel = std::move(channel);
+  out.login_uid = query_value(query, "login_uid").value_or("");
+  if (auto flag = query_value(query, "peer_channel_id"))
+    out.peer_channel_id = *flag == "1";
+  return out;
+}
+
 } // namespace
+
+void read_wanted_lists(json_fields& x, wanted_messages& to) {
+  to.seqs = positive_numbers(x.numbers("message_seqs", INT64_MIN, INT64_MAX));
+  to.ids = positive_numbers(x.ids("message_ids"));
+  to.client_msg_nos = x.names("client_msg_nos");
+}
 
 wanted_messages parse_wanted_messages(json_fields& x) {
   wanted_messages out;
   auto uid = x.name("login_uid");
   out.channel = stored_channel(read_stored_channel(x), uid, channel_use::read);
-  out.seqs = positive_numbers(x.numbers("message_seqs", INT64_MIN, INT64_MAX));
-  out.ids = positive_numbers(x.ids("message_ids"));
-  out.client_msg_nos = x.names("client_msg_nos");
+  read_wanted_lists(x, out);
+  read_shown_form(x, out);
   x.refuse_if(out.seqs.size() + out.ids.size() > limits::history_rows_max,
               "one call takes at most 10000 message_seqs and message_ids");
   x.refuse_if(out.client_msg_nos.size() > wanted_numbers_max,
@@ -50,6 +71,7 @@ wanted_messages parse_wanted_message(json_fields& x) {
     = named.type == channel_type::person && !split_channel_id(named.id);
   auto uid = of_peer ? needed_name(x, "login_uid") : x.name("login_uid");
   out.channel = stored_channel(std::move(named), uid, channel_use::read);
+  read_shown_form(x, out);
   auto id = x.id("message_id");
   auto number = x.name("client_msg_no");
   x.refuse_if(id == 0 && is_blank(number),
@@ -71,12 +93,23 @@ parse_wanted_number(std::string_view query) {
   auto number = query_value(query, "client_msg_no").value_or("");
   if (is_blank(number))
     return bad_request{"client_msg_no must not be empty"};
-  return wanted_messages{*std::move(key), {}, {}, {std::move(number)}};
+  auto out = wanted_in(*std::move(key), query);
+  out.client_msg_nos.push_back(std::move(number));
+  return out;
+}
+
+result<wanted_messages, bad_request> parse_wanted_last(std::string_view query) {
+  auto key = parse_max_seq(query);
+  if (!key)
+    return key.error();
+  return wanted_in(*std::move(key), query);
 }
 
 history_range bisection::next(const channel_key& channel) const {
-  return {channel, std::midpoint(left.first, left.last), left.last, 1,
-          history_range::order::oldest};
+  history_range res{channel, std::midpoint(left.first, left.last), left.last, 1,
+                    history_range::order::oldest};
+  res.with_deleted = with_deleted;
+  return res;
 }
 
 void bisection::take(const history& read) {

@@ -5,6 +5,7 @@
 #include "actors/system_accounts.hpp"
 #include "messages/actors.hpp"
 #include "messages/log/command.hpp"
+#include "messages/log/look_up.hpp"
 
 #include <gtest/gtest.h>
 
@@ -45,6 +46,7 @@ public:
       = [this](const fetch_conversations_ptr& x) { on_fetch(*x); };
     out.fetch_ends = [this](const fetch_ends_ptr& x) { on_fetch(*x); };
     out.fetch_members = [this](const fetch_members_ptr& x) { on_fetch(*x); };
+    out.look_up = [this](const look_up_ptr& x) { on_look_up(*x); };
     out.propose_for_user
       = [this](const std::string& uid, std::vector<command::any> commands,
                const reply_ptr<applied_list>& answer) {
@@ -90,6 +92,10 @@ public:
   std::map<std::uint8_t, std::vector<conversation_view>> conversations;
   /// Device records: uid and flag.
   std::set<std::pair<std::string, int>> devices;
+  /// The values of Raft group 0.
+  control_values control;
+  /// The channels whose messages are all edited.
+  std::set<channel_key> edited;
   /// Who is on line.
   session_table sessions;
   /// A longer history is too large.
@@ -185,6 +191,17 @@ private:
       if (one.uid > x.after && page.size() < x.limit)
         page.push_back(one);
     x.answer->answer(std::move(page));
+  }
+
+  void on_look_up(const look_up& x) {
+    const std::lock_guard guard{mx};
+    if (const auto* all = std::get_if<fetch_control>(&x.what))
+      return all->answer->answer(control);
+    const auto& asked = std::get<fetch_readable>(x.what);
+    std::vector<bool> as_sent;
+    for (const auto& one : asked.messages)
+      as_sent.push_back(!edited.contains(one.channel));
+    asked.answer->answer(std::move(as_sent));
   }
 
   channel_view view_of(const fetch_channel& x) {

@@ -1,0 +1,122 @@
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/edits/deletion_list.hpp"
+#include "actors/http/api/edits/edit_actions.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The number of messages that are read at once. Their records always fit into
+/// `limits::history_bytes_max`.
+constexpr std::size_t deletions_read_at_once = 32;
+
+using wanted_list = std::vector<std::uint64_t> wanted_messages::*;
+
+/// Adds the messages that one list of the request names.
+waiting<errc> add_listed(http_call& call, const wanted_messages& wanted,
+                         wanted_list list, deletion_list& to) {
+  wanted_messages some;
+  some.channel = wanted.channel;
+  for (std::span left{wanted.*list}; !left.empty();) {
+    auto wave = left.first(std::min(deletions_read_at_once, left.size()));
+    left = left.subspan(wave.size());
+    (some.*list).assign(wave.begin(), wave.end());
+    auto found = co_await find_messages(call, some);
+    if (!found)
+      co_return found.error();
+    for (const auto& x : *found)
+      to.add(x);
+  }
+  co_return errc::none;
+}
+
+/// Searches the whole channel, because several messages can have one number.
+waiting<errc> add_numbered(http_call& call, const wanted_messages& wanted,
+                           deletion_list& to) {
+  fetch_candidates open;
+  open.channel = wanted.channel;
+  open.client_msg_nos = wanted.client_msg_nos;
+  wanted_messages some;
+  some.channel = wanted.channel;
+  while (!open.client_msg_nos.empty() && open.up_to > 0
+         && to.objection().empty()) {
+    call.renew_deadline();
+    auto candidates = co_await ask_store(call, open);
+    if (!candidates)
+      co_return candidates.error();
+    open.up_to = candidates->rest;
+    some.seqs = std::move(candidates->seqs);
+    auto found = co_await find_messages(call, some);
+    if (!found)
+      co_return found.error();
+    for (const auto& x : *found)
+      to.add_if_numbered(x);
+  }
+  co_return errc::none;
+}
+
+waiting<result<std::vector<command::messages_delete>, bad_request>>
+prepare_deletion(http_call& call, const delete_request& request) {
+  const auto& wanted = request.wanted;
+  deletion_list all{request};
+  auto e = co_await add_numbered(call, wanted, all);
+  if (e == errc::none)
+    e = co_await add_listed(call, wanted, &wanted_messages::seqs, all);
+  if (e == errc::none)
+    e = co_await add_listed(call, wanted, &wanted_messages::ids, all);
+  if (e != errc::none)
+    co_return refusal_of(e, call.options.node);
+  if (auto why = all.objection(); !why.empty())
+    co_return bad_request{std::string{why}};
+  co_return all.commands();
+}
+
+std::string deleted_json(const command::deleted_message& x) {
+  return json_object{}
+    .number("message_id", x.message_id)
+    .text("message_idstr", std::to_string(x.message_id))
+    .number("message_seq", x.seq)
+    .end();
+}
+
+} // namespace
+
+waiting<result<std::string, bad_request>>
+delete_messages(http_call& call, delete_request request) {
+  const auto& channel = request.wanted.channel;
+  if (auto ready = need_newest_level(call, "deleting a message"); !ready)
+    co_return ready.error();
+  call.order = fmt::format("delete messages of channel {} (type {})",
+                           channel.id, channel.type);
+  auto commands = co_await prepare_deletion(call, request);
+  if (!commands)
+    co_return commands.error();
+  proposal_list all;
+  for (const auto& x : *commands)
+    all.add(channel, x);
+  // A retry that finds nothing waits too, because the first call may not have.
+  note_change(call, hash_of_key(channel));
+  auto done = co_await propose_all(call, std::move(all));
+  if (!done)
+    co_return refusal_of(done.error(), call.options.node);
+  auto deleted = deleted_by(*commands, *done);
+  call.options.counters->add(counter::messages_deleted, deleted.size());
+  call.order += fmt::format(", {} deleted", deleted.size());
+  if (auto everywhere = co_await wait_until_visible(call); !everywhere)
+    co_return refusal_of(everywhere.error(), call.options.node);
+  co_return ok_with(
+    json_object{}.array("deleted", deleted, deleted_json).end());
+}
+
+} // namespace jindou::actors::http

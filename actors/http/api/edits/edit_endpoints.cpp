@@ -1,0 +1,124 @@
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/edits/edit_actions.hpp"
+#include "actors/http/api/edits/epoch_header.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/revision.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <utility>
+
+// The endpoint that edits a message, and the routes of this folder.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The limit of WuKongIM v3.
+constexpr std::size_t edit_body_bytes_max = 2 << 20;
+
+/// Checks what does not depend on the message.
+waiting<result<void, edit_error>> admit_edit(http_call& call,
+                                             const edit_request& request) {
+  if (is_command_channel(request.channel.id))
+    co_return not_updatable();
+  if (auto ready = need_newest_level(call, "editing a message"); !ready)
+    co_return edit_error{503, "unavailable", ready.error().text};
+  auto epoch = co_await read_epoch(call);
+  if (!epoch)
+    co_return edit_error_of(epoch.error());
+  if (*epoch != request.expected_epoch)
+    co_return edit_error{409, "content_epoch_conflict",
+                         "the store has another content epoch"};
+  co_return result<void, edit_error>{};
+}
+
+/// Leaves the check of the version to the command. Only the command can know
+/// whether the request is a retry.
+waiting<result<proposal_list, edit_error>>
+prepare_edit(http_call& call, const edit_request& request) {
+  wanted_messages wanted;
+  wanted.channel = request.channel;
+  wanted.ids.push_back(request.id);
+  auto found = co_await find_messages(call, wanted);
+  if (!found || found->empty())
+    co_return edit_error_of(found ? errc::not_found : found.error());
+  if (auto why = objection_to_edit(request, found->front()))
+    co_return *std::move(why);
+  auto edit
+    = edit_of(request.channel, found->front(),
+              {request.payload, request.expected_version, request.request_id});
+  proposal_list res;
+  if (edit)
+    res.add(request.channel, command::any{*std::move(edit)});
+  if (!edit || res.error() != errc::none)
+    co_return invalid_request("field payload is too long");
+  co_return res;
+}
+
+std::string edited_json(const command::applied& x) {
+  return ok_with(json_object{}
+                   .text("message_id", std::to_string(x.message_id))
+                   .text("message_seq", std::to_string(x.seq))
+                   .text("version", std::to_string(x.changed))
+                   .number("updated_at_ms", x.time)
+                   .end());
+}
+
+/// Like `steps`, for a call whose errors are an `edit_error`.
+template <auto Parse, auto Action>
+waiting<http_answer> edit_steps(http_call& call) {
+  result<std::string, edit_error> done
+    = invalid_request("the body is larger than 2 MiB");
+  if (call.request.body.size() <= edit_body_bytes_max) {
+    if (auto request = parse_body(Parse, call.request.body))
+      done = co_await Action(call, *std::move(request));
+    else
+      done = invalid_request(request.error().text);
+  }
+  if (!done)
+    co_return http_answer{done.error().status, done.error().json()};
+  co_return http_answer{200, *std::move(done)};
+}
+
+} // namespace
+
+waiting<result<std::string, edit_error>> edit_message(http_call& call,
+                                                      edit_request request) {
+  if (auto admitted = co_await admit_edit(call, request); !admitted)
+    co_return admitted.error();
+  auto edit = co_await prepare_edit(call, request);
+  if (!edit)
+    co_return edit.error();
+  // Each node checks its own replica before it retries a RECV.
+  note_change(call, hash_of_key(request.channel));
+  auto done = co_await propose_all(call, *std::move(edit));
+  if (!done) {
+    auto why = edit_error_of(done.error());
+    if (done.error() == errc::unavailable)
+      why.text = refusal_of(done.error(), call.options.node).text;
+    co_return why;
+  }
+  if (!done->front().duplicate)
+    call.options.counters->add(counter::messages_edited);
+  if (auto everywhere = co_await wait_until_visible(call); !everywhere)
+    co_return edit_error_of(everywhere.error());
+  co_return edited_json(done->front());
+}
+
+std::span<const route> edit_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/update",
+     with_epoch<edit_steps<parse_edit, edit_message>>},
+    {"POST", "/channel/messageupdates",
+     with_epoch<edit_steps<parse_feed, read_feed>>},
+    {"POST", "/message/delete",
+     steps<parse_delete, delete_messages, as_written>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

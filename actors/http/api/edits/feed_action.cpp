@@ -1,0 +1,88 @@
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/edits/edit_actions.hpp"
+#include "actors/http/api/edits/epoch_header.hpp"
+#include "actors/http/api/store_calls.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <chrono>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the `member_since` of the user's cursors.
+/// Errors: `errc::not_subscribed` if the user may not read the feed.
+waiting<result<std::uint64_t>> read_membership(http_call& call,
+                                               const feed_request& request) {
+  auto view = co_await fetch_view(call, request.channel);
+  if (!view)
+    co_return view.error();
+  if ((view->flags & command::channel_flags::disband) != 0)
+    co_return errc::not_subscribed;
+  if (is_named_member(request.channel, request.login_uid))
+    co_return std::uint64_t{0};
+  auto next = co_await read_subscribers(call, request.channel,
+                                        name_before(request.login_uid), 1);
+  if (!next)
+    co_return next.error();
+  if (next->empty() || next->front().uid != request.login_uid)
+    co_return errc::not_subscribed;
+  co_return next->front().since;
+}
+
+/// Returns a cursor with the current conditions, and without a position.
+waiting<result<feed_cursor>> read_conditions(http_call& call,
+                                             const feed_request& request) {
+  auto epoch = co_await read_epoch(call);
+  if (!epoch)
+    co_return epoch.error();
+  channel_key before{request.channel.type, name_before(request.channel.id)};
+  auto next = co_await read_conversations(call, request.login_uid,
+                                          command::conversation_kind::chat,
+                                          std::move(before), 1);
+  if (!next)
+    co_return next.error();
+  auto since = co_await read_membership(call, request);
+  if (!since)
+    co_return since.error();
+  feed_cursor res{request.owner(), *epoch, *since};
+  if (!next->empty() && next->front().channel == request.channel)
+    res.deleted_to = next->front().deleted_at;
+  co_return res;
+}
+
+/// Returns the time by which lifetimes count as ended, or 0 if they never end.
+std::uint64_t end_of_lifetimes(const http_call& call) {
+  if (!call.options.config->retention.expire_on)
+    return 0;
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  return static_cast<std::uint64_t>(now / std::chrono::milliseconds{1});
+}
+
+} // namespace
+
+waiting<result<std::string, edit_error>> read_feed(http_call& call,
+                                                   feed_request request) {
+  if (is_command_channel(request.channel.id))
+    co_return not_updatable();
+  auto now = co_await read_conditions(call, request);
+  if (!now && now.error() == errc::not_subscribed)
+    co_return edit_error{403, "channel_not_accessible",
+                         "the user is not a member, or the channel is "
+                         "disbanded"};
+  if (!now)
+    co_return edit_error_of(now.error());
+  fetch_revisions question;
+  question.channel = request.channel;
+  if (request.cursor && request.cursor->continues_in(*now)) {
+    question.after = request.cursor->change;
+    question.limit = request.limit;
+  }
+  auto page = co_await ask_store(call, std::move(question));
+  if (!page)
+    co_return edit_error_of(page.error());
+  co_return feed_json(request, *now, *page, end_of_lifetimes(call));
+}
+
+} // namespace jindou::actors::http
