@@ -15,6 +15,7 @@
 #include "messages/peers/peer_status.hpp"
 #include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
+#include "messages/search/search_port.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -79,6 +80,7 @@ struct node_parts {
   std::vector<std::pair<std::string, status_actor>> others;
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
+  std::function<search_status()> search = [] { return search_status{}; };
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;

@@ -35,6 +35,8 @@
 
 namespace jindou::app {
 
+class search_service;
+
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
 class node::impl final : public node_core {
@@ -76,6 +78,7 @@ private:
   result<void, start_error> open_links();
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
+  void open_search();
   void open_shell_port();
   void answer_members(const actors::inspection::dispatcher& commands,
                       const std::string& secret);
@@ -110,6 +113,8 @@ private:
   certificate_ends certificates_{config_};
   std::shared_ptr<http_proposer> proposer_;
   back_end back_end_;
+  /// Null if `search.on` is false.
+  std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;
   /// These three are null on a single node.
   std::unique_ptr<member_join> joining_;

@@ -33,6 +33,8 @@ struct log_cursor {
   /// True if the page covered at least one stored message of this group, even
   /// if that message was left out of the page.
   bool had_messages = false;
+  /// The number of the replica on this node. A snapshot changes it.
+  record::rep_t rep = 0;
 };
 
 /// A message that got its sequence number from the log entry `index`. It is
@@ -73,6 +75,8 @@ struct log_page_request {
   reply_ptr<log_page> answer = {};
   /// If false, imported messages are left out.
   bool with_imported = false;
+  /// If true, messages that are hidden or marked as expired are left out.
+  bool only_kept = false;
 
   /// A log row to fetch. It is internal to the store: the applier and a reader
   /// pass it to each other.

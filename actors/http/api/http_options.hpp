@@ -28,6 +28,7 @@ struct fetch_ends;
 struct fetch_members;
 struct look_up;
 struct slot_map;
+struct text_search;
 using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
 using fetch_user_ptr = std::shared_ptr<fetch_user>;
 using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
@@ -71,6 +72,8 @@ struct node_functions {
   /// each of which would have to be made for it.
   std::function<void(history_request_ptr)> fetch_history;
   std::function<void(std::shared_ptr<jindou::look_up>)> look_up;
+  /// Asks the search index. It is null if `search.on` is false.
+  std::function<void(text_search&&)> search;
   std::function<void(keyed_records&&, reply_ptr<std::vector<command::applied>>)>
     propose;
   /// Proposes commands to the group that keeps the user.

@@ -53,6 +53,7 @@ std::span<const route> retention_routes();
 std::span<const route> search_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();
+std::span<const route> text_search_routes();
 std::span<const route> token_routes();
 std::span<const route> user_routes();
 

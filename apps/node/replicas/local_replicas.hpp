@@ -123,6 +123,11 @@ public:
     return health_;
   }
 
+  /// For the search index, which publishes its progress there.
+  storage::store_health& health_to_update() {
+    return *health_;
+  }
+
   /// Backups of the store. Not after `stop`.
   backup_runner& backups() {
     return *backups_;
