@@ -5,6 +5,7 @@
 #include "messages/limits.hpp"
 #include "storage/log.hpp"
 #include "storage/log/log_store_inner.hpp"
+#include "storage/retention/orphan_scan.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 
@@ -43,6 +44,19 @@ constexpr std::chrono::milliseconds flush_patience{40};
 /// How long the WAL checkpoint after an erasure waits for readers. The reads of
 /// this node are shorter. A longer read delays the erasure instead of SENDs.
 constexpr std::chrono::milliseconds erasure_patience{3};
+
+/// True if `x` is a repair of a log row that is released for erasure. The
+/// eraser may have passed that row, so nothing would erase it again. The check
+/// must be in the transaction of the repair, because an edit can race with it.
+result<bool> repairs_released_row(connection& db, const state_change& x) {
+  if (x.what != state_change::kind::note || x.puts.empty()
+      || x.puts[0].into != table::log)
+    return false;
+  const auto& columns = x.puts[0].columns;
+  const auto& rec = std::get<byte_vector>(columns[1]);
+  return orphan_scan{db, record::peek(rec).rep}.is_released(
+    static_cast<position>(std::get<std::int64_t>(columns[0])), rec);
+}
 
 } // namespace
 
@@ -145,9 +159,13 @@ result<void> log_store::inner::write(const write_batch& batch,
   if (batch.cut != nullptr && !is_stale(*batch.cut))
     if (auto done = write_cut(*batch.cut); !done)
       return done;
-  if (batch.fold != nullptr && !is_stale(*batch.fold))
-    if (auto done = rows.write(*batch.fold); !done)
+  if (batch.fold != nullptr && !is_stale(*batch.fold)) {
+    auto released = repairs_released_row(db, *batch.fold);
+    if (!released)
+      return released.error();
+    if (auto done = *released ? result<void>{} : rows.write(*batch.fold); !done)
       return done;
+  }
   for (auto x : batch.batches)
     if (auto done = write_batch_of(*x, out); !done)
       return done;

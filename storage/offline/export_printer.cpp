@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <functional>
+#include <string>
 #include <utility>
 
 namespace jindou::storage {
@@ -39,6 +40,10 @@ void append_line(byte_vector& to, const exported_message& x) {
   out.number("expire", body.expire);
   if (!body.topic.empty())
     out.text("topic", body.topic);
+  if (x.version != 0) {
+    out.text("version", std::to_string(x.version));
+    out.number("updated_at_ms", x.updated);
+  }
   out.base64("payload", body.payload);
   out.close();
   to.push_back(std::byte{'\n'});
@@ -50,7 +55,8 @@ result<void> export_printer::print(const exported_message& x) {
   auto& bytes = filling_.bytes;
   for (auto part : {as_bytes(x.channel_id), x.record})
     bytes.insert(bytes.end(), part.begin(), part.end());
-  filling_.items.push_back({x.seq, x.channel_id.size(), x.record.size()});
+  filling_.items.push_back(
+    {x.seq, x.channel_id.size(), x.record.size(), x.version, x.updated});
   return bytes.size() < export_batch_bytes ? result<void>{} : hand_over();
 }
 
@@ -75,7 +81,8 @@ result<void> export_printer::write(const batch& all) {
   byte_span rest{all.bytes};
   for (const auto& x : all.items) {
     append_line(lines, {as_text(rest.first(x.id_bytes)), x.seq,
-                        rest.subspan(x.id_bytes, x.record_bytes)});
+                        rest.subspan(x.id_bytes, x.record_bytes), x.version,
+                        x.updated});
     rest = rest.subspan(x.id_bytes + x.record_bytes);
     if (lines.size() < export_write_bytes && !rest.empty())
       continue;

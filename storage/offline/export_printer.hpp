@@ -27,6 +27,8 @@ private:
       message_seq seq = 0;
       std::size_t id_bytes = 0;
       std::size_t record_bytes = 0;
+      std::uint32_t version = 0;
+      std::uint64_t updated = 0;
     };
 
     std::vector<item> items;

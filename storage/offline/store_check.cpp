@@ -4,10 +4,13 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
+#include <algorithm>
 #include <array>
 #include <bitset>
 #include <set>
 #include <unordered_map>
+#include <utility>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -95,6 +98,9 @@ private:
     std::array<position, position_block::capacity> places{};
     expired_seqs expired{in.messages(), x.row};
     auto first = x.row.hidden_to + message_seq{1};
+    auto revised = check_revisions(in, x);
+    if (!revised)
+      return revised.error();
     for (auto seq = first; seq <= x.head.last_seq; ++seq) {
       auto i = (seq - 1) % places.size();
       if (i == 0 || seq == first) {
@@ -106,15 +112,35 @@ private:
       auto gone = expired.contains(seq);
       if (!gone)
         return gone.error();
-      if (!*gone)
+      census_.messages += *gone ? 0U : 1U;
+      if (!*gone && !std::ranges::binary_search(*revised, seq))
         check_message(in, x, seq, places[i]);
     }
     return {};
   }
 
+  /// Checks the visible revisions of a channel, and returns their sequence
+  /// numbers. The log rows of these messages can be erased.
+  result<std::vector<message_seq>> check_revisions(replica_store& in,
+                                                   const channel& of) {
+    auto all = in.revisions().list(
+      {.chan_no = of.row.chan_no, .first = of.row.hidden_to + message_seq{1}});
+    if (!all)
+      return all.error();
+    std::vector<message_seq> res;
+    for (const auto& key : *all) {
+      auto row = in.revisions().find(key.chan_no, key.seq);
+      if (!row)
+        return row.error();
+      if (!*row || !message_of(**std::move(row)))
+        store_.found(words_of(of.row.key, key.seq));
+      res.push_back(key.seq);
+    }
+    return res;
+  }
+
   void check_message(replica_store& in, const channel& of, message_seq seq,
                      position pos) {
-    ++census_.messages;
     if (is_whole(in, pos))
       return;
     unnamed_.erase(pos);

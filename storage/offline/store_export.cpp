@@ -24,8 +24,7 @@ struct export_cursor {
   explicit export_cursor(const channel& x)
       : id(x.row.key.id),
         given(x.row.hidden_to),
-        last(static_cast<std::uint32_t>(x.head.last_seq)),
-        kept_to(x.row.expired == 0 ? last : 0) {
+        last(static_cast<std::uint32_t>(x.head.last_seq)) {
     // nop
   }
 
@@ -36,7 +35,7 @@ struct export_cursor {
   std::uint32_t given = 0;
   std::uint32_t last = 0;
   /// The messages after `given` (the last exported sequence number) and up to
-  /// this sequence number are known not to have expired.
+  /// this sequence number are known to be neither expired nor revised.
   std::uint32_t kept_to = 0;
 };
 
@@ -74,15 +73,32 @@ public:
       if (auto done = *gone ? result<void>{} : read_one(in, x, at); !done)
         return done;
     }
-    at.kept_to = std::max(at.kept_to, at.given);
-    for (; at.kept_to < at.last; ++at.kept_to)
-      if (auto gone = expired.contains(at.kept_to + 1); !gone || *gone)
-        break;
+    find_kept(in, x, at);
     return {};
   }
 
 private:
   static constexpr position log_end = UINT64_MAX;
+
+  /// Advances `kept_to`. After an error, it stays where it is, so the messages
+  /// after it are read one by one, which reports the error.
+  static void find_kept(replica_store& in, channel& x, export_cursor& at) {
+    at.kept_to = std::max(at.kept_to, at.given);
+    auto revised = in.revisions().list({.chan_no = x.row.chan_no,
+                                        .first = at.kept_to + message_seq{1},
+                                        .limit = 1});
+    if (!revised)
+      return;
+    auto last = revised->empty()
+                  ? at.last
+                  : static_cast<std::uint32_t>(revised->front().seq - 1);
+    if (x.row.expired == 0)
+      at.kept_to = last;
+    expired_seqs expired{in.messages(), x.row};
+    for (; at.kept_to < last; ++at.kept_to)
+      if (auto gone = expired.contains(at.kept_to + 1); !gone || *gone)
+        break;
+  }
 
   struct group {
     /// The export cursors, indexed by channel number.
@@ -97,6 +113,8 @@ private:
     auto& all = groups_[in.group()].cursors;
     all.resize(in.mark().next_chan);
     auto& at = all[x.row.chan_no] = export_cursor{x};
+    if (x.row.expired == 0)
+      find_kept(in, x, at);
     if (at.given == 0 || at.given >= at.last)
       return {};
     auto first = in.channels().locate(x, at.given + message_seq{1});
@@ -153,6 +171,11 @@ private:
 
   result<void> read_one(replica_store& in, channel& x,
                         const export_cursor& at) const {
+    auto revised = in.revisions().find(x.row.chan_no, at.given);
+    if (!revised)
+      return revised.error();
+    if (*revised)
+      return give_revised(x, at, **std::move(revised));
     auto pos = in.channels().locate(x, at.given);
     auto rec = pos ? in.channels().record_at(*pos) : pos.error();
     if (!rec && rec.error().what != fault::corrupt)
@@ -162,6 +185,14 @@ private:
     if (body)
       return give(at, *rec, *body);
     store_.found(words_of(x.row.key, at.given));
+    return {};
+  }
+
+  result<void> give_revised(const channel& of, const export_cursor& at,
+                            revision_row row) const {
+    if (auto x = message_of(std::move(row)))
+      return to_({at.id, at.given, x->record.span(), x->version, x->updated});
+    store_.found(words_of(of.row.key, at.given));
     return {};
   }
 

@@ -15,6 +15,10 @@ struct exported_message {
   /// The log record. Its checksum is valid, and it holds a
   /// `command::append_message`.
   byte_span record;
+  /// The number of edits. If it is not 0, `record` has the latest payload.
+  std::uint32_t version = 0;
+  /// The time of the last edit. Units: ms since 1970.
+  std::uint64_t updated = 0;
 };
 
 /// Receives each exported message. Returning an error stops the export.

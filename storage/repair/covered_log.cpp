@@ -1,5 +1,7 @@
 #include "storage/repair/covered_log.hpp"
 
+#include "storage/retention/orphan_scan.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -78,6 +80,13 @@ result<bool> covered_log::is_whole(position pos, const own_entry& x) {
   if (!row)
     return row.error();
   return is_entry(*row, x.name) && record::peek(*row).rep == x.rep;
+}
+
+result<bool> covered_log::is_released(position pos, byte_span rec) {
+  auto held = transaction::begin(db_, transaction::kind::read);
+  if (!held)
+    return held.error();
+  return orphan_scan{db_, record::peek(rec).rep}.is_released(pos, rec);
 }
 
 result<byte_vector> covered_log::read(entry_name name) {

@@ -33,6 +33,10 @@ public:
   /// True if the row at `pos` is an intact record of the entry `x`.
   result<bool> is_whole(position pos, const own_entry& x);
 
+  /// True if the entry `rec` of this store, which belongs at `pos`, is released
+  /// for erasure.
+  result<bool> is_released(position pos, byte_span rec);
+
   /// Returns the record of an entry. The result is empty if no state checkpoint
   /// covers the entry or its row is corrupt.
   result<byte_vector> read(entry_name name);

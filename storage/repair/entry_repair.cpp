@@ -45,7 +45,7 @@ result<void> entry_repair::on_tick() {
       return whole.error();
     if (!*whole)
       continue;
-    if (row.fetched) {
+    if (row.fetched && !row.released) {
       options_.counters->add(counter::messages_repaired);
       log().info("[message-repaired] replaced the corrupt log entry {} of "
                  "group {} with a copy from another member",
@@ -77,8 +77,10 @@ std::vector<position> entry_repair::still_damaged() {
 }
 
 /// Identifies the log entry that belongs at `pos`. Returns true if the row is
-/// intact now.
+/// intact now, or is no longer needed.
 result<bool> entry_repair::look_at(position pos, lost_row& row) {
+  if (row.released)
+    return true;
   if (row.due > ticks_ && !row.fetched)
     return false;
   if (!row.entry) {
@@ -150,6 +152,9 @@ void entry_repair::on_answer(const repair_record& x) {
   if (x.what == repair_record::kind::found) {
     byte_vector bytes{x.entry.begin(), x.entry.end()};
     record::stamp_rep(bytes, row.entry->rep);
+    // The log writer checks this again, and then skips the change.
+    auto released = log_.is_released(at->first, bytes);
+    row.released = released && *released;
     state_change change;
     change.what = state_change::kind::note;
     change.drops.push_back({table::log, {number(at->first)}});

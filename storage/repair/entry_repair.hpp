@@ -47,6 +47,8 @@ private:
     /// True if a copy of the entry has arrived and was passed to the log
     /// writer.
     bool fetched = false;
+    /// True if the row is released for erasure, so it needs no repair.
+    bool released = false;
     bool reported = false;
   };
 

@@ -22,11 +22,15 @@ enum class message_age { over, young, unknown };
 
 message_age age_of(stored_history& in, channel& of, message_seq seq,
                    const retention_policy& policy, std::uint64_t now) {
-  if (in.has_expired(of, seq))
+  // A tombstone stays as long as its message would have, so that clients can
+  // learn of the deletion.
+  if (in.has_expired(of, seq)
+      && in.revisions({.chan_no = of.row.chan_no, .first = seq, .last = seq})
+           .empty())
     return message_age::over;
   if (policy.age_s_max == 0)
     return message_age::young;
-  auto x = in.message_at(in.position_of(of, seq));
+  auto x = in.message_in(of, seq);
   if (!x.readable || x.time > now + ahead_ms_max)
     return message_age::unknown;
   auto end = x.time + std::uint64_t{policy.age_s_max} * 1'000;
@@ -101,6 +105,9 @@ void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
              in.entry_position(std::min(trimmed, in.reported()))};
   if (now == bounds_ && !awaits_compaction_)
     return;
+  // Each edit causes a trim, which need not cause a pass over all channels.
+  if (now.hidden_at == bounds_.hidden_at && !found_hidden_)
+    return;
   *this = {};
   bounds_ = now;
   next_ = 1;
@@ -112,6 +119,7 @@ void removal_walk::go_on(stored_history& in, retention_step& out) {
     out.reads += reads_per_scan;
     auto last = std::min(next_ + channels_per_scan, end) - 1;
     auto found = in.first_with_hidden(next_, last);
+    found_hidden_ = found_hidden_ || found != 0;
     if (found != next_)
       removed_to_ = 0;
     next_ = found != 0 ? found : last;
@@ -143,7 +151,7 @@ bool removal_walk::visit(stored_history& in, const channel& x,
       break;
     if (!streamed)
       continue;
-    auto message = in.message_at(pos);
+    auto message = in.message_in(x, res.to + 1);
     if (takes_streams(in, message, res.to + 1, 0, out))
       res.streamed.push_back(std::move(message.client_msg_no));
   }

@@ -1,12 +1,16 @@
 #include "storage/retention/erasure_horizon.hpp"
 
 #include "storage/schema/replica_rows.hpp"
+#include "storage/state/formats/deletion_mark.hpp"
 
 #include <algorithm>
 
 namespace jindou::storage {
 
 void erasure_horizon::observe(std::int64_t now_ms, const replicas& all) {
+  deletions_ = 0;
+  for (const auto& [group, x] : all)
+    deletions_ += x.deleted + std::min(x.deleted, x.trimmed);
   if (!advance(all))
     return;
   candidate_ms_ = now_ms;
@@ -45,8 +49,11 @@ bool erasure_horizon::has_reached(field progress, const replicas& all) const {
 result<erasure_horizon::replicas> read_progress(connection& db,
                                                 const store_health& health) {
   erasure_horizon::replicas res;
-  statement rows{db, "SELECT grp, applied, hidden_at, keep_from FROM replica "
-                     "JOIN cut USING(rep) WHERE state = 1"};
+  statement rows{db, "SELECT grp, applied, hidden_at, keep_from, "
+                     "coalesce((SELECT CAST(value AS INTEGER) FROM control "
+                     "WHERE rep = cut.rep AND name = ?), 0) "
+                     "FROM replica JOIN cut USING(rep) WHERE state = 1"};
+  rows.bind(deletion_mark_name);
   auto index_in = [&rows](int column) {
     return static_cast<raft::log_index>(rows.integer(column));
   };
@@ -56,7 +63,8 @@ result<erasure_horizon::replicas> read_progress(connection& db,
     saved.hidden_at = index_in(2);
     if (group < health.applied.size() && !health.damaged(group))
       res[group]
-        = {health.applied[group], index_in(1), saved.trim_goal(), index_in(3)};
+        = {health.applied[group], index_in(1),
+           std::max(saved.trim_goal(), index_in(4)), index_in(3), index_in(4)};
   });
   if (!done)
     return done.error();

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -21,6 +22,8 @@ struct replica_progress {
   /// duplicates. Trimming the log releases these entries.
   raft::log_index trim_goal = 0;
   raft::log_index trimmed = 0;
+  /// The deletion mark. It is at most `trim_goal`.
+  raft::log_index deleted = 0;
 };
 
 /// Finds the time before which all removals are listed in the table `erasure`.
@@ -31,12 +34,25 @@ class erasure_horizon {
 public:
   using replicas = std::map<group_id, replica_progress>;
 
-  /// Takes the progress of all healthy replicas, read at or after `now_ms`.
+  /// Takes the progress of all healthy replicas. When it was read, they had
+  /// applied all entries that were committed before `now_ms`.
   void observe(std::int64_t now_ms, const replicas& all);
 
   /// Units: ms since 1970. 0 if no such time is known yet.
   std::int64_t listed_to_ms() const {
     return listed_to_ms_;
+  }
+
+  /// True if edits, deletions or drops have released data since the last call
+  /// of `begin_sweep`, or between the last two calls. The current sweep erases
+  /// that data or delays its erasure, so it must be fast.
+  bool is_urgent() const {
+    return deletions_ != deletions_swept_;
+  }
+
+  /// Call it when a sweep of the eraser begins.
+  void begin_sweep() {
+    deletions_swept_ = std::exchange(deletions_sweeping_, deletions_);
   }
 
 private:
@@ -50,6 +66,11 @@ private:
   /// The time that becomes `listed_to_ms_` next. Its goals stay fixed, so that
   /// further traffic cannot postpone it.
   std::int64_t candidate_ms_ = 0;
+  /// A sum that grows with each deletion mark and with each trim toward one.
+  /// The other two are its values at the start of the last two sweeps.
+  std::uint64_t deletions_ = 0;
+  std::uint64_t deletions_sweeping_ = 0;
+  std::uint64_t deletions_swept_ = 0;
   bool saved_ = false;
   std::map<group_id, raft::log_index> goals_;
 };

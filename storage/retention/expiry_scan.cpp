@@ -19,6 +19,15 @@ std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
   return near || in.commands.empty() ? 1 : 16;
 }
 
+/// Returns the facts of the message that the log entry `index` has stored, if
+/// that message has a revision.
+message_facts revised_facts(stored_history& in, raft::log_index index) {
+  auto found = in.revisions(
+    {.by = revision_range::order::entry, .first = index, .last = index});
+  return found.empty() ? message_facts{}
+                       : in.revised_message(found[0].chan_no, found[0].seq);
+}
+
 } // namespace
 
 void expiry_scan::go_on(stored_history& in, std::uint64_t now,
@@ -54,6 +63,9 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
     auto i = scanned_++;
     auto x = block.hint(i) != 0 ? in.message_at(block.at(i)) : message_facts{};
     raft::log_index index = next_ * position_block::capacity + i + 1;
+    // A rebuilt block has no hint for an erased row.
+    if (!x.readable && (block.hint(i) != 0 || !has_hints))
+      x = revised_facts(in, index);
     const logged_row row{block.at(i),
                          has_hints ? block.hint(i) : std::uint16_t{0}};
     if (x.expires != 0
@@ -79,7 +91,7 @@ bool expiry_scan::expire(stored_history& in, const overdue& found,
   if (index > removable)
     return true;
   auto of = in.channel_at(x.chan_no).value_or(channel{});
-  auto seq = in.seq_of(of, row);
+  auto seq = x.seq != 0 ? x.seq : in.seq_of(of, row);
   if (seq <= of.row.hidden_to)
     return true;
   if (in.has_expired(of, seq))

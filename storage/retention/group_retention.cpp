@@ -6,13 +6,23 @@ namespace jindou::storage {
 
 namespace {
 
-/// True if nothing may be removed now. A member that is behind the trimmed part
-/// of the log needs a snapshot, and then all entries after that snapshot.
-bool waits_for_member(const stored_history& in, const retention_terms& by) {
-  return by.held_by_all == 0 || by.held_by_all < in.checkpoint().keep_from;
-}
+/// The log rows that one trim toward the deletion mark releases. Each trim is a
+/// Raft round trip, so smaller ones could not reach `retention.delete-rate`.
+constexpr std::size_t deleted_entries_per_trim = 512;
 
 } // namespace
+
+/// Returns the log index that all awaited members have applied. Nothing may be
+/// removed while a member is behind the trimmed part of the log, because it
+/// needs a snapshot, and then all entries after that snapshot.
+raft::log_index group_retention::check_members(stored_history& in,
+                                               const retention_terms& by) {
+  auto trimmed = in.checkpoint().keep_from;
+  deleting_ = in.deletion_mark() > trimmed;
+  auto res = std::max(by.held_by_all, deleting_ ? by.held_by_present : 0);
+  away_ = res == 0 || res < trimmed;
+  return res;
+}
 
 result<void> group_retention::look(stored_history& in,
                                    const retention_terms& by, bool policies) {
@@ -28,15 +38,16 @@ result<void> group_retention::look(stored_history& in,
   else
     expiry_ = {};
   trimmed_ = std::max(trimmed_, checkpoint.keep_from);
-  auto wanted = std::max(checkpoint.trim_goal(), expiry_.wanted());
-  away_ = waits_for_member(in, by);
+  auto wanted
+    = std::max({checkpoint.trim_goal(), in.deletion_mark(), expiry_.wanted()});
+  auto held_to = check_members(in, by);
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {
     // Keep the last entry that all members have, because a member that catches
     // up needs its term. If that entry must be removed too, a later `log_trim`
     // command can do so, because each such command adds a newer entry.
-    trim_to_ = std::min(by.held_by_all, checkpoint.applied) - 1;
+    trim_to_ = std::min(held_to, checkpoint.applied) - 1;
     trims_ = wanted > trimmed_;
     removal_.begin(in, trimmed_);
   }
@@ -53,12 +64,12 @@ result<retention_step> group_retention::step(stored_history& in,
   retention_step res;
   if (!in.open(group_))
     *this = group_retention{group_};
-  away_ = waits_for_member(in, by);
+  auto held_to = check_members(in, by);
   // A member that `look` has ignored may have returned since then.
   if (!away_)
-    trim_to_ = std::min(trim_to_, by.held_by_all - 1);
+    trim_to_ = std::min(trim_to_, held_to - 1);
   // The four retention tasks take turns, because each of them can take hours.
-  turn_ = (turn_ + 1) % 4;
+  turn_ = deletes() ? 1 : (turn_ + 1) % 4;
   if (turn_ == 0 && policies_.busy())
     policies_.go_on(in, by, res);
   else if (turn_ == 1 && trims_ && !away_)
@@ -77,10 +88,11 @@ result<retention_step> group_retention::step(stored_history& in,
 void group_retention::trim(stored_history& in, retention_step& out) {
   constexpr auto capacity = position_block::capacity;
   auto end = std::min(trim_to_, trimmed_ + trimmed_entries_max);
-  while (trimmed_ < end && !out.full()) {
+  auto most = deleting_ ? deleted_entries_per_trim : removed_rows_max;
+  while (trimmed_ < end && out.work() < most) {
     auto block = in.log_block(trimmed_ / capacity);
     for (auto i = static_cast<unsigned>(trimmed_ % capacity);
-         i < capacity && trimmed_ < end && !out.full(); ++i, ++trimmed_)
+         i < capacity && trimmed_ < end && out.work() < most; ++i, ++trimmed_)
       out.rows += i >= block.size() || block.hint(i) == 0 ? 1U : 0U;
     ++out.reads;
   }

@@ -24,6 +24,12 @@ public:
   /// True if `step` has work to do.
   bool busy() const;
 
+  /// True if the next step trims the log toward the deletion mark. Such a step
+  /// is larger, and goes before all other work.
+  bool deletes() const {
+    return deleting_ && trims_ && !away_;
+  }
+
   /// Returns the commands to propose next.
   /// Shape: the previous step has been applied, or `failed` has been called.
   result<retention_step> step(stored_history& in, const retention_terms& by);
@@ -37,6 +43,7 @@ public:
   }
 
 private:
+  raft::log_index check_members(stored_history& in, const retention_terms& by);
   void trim(stored_history& in, retention_step& out);
 
   group_id group_;
@@ -49,6 +56,8 @@ private:
   raft::log_index trim_to_ = 0;
   unsigned turn_ = 0;
   bool trims_ = false;
+  /// True if the log on disk is not trimmed up to the deletion mark.
+  bool deleting_ = false;
   bool away_ = false;
   bool held_ = false;
 };

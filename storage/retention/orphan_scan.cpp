@@ -1,5 +1,6 @@
 #include "storage/retention/orphan_scan.hpp"
 
+#include "messages/raft/feature_level.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -25,6 +26,17 @@ result<std::size_t> orphan_scan::step(std::size_t bytes,
     if (auto started = start(); !started && !is_damage(started.error()))
       return started.error();
   return scan(bytes, out);
+}
+
+result<bool> orphan_scan::is_released(position pos, byte_span rec) {
+  auto head = record::peek(rec);
+  auto started = start();
+  result<bool> res = false;
+  if (!started)
+    res = started.error();
+  else if (head.index <= trimmed_)
+    res = is_orphan(pos, head, rec);
+  return !res && is_damage(res.error()) ? result<bool>{false} : res;
 }
 
 result<std::size_t> orphan_scan::scan(std::size_t bytes,
@@ -58,14 +70,16 @@ result<std::size_t> orphan_scan::scan(std::size_t bytes,
 /// Leaves the scan finished if the replica is out of service or corrupt.
 result<void> orphan_scan::start() {
   next_ = 1;
-  statement row{db_, "SELECT grp, applied, keep_from, log_block FROM replica "
-                     "JOIN cut USING(rep) WHERE rep = ? AND state = 1"};
+  statement row{db_, "SELECT grp, applied, keep_from, log_block, "
+                     "feature_level FROM replica JOIN cut USING(rep) "
+                     "WHERE rep = ? AND state = 1"};
   auto there = row.bind(rep_).step();
   if (!there || !*there)
     return there ? result<void>{} : there.error();
   group_ = static_cast<group_id>(row.integer(0));
   applied_ = static_cast<raft::log_index>(row.integer(1));
   trimmed_ = static_cast<raft::log_index>(row.integer(2));
+  has_revisions_ = row.integer(4) > first_feature_level;
   if (auto open = position_block::decode(row.blob(3)))
     open_block_ = *std::move(open);
   if (auto done = read_journal(); !done)
@@ -106,6 +120,14 @@ result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
     return hint.error();
   if (*hint && **hint == 0)
     return true;
+  if (has_revisions_) {
+    auto revised
+      = tables_.revisions().list(rep_, {.by = revision_range::order::entry,
+                                        .first = head.index,
+                                        .last = head.index});
+    if (!revised || !revised->empty())
+      return revised ? result<bool>{true} : revised.error();
+  }
   auto x = command::decode_append(rec);
   if (!x || std::ranges::binary_search(uncompacted_, pos))
     return false;

@@ -29,6 +29,11 @@ public:
   /// Shape: the caller holds a read transaction.
   result<std::size_t> step(std::size_t bytes, std::vector<position>& out);
 
+  /// True if the entry `rec`, which belongs at `pos`, is listed for erasure or
+  /// is erased already. It is false if corruption leaves any doubt.
+  /// Shape: `rec` is a valid record of this replica. The object is unused.
+  result<bool> is_released(position pos, byte_span rec);
+
 private:
   result<void> start();
   result<std::size_t> scan(std::size_t bytes, std::vector<position>& out);
@@ -41,9 +46,10 @@ private:
   state_tables tables_;
   rep_t rep_;
   group_id group_ = 0;
-  /// These four values are from the state checkpoint at the start of the scan.
+  /// These values are from the state checkpoint at the start of the scan.
   raft::log_index applied_ = 0;
   raft::log_index trimmed_ = 0;
+  bool has_revisions_ = false;
   position_block open_block_;
   /// The positions in the journal, ascending. The channels' position blocks on
   /// disk do not list them yet.

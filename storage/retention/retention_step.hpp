@@ -20,6 +20,9 @@ struct retention_terms {
   retention_policy by_default = {};
   /// True if messages are removed when their own `expire` time has passed.
   bool expire = false;
+  /// Like `held_by_all`, but with a shorter wait for an absent member. It
+  /// applies while the log is not trimmed up to the deletion mark.
+  raft::log_index held_by_present = 0;
 };
 
 /// The commands collected for one retention proposal, and the number of rows

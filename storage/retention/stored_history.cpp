@@ -1,13 +1,16 @@
 #include "storage/retention/stored_history.hpp"
 
+#include "messages/raft/feature_level.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/overlays/message_overlay.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 namespace jindou::storage {
@@ -91,6 +94,11 @@ std::string stored_history::policy_of(const channel_key& key) {
 raft::log_index stored_history::reported() {
   auto least = number_from(reported_.bind(checkpoint_.rep));
   return least > 0 ? static_cast<raft::log_index>(least) : index_max;
+}
+
+raft::log_index stored_history::deletion_mark() {
+  auto text = or_absent(tables_.control(checkpoint_.rep, deletion_mark_name));
+  return text ? std::strtoull(text->c_str(), nullptr, 10) : 0;
 }
 
 std::optional<channel> stored_history::channel_at(chan_t chan_no) {
@@ -208,7 +216,33 @@ std::vector<journal_entry> stored_history::uncompacted() {
 }
 
 message_facts stored_history::message_at(position pos) {
-  auto rec = or_absent(tables_.record_at(pos));
+  return facts_in(or_absent(tables_.record_at(pos)));
+}
+
+/// The row is read first, because it is erased only after the revision is
+/// durable.
+message_facts stored_history::message_in(const channel& in, message_seq seq) {
+  auto res = message_at(position_of(in, seq));
+  return res.readable ? res : revised_message(in.row.chan_no, seq);
+}
+
+std::vector<revision_key> stored_history::revisions(const revision_range& x) {
+  if (checkpoint_.feature_level <= first_feature_level)
+    return {};
+  return or_absent(tables_.revisions().list(checkpoint_.rep, x));
+}
+
+message_facts stored_history::revised_message(chan_t chan_no, message_seq seq) {
+  if (checkpoint_.feature_level <= first_feature_level)
+    return {};
+  auto row = or_absent(tables_.revisions().find(checkpoint_.rep, chan_no, seq));
+  auto res = row ? facts_in(row->record) : message_facts{};
+  res.chan_no = chan_no;
+  res.seq = seq;
+  return res;
+}
+
+message_facts stored_history::facts_in(byte_span rec) {
   auto head = record::read(rec);
   auto x = command::decode_append(rec);
   message_facts res;

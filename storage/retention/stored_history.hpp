@@ -29,6 +29,8 @@ struct message_facts {
   message_id id = 0;
   chan_t chan_no = 0;
   std::string client_msg_no;
+  /// The sequence number. It is 0 unless the facts are from a revision.
+  message_seq seq = 0;
 };
 
 /// Gives retention read access to the saved state of one replica on disk. This
@@ -66,6 +68,9 @@ public:
   /// Returns the log index up to which all webhooks have processed the log.
   /// Returns `index_max` if there are no webhooks.
   raft::log_index reported();
+
+  /// Returns the group's deletion mark, or 0 if it has none.
+  raft::log_index deletion_mark();
 
   /// Returns a channel as it is stored on disk. Its last sequence number dates
   /// from the last journal compaction, so the newest messages may be missing.
@@ -116,7 +121,19 @@ public:
   /// channel.
   std::vector<journal_entry> uncompacted();
 
+  /// Shape: the row of an edited or deleted message can be erased. Use
+  /// `message_in` or `revised_message` for a message that may have a revision.
   message_facts message_at(position pos);
+
+  /// Returns the facts of a message from its log row or from its revision.
+  /// Shape: `1 <= seq <= last_seq`.
+  message_facts message_in(const channel& in, message_seq seq);
+
+  /// Lists edited and deleted messages.
+  std::vector<revision_key> revisions(const revision_range& x);
+
+  /// Returns the facts of a message from its revision.
+  message_facts revised_message(chan_t chan_no, message_seq seq);
 
   connection& db() {
     return db_;
@@ -126,6 +143,7 @@ private:
   template <class T>
   T or_absent(result<T> x);
   std::int64_t number_from(statement& query);
+  message_facts facts_in(byte_span rec);
   position_block search_log_block(std::uint64_t no, position after);
 
   connection db_;

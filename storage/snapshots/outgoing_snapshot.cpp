@@ -57,9 +57,13 @@ result<void> outgoing_snapshot::copy_state() {
   if (!unnoted_to)
     return unnoted_to.error();
   identity_.unnoted_to = index_at(*unnoted_to);
+  auto format = db_->number("PRAGMA user_version");
+  if (!format)
+    return format.error();
   for (const auto& x : replica_tables())
-    if (auto done = copy_table(x); !done)
-      return done;
+    if (schema::shape_of(x.name).since <= *format)
+      if (auto done = copy_table(x); !done)
+        return done;
   positions_.shrink();
   item_ = byte_vector{};
   return lookups_;

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "storage/schema/columns.hpp"
+#include "storage/state/formats/deletion_mark.hpp"
 
 namespace jindou::storage {
 
@@ -86,6 +87,8 @@ state_change replica_store::seal() {
   messages_.seal(res);
   revisions_.seal(res);
   control_.seal([&](const auto& name, const auto& x) {
+    // The rows that such an entry has dropped must leave both files.
+    res.erases = res.erases || name == deletion_mark_name;
     if (x)
       res.puts.push_back(
         {table::control, {number(rep()), name, column_value(as_bytes(*x))}});

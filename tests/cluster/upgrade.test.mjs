@@ -49,14 +49,14 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
       assert.deepEqual(formats(rig), [6, 6, 6]);
       await ask(rig.nodes[1], 'upgrade finalize');
       await membersAgree(rig);
-      await retry(() => assert.deepEqual(formats(rig), [7, 7, 7]));
+      await retry(() => assert.deepEqual(formats(rig), [8, 8, 8]));
     },
     async 'rolling back too late'(rig) {
       const [node] = rig.nodes;
       await mayStop(node, node);
       await node.stop();
       node.program = older;
-      await assert.rejects(rig.start(node), /schema 7/);
+      await assert.rejects(rig.start(node), /schema 8/);
       assert.notEqual(node.exit.code, 0);
       Object.assign(node, { program: newer, exit: undefined });
       await rig.start(node);
@@ -76,7 +76,7 @@ test('scenario 11: a disk is lost in the middle of an upgrade', () =>
       one.program = newer;
       await replace(rig, one);
       assert.deepEqual(groupsWith(one, 'snapshot-installed'), [1, 2]);
-      assert.deepEqual(formats(rig), [7, 7, 7]);
+      assert.deepEqual(formats(rig), [8, 8, 8]);
     },
     'rolling restart': roll(newer, 2),
   }));

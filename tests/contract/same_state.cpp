@@ -125,6 +125,34 @@ void expect_same_messages(const both& twin) {
     ASSERT_EQ(*there.expired_node(of.first, of.second), bytes);
 }
 
+void expect_same_revision_lists(const both& twin, revision_range x) {
+  for (auto limit : {revision_range::end, std::uint64_t{2}, std::uint64_t{1}}) {
+    x.limit = limit;
+    x.descending = limit == 2;
+    x.only_deleted = limit == 1;
+    auto there = twin.tables.revisions().list(x);
+    ASSERT_TRUE(there) << there.error().context;
+    ASSERT_EQ(*there, *twin.memory.revisions().list(x));
+  }
+}
+
+void expect_same_revisions(const both& twin) {
+  using order = revision_range::order;
+  auto& there = twin.tables.revisions();
+  auto& here = twin.memory.revisions();
+  for (const auto& [at, row] : here.rows) {
+    ASSERT_EQ(*there.find(at.first, at.second), row);
+    for (const auto* id : {"r0", "r1", "r2", "r3"})
+      ASSERT_EQ(*there.request(at.first, at.second, id),
+                *here.request(at.first, at.second, id));
+  }
+  for (auto by : {order::change, order::entry})
+    expect_same_revision_lists(twin, {.by = by, .first = 1'000});
+  for (chan_t i = 1; i < twin.memory.mark().next_chan; ++i)
+    for (auto by : {order::seq, order::change_in_channel})
+      expect_same_revision_lists(twin, {.by = by, .chan_no = i});
+}
+
 void expect_same_ring(const both& twin) {
   auto& there = twin.tables.ring();
   auto& here = twin.memory.ring();
@@ -157,6 +185,7 @@ void expect_same_state(replica_store& tables, memory_tables& memory) {
   ASSERT_NO_FATAL_FAILURE(expect_same_mark(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_ring(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_messages(twin));
+  ASSERT_NO_FATAL_FAILURE(expect_same_revisions(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_places(twin, 0));
   for (chan_t i = 1; i < memory.mark().next_chan; ++i)
     ASSERT_NO_FATAL_FAILURE(expect_same_channel(twin, i));

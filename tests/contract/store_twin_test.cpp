@@ -1,4 +1,5 @@
 #include "tests/contract/same_state.hpp"
+#include "tests/support/random_revisions.hpp"
 
 namespace jindou::test {
 
@@ -23,6 +24,14 @@ void retain(twin_driver& twin, random_commands& next) {
                                    record::peek(rec).index,
                                    command::decode_append(rec)->message_id,
                                    {}});
+}
+
+/// All commands of one flush are made from the same state, so some conflict.
+void revise(twin_driver& twin, random_commands& next) {
+  std::vector<byte_vector> all(3);
+  for (auto& x : all)
+    x = twin.make(random_revision(*twin.memory, next));
+  twin.run(std::move(all));
 }
 
 /// A few commands in one flush, with entries of the consensus between them.
@@ -59,6 +68,9 @@ void run_random(std::uint64_t seed, duplicate_window limits,
   random_commands next{seed};
   for (int i = 0; i < 300; ++i) {
     ASSERT_NO_FATAL_FAILURE(twin.run(some(twin, next)));
+    if (i == 20)
+      twin.run(std::vector<byte_vector>{twin.make.newest_level()});
+    ASSERT_NO_FATAL_FAILURE(revise(twin, next));
     ASSERT_NO_FATAL_FAILURE(retain(twin, next));
     ASSERT_NO_FATAL_FAILURE(upkeep(twin, next.below(20)));
     if (i % 15 == 0) {
@@ -68,6 +80,7 @@ void run_random(std::uint64_t seed, duplicate_window limits,
   twin.open();
   expect_same_state(twin);
   EXPECT_FALSE(twin.memory->messages().nodes.empty());
+  EXPECT_FALSE(twin.memory->revisions().requests.empty());
 }
 
 } // namespace

@@ -1,3 +1,4 @@
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/apply.hpp"
 #include "tests/fuzz/log_records.hpp"
 #include "tests/support/memory_tables.hpp"
@@ -46,8 +47,16 @@ void check_messages(storage::memory_tables& state) {
   }
 }
 
-void run(byte_span input) {
-  storage::memory_tables state{{}, {16, 1'000}};
+void check_revisions(storage::memory_tables& state) {
+  for (const auto& [at, row] : state.revisions().rows)
+    require(row.seq <= state.places(at.first).size()
+            && storage::message_of(row));
+}
+
+void run_at(feature_level level, byte_span input) {
+  storage::cut_row first;
+  first.feature_level = level;
+  storage::memory_tables state{first, {16, 1'000}};
   std::vector<slot_id> changed;
   record::head h;
   h.index = 1;
@@ -63,6 +72,12 @@ void run(byte_span input) {
     require(state.mark().applied == h.index);
   }
   check_messages(state);
+  check_revisions(state);
+}
+
+void run(byte_span input) {
+  run_at(first_feature_level, input);
+  run_at(newest_feature_level, input);
 }
 
 byte_vector packed(const std::vector<command::any>& all) {

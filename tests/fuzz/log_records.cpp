@@ -18,6 +18,8 @@ std::vector<command::any> some_commands() {
   auto numbered = message;
   numbered.chan_no = 1;
   numbered.channel_id = {};
+  byte_vector edited;
+  c::encode(numbered, edited);
   return {
     message,
     numbered,
@@ -54,6 +56,11 @@ std::vector<command::any> some_commands() {
                  "2",
                  1,
                  0},
+    c::message_edit{group, 1, 2, 5, 0, "r", 6, edited},
+    c::messages_delete{group, {{1, 77, 2, 5, "u1", "n1"}}},
+    c::user_drop{"u1"},
+    c::sender_drop{group, "u1"},
+    c::control_drop{"name"},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

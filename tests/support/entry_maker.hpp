@@ -2,6 +2,7 @@
 
 #include "messages/log/command.hpp"
 #include "messages/log/record.hpp"
+#include "messages/raft/feature_level.hpp"
 
 #include <cstdlib>
 
@@ -35,6 +36,12 @@ public:
     head_.kind = kind;
     head_.op = 0;
     return stamped(std::move(res));
+  }
+
+  /// Makes the entry that raises the group to the newest feature level.
+  byte_vector newest_level() {
+    auto rec = level_record(newest_feature_level);
+    return other(record::kind::feature_level, record::body_of(rec));
   }
 
   /// What the next head says; without a `time` it is the log_time.

@@ -1,6 +1,7 @@
 #include "apps/node/retention/erasure_runner.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "messages/raft/raft_host.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -15,6 +16,10 @@ namespace {
 /// The number of bytes that one erasure step rewrites. These four pages add
 /// about 0.2 ms to a disk flush that SENDs also wait for.
 constexpr std::size_t erasure_step_bytes = 32 << 10;
+
+/// The same for a sweep at `retention.delete-rate`. Each step waits for a disk
+/// flush, so smaller steps could not reach that rate.
+constexpr std::size_t urgent_step_bytes = 128 << 10;
 
 /// Converts the speed limit `retention.rate` from rows per second to bytes per
 /// second. Rewriting this many bytes counts as one row.
@@ -48,8 +53,31 @@ erasure_runner::clock::time_point erasure_runner::turn() {
   return std::min(due_, observe_at_);
 }
 
-void erasure_runner::observe() {
+/// Returns a time before which this node has applied all committed entries. A
+/// member that was away has not, although it has nothing to erase yet. So a
+/// member waits for a read barrier, whose result a later call returns.
+std::int64_t erasure_runner::caught_up_to_ms() {
   auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
+  const auto& slots = *options_.slots;
+  if (!slots.barrier)
+    return now;
+  if (clock::now() >= barrier_at_ && slots.cache_validity->serves()) {
+    barrier_at_ = clock::now() + pause_;
+    auto all = std::make_shared<barrier>();
+    for (group_id id = 0; id < slots.groups.size(); ++id)
+      all->groups.push_back(id);
+    all->answer = make_reply<void>(
+      [now, passed = barrier_passed_ms_](const result<void>& done) {
+        if (done)
+          *passed = now;
+      });
+    slots.barrier(std::move(all));
+  }
+  return *barrier_passed_ms_;
+}
+
+void erasure_runner::observe() {
+  auto now = caught_up_to_ms();
   auto all = storage::read_progress(db_, *options_.health);
   if (all)
     horizon_.observe(now, *all);
@@ -68,6 +96,7 @@ erasure_runner::clock::duration erasure_runner::step() {
   auto work = std::make_shared<storage::cut_work>();
   if (!sweeps_to_ms_) {
     sweeps_to_ms_ = horizon_.listed_to_ms();
+    horizon_.begin_sweep();
     eraser_.begin();
   } else if (!eraser_.busy()) {
     // The log writer publishes the time after a WAL checkpoint.
@@ -77,7 +106,9 @@ erasure_runner::clock::duration erasure_runner::step() {
     send(std::move(work));
     return pause_;
   }
-  auto next = eraser_.step(erasure_step_bytes);
+  const auto& chosen = options_.config->retention;
+  auto urgent = horizon_.is_urgent() && chosen.delete_rate > chosen.rate;
+  auto next = eraser_.step(urgent ? urgent_step_bytes : erasure_step_bytes);
   if (!next) {
     if (!passes(next.error().what))
       options_.fatal(next.error());
@@ -88,9 +119,9 @@ erasure_runner::clock::duration erasure_runner::step() {
   if (!work->drops.empty() || !work->puts.empty())
     send(std::move(work));
   options_.counters->add(counter::rows_erased, next->rows);
-  return std::chrono::microseconds{next->bytes * 1'000'000
-                                   / erasure_bytes_per_row
-                                   / options_.config->retention.rate};
+  return std::chrono::microseconds{
+    next->bytes * 1'000'000 / erasure_bytes_per_row
+    / (urgent ? chosen.delete_rate : chosen.rate)};
 }
 
 } // namespace jindou::app

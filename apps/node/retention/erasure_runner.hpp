@@ -5,6 +5,7 @@
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/erasure_horizon.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -14,8 +15,8 @@ namespace jindou::app {
 
 /// Erases the data of removed messages from this node's store. It sends the
 /// steps of a `storage::eraser` to the log writer, one at a time, at the speed
-/// that `retention.rate` allows. Erasure is not replicated: every node runs its
-/// own.
+/// that `retention.rate` or `retention.delete-rate` allows. Erasure is not
+/// replicated: every node runs its own.
 class erasure_runner {
 public:
   using clock = std::chrono::steady_clock;
@@ -31,6 +32,7 @@ public:
 private:
   clock::duration step();
   void observe();
+  std::int64_t caught_up_to_ms();
   void send(std::shared_ptr<storage::cut_work> work);
 
   const retention_options& options_;
@@ -40,6 +42,11 @@ private:
   clock::duration pause_;
   clock::time_point due_ = clock::now() + pause_;
   clock::time_point observe_at_ = clock::now();
+  clock::time_point barrier_at_ = clock::now();
+  /// The start of the last read barrier that has succeeded. The Raft host sets
+  /// it. Units: ms since 1970.
+  std::shared_ptr<std::atomic<std::int64_t>> barrier_passed_ms_
+    = std::make_shared<std::atomic<std::int64_t>>(0);
   /// The time before which the current sweep erases all removals, or 0 if there
   /// is no such time. Empty between sweeps. Units: ms since 1970.
   std::optional<std::int64_t> sweeps_to_ms_;

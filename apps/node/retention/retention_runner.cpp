@@ -22,6 +22,10 @@ namespace {
 /// The longest interval between two checks for purged and expired messages.
 constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
 
+/// How long the erasure of edited, deleted and dropped data waits for an absent
+/// member. A restart takes less time, so it causes no snapshots.
+constexpr std::chrono::nanoseconds deletion_wait_max = std::chrono::minutes{2};
+
 class retention_runner {
 public:
   retention_runner(caf::actor_system& system, storage::connection db,
@@ -30,7 +34,7 @@ public:
         store_(std::move(db)),
         proposer_(system, options_.slots) {
     groups_.reserve(options_.slots->groups.size());
-    for (group_id id = 1; id < options_.slots->groups.size(); ++id)
+    for (group_id id = 0; id < options_.slots->groups.size(); ++id)
       groups_.push_back({id, storage::group_retention{id}});
   }
 
@@ -68,13 +72,24 @@ private:
       next_look_ = now + look_interval();
       look(now);
     }
+    auto after_step = [&](group& x, std::uint32_t rate) {
+      return now + std::chrono::microseconds{step(x) * 1'000'000 / rate};
+    };
+    if (auto* x = next_with(&storage::group_retention::deletes))
+      return after_step(*x, std::max(chosen.rate, chosen.delete_rate));
+    if (auto* x = next_with(&storage::group_retention::busy))
+      return after_step(*x, chosen.rate);
+    return next_look_;
+  }
+
+  /// Returns the next group that this node leads and that has such work.
+  group* next_with(bool (storage::group_retention::*has_work)() const) {
     for (std::size_t n = 0; n < groups_.size(); ++n) {
       auto& x = groups_[next_group_++ % groups_.size()];
-      if (x.work.busy() && options_.slots->cache_validity->leads(x.id))
-        return now
-               + std::chrono::microseconds{step(x) * 1'000'000 / chosen.rate};
+      if ((x.work.*has_work)() && options_.slots->cache_validity->leads(x.id))
+        return &x;
     }
-    return next_look_;
+    return nullptr;
   }
 
   void look(clock::time_point now) {
@@ -127,12 +142,14 @@ private:
   storage::retention_terms terms_of(group_id id) const {
     const auto& chosen = options_.config->retention;
     auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
-    return {static_cast<std::uint64_t>(now),
-            options_.cluster
-              ? held_by_all(*options_.cluster->snapshot(), id,
-                            chosen.member_wait, clock::now() - started_)
-              : storage::index_max,
-            policy_of(*options_.config), chosen.expire_on};
+    auto held_after = [&](std::chrono::nanoseconds wait) {
+      return options_.cluster ? held_by_all(*options_.cluster->snapshot(), id,
+                                            wait, clock::now() - started_)
+                              : storage::index_max;
+    };
+    return {static_cast<std::uint64_t>(now), held_after(chosen.member_wait),
+            policy_of(*options_.config), chosen.expire_on,
+            held_after(std::min(chosen.member_wait, deletion_wait_max))};
   }
 
   retention_options options_;

@@ -43,7 +43,8 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
 
 /// Starts the retention thread, which runs until it is asked to stop. The
 /// thread runs `storage::group_retention` for the groups that this node leads,
-/// and erases removed data. The option `retention.rate` limits its speed.
+/// and erases removed data. The options `retention.rate` and
+/// `retention.delete-rate` limit its speed.
 storage::result<std::jthread> start_retention(caf::actor_system& system,
                                               retention_options options);
 

@@ -263,8 +263,11 @@ void applier_reads::on_searched(const search_own& x) {
   if (!to || *to == nullptr)
     return x.request->answer->answer(to ? errc::corrupt
                                         : replicas_.failed(*index, to.error()));
-  auto last = x.found != 0 ? last_sent{x.found, true}
-                           : last_sent{x.first - 1, x.first == 1};
+  auto seq = last_own_message(of, **to, x);
+  if (!seq)
+    return x.request->answer->answer(replicas_.failed(*index, seq.error()));
+  auto last
+    = *seq != 0 ? last_sent{*seq, true} : last_sent{x.first - 1, x.first == 1};
   of.channels().found_last(**to, range.own_of, last);
   checkpoints_.schedule_compaction(*index);
   checkpoints_.plan_tick();

@@ -116,6 +116,25 @@ result<void> add_revisions(state& in, const channel& of, read_rows& to) {
   return {};
 }
 
+result<message_seq> last_own_message(state& in, const channel& of,
+                                     const search_own& x) {
+  auto all = in.revisions().list({.chan_no = of.row.chan_no,
+                                  .first = std::max(x.first, x.found + 1),
+                                  .last = x.first + x.positions.size() - 1,
+                                  .descending = true});
+  if (!all)
+    return all.error();
+  for (const auto& key : *all) {
+    auto row = in.revisions().find(key.chan_no, key.seq);
+    if (!row)
+      return row.error();
+    auto found = *row ? message_of(**std::move(row)) : std::nullopt;
+    if (found && found->body.from_uid == x.request->range.own_of)
+      return key.seq;
+  }
+  return x.found;
+}
+
 result<revision_page> view_of(const fetch_revisions& what, state& of) {
   revision_page res;
   res.latest = res.passed = last_change_of(of.mark().applied);

@@ -21,6 +21,11 @@ result<void> add_tombstones(state& in, const channel& of,
 /// `to.revised`, and sets their positions to 0.
 result<void> add_revisions(state& in, const channel& of, read_rows& to);
 
+/// Returns the result of a search for a user's last message, including the
+/// edited messages whose log rows are erased.
+result<message_seq> last_own_message(state& in, const channel& of,
+                                     const search_own& x);
+
 result<revision_page> view_of(const fetch_revisions& what, state& of);
 
 } // namespace jindou::storage

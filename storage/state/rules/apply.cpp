@@ -6,8 +6,10 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -156,9 +158,14 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
   if (!revised)
     return revised.error();
   // Whether its row is still there differs from node to node.
-  if (seq <= to.row.hidden_to || *expired || *revised) {
+  if (*revised) {
+    mark_deletion(state_, head_.index);
+    repeats(to, seq, (*revised)->id);
+    return true;
+  }
+  if (seq <= to.row.hidden_to || *expired) {
     request_trim(state_.mark(), head_.index);
-    repeats(to, seq, *revised ? (*revised)->id : x.message_id);
+    repeats(to, seq, x.message_id);
     return true;
   }
   return is_same_row(to, x, seq);
@@ -277,15 +284,30 @@ void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
 }
 
 /// A rejected entry can be a late copy of a removed message, or a late event of
-/// its stream. It can also be a late copy of an edit or a deletion. A group
-/// without removals keeps it until its first one.
-void release_rejected(cut_row& mark, const record::head& head) {
+/// its stream. A group without removals keeps it until its first one.
+result<void> release_rejected(state& s, const record::head& head) {
   auto op = static_cast<command::op>(head.op);
-  if (head.kind == record::kind::command
-      && (op == command::op::append_message || op == command::op::event_put
-          || op > command::last_op_of_first_level)
-      && (mark.hidden_at != 0 || mark.keep_from != 0))
-    request_trim(mark, head.index);
+  if (op != command::op::append_message && op != command::op::event_put)
+    return {};
+  auto deleted = s.control(deletion_mark_name);
+  if (!deleted)
+    return deleted.error();
+  if (*deleted || s.mark().hidden_at != 0 || s.mark().keep_from != 0)
+    request_trim(s.mark(), head.index);
+  return {};
+}
+
+/// Asks for a trim of the log if an applied entry must not stay in it. Whatever
+/// its result is, an edit holds a payload that can be replaced, and a deletion
+/// or a drop names the data that it removes.
+result<void> release_entry(state& s, const record::head& head, errc outcome) {
+  if (head.kind != record::kind::command
+      || s.mark().feature_level <= first_feature_level)
+    return {};
+  auto op = static_cast<command::op>(head.op);
+  if (op >= command::op::message_edit && op <= command::op::control_drop)
+    mark_deletion(s, head.index);
+  return outcome == errc::none ? result<void>{} : release_rejected(s, head);
 }
 
 } // namespace
@@ -316,8 +338,8 @@ result<applied> apply(state& s, byte_span record, position pos,
     apply_other(s.mark(), head, record);
     res.time = head.time;
   }
-  if (res.error != errc::none)
-    release_rejected(s.mark(), head);
+  if (auto done = release_entry(s, head, res.error); !done)
+    return done.error();
   s.note_entry(head.index, pos, log_hint(stored));
   note(s.mark(), head, res);
   return res;

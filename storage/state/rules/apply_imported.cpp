@@ -1,5 +1,6 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
 
 // Applies imported messages, which got their sequence numbers and ids from
@@ -51,7 +52,9 @@ result<void> applying::move_in_again(channel& to,
   auto revised = state_.revisions().find(to.row.chan_no, x.imported_seq);
   if (!revised)
     return revised.error();
-  if (*gone || *revised || x.imported_seq <= to.row.hidden_to)
+  if (*revised)
+    mark_deletion(state_, head_.index);
+  else if (*gone || x.imported_seq <= to.row.hidden_to)
     request_trim(state_.mark(), head_.index);
   repeats(to, x.imported_seq, x.message_id);
   return {};

@@ -1,8 +1,12 @@
 #include "storage/state/rules/apply_revisions.hpp"
 
+#include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/applying.hpp"
+
+#include <string>
+#include <utility>
 
 // Applies edits and deletions. No decision here reads the log row of a message,
 // because each node erases that row at its own time.
@@ -42,6 +46,10 @@ byte_vector tombstone_record(const channel_row& of,
 }
 
 } // namespace
+
+void mark_deletion(state& in, raft::log_index index) {
+  in.put_control(std::string{deletion_mark_name}, std::to_string(index));
+}
 
 result<void> release_revised_rows(state& in, raft::log_index to) {
   auto passed = in.revisions().list({.by = revision_range::order::entry,
@@ -84,8 +92,6 @@ result<void> applying::revise(channel& of, revision_row x, std::uint64_t time) {
 }
 
 result<void> applying::on(const command::message_edit& x) {
-  // Whatever the result is, this entry holds a payload that can be replaced.
-  request_trim(state_.mark(), head_.index);
   auto body = command::decode_append(x.message);
   if (!body || x.message[0] != std::byte{record::format} || !is_editable(*body)
       || x.entry >= head_.index)
@@ -142,9 +148,6 @@ result<void> applying::edit(channel& in, const command::message_edit& x) {
 }
 
 result<void> applying::on(const command::messages_delete& x) {
-  // Retries and stream events of these messages lie before this entry, and the
-  // entry itself names their senders.
-  request_trim(state_.mark(), head_.index);
   auto found = state_.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();

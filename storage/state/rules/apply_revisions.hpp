@@ -4,6 +4,11 @@
 
 namespace jindou::storage {
 
+/// Moves the deletion mark to the entry `index`, which is being applied. Unlike
+/// after `request_trim`, the leader then waits only briefly for absent members,
+/// and all nodes erase at `retention.delete-rate`.
+void mark_deletion(state& in, raft::log_index index);
+
 /// Releases the log rows of edited and deleted messages for erasure, as far as
 /// a trim of the log up to the index `to` passes them.
 /// Shape: call it before `keep_from` moves.

@@ -74,7 +74,7 @@ public:
     return uuid_;
   }
 
-  /// True if the store may have format 7, which release 0.2.0 cannot open.
+  /// True if the store may have format 8, which release 0.2.0 cannot open.
   bool migrated() const {
     return migrated_;
   }

@@ -98,6 +98,15 @@ std::vector<golden> goldens() {
     {message_expire{3, 9, 5, 7, "n"}, "01030000000900000000000000"
                                       "0500000000000000070000000000000001006e"},
     {log_trim{9}, "010900000000000000"},
+    {message_edit{g1, 9, 5, 4, 3, "r", 2, {std::byte{6}}},
+     "010202006731090000000000000005000000000000000400000000000000"
+     "030000000000000001007202000000000000000100000006"},
+    {messages_delete{g1, {{9, 7, 5, 4, "u", "n"}}},
+     "010202006731010009000000000000000700000000000000"
+     "0500000000000000040000000000000001007501006e"},
+    {user_drop{"u1"}, "0102007531"},
+    {sender_drop{g1, "u1"}, "01020200673102007531"},
+    {control_drop{"n"}, "0101006e"},
   };
 }
 
@@ -153,7 +162,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 19U);
+  EXPECT_EQ(command::op_count, 24U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
@@ -261,6 +270,19 @@ TEST(command_test, leaves_the_block_unchanged_when_a_command_is_too_large) {
       command::members_add{{2, "g"}, command::list::deny, false, uids}, out),
     errc::too_large);
   EXPECT_EQ(out, before);
+}
+
+TEST(command_test, rejects_a_deletion_of_more_than_32_messages) {
+  command::messages_delete x{{2, "g"}, {}};
+  x.messages.resize(32);
+  auto rec = encoded(x);
+  EXPECT_TRUE(command::decode(rec));
+  x.messages.emplace_back();
+  byte_vector out;
+  EXPECT_EQ(command::encode(x, out), errc::too_large);
+  rec[record::head_bytes + 5] = std::byte{33};
+  rec.resize(rec.size() + 36);
+  EXPECT_FALSE(command::decode(rec));
 }
 
 TEST(command_test, puts_many_commands_into_one_block) {

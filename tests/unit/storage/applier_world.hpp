@@ -78,9 +78,15 @@ protected:
 
   /// What one origin proposed, as an order of its own.
   apply_order_ptr order(const std::vector<command::any>& commands) {
+    std::vector<byte_vector> records;
+    for (auto& x : commands)
+      records.push_back(driver.maker(group)(x));
+    return order_of(std::move(records));
+  }
+
+  apply_order_ptr order_of(std::vector<byte_vector> records) {
     log_job job{group, ++job_, {}, {}, {}};
-    for (auto& x : commands) {
-      auto rec = driver.maker(group)(x);
+    for (auto& rec : records) {
       auto h = record::peek(rec);
       job.append.push_back(
         {h.index, h.term, h.kind, shared_bytes{std::move(rec)}});
@@ -96,7 +102,7 @@ protected:
     auto pos = done->results.at(0).placed.at(0).first;
     for (auto& x : res->items)
       x.pos = pos++;
-    auto n = static_cast<std::uint32_t>(commands.size());
+    auto n = static_cast<std::uint32_t>(records.size());
     res->origins.push_back({proposer, ++request_, 0, n});
     return res;
   }

@@ -107,6 +107,18 @@ TEST_F(entry_repair_test, does_not_report_a_row_erased_after_its_repair) {
   EXPECT_TRUE(node(1).drv.report.damaged.empty());
 }
 
+TEST_F(entry_repair_test, does_not_bring_back_a_deleted_message) {
+  auto& x = node(1);
+  x.run(x.make.newest_level());
+  x.run(x.make(command::messages_delete{{0, "x"}, {{9, 10, 10, 0, "", ""}}}));
+  x.run(x.make(command::log_trim{20}));
+  x.state_checkpoint();
+  lose(10);
+  tick(2);
+  EXPECT_FALSE(whole(10));
+  EXPECT_EQ(x.damaged->size(), 0U);
+}
+
 TEST_F(entry_repair_test, asks_the_next_member_if_one_lacks_it_or_is_silent) {
   lose(10);
   node(2).damage(11);

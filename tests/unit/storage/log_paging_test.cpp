@@ -1,4 +1,5 @@
 #include "messages/log/log_page.hpp"
+#include "messages/log/revision.hpp"
 #include "storage/log/reader_actor.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
@@ -25,6 +26,15 @@ protected:
     for (auto& x : page.messages)
       res += x.channel.id + std::to_string(x.stored.seq) + ' ';
     return res;
+  }
+
+  /// Stores three messages at feature level 2, and returns them.
+  std::vector<logged_message> store_three() {
+    send(order_of({driver.maker(group).newest_level()}));
+    run({message("g", "1"), message("g", "2"), message("g", "3")});
+    next(9);
+    page.cursors[0].passed = 1;
+    return page.messages;
   }
 
   log_page page{{{group, 1}}};
@@ -70,6 +80,30 @@ TEST_F(log_paging_test, shortens_a_page_of_large_messages_and_skips_none) {
     EXPECT_TRUE(page.more);
   }
   EXPECT_EQ(next(9), "g3 ");
+}
+
+TEST_F(log_paging_test, has_the_latest_payload_and_no_deleted_message) {
+  auto all = store_three();
+  run({*edit_of(all[0].channel, all[0].stored, {"new", 0, "r"}),
+       command::messages_delete{all[1].channel, {deletion_of(all[1].stored)}}});
+  auto db = storage::connection::open({.path = folder.path() + "/store.db"});
+  for (const auto* sql : {"SELECT 1", "DELETE FROM log WHERE pos IN (2, 3)"}) {
+    ASSERT_TRUE(db->run(sql));
+    page.cursors[0].passed = 1;
+    ASSERT_EQ(next(9), "g1 g3 ");
+    EXPECT_EQ(page.messages[0].stored.body.payload, "new");
+    EXPECT_EQ(page.messages[0].stored.version, 1U);
+    EXPECT_EQ(page.damaged, 0U);
+  }
+}
+
+TEST_F(log_paging_test, shortens_a_page_whose_messages_have_grown) {
+  const std::string payload(600 << 10, 'x');
+  for (const auto& x : store_three())
+    run({*edit_of(x.channel, x.stored, {payload, 0, "r"})});
+  for (const auto* expected : {"g1 ", "g2 ", "g3 "})
+    EXPECT_EQ(next(9), expected);
+  EXPECT_FALSE(page.more);
 }
 
 TEST_F(log_paging_test, skips_a_corrupt_row_and_an_unknown_group) {

@@ -446,7 +446,8 @@ TEST_F(retention_test, counts_tombstones_of_format_5_compacted_or_not) {
     ASSERT_TRUE(put.bind(pos, byte_span{tombstone}).run());
   }
   node.sql("ALTER TABLE expired RENAME TO applied; ALTER TABLE channel DROP "
-           "expired; DROP TABLE erasure; PRAGMA user_version = 5");
+           "expired; DROP TABLE erasure; DROP TABLE revision; "
+           "DROP TABLE edit_request; PRAGMA user_version = 5");
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(shown("a"), 4U);
   EXPECT_EQ(count("expired NATURAL JOIN applied"), count("applied"));

@@ -79,6 +79,8 @@ TEST_F(schema_test, gives_the_golden_store_the_tables_of_a_new_one) {
   test::edit(drv.options.config)->node.id = 5;
   drv.open();
   drv.store.reset();
+  auto old = *connection::open({.path = folder / "store.db"});
+  ASSERT_TRUE(schema::migrate_online(old));
   auto list = "SELECT group_concat(replace(replace(sql, ' ', ''), char(10), "
               "''), ';') FROM (SELECT sql FROM sqlite_master WHERE sql NOT "
               "NULL ORDER BY type, name)";
@@ -133,6 +135,7 @@ TEST_F(schema_test, has_a_migration_from_every_older_version) {
 
 TEST_F(schema_test, keeps_the_commands_of_the_released_version) {
   EXPECT_EQ(schema::migrations()[2].last_op, 13U);
+  EXPECT_EQ(schema::migrations()[5].last_op, 19U);
 }
 
 TEST_F(schema_test, keeps_the_table_that_version_4_brought) {

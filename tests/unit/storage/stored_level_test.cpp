@@ -19,8 +19,14 @@ protected:
     other.use_group(0);
     test::edit(other.drv.options.config)->cluster.id = "";
     ASSERT_EQ(node.open(), "");
-    node.sql("PRAGMA user_version = 6");
+    set_format(6);
     ASSERT_EQ(node.open(), "");
+  }
+
+  void set_format(int x) const {
+    node.sql("DROP TABLE revision; DROP TABLE edit_request; "
+             "PRAGMA user_version = "
+             + std::to_string(x));
   }
 
   static std::int64_t format_of(const test::member_store& x) {
@@ -97,9 +103,18 @@ TEST_F(stored_level_test, keeps_format_6_until_the_level_entry) {
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(node.drv.report.format, 6);
   node.run(level());
-  EXPECT_EQ(format_of(node), 7);
+  EXPECT_EQ(format_of(node), 8);
   ASSERT_EQ(node.open(), "");
-  EXPECT_EQ(node.drv.report.format, 7);
+  EXPECT_EQ(node.drv.report.format, 8);
+}
+
+TEST_F(stored_level_test, migrates_format_7_at_the_start) {
+  node.run(level());
+  node.compact();
+  set_format(7);
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(node.drv.report.format, 8);
+  EXPECT_TRUE(node.replica().revisions().list({}));
 }
 
 TEST_F(stored_level_test, migrates_again_after_a_rollback) {
@@ -110,7 +125,7 @@ TEST_F(stored_level_test, migrates_again_after_a_rollback) {
   node.run(put(node, 1));
   EXPECT_EQ(format_of(node), 6);
   EXPECT_TRUE(node.drv.flush({keep(1)}));
-  EXPECT_EQ(format_of(node), 7);
+  EXPECT_EQ(format_of(node), 8);
 }
 
 TEST_F(stored_level_test, keeps_the_format_in_a_restore) {

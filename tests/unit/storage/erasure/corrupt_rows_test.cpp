@@ -62,6 +62,7 @@ TEST_F(corrupt_rows_test, finds_tombstones_of_format_5_after_a_corrupt_page) {
   run(command::log_trim{2});
   node.compact();
   node.sql("DROP TABLE expired; ALTER TABLE channel DROP expired; "
+           "DROP TABLE revision; DROP TABLE edit_request; "
            "DROP TABLE erasure; PRAGMA user_version = 5");
   corrupt_page("<a20>");
   ASSERT_EQ(node.open(), "");

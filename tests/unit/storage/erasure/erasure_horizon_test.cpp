@@ -30,6 +30,22 @@ TEST(erasure_horizon_test, waits_for_the_trim_but_not_for_later_ones) {
   EXPECT_EQ(x.listed_to_ms(), 100);
 }
 
+TEST(erasure_horizon_test, is_urgent_until_a_sweep_has_covered_a_deletion) {
+  erasure_horizon x;
+  x.observe(100, {{1, {.trim_goal = 5, .trimmed = 5}}});
+  EXPECT_FALSE(x.is_urgent());
+  for (const raft::log_index trimmed : {5U, 9U}) {
+    x.observe(200, {{1, {.trimmed = trimmed, .deleted = 8}}});
+    EXPECT_TRUE(x.is_urgent());
+    x.begin_sweep();
+    EXPECT_TRUE(x.is_urgent());
+    x.begin_sweep();
+    EXPECT_FALSE(x.is_urgent());
+  }
+  x.observe(300, {{1, {.trimmed = 20, .deleted = 8}}});
+  EXPECT_FALSE(x.is_urgent());
+}
+
 TEST(erasure_horizon_test, does_not_wait_for_a_quarantined_replica) {
   erasure_horizon x;
   x.observe(100, {{1, {.applied = 5, .saved = 4}}});

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "messages/raft/feature_level.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/group_retention.hpp"
 #include "tests/unit/storage/member_store.hpp"
@@ -25,9 +24,7 @@ struct erasure_world {
   }
 
   void raise_level() {
-    auto rec = level_record(newest_feature_level);
-    node.run(node.make.other(record::kind::feature_level,
-                             byte_span{rec}.subspan(record::head_bytes)));
+    node.run(node.make.newest_level());
   }
 
   /// Returns the next entry. Its payload begins with "<`to``number`>".

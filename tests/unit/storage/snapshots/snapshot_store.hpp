@@ -192,11 +192,20 @@ private:
       record_at(block->at(i));
   }
 
+  void revision(storage::chan_t chan_no, const storage::revision_row& x) {
+    row(x);
+    for (const auto* id : {"r0", "r1", "r2", "r3"})
+      if (auto request = *of_.revisions().request(chan_no, x.seq, id))
+        row(*request);
+  }
+
   void channel(storage::channel& x) {
     row(x.row);
     storage::expired_seqs expired{of_.messages(), x.row};
     for (message_seq seq = x.row.removed_to + 1; seq <= x.head.last_seq; ++seq)
-      if (!*expired.contains(seq))
+      if (auto revised = *of_.revisions().find(x.row.chan_no, seq))
+        revision(x.row.chan_no, *revised);
+      else if (!*expired.contains(seq))
         record_at(*of_.channels().locate(x, seq));
     for (const auto& uid : uids())
       row(*of_.channels().last_of(x, uid));

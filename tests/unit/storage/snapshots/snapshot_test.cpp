@@ -4,6 +4,7 @@
 #include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"
 #include "storage/snapshots/spool.hpp"
+#include "tests/support/random_revisions.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
 
 #include <filesystem>
@@ -44,9 +45,11 @@ protected:
   void run_random(test::random_commands& random, int count,
                   const std::vector<snapshot_store*>& copies = {}) {
     for (int i = 0; i < count; ++i) {
-      auto rec = source.make(random.below(12) == 0  ? retention(random)
-                             : random.below(5) == 0 ? busy_channel(i)
-                                                    : random());
+      auto rec = source.make(i % 8 == 7
+                               ? test::random_revision(source.replica(), random)
+                             : random.below(12) == 0 ? retention(random)
+                             : random.below(5) == 0  ? busy_channel(i)
+                                                     : random());
       auto wanted = source.run(rec);
       duplicates += wanted.duplicate && !copies.empty() ? 1 : 0;
       for (auto* x : copies) {
@@ -150,11 +153,12 @@ void snapshot_test::expect_old_or_new_after_power_failures(
 
 TEST_F(snapshot_test, makes_a_copy_that_stays_equal_to_its_source) {
   test::random_commands random{33};
+  source.run(source.make.newest_level());
   // Entries of another group make the positions differ from the indexes.
   for (int i = 0; i < 6; ++i) {
     ASSERT_TRUE(source.drv.flush({source.drv.append(0, {"a", "b", "c"})}));
     run_random(random, 150);
-    if (i == 3)
+    if (i == 2)
       source.compact();
   }
   interrupt_compaction();

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "messages/log/revision.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+#include "tests/support/twin_driver.hpp"
+
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace jindou::test {
+
+/// Returns a message as a proposer would read it, even if it is hidden, expired
+/// or deleted. Its payload can be outdated.
+inline std::optional<stored_message>
+message_facts_of(storage::state& in, storage::channel& of, message_seq seq) {
+  storage::revision_row x;
+  x.seq = seq;
+  x.record = *storage::facts_record(in, of, seq);
+  return storage::message_of(std::move(x));
+}
+
+inline command::any random_drop(random_commands& random) {
+  if (random.below(3) == 0)
+    return command::user_drop{random.uid()};
+  if (random.below(2) == 0)
+    return command::sender_drop{random.channel(), random.uid()};
+  return command::control_drop{random.uid()};
+}
+
+/// Returns one of the commands of feature level 2 for the messages in `in`. It
+/// prefers the newest messages, so that edits, retries and deletions meet.
+inline command::any random_revision(storage::state& in,
+                                    random_commands& random) {
+  auto* of = *in.channels().find(
+    static_cast<storage::chan_t>(1 + random.below(in.mark().next_chan)));
+  if (of == nullptr || of->head.last_seq == 0 || random.below(8) == 0)
+    return random_drop(random);
+  auto last = of->head.last_seq;
+  auto seq
+    = random.below(2) == 0 ? last - (last - 1) % 16 : 1 + random.below(last);
+  auto x = message_facts_of(in, *of, seq);
+  if (!x)
+    return random_drop(random);
+  if (random.below(6) == 0) {
+    command::messages_delete res{of->row.key, {deletion_of(*x)}};
+    if (random.below(2) == 0)
+      res.messages.emplace_back(deletion_of(*x)).from_uid.clear();
+    return res;
+  }
+  auto old = *in.revisions().find(of->row.chan_no, seq);
+  auto version = random.below(4) != 0 && old ? old->version : random.below(2);
+  auto id = "r" + std::to_string(version % 4);
+  const std::string payload(random.below(2) * 9'000, 'e');
+  return *edit_of(of->row.key, *x, {payload, version, id});
+}
+
+} // namespace jindou::test
