@@ -158,13 +158,13 @@ private:
     auto events = items_of(focus->text);
     auto unknown = [](const std::string& x) {
       return x != "msg.notify" && x != "msg.offline" && x != "user.onlinestatus"
-             && x != "msg.stream";
+             && x != "msg.stream" && x != "msg.edited" && x != "msg.deleted";
     };
     if (std::erase_if(events, unknown) > 0)
       warn(*focus, "has an item that is not an event and has no effect. Write "
-                   "msg.notify, msg.offline or user.onlinestatus, with spaces "
-                   "between them");
-    // An empty list would select all events. msg.stream is never sent.
+                   "msg.notify, msg.offline, user.onlinestatus, msg.edited or "
+                   "msg.deleted, with spaces between them");
+    // An empty list would select the events of v2. msg.stream is never sent.
     focus->text = events.empty() ? "msg.stream" : comma_list(events);
   }
 

@@ -107,6 +107,10 @@ public:
     return std::exchange(due, {});
   }
 
+  bool wants_message_updates() const override {
+    return opted_in;
+  }
+
   /// Cuts everything written so far into frames.
   std::vector<wire::frame> frames(std::uint8_t version) const {
     std::vector<wire::frame> res;
@@ -134,6 +138,7 @@ public:
   /// Runs in front of the CONNACK.
   std::function<void()> on_welcome;
   bool refused = false;
+  bool opted_in = false;
   pushed answer = pushed::wake;
   /// So many of the next appends throw.
   int failures = 0;

@@ -4,6 +4,7 @@
 #include "actors/http/webhooks/hook.hpp"
 #include "actors/recording/webhook_state.hpp"
 #include "messages/log/log_page.hpp"
+#include "messages/log/look_up.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/history.hpp"
@@ -28,6 +29,7 @@ struct feed_services {
   std::function<bool(group_id)> copies = [](group_id) { return false; };
   std::function<void(log_page_request_ptr)> read_log;
   std::function<void(history_range, reply_ptr<history>)> read_history;
+  std::function<void(fetch_revisions)> read_revisions;
   /// Stores a named value in a Raft group, which replicates it.
   std::function<void(group_id, std::string name, std::string value,
                      reply_ptr<void>)>
@@ -40,9 +42,8 @@ struct feed_services {
   /// Returns a version number that increases when the member lists of the
   /// channel change.
   std::function<std::uint64_t(const channel_key&)> version_of;
-  /// Reads up to which sequence number a purge or retention has hidden the
-  /// messages of a channel.
-  std::function<void(channel_key, reply_ptr<message_seq>)> read_hidden_to;
+  /// Checks whether messages can still be read as they were sent.
+  std::function<void(fetch_readable)> check_readable;
   /// Returns true if `leads` is true for the Raft group of this user.
   std::function<bool(std::string_view)> leads_user;
   /// Returns true while this node has contact to a majority of the cluster. It

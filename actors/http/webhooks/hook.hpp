@@ -20,10 +20,12 @@ enum class hook : std::uint8_t {
   agent,
   offline,
   online_status,
+  edited,
+  deleted,
   veto,
   data_source,
 };
-constexpr std::size_t hook_count = 6;
+constexpr std::size_t hook_count = 8;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -33,9 +35,14 @@ constexpr std::size_t index_of(hook x) {
 /// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
-    "msg.notify",        "agent.notify", "msg.offline",
-    "user.onlinestatus", "msg.veto",     "getSystemUIDs"};
+    "msg.notify", "agent.notify", "msg.offline", "user.onlinestatus",
+    "msg.edited", "msg.deleted",  "msg.veto",    "getSystemUIDs"};
   return names[index_of(x)];
+}
+
+/// True for the hooks that report edits and deletions.
+constexpr bool reports_changes(hook x) {
+  return x == hook::edited || x == hook::deleted;
 }
 
 /// The result of a request to the back end.

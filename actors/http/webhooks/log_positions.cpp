@@ -19,7 +19,10 @@ constexpr std::size_t saved_bytes_per_interval = 2'048;
 } // namespace
 
 std::string position_name(hook which) {
-  return "webhook " + std::string{name_of(which)};
+  // Retention waits for the positions whose names begin with "webhook ". The
+  // hooks for changes read revisions, so the log need not wait for them.
+  return (reports_changes(which) ? "webhook-changes " : "webhook ")
+         + std::string{name_of(which)};
 }
 
 log_positions::log_positions(const feed_services& services, hook which,

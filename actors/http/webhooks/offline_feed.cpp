@@ -111,6 +111,7 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
                                                  const stored_message& x) {
   auto res = std::make_shared<report>();
   res->channel = channel;
+  res->sent_id = sent_id;
   res->from_uid = x.body.from_uid;
   res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
   res->sent_ms = static_cast<std::int64_t>(x.time);
@@ -266,23 +267,58 @@ void offline_feed::prepare(const report_ptr& x,
     return finish(*x);
   std::erase(uids, x->from_uid);
   x->split.select(uids);
-  auto body = std::make_shared<std::string>(offline_body(
+  auto body = offline_body(
     x->json, uids, services_.config->channel.subscriber_compress_of_count,
-    services_.node));
+    services_.node);
   if (x->seq == 0)
-    return post(x, std::move(*body));
-  auto on_read = [this, x, body](const result<message_seq>& hidden_to) {
-    --in_flight_;
-    if (!hidden_to)
-      on_failure(x, 0);
-    else if (x->seq <= *hidden_to)
-      finish(*x);
-    else if (!shed(*x))
-      post(x, std::move(*body));
-  };
+    post(x, std::move(body));
+  else
+    check_and_post(x, std::move(body));
+}
+
+/// The check needs no read of the message, and nearly all messages pass it.
+void offline_feed::check_and_post(const report_ptr& x, std::string body) {
+  auto on_checked
+    = [this, x, text = std::make_shared<std::string>(std::move(body))](
+        const result<std::vector<bool>>& as_sent) {
+        --in_flight_;
+        if (!as_sent)
+          on_failure(x, 0);
+        else if (!as_sent->front())
+          post_latest(x, std::move(*text));
+        else if (!shed(*x))
+          post(x, std::move(*text));
+      };
   ++in_flight_;
-  services_.read_hidden_to(x->channel,
-                           services_.reply_to<message_seq>(std::move(on_read)));
+  services_.check_readable(
+    {{{x->channel, x->seq}},
+     services_.reply_to<std::vector<bool>>(std::move(on_checked))});
+}
+
+/// Puts the edited message into `body`, which begins with the members of
+/// `x->json`. If the history no longer has the message, nothing is sent.
+void offline_feed::post_latest(const report_ptr& x, std::string body) {
+  auto on_read
+    = [this, x, text = std::make_shared<std::string>(std::move(body))](
+        const result<history>& found) {
+        --in_flight_;
+        if (!found)
+          return on_failure(x, 0);
+        if (found->messages.empty())
+          return finish(*x);
+        auto json = http::sent_message_json({x->channel.type, x->sent_id},
+                                            found->messages.front());
+        text->replace(0, x->json.size() - 1, json, 0, json.size() - 1);
+        auto& total = x->in ? logged_bytes_ : unlogged_bytes_;
+        total = total - x->json.size() + json.size();
+        x->bytes = x->bytes - x->json.size() + json.size();
+        x->json = std::move(json);
+        if (!shed(*x))
+          post(x, std::move(*text));
+      };
+  ++in_flight_;
+  services_.read_history({x->channel, x->seq, x->seq, 1},
+                         services_.reply_to<history>(std::move(on_read)));
 }
 
 void offline_feed::post(const report_ptr& x, std::string body) {

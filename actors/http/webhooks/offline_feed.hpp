@@ -59,6 +59,8 @@ private:
 
   struct report {
     channel_key channel;
+    /// The channel id as the sender gave it.
+    std::string sent_id;
     std::string from_uid;
     std::string json;
     /// The wall-clock time at which the message was sent.
@@ -92,6 +94,8 @@ private:
                       const std::vector<list_member>& members);
   void prepare(const report_ptr& x, std::vector<std::string_view> uids,
                delivery_history::moment when);
+  void check_and_post(const report_ptr& x, std::string body);
+  void post_latest(const report_ptr& x, std::string body);
   void post(const report_ptr& x, std::string body);
   void on_response(const report_ptr& x, const response& answer,
                    std::size_t body_bytes);

@@ -1,6 +1,7 @@
 #include "actors/http/webhooks/reporter.hpp"
 
 #include "actors/http/webhooks/account_source.hpp"
+#include "actors/http/webhooks/changes/change_feed.hpp"
 #include "actors/http/webhooks/notify/notify_feed.hpp"
 #include "actors/http/webhooks/offline_feed.hpp"
 #include "actors/http/webhooks/status_feed.hpp"
@@ -70,6 +71,8 @@ reporter::reporter(feed_services services, const destinations& all,
       add<position_eraser>(which, which, groups);
     else if (which == hook::offline)
       offline_ = add<offline_feed>(which, groups, &sessions_, &history_);
+    else if (reports_changes(which))
+      add<change_feed>(which, which, groups);
     else
       add<notify_feed>(which, which, groups, std::ref(*skipped_));
   if (all.has(hook::online_status))

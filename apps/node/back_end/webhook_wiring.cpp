@@ -49,16 +49,6 @@ std::string session_file_of(const back_end::parts& of) {
 /// Adds the services that only `msg.offline` and `user.onlinestatus` use.
 void add_presence_services(webhooks::feed_services& x,
                            const back_end::parts& of) {
-  x.read_hidden_to = [to = of.applier](channel_key key,
-                                       reply_ptr<message_seq> answer) {
-    auto on_view = [done = std::move(answer)](result<retention_view> got) {
-      done->answer(got ? result<message_seq>{got->hidden_to}
-                       : result<message_seq>{got.error()});
-    };
-    caf::anon_send(
-      to, std::make_shared<look_up>(look_up{fetch_retention{
-            std::move(key), make_reply<retention_view>(std::move(on_view))}}));
-  };
   x.leads_user = [slots = of.slots, leads = x.leads](std::string_view uid) {
     return leads(slots->group_of_hash(hash_of_user(uid)));
   };
@@ -91,6 +81,18 @@ void add_store_calls(webhooks::feed_services& x, const back_end::parts& of) {
   x.read_history = [to = of.applier](history_range range, auto answer) {
     caf::anon_send(to, std::make_shared<history_request>(
                          history_request{std::move(range), std::move(answer)}));
+  };
+  auto ask = [to = of.applier](auto what) {
+    caf::anon_send(to, std::make_shared<look_up>(look_up{std::move(what)}));
+  };
+  x.read_revisions = ask;
+  // Without a read lease, this node may have missed an edit or a deletion.
+  x.check_readable = [ask, slots = of.slots](fetch_readable what) {
+    for (const auto& [channel, seq] : what.messages)
+      if (!slots->cache_validity->has_read_lease(
+            slots->group_of_hash(hash_of_channel(channel.type, channel.id))))
+        return what.answer->answer(errc::unavailable);
+    ask(std::move(what));
   };
   x.put_value = [by = of.proposer](group_id group, std::string name,
                                    std::string value, reply_ptr<void> done) {
@@ -141,7 +143,8 @@ result<webhooks::start_positions>
 hook_positions_of(const back_end::parts& of,
                   const webhooks::destinations& all) {
   webhooks::start_positions res;
-  for (auto which : {hook::notify, hook::agent, hook::offline}) {
+  for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
+                     hook::deleted}) {
     auto page = await_reply<log_page>([&](auto answer) {
       auto x = std::make_shared<log_page_request>();
       for (group_id g = 1; g < of.slots->groups.size(); ++g)
@@ -165,8 +168,8 @@ void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which :
-         {hook::notify, hook::agent, hook::offline, hook::online_status})
+    for (auto which : {hook::notify, hook::agent, hook::offline,
+                       hook::online_status, hook::edited, hook::deleted})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;

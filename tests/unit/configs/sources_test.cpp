@@ -274,6 +274,7 @@ TEST_F(wukongim_mode_test, selects_only_the_events_that_v2_would_send) {
   };
   EXPECT_EQ(events("msg.notify x  msg.offline"), "msg.notify,msg.offline");
   EXPECT_EQ(events("msg.notify,msg.offline"), "msg.stream");
+  EXPECT_EQ(events("msg.edited msg.deleted"), "msg.edited,msg.deleted");
 }
 
 TEST_F(wukongim_mode_test, names_each_setting_without_effect_but_no_value) {

@@ -139,6 +139,29 @@ TEST_F(applier_changes_test, keeps_responses_and_notifications_in_order) {
   EXPECT_EQ(notifications.at(1).results.at(0).seq, 3u);
 }
 
+TEST_F(applier_changes_test, notifies_only_of_new_edits_and_deletions) {
+  const command::message_edit edit{};
+  const command::messages_delete removal{};
+  apply_progress x{
+    order_of({edit, edit, edit, removal, removal, message("g", "")})};
+  x.note({.chan_no = 1, .seq = 1, .changed = 1}, 0); // from before the start
+  x.note({.duplicate = true, .chan_no = 1, .seq = 1, .changed = 1}, 0);
+  x.note({.chan_no = 1, .seq = 1, .changed = 2}, 0);
+  x.note({.chan_no = 1, .changed = 0}, 0);
+  x.note({.chan_no = 1, .changed = 5}, 0);
+  x.note({.chan_no = 1, .seq = 2}, 0);
+  change_notifier notifier{{listener, [&](auto, auto) { return g; },
+                            [](auto&) { return nullptr; }, [] {},
+                            x.order()->items[1].pos}};
+  change_notifier::cursor at;
+  notifier.notify(x, at);
+  ASSERT_EQ(notifications.size(), 3U);
+  EXPECT_EQ(notifications[0].results.at(0).changed, 2U);
+  EXPECT_EQ(notifications[1].results.at(0).changed, 5U);
+  EXPECT_EQ(notifications[1].results.size(), 1U);
+  EXPECT_TRUE(notifications[0].pushed && notifications[1].pushed);
+}
+
 TEST_F(applier_changes_test, names_request_and_offset_of_a_split_proposal) {
   listen();
   send(order_of({message("g", "1")}, {{proposer, 9, 0, 1, 0, 1}}));

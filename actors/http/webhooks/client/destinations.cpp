@@ -15,9 +15,11 @@ namespace jindou::actors::webhooks {
 namespace {
 
 result<std::set<hook>, std::string> focus_of(std::string_view list) {
-  const std::set all{hook::notify, hook::offline, hook::online_status};
+  // A back end that was written for v2 knows only these events.
+  std::set all{hook::notify, hook::offline, hook::online_status};
   if (trimmed(list).empty())
-    return std::set{all};
+    return all;
+  all.insert({hook::edited, hook::deleted});
   std::set<hook> res;
   while (!list.empty()) {
     auto item = list.substr(0, list.find(','));
@@ -28,7 +30,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     // v2 accepts this event name but never sends the event.
     else if (name != "msg.stream")
       return "webhook.focus-events: '" + std::string{name}
-             + "' is not one of msg.notify, msg.offline, user.onlinestatus";
+             + "' is not one of msg.notify, msg.offline, user.onlinestatus, "
+               "msg.edited, msg.deleted";
   }
   return res;
 }

@@ -33,10 +33,13 @@ void notify_feed::step(bool stopping) {
       close_page();
   }
   auto now = services_.steady_ms();
-  if (stopping || !pause_.over(now))
+  if (stopping || !pause_.over(now)) {
+    if (page_)
+      page_->current_to.clear();
     return;
+  }
   if (page_)
-    return send();
+    return page_->current_count() > 0 ? send() : refresh_page();
   for (unsigned i = 0; i < purposes && !busy_; ++i) {
     turn_ = (turn_ + 1) % purposes;
     start_read(static_cast<purpose>(turn_), now);
@@ -233,6 +236,7 @@ void notify_feed::read_held(purpose why, log_cursor from,
 
 void notify_feed::read(purpose why, log_page_request_ptr x) {
   auto from = x->page.cursors.front().passed;
+  auto size = x->messages_max;
   x->answer = services_.reply_to<log_page>([=, this](result<log_page> page) {
     busy_ = false;
     auto now = services_.steady_ms();
@@ -240,13 +244,13 @@ void notify_feed::read(purpose why, log_page_request_ptr x) {
       return pause_.fail(now, backoff::of_receiver_ms);
     if (why != purpose::poll && (!page || page->cursors.front().passed == from))
       return held_pause_.fail(now, backoff::of_receiver_ms);
-    on_page(why, *std::move(page));
+    on_page(why, *std::move(page), size);
   });
   busy_ = true;
   services_.read_log(std::move(x));
 }
 
-void notify_feed::on_page(purpose why, log_page page) {
+void notify_feed::on_page(purpose why, log_page page, std::size_t read_size) {
   positions_.saw(page);
   std::erase_if(page.cursors, [](auto& x) { return !x.wanted; });
   std::erase_if(page.messages, [this](auto& x) {
@@ -254,6 +258,8 @@ void notify_feed::on_page(purpose why, log_page page) {
   });
   page_ = {why, std::move(page.cursors), std::move(page.messages), page.damaged,
            request_size()};
+  page_->read_size = read_size;
+  page_->current_to = page_->ends;
   leave_out_lost_groups();
   filter_page();
   if (why == purpose::poll && page.more)

@@ -66,7 +66,20 @@ private:
     /// Until this time, each request has a single message.
     std::int64_t singles_until_ms = 0;
 
+    /// The maximum number of messages with which the page was read.
+    std::size_t read_size = 0;
+    /// Up to here, `unsent` has just been read. A message can be edited or
+    /// deleted at any time, so each request or pause clears this.
+    std::vector<log_cursor> current_to = {};
+
     bool covers(group_id group) const;
+
+    /// Replaces the unsent messages that `latest` covers with their state in
+    /// `latest`, and removes those that it lacks.
+    void update(log_page latest);
+
+    /// Returns how many messages at the front of `unsent` can be sent now.
+    std::size_t current_count() const;
   };
 
   /// The state of a Raft group with new messages that are not reported yet.
@@ -90,7 +103,8 @@ private:
   void catch_up();
   void read_held(purpose why, log_cursor from, std::size_t messages_max);
   void read(purpose why, log_page_request_ptr x);
-  void on_page(purpose why, log_page page);
+  void on_page(purpose why, log_page page, std::size_t read_size);
+  void refresh_page();
   void filter_page();
   void close_page();
   void pass_selected(const log_cursor& end);

@@ -8,6 +8,7 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -38,13 +39,61 @@ std::string describe(const logged_message& x) {
                      unsigned{x.channel.type}, x.stored.seq);
 }
 
+bool page_reaches(const std::vector<log_cursor>& ends,
+                  const logged_message& x) {
+  auto end = std::ranges::find(ends, x.group, &log_cursor::group);
+  return end != ends.end() && x.index <= end->passed;
+}
+
 } // namespace
+
+std::size_t notify_feed::open_page::current_count() const {
+  auto is_current
+    = [this](const logged_message& x) { return page_reaches(current_to, x); };
+  return static_cast<std::size_t>(std::ranges::find_if_not(unsent, is_current)
+                                  - unsent.begin());
+}
+
+void notify_feed::open_page::update(log_page latest) {
+  current_to = std::move(latest.cursors);
+  std::map<std::pair<group_id, record::log_index>, const stored_message*> found;
+  for (const auto& x : latest.messages)
+    found[{x.group, x.index}] = &x.stored;
+  std::erase_if(unsent, [&](const logged_message& x) {
+    return page_reaches(current_to, x) && !found.contains({x.group, x.index});
+  });
+  for (auto& x : unsent)
+    if (auto i = found.find({x.group, x.index}); i != found.end())
+      x.stored = *i->second;
+}
+
+/// Reads the unsent messages again, from the first one of each group.
+void notify_feed::refresh_page() {
+  auto x = std::make_shared<log_page_request>();
+  auto& cursors = x->page.cursors;
+  for (const auto& one : page_->unsent)
+    if (cursors.empty() || cursors.back().group != one.group)
+      cursors.push_back({one.group, one.index - 1});
+  x->messages_max = page_->read_size;
+  x->answer = services_.reply_to<log_page>(
+    [this, from = cursors.front().passed](result<log_page> page) {
+      busy_ = false;
+      if (page && page->cursors.front().passed > from)
+        return page_->update(*std::move(page));
+      // The group cannot be read now. The other groups must not wait for it.
+      page_->ends.clear();
+      pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
+    });
+  busy_ = true;
+  services_.read_log(std::move(x));
+}
 
 void notify_feed::send() {
   page_->sent_ms = services_.steady_ms();
   auto count = page_->sent_ms < page_->singles_until_ms
                  ? 1
-                 : std::min(page_->request_size, page_->unsent.size());
+                 : std::min(page_->request_size, page_->current_count());
+  page_->current_to.clear();
   auto body = http::json_array(std::span{page_->unsent}.first(count),
                                [](const logged_message& x) {
                                  return http::message_json(x.channel, x.stored);

@@ -1,3 +1,4 @@
+#include "actors/push/lost_push.hpp"
 #include "actors/push/pusher.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/log/command.hpp"
@@ -17,6 +18,7 @@ protected:
     pusher_options options{
       table, stats, [] { return std::int64_t{7'000}; },
       [this](const quarantine_row& x) { set_aside.push_back(x); }};
+    options.revisions = revisions;
     worker = sys.spawn(pusher, options);
   }
 
@@ -76,6 +78,8 @@ protected:
   std::shared_ptr<session_table> table = std::make_shared<session_table>();
   metrics_ptr stats = std::make_shared<metrics>();
   std::vector<quarantine_row> set_aside;
+  std::shared_ptr<recent_revisions> revisions
+    = std::make_shared<recent_revisions>();
   pusher_actor worker;
 };
 
@@ -189,4 +193,50 @@ TEST_F(pusher_test, goes_on_behind_a_session_that_fails_twice) {
   EXPECT_EQ(set_aside[0].reason, "no room");
   auto record = content->items[0].stored.record.span();
   EXPECT_EQ(set_aside[0].body, byte_vector(record.begin(), record.end()));
+}
+
+TEST_F(pusher_test, gives_message_updates_only_to_sessions_that_opted_in) {
+  auto asked = log_in("a");
+  auto other = log_in("a");
+  asked->opted_in = true;
+  auto content = std::make_shared<push_content>();
+  content->event = std::make_shared<pushed_event>(
+    pushed_event{{}, "message_deleted", 0, "{1}\n{2}", true});
+  push(content, {"a"});
+  auto events = asked->all<wire::event_frame>();
+  ASSERT_EQ(events.size(), 2U);
+  EXPECT_EQ(events[0].data, "{1}");
+  EXPECT_EQ(events[1].data, "{2}");
+  EXPECT_TRUE(other->written.empty());
+  close_for_sync(*table, {content, std::make_shared<uids>(uids{"a"}), nullptr});
+  EXPECT_EQ(asked->closes.size(), 1U);
+  EXPECT_TRUE(other->closes.empty());
+}
+
+TEST_F(pusher_test, does_not_push_a_payload_that_changed_while_it_waited) {
+  auto to = log_in("b");
+  auto content = content_of(channel_type::group, "a");
+  auto edited = content->items[0].stored.body;
+  edited.payload = "edited";
+  byte_vector record;
+  ASSERT_EQ(command::encode(edited, record), errc::none);
+  revisions->note(77, shared_bytes{std::move(record)}, 7'000);
+  push(content, {"b"});
+  revisions->note(77, {}, 7'000);
+  push(content, {"b"});
+  ASSERT_EQ(recvs(*to), 1U);
+  EXPECT_EQ(to->all<wire::recv_frame>()[0].payload, "edited");
+  EXPECT_EQ(to->all<wire::recv_frame>()[0].message_seq, 5U);
+}
+
+TEST_F(pusher_test, forgets_a_change_by_age_and_by_number) {
+  auto content = content_of(channel_type::group, "a");
+  revisions->note(77, {}, 0);
+  revisions->note(77, {}, 1);
+  EXPECT_NE(revisions->current(content, recent_revisions::keep_ms), content);
+  EXPECT_EQ(revisions->current(content, recent_revisions::keep_ms + 1),
+            content);
+  for (message_id id = 77; id <= 77 + recent_revisions::changes_max; ++id)
+    revisions->note(id, {}, 0);
+  EXPECT_EQ(revisions->current(content, 0), content);
 }

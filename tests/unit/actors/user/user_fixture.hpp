@@ -35,6 +35,8 @@ protected:
         accept(x);
     };
     services->look_up = [this](const look_up_ptr& x) { look_ups.push_back(x); };
+    services->read_history
+      = [this](history_request x) { history_reads.push_back(std::move(x)); };
     services->forget = [this](std::string_view uid, const lease* who) {
       users->forget(uid, who);
     };
@@ -50,6 +52,7 @@ protected:
     settle();
     submitted_to.clear();
     look_ups.clear();
+    history_reads.clear();
     auto& ports = services->slots->groups.front();
     self->send_exit(ports.host, caf::exit_reason::kill);
     self->send_exit(ports.applier, caf::exit_reason::kill);
@@ -167,6 +170,7 @@ protected:
   script_ptr script = std::make_shared<replica_script>();
   std::shared_ptr<user_services> services;
   std::vector<look_up_ptr> look_ups;
+  std::vector<history_request> history_reads;
   std::shared_ptr<user_directory> users;
   std::vector<channel_delivery_ptr> submitted_to;
   bool answer_submits = true;

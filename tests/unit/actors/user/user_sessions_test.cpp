@@ -277,6 +277,29 @@ TEST_F(user_sessions_test, does_not_push_a_purged_message_again) {
   EXPECT_EQ(look_ups.size(), 1U) << "without a read lease, nothing is retried";
 }
 
+TEST_F(user_sessions_test, retries_an_edited_message_from_the_history) {
+  know("u", "t");
+  auto s = log_in("u", "t");
+  for (const std::uint32_t seq : {3U, 4U})
+    s->due.push_back({.id = seq,
+                      .frame = {},
+                      .seq = seq,
+                      .channel_type = 2,
+                      .channel_id = "g"});
+  remind();
+  std::get<fetch_readable>(look_ups.at(0)->what)
+    .answer->answer(std::vector{false, false});
+  ASSERT_EQ(history_reads.size(), 2U);
+  EXPECT_EQ(history_reads[1].range.first, 4U);
+  history_reads[0].answer->answer(history{});
+  stored_message latest;
+  latest.seq = latest.body.message_id = 4;
+  history_reads[1].answer->answer(history{{latest}});
+  ASSERT_EQ(s->all<wire::recv_frame>().size(), 1U);
+  EXPECT_EQ(s->all<wire::recv_frame>()[0].message_seq, 4U);
+  EXPECT_EQ(s->all<wire::recv_frame>()[0].channel_id, "g");
+}
+
 TEST_F(user_sessions_test, a_login_that_fails_inside_is_answered_with_15) {
   auto chain
     = std::make_shared<handler_chain<login>>(event_type::connect, *stats);

@@ -25,9 +25,16 @@ feed_world::feed_world() {
     answer->answer(std::move(page));
   };
   services.version_of = [this](auto&) { return list_version; };
-  services.read_hidden_to = [this](const auto& key, const auto& answer) {
-    answer->answer(message_seq{hidden_to[key.id]});
+  services.check_readable = [this](const auto& x) { check_readable(x); };
+  services.read_history = [this](const auto& x, const auto& answer) {
+    history res;
+    if (const auto* found = find(x.channel, x.first);
+        found != nullptr && !found->deleted
+        && x.first > hidden_to[x.channel.id])
+      res.messages.push_back(*found);
+    answer->answer(std::move(res));
   };
+  services.read_revisions = [this](const auto& x) { read_revisions(x); };
   services.run = [this](auto f) { tasks_.push_back(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };
@@ -46,6 +53,29 @@ logged_message& feed_world::store(group_id group, std::string number,
   x.stored.body.from_uid = "ann";
   x.stored.body.client_msg_no = numbers_.emplace_back(std::move(number));
   return x;
+}
+
+void feed_world::edit(logged_message& x, std::string number) {
+  x.stored.body.client_msg_no = numbers_.emplace_back(std::move(number));
+  x.stored.body.payload = x.stored.body.client_msg_no;
+  logs[x.group].entries.emplace_back();
+  revise(x, 0);
+}
+
+void feed_world::remove(const std::vector<logged_message*>& messages) {
+  logs[messages.front()->group].entries.emplace_back();
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    messages[i]->stored.deleted = true;
+    revise(*messages[i], i);
+  }
+}
+
+void feed_world::revise(logged_message& x, std::size_t item) {
+  auto& log = logs[x.group];
+  ++x.stored.version;
+  x.stored.updated = static_cast<std::uint64_t>(now);
+  std::erase_if(log.revised, [&](auto& one) { return one.second == &x; });
+  log.revised[change_number_of(log.entries.size(), item)] = &x;
 }
 
 std::vector<log_cursor> feed_world::logs_now(hook which) {
@@ -105,6 +135,38 @@ void feed_world::read_log(const log_page_request& x) {
     at.had_messages
       = std::ranges::count(page.messages, at.group, &logged_message::group)
         != 0;
+  std::erase_if(page.messages, [](auto& one) { return one.stored.deleted; });
+  x.answer->answer(std::move(page));
+}
+
+const stored_message* feed_world::find(const channel_key& in, message_seq seq) {
+  for (const auto& [group, log] : logs)
+    for (const auto& x : log.entries)
+      if (x.channel == in && x.stored.seq == seq)
+        return &x.stored;
+  return nullptr;
+}
+
+void feed_world::check_readable(const fetch_readable& x) {
+  const auto& [channel, seq] = x.messages.at(0);
+  const auto* found = find(channel, seq);
+  x.answer->answer(std::vector{seq > hidden_to[channel.id]
+                               && (found == nullptr || found->version == 0)});
+}
+
+void feed_world::read_revisions(const fetch_revisions& x) {
+  const auto& log = logs[x.group];
+  revision_page page;
+  page.latest = page.passed = last_change_of(log.entries.size());
+  for (const auto& [change, message] : log.revised) {
+    if (change <= x.after)
+      continue;
+    if (page.changes.size() == x.limit) {
+      page.passed = page.changes.back().change;
+      break;
+    }
+    page.changes.push_back({change, message->channel, message->stored});
+  }
   x.answer->answer(std::move(page));
 }
 

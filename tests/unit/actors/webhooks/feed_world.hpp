@@ -27,6 +27,13 @@ protected:
   logged_message& store(group_id group, std::string number,
                         channel_key to = {channel_type::person, "ann@ben"});
 
+  /// Edits a message. Unlike a real edit, this also changes its `number`, so
+  /// that tests can tell the versions apart.
+  void edit(logged_message& x, std::string number);
+
+  /// Deletes messages of one group with one log entry.
+  void remove(const std::vector<logged_message*>& messages);
+
   /// Returns the current state of the groups, as a node would read it at
   /// startup.
   std::vector<log_cursor> logs_now(hook which);
@@ -51,6 +58,7 @@ protected:
     /// number 0 is not a message.
     std::deque<logged_message> entries = std::deque<logged_message>(2);
     std::map<std::string, std::string> values;
+    std::map<change_number, const logged_message*> revised;
     bool led = true;
   };
 
@@ -82,6 +90,10 @@ protected:
 
 private:
   void read_log(const log_page_request& x);
+  const stored_message* find(const channel_key& in, message_seq seq);
+  void check_readable(const fetch_readable& x);
+  void read_revisions(const fetch_revisions& x);
+  void revise(logged_message& x, std::size_t item);
   void post(const std::string& body, const response_fun& done);
 
   std::deque<std::function<void()>> tasks_;

@@ -229,4 +229,36 @@ TEST(log_progress_test, keeps_the_accepted_time_apart_from_the_positions) {
     EXPECT_EQ(log_progress::accepted_ms_of(other), 0) << other;
 }
 
+TEST_F(held_channels_test, continues_when_the_failing_message_is_changed) {
+  start();
+  auto& edited = store(1, "bad", {channel_type::group, "a"});
+  auto& deleted = store(1, "bad", {channel_type::group, "b"});
+  say("a", "after a");
+  say("b", "after b");
+  pass(3'000);
+  ASSERT_EQ(tested->backlog().channels_held, 2U);
+  edit(edited, "fixed");
+  pass(6'000);
+  remove({&deleted});
+  pass(6'000);
+  EXPECT_EQ(delivered(), (texts{"fixed", "after a", "after b"}));
+  EXPECT_EQ(tested->backlog().channels_held, 0U);
+}
+
+TEST_F(held_channels_test, reads_a_page_again_before_each_further_request) {
+  start();
+  status = hang;
+  store(1, "first");
+  auto& edited = store(1, "old");
+  auto& deleted = store(1, "deleted");
+  store(1, "last");
+  pass(1'000);
+  edit(edited, "new");
+  remove({&deleted});
+  status = 200;
+  hanging.at(0)({503});
+  pass(2'000);
+  EXPECT_EQ(delivered(), (texts{"first", "new", "last"}));
+}
+
 } // namespace jindou::actors::webhooks

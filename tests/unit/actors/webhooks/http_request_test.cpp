@@ -25,6 +25,12 @@ TEST(destinations_test, has_the_events_in_focus_and_names_what_is_wrong) {
   x.webhook.http_addr = x.webhook.agent_http_addr = "http://h/?key=1";
   EXPECT_EQ(destinations::of(x)->urls[index_of(hook::agent)]->target,
             "/?key=1&event=msg.notify");
+  EXPECT_FALSE(destinations::of(x)->has(hook::edited));
+  EXPECT_FALSE(destinations::of(x)->has(hook::deleted));
+  x.webhook.focus_events = "msg.deleted";
+  EXPECT_FALSE(destinations::of(x)->has(hook::edited));
+  EXPECT_EQ(destinations::of(x)->urls[index_of(hook::deleted)]->target,
+            "/?key=1&event=msg.deleted");
   x.webhook.focus_events = "msg.stream, msg.offline";
   EXPECT_TRUE(destinations::of(x)->has(hook::offline));
   EXPECT_FALSE(destinations::of(x)->has(hook::notify));

@@ -338,4 +338,19 @@ TEST_F(offline_feed_test, limits_the_memory_of_unlogged_reports) {
   EXPECT_EQ(count(counter::webhook_offline_dropped), 2U);
 }
 
+TEST_F(offline_feed_test, retries_an_edited_message_but_not_a_deleted_one) {
+  status = 500;
+  auto& edited = store(1, "old");
+  auto& deleted = store(1, "deleted");
+  pass(100);
+  edit(edited, "much longer than before");
+  remove({&deleted});
+  status = 200;
+  pass(3'000);
+  EXPECT_EQ(delivered(), texts{"much longer than before"});
+  EXPECT_EQ(named_in("much longer than before"), texts{"ben"});
+  EXPECT_EQ(taken.at(0)["channel_id"], "ben");
+  EXPECT_EQ(tested->backlog().lag_ms, 0);
+}
+
 } // namespace jindou::actors::webhooks

@@ -1,0 +1,215 @@
+#include "actors/http/webhooks/changes/change_feed.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "actors/log.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// A page also has the changes of the other hook. So even a small request reads
+/// this many, to pass them quickly.
+constexpr std::size_t changes_per_read_min = 64;
+
+/// Returns the last log entry whose changes are all at or below `x`.
+record::log_index entries_passed_by(change_number x) {
+  return std::max<change_number>((x + 1) / change_number_of(1, 0), 1) - 1;
+}
+
+/// Names the sender and the channel in the same way as `msg.notify`.
+std::string change_json(const message_change& x) {
+  const auto& body = x.message.body;
+  auto from = body.from_uid == well_known::system_uid ? std::string_view{}
+                                                      : body.from_uid;
+  http::json_object out;
+  out.number("message_id", body.message_id)
+    .text("message_idstr", std::to_string(body.message_id))
+    .number("message_seq", x.message.seq)
+    .text("from_uid", from)
+    .text("channel_id", http::shown_channel_id(x.channel, from))
+    .number("channel_type", x.channel.type)
+    .number("timestamp", x.message.time / 1'000)
+    .text("version", std::to_string(x.message.version))
+    .number("updated_at_ms", x.message.updated);
+  if (!x.message.deleted)
+    out.text("client_msg_no", body.client_msg_no)
+      .base64("payload", body.payload);
+  return out.end();
+}
+
+std::string describe_change(const message_change& x) {
+  return fmt::format("message {} (channel {}/{}, seq {})",
+                     x.message.body.message_id, visible(x.channel.id),
+                     unsigned{x.channel.type}, x.message.seq);
+}
+
+} // namespace
+
+change_feed::change_feed(const feed_services& services, hook which,
+                         const std::vector<log_cursor>& at_start)
+    : services_(services),
+      which_(which),
+      positions_(services, which, at_start) {
+  // nop
+}
+
+void change_feed::step(bool stopping) {
+  stopping_ = stopping;
+  positions_.step(stopping);
+  std::erase_if(groups_,
+                [this](const auto& x) { return !positions_.leads(x.first); });
+  auto now = services_.steady_ms();
+  if (stopping || !pause_.over(now))
+    return;
+  const auto& all = positions_.groups();
+  for (std::size_t i = 0; i < all.size() && !busy_; ++i) {
+    turn_ = (turn_ + 1) % all.size();
+    if (is_due(all[turn_], now))
+      read(all[turn_]);
+  }
+}
+
+webhook_backlog change_feed::backlog() const {
+  webhook_backlog res{positions_.entries_behind()};
+  for (const auto& [group, x] : groups_)
+    if (x.oldest_ms != 0)
+      res.lag_ms = std::max(res.lag_ms, services_.now_ms() - x.oldest_ms);
+  return res;
+}
+
+rejection::context change_feed::context() const {
+  return {services_.steady_ms(),
+          accepted_,
+          {},
+          services_.config->webhook.refusals_max};
+}
+
+std::size_t change_feed::request_size(const group_state& x) const {
+  return x.blocked ? 1
+                   : size_.value(
+                     services_.config->webhook.msg_notify_event_count_per_push);
+}
+
+bool change_feed::is_due(group_id group, std::int64_t now_ms) {
+  if (!positions_.leads(group))
+    return false;
+  const auto& x = groups_[group];
+  return now_ms >= x.next_read_ms
+         && (!x.blocked || now_ms >= x.blocked->state.due_ms(context()));
+}
+
+void change_feed::read(group_id group) {
+  auto& x = groups_[group];
+  x.passed
+    = std::max(x.passed, last_change_of(positions_.progress(group).passed));
+  x.next_read_ms
+    = services_.steady_ms()
+      + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
+  auto on_read = [this, group](result<revision_page> page) {
+    busy_ = false;
+    if (page && !stopping_ && positions_.leads(group))
+      on_page(group, *std::move(page));
+  };
+  busy_ = true;
+  services_.read_revisions(
+    {{},
+     x.passed,
+     std::max(request_size(x), changes_per_read_min),
+     services_.reply_to<revision_page>(std::move(on_read)),
+     group});
+}
+
+void change_feed::on_page(group_id group, revision_page page) {
+  positions_.saw(
+    {{{.group = group, .applied = entries_passed_by(page.latest)}}});
+  auto& changes = page.changes;
+  std::erase_if(changes, [this](const message_change& x) {
+    return x.message.deleted != (which_ == hook::deleted);
+  });
+  auto& in = groups_[group];
+  // A further change of the failing message has replaced its event.
+  if (in.blocked
+      && (changes.empty() || changes[0].change != in.blocked->change))
+    in.blocked.reset();
+  attempt x{.group = group,
+            .count = std::min(changes.size(), request_size(in)),
+            .end = page.passed,
+            .sent_ms = services_.steady_ms()};
+  if (x.count < changes.size())
+    x.end = changes[x.count].change - 1;
+  x.more = x.end < page.latest;
+  if (changes.empty())
+    return pass(x);
+  changes.resize(x.count);
+  x.first = changes.front();
+  in.oldest_ms = static_cast<std::int64_t>(x.first.message.updated);
+  busy_ = true;
+  services_.post(which_, http::json_array(changes, change_json),
+                 [this, x](const response& answer) {
+                   busy_ = false;
+                   on_response(x, answer);
+                 });
+}
+
+void change_feed::pass(const attempt& x) {
+  positions_.pass(x.group, entries_passed_by(x.end), x.count > 0);
+  auto& in = groups_[x.group];
+  in.passed = std::max(in.passed, x.end);
+  in.blocked.reset();
+  if (x.more)
+    in.next_read_ms = 0;
+  else
+    in.oldest_ms = 0;
+}
+
+void change_feed::on_response(const attempt& x, const response& answer) {
+  if (answer.taken()) {
+    services_.stats->add(counter::webhook_reports, x.count);
+    ++accepted_;
+    pause_ = {};
+    size_.accept(x.count,
+                 services_.config->webhook.msg_notify_event_count_per_push);
+    return pass(x);
+  }
+  groups_[x.group].next_read_ms = 0;
+  if (is_outage(answer))
+    pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
+  if (x.count > 1)
+    size_.lower((x.count + 1) / 2);
+  else
+    block(x, answer);
+}
+
+/// Records that the only event of `x` has failed. Each Raft group has at most
+/// one such event, which limits the lines in the log.
+void change_feed::block(const attempt& x, const response& answer) {
+  auto at = context();
+  auto& blocked = groups_[x.group].blocked;
+  if (!blocked)
+    blocked = failed_event{x.first.change, {accepted_, at.now_ms, false}};
+  auto& state = blocked->state;
+  state.fail(answer, x.sent_ms, at);
+  if ((!is_outage(answer) || state.is_confirmed(at))
+      && !std::exchange(blocked->logged, true))
+    log().warn("[webhook-change-rejected] the back end did not accept {} of "
+               "{}: {}. Later events of Raft group {} wait for it. Fix the "
+               "back end, or set webhook.refusals-max.",
+               name_of(which_), describe_change(x.first), answer.summary(),
+               x.group);
+  if (!state.is_final(at))
+    return;
+  services_.stats->add(counter::webhook_notify_dropped);
+  log().warn("[webhook-change-skipped] {} skipped {} because the back end "
+             "rejected it {} times (webhook.refusals-max)",
+             name_of(which_), describe_change(x.first), state.refusals());
+  pass(x);
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,93 @@
+#pragma once
+
+#include "actors/http/webhooks/batch_size.hpp"
+#include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/notify/rejection.hpp"
+#include "messages/log/look_up.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace jindou::actors::webhooks {
+
+/// Sends the webhook `msg.edited` or `msg.deleted`. It reads the revisions of
+/// one Raft group at a time, and has one request in flight. It reads them again
+/// for each attempt, so it never sends a replaced payload.
+///
+/// A request that fails is halved until a single event fails. Later events of
+/// that Raft group then wait, and the other groups continue.
+class change_feed final : public feed {
+public:
+  /// Shape: `which` is `hook::edited` or `hook::deleted`.
+  change_feed(const feed_services& services, hook which,
+              const std::vector<log_cursor>& at_start);
+
+  void step(bool stopping) override;
+
+  bool started() const override {
+    return positions_.started();
+  }
+
+  bool drained() const override {
+    return !busy_ && positions_.saved();
+  }
+
+  webhook_backlog backlog() const override;
+
+private:
+  /// The event that failed as the only event of a request.
+  struct failed_event {
+    change_number change = 0;
+    rejection state;
+    bool logged = false;
+  };
+
+  struct group_state {
+    /// The changes up to this number are reported. The saved position is less
+    /// exact, because it counts whole log entries.
+    change_number passed = 0;
+    std::int64_t next_read_ms = 0;
+    /// The wall-clock time of the oldest waiting event, or 0.
+    std::int64_t oldest_ms = 0;
+    std::optional<failed_event> blocked = {};
+  };
+
+  /// The request that is in flight.
+  struct attempt {
+    group_id group = 0;
+    std::size_t count = 0;
+    /// The first event. It names the message if the request fails.
+    message_change first = {};
+    /// The position after this request, and whether changes follow it.
+    change_number end = 0;
+    bool more = false;
+    std::int64_t sent_ms = 0;
+  };
+
+  rejection::context context() const;
+  std::size_t request_size(const group_state& x) const;
+  bool is_due(group_id group, std::int64_t now_ms);
+  void read(group_id group);
+  void on_page(group_id group, revision_page page);
+  void pass(const attempt& x);
+  void on_response(const attempt& x, const response& answer);
+  void block(const attempt& x, const response& answer);
+
+  const feed_services& services_;
+  hook which_;
+  log_positions positions_;
+  std::map<group_id, group_state> groups_;
+  batch_size size_;
+  /// Delays all groups while the back end is down.
+  backoff pause_;
+  /// The number of requests that the back end has accepted.
+  std::uint64_t accepted_ = 0;
+  std::size_t turn_ = 0;
+  bool busy_ = false;
+  bool stopping_ = false;
+};
+
+} // namespace jindou::actors::webhooks
