@@ -63,6 +63,7 @@ registry all_commands(const node_parts& of) {
   add_kick_command(all, of);
   add_quarantine_command(all, of);
   add_webhooks_command(all, of);
+  add_search_command(all, of);
   add_log_command(all);
   add_version_command(all, of);
   spread_over_nodes(all, of);

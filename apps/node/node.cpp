@@ -69,6 +69,7 @@ result<void, start_error> node::impl::build() {
     return ok;
   if (auto ok = open_links(); !ok)
     return ok;
+  open_search();
   if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
@@ -314,6 +315,7 @@ void node::impl::stop() {
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
+  search_ = nullptr;
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);

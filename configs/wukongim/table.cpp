@@ -93,7 +93,7 @@ constexpr std::pair<std::string_view, std::string_view> all_remarks[]{
    "the nodes of a cluster use only the addresses in cluster.initNodes"},
   {"cluster.role cluster.slot* cluster.channel*",
    "every node of a cluster stores all data"},
-  {"plugin.*", "jindou has no plugins"},
+  {"plugin.*", "jindou has no plugins, and search is built in"},
   {"channel.onlinecmdchannelid", "this channel id is always systemcmdonline"},
   {"webhook.msgnotifyeventretrymaxcount",
    "msg.notify is retried until the back end accepts it. See "

@@ -52,6 +52,7 @@ public:
     apply_webhook_rules();
     apply_cluster_rules();
     add_default("gateway.trusted-proxies", private_networks);
+    add_default("search.on", "true");
     for (const auto& row : counterparts())
       write(row);
     if (const auto* token = find("managerToken"))

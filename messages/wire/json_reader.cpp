@@ -49,24 +49,6 @@ std::optional<unsigned> hex4(std::string_view text) {
   return res;
 }
 
-void append_utf8(std::string& to, unsigned code) {
-  auto put = [&to](unsigned x) { to += static_cast<char>(x); };
-  auto tail = [&](unsigned shift) { put(0x80 | ((code >> shift) & 0x3f)); };
-  if (code < 0x80)
-    return put(code);
-  if (code < 0x800) {
-    put(0xc0 | code >> 6);
-  } else if (code < 0x10000) {
-    put(0xe0 | code >> 12);
-    tail(6);
-  } else {
-    put(0xf0 | code >> 18);
-    tail(12);
-    tail(6);
-  }
-  tail(0);
-}
-
 class parser {
 public:
   parser(std::string_view text, json_listener& to) : text_(text), to_(to) {
@@ -284,6 +266,24 @@ private:
 };
 
 } // namespace
+
+void append_utf8(std::string& to, unsigned code) {
+  auto put = [&to](unsigned x) { to += static_cast<char>(x); };
+  auto tail = [&](unsigned shift) { put(0x80 | ((code >> shift) & 0x3f)); };
+  if (code < 0x80)
+    return put(code);
+  if (code < 0x800) {
+    put(0xc0 | code >> 6);
+  } else if (code < 0x10000) {
+    put(0xe0 | code >> 12);
+    tail(6);
+  } else {
+    put(0xf0 | code >> 18);
+    tail(12);
+    tail(6);
+  }
+  tail(0);
+}
 
 json_extent read_json(std::string_view text, json_listener& to) {
   return parser{text, to}.run();

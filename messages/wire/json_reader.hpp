@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <string_view>
 
 /// The parser for JSON from clients and back ends: HTTP request bodies and
@@ -45,6 +46,9 @@ struct json_extent {
   /// The offset of the end of the value, or the offset of the error.
   std::size_t at = 0;
 };
+
+/// Appends the Unicode character `code`.
+void append_utf8(std::string& to, unsigned code);
 
 /// Parses the first JSON value of `text` and passes its parts to the listener.
 /// Any input after that value is ignored.

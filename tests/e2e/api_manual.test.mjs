@@ -21,7 +21,7 @@ let node, api;
 
 before(async () => {
   node = await NodeProcess.start('--auth.token-auth-on=false',
-    '--log.level=debug');
+    '--log.level=debug', '--search.on=true');
   api = await Api.of(node);
 });
 
@@ -252,7 +252,7 @@ test('what is left out of v2 says what to use', async () => {
   for (const [path, advice] of [['/cluster/nodes', /jindou-shell/],
     ['/cluster/channels/a/2/replicas', /jindou-shell/],
     ['/manager/login', /jindou-shell/], ['/tags', /subscribers/],
-    ['/plugins/wk.plugin.search/usersearch', /msg.notify/]]) {
+    ['/plugins/wk.plugin.search/search', /msg.notify/]]) {
     const res = await api.unchecked(path);
     assert.equal(res.status, 404);
     assert.match(res.body.msg, advice);

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 
-import { Api, group, words } from './support/api.mjs';
+import { Api, base64, group, plain, words } from './support/api.mjs';
 import { BackEnd, textOf } from './support/back_end.mjs';
 import { Client } from './support/client5.mjs';
 import { Container, enterPrivateNetwork, hostIp, publishName }
@@ -36,6 +36,7 @@ const healthCheck
   = 'wget -q -Y off -O /dev/null http://localhost:5001/health > /dev/null 2>&1';
 const publicIp = '203.0.113.7';
 const team = group('team');
+const searchRoute = '/plugins/wk.plugin.search/usersearch';
 
 /** Creates a container. `variables` gets its address, and returns its own. */
 function create(t, variables) {
@@ -239,6 +240,10 @@ test('tgo, with its empty and foreign variables', async (t) => {
   await api.ok('/message/byclientmsgno?'
     + new URLSearchParams({ ...desk, client_msg_no: 'answer' }));
   assert.equal((await api.last(desk)).message_seq, 2);
+  const found = await api.ok(searchRoute, { uid: 'staff', limit: 20, page: 1,
+    payload: { content: 'yes' }, highlights: ['payload.content'] });
+  assert.deepEqual([found.total, JSON.parse(plain(found.messages[0].payload))],
+    [1, { type: 1, content: '<mark>Yes</mark>' }]);
   assert.equal((await api.ok('/conversation/syncByChannels',
     { uid: 'staff', channels: [desk], msg_count: 1 })).length, 1);
   await api.ok('/conversations/setUnread', { uid: 'staff', ...desk, unread: 0 });
@@ -282,6 +287,16 @@ test('the manual of TangSengDaoDao', async (t) => {
   await eventually(async () => await reason('u_10000') === 1,
     'the system account of the data source', 30_000);
   assert.equal(source.requests[0].url, '/v1/datasource');
+
+  // Its search sends every field, and the keyword for both keys.
+  await api.ok('/message/send', { ...team, from_uid: 'ann',
+    payload: base64('{"type":8,"name":"季度报告.pdf"}') });
+  const { messages } = await api.ok(searchRoute, { uid: 'cat', from_uid: '',
+    payload: { content: '度报', name: '度报' }, payload_types: null, topic: '',
+    channel_id: '', channel_type: 0, start_time: 0, end_time: 0, limit: 100,
+    page: 1, highlights: ['payload.content', 'payload.name'] });
+  assert.deepEqual(messages.map((x) => JSON.parse(plain(x.payload)).name),
+    ['季<mark>度报</mark>告.pdf']);
   assert.doesNotMatch(box.output, /console-secret/);
 });
 

@@ -128,7 +128,7 @@ test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
     await api.refuses(/subscribers/, '/message/send',
       message('removed', { ...team, subscribers: ['ben'] }));
     for (const call of [['/conversations?uid=ben'], ['/message/revoke', {}],
-      ['/message/search', {}], ['/plugins/wk.plugin.search/usersearch', {}],
+      ['/message/search', {}],
       ['/streammessage/start', {}], ['/streammessage/end', {}]])
       assert.equal((await api.unchecked(...call)).status, 404, call[0]);
   });

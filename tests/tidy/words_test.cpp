@@ -123,6 +123,8 @@ const std::vector<exception> exceptions{
    "the applier records edits and deletions, and pushers read them"},
   {"actors/channel/push_relay.hpp", "std::mutex",
    "channels look at the links that the hub names"},
+  {"apps/node/search/search_service.hpp", "std::mutex",
+   "the HTTP thread queues searches for the thread of the index"},
   {"actors/directory.hpp", "std::mutex",
    "io threads and actors look up actors, in shards"},
   {"actors/recording/trace_memory.hpp", "std::mutex",

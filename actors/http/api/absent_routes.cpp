@@ -7,7 +7,8 @@ namespace {
 constexpr std::string_view no_console
   = "there is no web console: use jindou-shell, /varz, /connz and /metrics";
 constexpr std::string_view no_plugins
-  = "there are no plugins: use webhooks, and feed a search from msg.notify";
+  = "there are no plugins: use the webhook msg.notify, or the built-in "
+    "/plugins/wk.plugin.search/usersearch";
 constexpr std::string_view no_tags
   = "there are no tags: use /cluster/channels/{id}/{type}/subscribers";
 constexpr std::string_view no_old_streams

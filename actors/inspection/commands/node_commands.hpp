@@ -20,6 +20,9 @@ void add_kick_command(registry& to, const node_parts& of);
 /// Adds the `quarantine` command.
 void add_quarantine_command(registry& to, const node_parts& of);
 
+/// Adds the `search` command.
+void add_search_command(registry& to, const node_parts& of);
+
 /// Adds the `help` command. Call this last, because `help` describes only
 /// itself and the commands that were added before it.
 void add_help_command(registry& to);

@@ -3,6 +3,7 @@
 
 #include "actors/http/api/node/connection_list.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/search/search_service.hpp"
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
 #include "storage/store_health.hpp"
@@ -107,6 +108,8 @@ inspection::node_parts node::impl::node_parts_of() {
                                    replicas_->condition().damaged_groups(),
                                    backup_scheduler_->last().backup_age_s};
   };
+  if (search_)
+    x.search = [this] { return search_->status(); };
   x.quarantine = replicas_->quarantine_orders();
   x.skipped = back_end_.skipped_commands();
   x.watching = watch_;

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/search/search_service.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "storage/store_health.hpp"
 
@@ -219,6 +220,8 @@ actors::http::http_options node::impl::http_options_of() {
   x.memory = memory_;
   x.traces = traces_;
   x.node = node_functions_of();
+  if (search_)
+    x.node.search = std::bind_front(&search_service::ask, search_.get());
   if (shell_relay_)
     x.node.ask_member = std::bind_front(ask_member, shell_relay_);
   if (member_)

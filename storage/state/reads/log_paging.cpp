@@ -1,5 +1,7 @@
 #include "storage/state/reads/log_paging.hpp"
 
+#include "storage/state/reads/readable_seqs.hpp"
+
 #include <algorithm>
 
 namespace jindou::storage {
@@ -50,6 +52,7 @@ result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
     at.value = kept->value_or("");
   }
   at.applied = of.mark().applied;
+  at.rep = of.mark().rep;
   while (at.wanted && at.passed < at.applied) {
     if (x.rows.size() >= x.messages_max || ++blocks > page_blocks_max) {
       x.page.more = true;
@@ -82,6 +85,19 @@ bool is_wanted(const command::append_message& x, const log_page_request& by) {
   return by.with_imported || (x.flags & command::append_flags::imported) == 0;
 }
 
+/// Adds a message of the channel `in`, unless the request leaves it out.
+result<void> add_to_page(state& of, channel& in, logged_message x,
+                         log_page_request& to) {
+  auto kept = to.only_kept
+                ? readable_seqs{of, in, nullptr}.contains(x.stored.seq)
+                : true;
+  if (!kept)
+    return kept.error();
+  if (*kept)
+    to.page.messages.push_back(std::move(x));
+  return {};
+}
+
 result<void> name_row(state& of, const log_page_request::row& x,
                       log_page_request& request) {
   auto& to = request.page;
@@ -106,9 +122,9 @@ result<void> name_row(state& of, const log_page_request::row& x,
     return seq.error();
   body->chan_no = (*in)->row.chan_no;
   auto time = record::peek(x.record.span()).time;
-  to.messages.push_back(
-    {x.group, x.index, (*in)->row.key, {x.record, *body, *seq, time}});
-  return {};
+  return add_to_page(
+    of, **in, {x.group, x.index, (*in)->row.key, {x.record, *body, *seq, time}},
+    request);
 }
 
 /// Adds the revision of a message in place of its log row, which can be erased
@@ -128,7 +144,9 @@ result<std::size_t> name_revised(state& of, const revision_key& key,
   if (!x || !is_wanted(x->body, to))
     return std::size_t{0};
   x->body.chan_no = key.chan_no;
-  to.page.messages.push_back({group, key.entry, (*in)->row.key, *x});
+  auto done = add_to_page(of, **in, {group, key.entry, (*in)->row.key, *x}, to);
+  if (!done)
+    return done.error();
   return x->record.size();
 }
 

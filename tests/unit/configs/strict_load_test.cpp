@@ -180,5 +180,7 @@ TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   for (auto& found : report.errors)
     ADD_FAILURE() << to_string(found);
   EXPECT_TRUE(validate(x));
+  EXPECT_TRUE(x.search.on);
+  x.search.on = false;
   EXPECT_EQ(dump(x), dump(options{})) << "single.conf differs from defaults";
 }

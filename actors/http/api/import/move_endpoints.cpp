@@ -22,7 +22,8 @@ constexpr auto keep_moved_data = std::to_array<std::string_view>(
    "/conversation/channels", "/conversation/sync",
    "/conversation/syncByChannels", "/import/complete", "/import/state",
    "/message", "/message/eventsync", "/message/sync", "/messages",
-   "/retention/get", "/tokens/remove", "/tokens/set", "/user/onlinestatus"});
+   "/plugins/wk.plugin.search/usersearch", "/retention/get", "/tokens/remove",
+   "/tokens/set", "/user/onlinestatus"});
 
 bool writes_moved_data(std::string_view method, std::string_view path) {
   return method == "POST"

@@ -1,0 +1,194 @@
+#include "actors/http/api/search/user_search_endpoints.hpp"
+
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/store_calls.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+// Searches the text of a user's messages. The index selects the page, and the
+// store provides its messages.
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::string_view search_is_off
+  = "search is off on this node: set search.on to true";
+
+constexpr std::size_t searched_channels_at_once = 500;
+constexpr std::size_t searched_channels_max = 200'000;
+constexpr std::size_t hits_read_at_once = 16;
+constexpr std::size_t hits_bytes_max = 32 << 20;
+
+using search_scopes = std::vector<text_query::scope>;
+
+/// Lists the channels of the user's conversations. As in /conversation/sync, a
+/// deleted conversation shows only the messages that came after the deletion.
+waiting<result<search_scopes>> scopes_of(http_call& call,
+                                         const user_search& x) {
+  search_scopes res;
+  for (channel_key after; res.size() <= searched_channels_max;) {
+    call.renew_deadline();
+    auto page = co_await read_conversations(call, x.uid,
+                                            command::conversation_kind::chat,
+                                            after, searched_channels_at_once);
+    if (!page)
+      co_return page.error();
+    for (const auto& one : *page)
+      if (covers_channel(x, one.channel))
+        res.push_back({one.channel, one.deleted_at});
+    if (page->size() < searched_channels_at_once)
+      co_return res;
+    after = page->back().channel;
+  }
+  co_return errc::too_large;
+}
+
+waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
+  key_hashes keys;
+  keys.reserve(query.channels.size());
+  for (const auto& x : query.channels)
+    keys.push_back(hash_of_key(x.channel));
+  if (auto here = co_await catch_up(call, keys); !here)
+    co_return here.error();
+  call.renew_deadline();
+  call.deadline += call.options.config->search.time_max;
+  text_search request{query, {}};
+  auto slots = expect_answer(call, request.answer);
+  call.options.node.search(std::move(request));
+  co_return co_await only_answer(std::move(slots));
+}
+
+/// Builds the page from the store, so that it never shows removed text.
+class hit_page {
+public:
+  hit_page(http_call& call, const user_search& request,
+           std::span<const std::string> keys)
+      : call_(call), request_(request), keys_(keys) {
+    // nop
+  }
+
+  waiting<result<void>> add(std::span<const text_hits::hit> hits) {
+    std::vector<history_range> ranges;
+    for (const auto& x : hits)
+      ranges.push_back(
+        {request_.query.channels[x.channel].channel, x.seq, x.seq, 1});
+    call_.renew_deadline();
+    auto found = co_await read_applied_all(call_, ranges);
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+      if (!found[i])
+        co_return found[i].error();
+      for (const auto& x : found[i]->messages)
+        if (auto done = co_await add_one(ranges[i].channel, x); !done)
+          co_return done;
+    }
+    co_return result<void>{};
+  }
+
+  std::string json = "[";
+  std::size_t count = 0;
+
+private:
+  waiting<result<void>> add_one(const channel_key& channel,
+                                const stored_message& x) {
+    std::string streamed;
+    if (search::has_streams(x.body)) {
+      fetch_streams question{channel, {std::string{x.body.client_msg_no}}, {}};
+      auto streams = co_await ask_store(call_, std::move(question));
+      if (!streams)
+        co_return streams.error();
+      streamed = search::stream_text(streams->front());
+    }
+    if (auto one = hit_json(request_, keys_, {channel, x, streamed}))
+      json.append(count++ == 0 ? "" : ",").append(*one);
+    auto most = scaled_to_memory(hits_bytes_max, call_.options.memory->limit());
+    co_return count > 1 && json.size() > most ? errc::too_large
+                                              : result<void>{};
+  }
+
+  http_call& call_;
+  const user_search& request_;
+  std::span<const std::string> keys_;
+};
+
+waiting<result<std::string>> run_search(http_call& call, user_search request) {
+  auto began = std::chrono::steady_clock::now();
+  auto keys = search::payload_keys(call.options.config->search.keys);
+  auto scopes = co_await scopes_of(call, request);
+  if (!scopes)
+    co_return scopes.error();
+  request.query.channels = *std::move(scopes);
+  request.query.terms = terms_by_key(request, keys);
+  auto hits = co_await ask_index(call, request.query);
+  if (!hits)
+    co_return hits.error();
+  hit_page page{call, request, keys};
+  for (std::span left{hits->page}; !left.empty();) {
+    auto wave = left.first(std::min(hits_read_at_once, left.size()));
+    left = left.subspan(wave.size());
+    if (auto done = co_await page.add(wave); !done)
+      co_return done.error();
+  }
+  auto cost = whole_ms(std::chrono::steady_clock::now() - began);
+  json_object out;
+  out.number("cost", static_cast<std::uint64_t>(cost))
+    .number("total", hits->total - (hits->page.size() - page.count))
+    .number("limit", request.query.limit)
+    .number("page", request.page);
+  if (hits->incomplete)
+    out.json("incomplete", "true");
+  co_return out.json("messages", page.json += ']').end();
+}
+
+bad_request search_failure(errc e, const node_functions& node) {
+  if (e == errc::busy)
+    return {"busy: too many searches are waiting"};
+  if (e == errc::unknown)
+    return {"the search has timed out: see search.time-max"};
+  if (e == errc::too_large)
+    return {"too_large: lower the limit, or search in one channel"};
+  return refusal_of(e, node);
+}
+
+http_answer plugin_failure(unsigned http, unsigned status,
+                           std::string_view text) {
+  return {http, json_object{}.text("msg", text).number("status", status).end()};
+}
+
+/// The status codes are those of v2 with and without its search plugin.
+waiting<http_answer> answer_user_search(http_call& call) {
+  if (!call.options.node.search)
+    co_return plugin_failure(400, 404, search_is_off);
+  auto request = parse_body(parse_user_search, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  auto json = co_await search_messages(call, *std::move(request));
+  if (!json)
+    co_return plugin_failure(502, 502, json.error().text);
+  co_return http_answer{200, *std::move(json)};
+}
+
+} // namespace
+
+waiting<result<std::string, bad_request>> search_messages(http_call& call,
+                                                          user_search request) {
+  if (!call.options.node.search)
+    co_return bad_request{std::string{search_is_off}};
+  auto json = co_await run_search(call, std::move(request));
+  if (!json)
+    co_return search_failure(json.error(), call.options.node);
+  co_return *std::move(json);
+}
+
+std::span<const route> text_search_routes() {
+  static constexpr route rows[]{
+    {"POST", "/plugins/wk.plugin.search/usersearch", answer_user_search},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

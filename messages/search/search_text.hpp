@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The rules by which a keyword matches a text. Both are *normalized*: letters
+/// are in lower case, and one space stands before each word of an alphabet. A
+/// byte search then finds the beginning of such a word, and any part of other
+/// text, such as Chinese or digits. Pure.
+namespace jindou::search {
+
+/// Returns the normalized form of `text`. It has no control characters. Invalid
+/// UTF-8 counts as white space.
+std::string normalized(std::string_view text);
+
+/// Splits a keyword at white space, and normalizes each part.
+std::vector<std::string> terms_of(std::string_view keyword);
+
+/// True if there are terms, and the normalized `text` has all of them.
+bool has_terms(std::string_view text, std::span<const std::string> terms);
+
+/// The length of a highlighted fragment, in characters.
+constexpr std::size_t fragment_chars = 200;
+
+/// Returns `text` as HTML, with `<mark>` around each occurrence of a term. A
+/// long text that has one is shortened to the fragment around the first.
+std::string highlighted(std::string_view text,
+                        std::span<const std::string> terms);
+
+} // namespace jindou::search

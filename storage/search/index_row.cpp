@@ -1,0 +1,65 @@
+#include "storage/search/index_row.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "messages/search/search_payload.hpp"
+#include "messages/search/search_text.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+constexpr char key_text_end = 1;
+constexpr char stream_text_end = 2;
+
+} // namespace
+
+std::uint64_t name_digest(std::string_view name) {
+  if (name.empty())
+    return 0;
+  return std::max<std::uint64_t>(hash64{}.add(name).value() >> 17, 1);
+}
+
+std::optional<index_row> index_row_of(const stored_message& x,
+                                      std::span<const std::string> keys,
+                                      bool expire_on) {
+  auto fields = x.deleted ? std::nullopt : search::fields_of(x.body, keys);
+  if (!fields)
+    return std::nullopt;
+  index_row res;
+  res.time = x.time;
+  if (expire_on && x.body.expire != 0)
+    res.expires = x.time + std::uint64_t{x.body.expire} * 1'000;
+  res.sender = name_digest(x.body.from_uid);
+  res.topic = name_digest(x.body.topic);
+  res.type = fields->type.value_or(no_payload_type);
+  for (const auto& key : keys)
+    res.text += search::normalized(fields->text(key)) + key_text_end;
+  res.text.resize(res.text.find_last_not_of(key_text_end) + 1);
+  if (search::has_streams(x.body))
+    res.stream = x.body.client_msg_no;
+  return res;
+}
+
+std::string with_stream_text(std::string_view text, std::string_view streamed) {
+  text.remove_prefix(text.find(stream_text_end) + 1);
+  if (streamed.empty())
+    return std::string{text};
+  return (search::normalized(streamed) + stream_text_end).append(text);
+}
+
+bool text_matches(std::string_view text,
+                  std::span<const std::vector<std::string>> terms) {
+  for (const auto& of_key : terms) {
+    auto end = text.find(key_text_end);
+    if (search::has_terms(text.substr(0, end), of_key))
+      return true;
+    if (end == std::string_view::npos)
+      return false;
+    text.remove_prefix(end + 1);
+  }
+  return terms.empty();
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,140 @@
+#include "storage/search/index_scan.hpp"
+
+#include "storage/search/index_tables.hpp"
+
+#include <algorithm>
+#include <compare>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+/// The scan checks its deadline after about this many bytes of text.
+constexpr std::size_t scanned_bytes_per_check = 256 << 10;
+constexpr std::size_t scanned_bytes_per_row = 64;
+
+/// A greater one is newer.
+struct ranked_hit {
+  std::uint64_t time = 0;
+  std::uint32_t channel = 0;
+  std::uint32_t seq = 0;
+
+  auto operator<=>(const ranked_hit&) const = default;
+};
+
+class index_scan {
+public:
+  index_scan(index_file& file, const text_query& query, std::uint64_t now)
+      : file_(file), query_(query), now_(now) {
+    // nop
+  }
+
+  /// Returns false if it has ended early.
+  bool scan(std::uint32_t channel, const std::function<bool()>& must_end) {
+    const auto& [key, after] = query_.channels[channel];
+    std::int64_t no = 0;
+    message_seq hidden_to = 0;
+    file_.each(channel_.bind(as_bytes(key.id), key.type), [&] {
+      no = channel_.integer(0);
+      hidden_to = static_cast<message_seq>(channel_.integer(1));
+    });
+    auto passed = std::min<message_seq>(std::max(after, hidden_to), UINT32_MAX);
+    rows_.bind(index_id(no, passed), index_id(no, UINT32_MAX));
+    for (auto more = rows_.step();; more = rows_.step()) {
+      if (!more)
+        file_.check(more.error());
+      if (!more || !*more)
+        return true;
+      if (matches())
+        add({number(time), channel, static_cast<std::uint32_t>(number(id))});
+      bytes_ += scanned_bytes_per_row;
+      if (bytes_ >= scanned_bytes_per_check && (bytes_ = 0, must_end()))
+        return false;
+    }
+  }
+
+  text_hits finish() {
+    std::ranges::sort_heap(newest_, std::greater{});
+    text_hits res;
+    res.total = total_;
+    for (auto i = query_.skip; i < newest_.size(); ++i)
+      res.page.push_back({newest_[i].channel, newest_[i].seq});
+    return res;
+  }
+
+private:
+  enum column : int { id, time, expires, text, type, sender, topic };
+
+  std::uint64_t number(column x) const {
+    return static_cast<std::uint64_t>(rows_.integer(x));
+  }
+
+  /// Each column costs time, so it reads only those that the query needs.
+  std::string rows_sql() const {
+    return std::string{"SELECT id, time, expires, "}
+           + (query_.terms.empty() ? "0" : "text")
+           + (query_.types.empty() && sender_ == 0 && topic_ == 0
+                ? ""
+                : ", type, sender, topic")
+           + " FROM message WHERE id > ? AND id <= ? ORDER BY id DESC";
+  }
+
+  bool matches() {
+    if ((sender_ != 0 && number(sender) != sender_)
+        || (topic_ != 0 && number(topic) != topic_)
+        || (!query_.types.empty()
+            && !std::ranges::binary_search(query_.types, rows_.integer(type))))
+      return false;
+    if (!query_.terms.empty()) {
+      auto all = as_text(rows_.blob(text));
+      bytes_ += all.size();
+      if (!text_matches(all, query_.terms))
+        return false;
+    }
+    auto sent = number(time);
+    auto end = number(expires);
+    return sent >= query_.first_time && sent <= query_.last_time
+           && (end == 0 || end > now_);
+  }
+
+  /// Keeps the newest hits in a heap, with the oldest of them on top.
+  void add(const ranked_hit& x) {
+    ++total_;
+    if (newest_.size() >= query_.skip + query_.limit) {
+      if (newest_.empty() || x < newest_.front())
+        return;
+      std::ranges::pop_heap(newest_, std::greater{});
+      newest_.pop_back();
+    }
+    newest_.push_back(x);
+    std::ranges::push_heap(newest_, std::greater{});
+  }
+
+  index_file& file_;
+  const text_query& query_;
+  std::uint64_t now_;
+  std::uint64_t sender_ = name_digest(query_.from_uid);
+  std::uint64_t topic_ = name_digest(query_.topic);
+  statement channel_{
+    file_.db(),
+    "SELECT no, hidden_to FROM channel WHERE name = ? AND type = ?"};
+  statement rows_{file_.db(), rows_sql()};
+  std::vector<ranked_hit> newest_;
+  std::uint64_t total_ = 0;
+  std::size_t bytes_ = 0;
+};
+
+} // namespace
+
+std::optional<text_hits> scan_index(index_file& file, const text_query& query,
+                                    std::uint64_t now,
+                                    const std::function<bool()>& must_end) {
+  index_scan all{file, query, now};
+  for (std::uint32_t i = 0; i < query.channels.size() && !file.failure(); ++i)
+    if (must_end() || !all.scan(i, must_end))
+      return std::nullopt;
+  return all.finish();
+}
+
+} // namespace jindou::storage

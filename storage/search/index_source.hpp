@@ -1,0 +1,51 @@
+#pragma once
+
+#include "messages/basics/result.hpp"
+#include "messages/log/log_page.hpp"
+#include "messages/log/look_up.hpp"
+#include "messages/raft/raft.hpp"
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace jindou::storage {
+
+/// The applied state as the search index reads it. Each call waits for its
+/// response, so the index never fills the applier's mailbox.
+/// Errors: those of the applier. The index repeats the call later.
+class index_source {
+public:
+  virtual ~index_source() = default;
+
+  /// Returns `applied` and `rep` for the Raft groups from 1 on.
+  virtual jindou::result<std::vector<log_cursor>> ends() = 0;
+
+  /// True if the replica has applied its log again since the node started.
+  virtual bool is_current(group_id group) = 0;
+
+  virtual group_id group_of(const channel_key& channel) = 0;
+
+  /// Returns the next messages that history can show, with imported ones.
+  virtual jindou::result<log_page> messages(group_id group, std::uint64_t after)
+    = 0;
+
+  /// Returns the entry `first`, and some further ones up to `last`.
+  /// Errors: `not_found` if it was trimmed, and `corrupt`.
+  virtual jindou::result<std::vector<raft::entry>>
+  entries(group_id group, std::uint64_t first, std::uint64_t last) = 0;
+
+  virtual jindou::result<revision_page> revisions(group_id group,
+                                                  change_number after)
+    = 0;
+
+  /// Returns for each channel up to where its messages are hidden.
+  virtual jindou::result<std::vector<message_seq>>
+  hidden_to(std::span<const channel_key> channels) = 0;
+
+  virtual jindou::result<std::vector<stream_state>>
+  streams(const channel_key& channel, const std::string& client_msg_no) = 0;
+};
+
+} // namespace jindou::storage
