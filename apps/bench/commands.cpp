@@ -51,6 +51,8 @@ void add_pairs_options(CLI::App& cmd, pairs_options& o) {
     ->excludes(rate);
   cmd.add_flag("--no-persist", o.no_persist,
                "Send messages that the server does not store");
+  cmd.add_flag("--json-payload", o.json_payload,
+               "Send JSON payloads, which the search index takes");
   cmd.add_flag("--no-encrypt", o.no_encrypt,
                "Fail unless the server runs with disable-encryption");
   cmd.add_option("--prefix", o.uid_prefix, "Prefix of all uids")

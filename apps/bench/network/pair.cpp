@@ -38,8 +38,13 @@ pair::pair(client::thread_kit& kit, const pairs_options& options,
       times_(in_flight_max),
       out_(*this, kit),
       in_(*this, kit) {
-  payload_.assign(std::max(options.payload_bytes, number_.size()), 'x');
-  std::memcpy(payload_.data(), number_.data(), number_.size());
+  const std::string_view end = options.json_payload ? "\"}" : "";
+  payload_ = options.json_payload ? R"({"type":1,"content":")" : "";
+  number_at_ = payload_.size();
+  payload_ += number_;
+  auto size = std::max(options.payload_bytes, payload_.size() + end.size());
+  payload_.resize(size - end.size(), 'x');
+  payload_ += end;
 }
 
 client::login pair::login_of(const std::string& uid) const {
@@ -80,7 +85,7 @@ void pair::append(std::int64_t intended_ns) {
   }
   auto index = next_index_++;
   write_index(index, number_.data() + number_.size() - index_digits);
-  std::memcpy(payload_.data(), number_.data(), number_.size());
+  std::memcpy(payload_.data() + number_at_, number_.data(), number_.size());
   time_of(index) = intended_ns;
   wire::send_frame f;
   f.flags.no_persist = options_.no_persist;
@@ -138,7 +143,7 @@ void pair::on_message(std::uint32_t index, const wire::recv_frame& f) {
 bool pair::intact(const wire::recv_frame& f) {
   auto plain = in_.link.open(f);
   return plain && plain->size() == payload_.size()
-         && as_text(*plain).starts_with(f.client_msg_no)
+         && as_text(*plain).substr(number_at_).starts_with(f.client_msg_no)
          && f.from_uid == sender_uid_;
 }
 

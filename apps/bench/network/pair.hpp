@@ -135,7 +135,8 @@ private:
   std::string sender_uid_;
   std::string receiver_uid_;
   std::string number_;  // prefix and 8 hex digits of the index
-  std::string payload_; // begins with number_
+  std::string payload_; // has number_ at number_at_
+  std::size_t number_at_ = 0;
   std::vector<std::int64_t> times_;
   sender out_;
   receiver in_;

@@ -27,6 +27,8 @@ struct pairs_options {
   /// Behind the closed loop an open one at half of the rate that it reached.
   bool half = false;
   bool no_persist = false;
+  /// Sends JSON text messages, which the search index takes.
+  bool json_payload = false;
   /// Refuses a server that encrypts, so that a figure without encryption
   /// cannot be mistaken.
   bool no_encrypt = false;
