@@ -1,6 +1,5 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
-#include "actors/channel/permission.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -23,22 +22,6 @@ constexpr std::int64_t history_slack_ms = 60'000;
 /// Returns the channel whose subscribers receive the messages of `x`.
 channel_key list_owner_of(const channel_key& x) {
   return {x.type, std::string{without_command_suffix(x.id)}};
-}
-
-/// Adds the receivers that the id of a channel names: the two users of a person
-/// channel, or a visitor.
-void add_named_receivers(const channel_key& x,
-                         std::vector<std::string_view>& uids) {
-  auto add = [&uids](std::string_view uid) {
-    if (!uid.empty() && std::ranges::find(uids, uid) == uids.end())
-      uids.push_back(uid);
-  };
-  if (x.type != channel_type::person)
-    return add(permission::guest_of(x.type, x.id));
-  if (auto ends = split_channel_id(x.id)) {
-    add(ends->first);
-    add(ends->second);
-  }
 }
 
 /// Returns the memory that a pending `msg.offline` request needs for its

@@ -1,5 +1,9 @@
 #include "actors/http/webhooks/receiver_lists.hpp"
 
+#include "actors/channel/permission.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -11,6 +15,20 @@ namespace {
 constexpr std::size_t kept_list_bytes_max = 16 << 20;
 
 } // namespace
+
+void add_named_receivers(const channel_key& x,
+                         std::vector<std::string_view>& uids) {
+  auto add = [&uids](std::string_view uid) {
+    if (!uid.empty() && std::ranges::find(uids, uid) == uids.end())
+      uids.push_back(uid);
+  };
+  if (x.type != channel_type::person)
+    return add(permission::guest_of(x.type, x.id));
+  if (auto ends = split_channel_id(x.id)) {
+    add(ends->first);
+    add(ends->second);
+  }
+}
 
 void receiver_lists::find(const channel_key& channel, found_fun found) {
   key wanted{channel.type, channel.id, services_.version_of(channel)};

@@ -12,6 +12,11 @@ namespace jindou::actors::webhooks {
 /// copying.
 using uid_parts = std::vector<std::shared_ptr<const std::vector<std::string>>>;
 
+/// Adds the receivers that the id of a channel names: the two users of a person
+/// channel, or a visitor.
+void add_named_receivers(const channel_key& x,
+                         std::vector<std::string_view>& uids);
+
 /// Reads and caches the subscribers of channels from the applied state. A list
 /// is read once and reused until it changes.
 class receiver_lists {
