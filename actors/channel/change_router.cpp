@@ -5,6 +5,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/apply_observer.hpp"
+#include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <utility>
@@ -48,6 +49,12 @@ std::shared_ptr<const change_router::pools> change_router::opened() {
 }
 
 void change_router::on_command(const command::any& x, bool replayed) {
+  // The channel's actor may remember that this conversation exists.
+  if (const auto* drop = std::get_if<command::conversation_drop>(&x)) {
+    channel_news forget;
+    forget.channel = drop->channel;
+    on_channel_change(std::move(forget), nullptr);
+  }
   std::lock_guard guard{mx_};
   for (auto& one : watchers_)
     one(x, replayed);

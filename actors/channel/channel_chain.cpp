@@ -6,6 +6,7 @@
 #include "actors/log.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/erased_chat.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -115,7 +116,10 @@ bool channel_state::makes_conversations() const {
   using namespace channel_type;
   if (!follower_.owns_lists())
     return follower_.key().type != data && follower_.key().type != live;
-  return (follower_.last_seq() == 0 || (opener_ && opener_->refused()))
+  auto lost
+    = follower_.lists.flags() & command::channel_flags::lost_conversations;
+  return (follower_.last_seq() == 0 || lost != 0
+          || (opener_ && opener_->refused()))
          && (follower_.key().type == customer_service
              || (follower_.key().type == person
                  && services_->config->auth.whitelist_off_of_person));

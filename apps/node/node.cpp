@@ -70,6 +70,8 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_links(); !ok)
     return ok;
   open_search();
+  if (auto ok = start_user_tasks(); !ok)
+    return ok;
   if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
@@ -316,6 +318,7 @@ void node::impl::stop() {
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
   search_ = nullptr;
+  user_tasks_ = nullptr;
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);

@@ -18,6 +18,7 @@
 #include "apps/node/start/banner.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
+#include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/proposer.hpp"
 #include "configs/address.hpp"
@@ -76,6 +77,8 @@ private:
   result<void, start_error> read_manager_token();
   result<void, start_error> open_back_end();
   result<void, start_error> open_links();
+  result<void, start_error> start_user_tasks();
+  void add_user_tasks(actors::http::node_functions& to);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
@@ -113,6 +116,7 @@ private:
   certificate_ends certificates_{config_};
   std::shared_ptr<http_proposer> proposer_;
   back_end back_end_;
+  std::unique_ptr<user_tasks> user_tasks_;
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;

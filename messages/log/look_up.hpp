@@ -180,12 +180,37 @@ struct fetch_control {
   reply_ptr<control_values> answer;
 };
 
+/// A value that a `control_put` command has stored in a data group.
+struct named_value {
+  group_id group = 0;
+  std::string name;
+  std::string value;
+};
+
+/// Asks for the values whose names begin with `prefix`.
+/// If `group` is 0, it asks for those of all readable data groups. The values
+/// of each group are sorted by name. Shape: the writers of these values limit
+/// their number.
+struct fetch_named_values {
+  std::string prefix;
+  group_id group = 0;
+  reply_ptr<std::vector<named_value>> answer;
+};
+
+/// Starts a state checkpoint of a group, unless one is being written. The
+/// response is the last applied log index, and does not wait for the disk.
+struct start_checkpoint {
+  group_id group = 0;
+  reply_ptr<std::uint64_t> answer;
+};
+
 /// Holds any one of the queries in this file. It is a struct and not an alias,
 /// so that other headers can forward-declare it.
 struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
                fetch_readable, fetch_id_spans, fetch_candidates, fetch_read_to,
-               fetch_note, fetch_retention, fetch_revisions, fetch_control>
+               fetch_note, fetch_retention, fetch_revisions, fetch_control,
+               fetch_named_values, start_checkpoint>
     what;
 };
 

@@ -62,12 +62,19 @@ result<void> row_writer::write_rows(const state_change& change) {
 }
 
 result<void> row_writer::write(const state_change& change) {
-  // A replaced row can hold a payload too. It must be overwritten now, because
-  // a later removal finds only the newest version.
+  // A replaced row can hold a payload or a token. It must be overwritten now,
+  // because a later removal finds only the newest version.
   auto has_payload = [](const row_put& x) {
-    return x.into == table::log || x.into == table::msg_event;
+    return x.into == table::log || x.into == table::msg_event
+           || x.into == table::device;
   };
-  if (!change.erases && std::ranges::none_of(change.puts, has_payload))
+  // These rows may be those of a user who is being erased.
+  auto names_user = [](const row_drop& x) {
+    return x.from == table::conversation || x.from == table::sender
+           || (x.from == table::member && x.key.size() == 3);
+  };
+  if (!change.erases && std::ranges::none_of(change.puts, has_payload)
+      && std::ranges::none_of(change.drops, names_user))
     return write_rows(change);
   return db_->overwriting([&] { return write_rows(change); });
 }

@@ -50,11 +50,17 @@ replica_store::control(std::string_view name) {
   return tables_.control(rep(), name);
 }
 
-result<std::map<std::string, std::string>> replica_store::all_control() {
-  auto all = tables_.all_control(rep());
-  if (all)
-    for (auto& [name, x] : control_.changes())
-      (*all)[name] = x.row.value_or("");
+result<std::map<std::string, std::string>>
+replica_store::all_control(std::string_view prefix) {
+  auto all = tables_.all_control(rep(), prefix);
+  auto& changes = control_.changes();
+  for (auto i = changes.lower_bound(prefix);
+       all && i != changes.end() && i->first.starts_with(prefix); ++i) {
+    if (i->second.row)
+      (*all)[i->first] = *i->second.row;
+    else
+      all->erase(i->first);
+  }
   return all;
 }
 

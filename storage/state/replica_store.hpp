@@ -97,7 +97,9 @@ public:
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
   result<std::optional<std::string>> control(std::string_view name) override;
-  result<std::map<std::string, std::string>> all_control();
+  /// Returns the control values whose names begin with `prefix`.
+  result<std::map<std::string, std::string>> all_control(std::string_view prefix
+                                                         = "");
   void put_control(const std::string& name, const std::string& x) override;
   void drop_control(const std::string& name) override;
 

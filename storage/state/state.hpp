@@ -63,6 +63,10 @@ public:
   /// Returns the last message that `uid` sent to a channel.
   virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
 
+  /// Forgets which message `uid` sent last to a channel.
+  /// Shape: the group has feature level 2, and the channel has had a message.
+  virtual void drop_sender(channel& x, std::string_view uid) = 0;
+
   /// Where a message lies; 0 if it is removed, or what says so is damaged.
   /// Shape: `1 <= seq <= last_seq`.
   virtual result<position> locate(channel& x, message_seq seq) = 0;
@@ -112,6 +116,9 @@ public:
 
   virtual result<std::optional<user_row>> user(std::string_view uid) = 0;
   virtual void put(const user_row& x) = 0;
+
+  /// Deletes the record and the devices of a user.
+  virtual result<void> drop_user(const std::string& uid) = 0;
 
   virtual result<std::optional<device_row>> device(std::string_view uid,
                                                    std::uint8_t flag)

@@ -112,6 +112,8 @@ state_tables::state_tables(connection& db)
                      "rep = ?1 AND uid = ?2 AND kind = ?3 AND "
                      "(type, id) > (?4, ?5) ORDER BY type, id LIMIT ?6")),
       control_(db, "SELECT value FROM control WHERE rep = ?1 AND name = ?2"),
+      all_control_(db, "SELECT name, value FROM control WHERE rep = ?1 AND "
+                       "name >= ?2 AND name < ?2 || x'ff'"),
       journal_(db, "SELECT k, b FROM journal WHERE k >= ?1 AND k < ?2 "
                    "ORDER BY k LIMIT 1"),
       dedupe_(db, "SELECT k, b FROM dedupe WHERE k >= ?1 AND k < ?2 "
@@ -253,11 +255,12 @@ state_tables::control(rep_t rep, std::string_view name) {
 }
 
 result<std::map<std::string, std::string>>
-state_tables::all_control(rep_t rep) {
+state_tables::all_control(rep_t rep, std::string_view prefix) {
   std::map<std::string, std::string> res;
-  statement rows{*db_, "SELECT name, value FROM control WHERE rep = ?1"};
-  auto done = rows.bind(rep).each(
-    [&] { res.emplace(rows.text(0), as_text(rows.blob(1))); });
+  auto& rows = all_control_;
+  auto done = rows.bind(rep, prefix).each([&] {
+    res.emplace(rows.text(0), as_text(rows.blob(1)));
+  });
   if (!done)
     return done.error();
   return res;

@@ -88,7 +88,8 @@ public:
   conversations_after(rep_t rep, std::string_view uid, std::uint8_t kind,
                       const channel_key& after, std::size_t limit);
   result<std::optional<std::string>> control(rep_t rep, std::string_view name);
-  result<std::map<std::string, std::string>> all_control(rep_t rep);
+  result<std::map<std::string, std::string>>
+  all_control(rep_t rep, std::string_view prefix = "");
 
   /// A row of `journal`.
   struct journal_row {
@@ -129,6 +130,7 @@ private:
   statement conversation_;
   statement conversations_after_;
   statement control_;
+  statement all_control_;
   statement journal_;
   statement dedupe_;
 };

@@ -68,6 +68,10 @@ result<last_sent> memory_tables::last_of(channel& x, std::string_view uid) {
   return last_sent{seq.value_or(0), true};
 }
 
+void memory_tables::drop_sender(channel& x, std::string_view uid) {
+  senders_.erase({x.row.chan_no, std::string{uid}});
+}
+
 result<position> memory_tables::locate(channel& x, message_seq seq) {
   if (seq <= x.row.removed_to)
     return position{0};
@@ -139,6 +143,12 @@ result<std::optional<user_row>> memory_tables::user(std::string_view uid) {
 
 void memory_tables::put(const user_row& x) {
   users_[x.uid] = x;
+}
+
+result<void> memory_tables::drop_user(const std::string& uid) {
+  users_.erase(uid);
+  std::erase_if(devices_, [&](const auto& x) { return x.first.first == uid; });
+  return {};
 }
 
 result<std::optional<device_row>> memory_tables::device(std::string_view uid,

@@ -118,6 +118,7 @@ public:
   void append(channel& x, position pos, std::uint16_t hint,
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
+  void drop_sender(channel& x, std::string_view uid) override;
   result<position> locate(channel& x, message_seq seq) override;
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
@@ -138,6 +139,7 @@ public:
 
   result<std::optional<user_row>> user(std::string_view uid) override;
   void put(const user_row& x) override;
+  result<void> drop_user(const std::string& uid) override;
   result<std::optional<device_row>> device(std::string_view uid,
                                            std::uint8_t flag) override;
   void put(const device_row& x) override;

@@ -26,6 +26,7 @@ struct fetch_user;
 struct fetch_conversations;
 struct fetch_ends;
 struct fetch_members;
+struct export_request;
 struct look_up;
 struct slot_map;
 struct text_search;
@@ -103,6 +104,10 @@ struct node_functions {
   std::function<std::string()> missing = [] { return std::string{}; };
   /// True if all Raft groups have the newest feature level.
   std::function<bool()> has_newest_level = [] { return true; };
+  /// Reads a page of the export of a user, on another thread.
+  std::function<void(const export_request&)> export_user;
+  /// Returns the nodes that must confirm the erasure of a user.
+  std::function<std::vector<node_id>()> data_holders;
   /// Begins a backup into a directory; returns why not.
   std::function<std::string(const std::string& dir)> begin_backup;
   /// How far the last one is, as JSON.

@@ -222,6 +222,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.node = node_functions_of();
   if (search_)
     x.node.search = std::bind_front(&search_service::ask, search_.get());
+  add_user_tasks(x.node);
   if (shell_relay_)
     x.node.ask_member = std::bind_front(ask_member, shell_relay_);
   if (member_)

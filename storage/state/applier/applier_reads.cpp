@@ -135,6 +135,32 @@ void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
   what.answer->answer(std::move(res));
 }
 
+void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
+  if (what.group != 0)
+    if (auto index = replicas_.of_group(what.group); !index)
+      return what.answer->answer(index.error());
+  std::vector<named_value> res;
+  for (std::size_t i = 0; i < replicas_.size(); ++i) {
+    const auto group = replicas_.broken(i) ? 0 : replicas_[i].group();
+    if (group == 0 || (what.group != 0 && group != what.group))
+      continue;
+    auto all = replicas_[i].all_control(what.prefix);
+    if (!all)
+      return what.answer->answer(replicas_.failed(i, all.error()));
+    for (auto& [name, value] : *all)
+      res.push_back({group, name, std::move(value)});
+  }
+  what.answer->answer(std::move(res));
+}
+
+void applier_reads::on_start_checkpoint(const start_checkpoint& what) {
+  auto index = replicas_.of_group(what.group);
+  if (!index)
+    return what.answer->answer(index.error());
+  checkpoints_.final_state_checkpoint(*index);
+  what.answer->answer(replicas_[*index].mark().applied);
+}
+
 void applier_reads::on_fetch_user(const fetch_user& what) {
   // The record of (uid, person) may lie in another group than the user, and
   // what is damaged there is no fault of this one.
@@ -166,6 +192,10 @@ void applier_reads::on_look_up(const look_up& x) {
       on_fetch_origins(what);
     else if constexpr (std::is_same_v<Fetch, fetch_readable>)
       on_fetch_readable(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
+      on_fetch_named_values(what);
+    else if constexpr (std::is_same_v<Fetch, start_checkpoint>)
+      on_start_checkpoint(what);
     else if constexpr (std::is_same_v<Fetch, fetch_revisions>)
       answer_at(what, what.channel.id.empty()
                         ? replicas_.of_group(what.group)

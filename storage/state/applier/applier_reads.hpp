@@ -60,6 +60,8 @@ private:
   void pause(std::function<void()> repeat);
   void on_fetch_origins(const fetch_stream_origins& what);
   void on_fetch_readable(const fetch_readable& what);
+  void on_fetch_named_values(const fetch_named_values& what);
+  void on_start_checkpoint(const start_checkpoint& what);
   template <class Fetch>
   void answer_in_steps(const Fetch& what);
   const reader_actor& next_reader();

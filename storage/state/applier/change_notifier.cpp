@@ -53,12 +53,12 @@ effect effect_of(command::op x) {
   case op::user_put:
   case op::device_put:
   case op::user_drop:
+  case op::conversation_drop:
     return effect::user;
   // The effect of a new message depends on its flags, so callers handle
   // messages before they call this function.
   case op::append_message:
   case op::conversation_put:
-  case op::conversation_drop:
   case op::control_put:
   case op::conversations_open:
   case op::conversation_read:

@@ -76,8 +76,8 @@ private:
     std::uint64_t delta = 0, seq = 0, n = 0;
     if (!number(delta) || !number(seq) || !number(n))
       return false;
-    if (delta > chan_max - chan_no_ || chan_no_ + delta == 0 || seq == 0
-        || n == 0 || n > bytes_.size() - at_)
+    if (delta > chan_max - chan_no_ || chan_no_ + delta == 0 || n == 0
+        || n > bytes_.size() - at_)
       return false;
     chan_no_ += delta;
     out.push_back(

@@ -23,7 +23,8 @@ struct journal_entry {
   friend bool operator==(const journal_entry&, const journal_entry&) = default;
 };
 
-/// The last message of one sender to one channel.
+/// The last message of one sender to one channel. From store format 8 on, a
+/// `seq` of 0 says that the sender's row is deleted.
 struct journal_sender {
   chan_t chan_no = 0;
   message_seq seq = 0;

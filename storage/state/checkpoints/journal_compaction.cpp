@@ -93,10 +93,13 @@ bool journal_compaction::compact_senders(cached_channel& of,
   if (!of.senders)
     return true;
   auto key = chan_key(rep_, of.row.chan_no);
-  return of.senders->compact(compaction_rows_max - to.puts.size(),
-                             [&](const std::string& uid, const last_sent& x) {
-                               to.puts.push_back(put_of(x, key, uid));
-                             });
+  auto write = [&](const std::string& uid, const last_sent& x) {
+    if (x == dropped_sender)
+      to.drops.push_back({table::sender, {key, uid}});
+    else
+      to.puts.push_back(put_of(x, key, uid));
+  };
+  return of.senders->compact(compaction_rows_max - to.puts.size(), write);
 }
 
 byte_vector journal_compaction::head_at_checkpoint(const cached_channel& x) {

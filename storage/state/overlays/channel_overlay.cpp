@@ -112,7 +112,7 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   auto& c = cached(x);
   if (c.senders)
     if (auto* note = c.senders->find(uid))
-      return *note;
+      return *note == dropped_sender ? last_sent{} : *note;
   auto row = shared_.tables.last_of(mark_.rep, c.row.chan_no, uid);
   if (!row)
     return row.error();
@@ -122,6 +122,13 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   if (!seq)
     return seq.error();
   return last_sent{*seq, *seq == 0};
+}
+
+void channel_overlay::drop_sender(channel& x, std::string_view uid) {
+  if (notes_of(cached(x)).sent(uid, 0))
+    ++compaction_.left().senders;
+  lost_sender_.push_back(x.row.chan_no);
+  touch(x); // keeps the note in the cache until the next state checkpoint
 }
 
 /// Returns the sequence number of the channel's last message from the time
@@ -225,27 +232,40 @@ void channel_overlay::seal(state_change& to) {
   touched_.clear();
 }
 
+/// Older journal rows may still name a dropped sender. So the new row records
+/// the deletion, and the next journal compaction repeats it.
+void channel_overlay::seal_senders(cached_channel& of, journal& into,
+                                   state_change& to) const {
+  if (!of.senders)
+    return;
+  of.senders->seal([&](std::string_view uid, message_seq seq) {
+    into.senders.push_back({of.row.chan_no, seq, uid});
+    if (seq == 0)
+      to.drops.push_back(
+        {table::sender,
+         {chan_key(mark_.rep, of.row.chan_no), std::string{uid}}});
+  });
+}
+
 void channel_overlay::seal_journal(state_change& to) {
-  if (pending_.empty())
+  if (pending_.empty() && lost_sender_.empty())
     return;
   auto order = [](const journal_entry& x) {
     return std::pair{x.chan_no, x.seq};
   };
   std::ranges::sort(pending_, {}, order);
+  auto changed = std::exchange(lost_sender_, {});
+  for (auto& x : pending_)
+    if (changed.empty() || changed.back() != x.chan_no)
+      changed.push_back(x.chan_no);
+  std::ranges::sort(changed);
   journal all;
-  chan_t last = 0;
-  for (auto& x : pending_) {
-    if (x.chan_no == last)
-      continue;
-    last = x.chan_no;
-    auto* c = cache_.find(last);
+  for (auto chan_no : changed) {
+    auto* c = cache_.find(chan_no);
     JINDOU_ASSERT(c != nullptr);
     c->cut_seq = c->head.last_seq;
     compaction_.await(*c);
-    if (c->senders)
-      c->senders->seal([&](std::string_view uid, message_seq seq) {
-        all.senders.push_back({last, seq, uid});
-      });
+    seal_senders(*c, all, to);
   }
   all.entries = std::move(pending_);
   auto blob = encode_journal(all);
@@ -342,10 +362,13 @@ result<cached_channel*> channel_overlay::await_compaction(chan_t chan_no) {
 
 result<void> channel_overlay::replay_senders(const journal& from) {
   for (auto& sender : from.senders) {
+    if (sender.seq == 0)
+      if (auto found = await_compaction(sender.chan_no); !found)
+        return found.error();
     auto* x = cache_.find(sender.chan_no);
     if (x == nullptr || !x->awaits_fold)
       return damaged("journal names a sender without a message");
-    if (notes_of(*x).found(sender.uid, {sender.seq, true}))
+    if (notes_of(*x).found(sender.uid, {sender.seq, sender.seq != 0}))
       ++compaction_.left().senders;
   }
   return {};

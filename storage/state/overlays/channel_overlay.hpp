@@ -38,6 +38,7 @@ public:
   void append(channel& x, position pos, std::uint16_t hint,
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
+  void drop_sender(channel& x, std::string_view uid) override;
 
   /// Remembers the last message that `uid` has sent to the channel, after a
   /// search of the log has found it. Such a search is needed for messages from
@@ -85,6 +86,7 @@ private:
   result<void> check_channels();
   result<void> replay(const journal& from);
   void seal_journal(state_change& to);
+  void seal_senders(cached_channel& of, journal& into, state_change& to) const;
   result<channel*> take(result<std::optional<channel_row>> row);
   result<message_seq> last_unnoted(cached_channel& x);
 
@@ -100,6 +102,8 @@ private:
   std::vector<chan_t> sealed_;
   // The messages added since the last state checkpoint.
   std::vector<journal_entry> pending_;
+  // The channels that have lost a sender since the last state checkpoint.
+  std::vector<chan_t> lost_sender_;
   // The key of the index block that was last read from disk. `memo_` caches
   // that block.
   std::int64_t memo_key_ = -1;

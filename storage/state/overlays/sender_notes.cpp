@@ -5,6 +5,8 @@ namespace jindou::storage {
 namespace {
 
 bool says_more(const last_sent& x, const last_sent& known) {
+  if (x == dropped_sender)
+    return true;
   if (x.exact != known.exact)
     return x.exact;
   return x.exact ? x.seq > known.seq : x.seq < known.seq;
@@ -18,7 +20,7 @@ bool sender_notes::sent(std::string_view uid, message_seq seq) {
   if (added)
     i = notes_.emplace(uid, note{}).first;
   auto& x = i->second;
-  x.last = {seq, true};
+  x.last = seq == 0 ? dropped_sender : last_sent{seq, true};
   if (!std::exchange(x.fresh, true))
     fresh_.push_back(i);
   return added;

@@ -12,6 +12,10 @@
 
 namespace jindou::storage {
 
+/// The note of a sender whose row is deleted. No search has this result. In the
+/// journal, it is a sender with the sequence number 0.
+constexpr last_sent dropped_sender{0, false};
+
 /// Remembers the sequence number of each sender's last message in one channel,
 /// until it is written to the table `sender`. Such an item in memory is called
 /// a note. A state checkpoint appends new notes to the journal, a compact list
@@ -26,8 +30,9 @@ public:
     return i == notes_.end() ? nullptr : &i->second.last;
   }
 
-  /// Records that `uid` sent the channel's newest message. Returns true if this
-  /// object had no item for `uid` before.
+  /// Records that `uid` sent the channel's newest message, or with a `seq` of
+  /// 0 that its row is deleted. Returns true if this object had no item for
+  /// `uid` before.
   bool sent(std::string_view uid, message_seq seq);
 
   /// Records the last message of `uid` as found in the journal or the log,

@@ -17,6 +17,20 @@ void user_overlay::put(const user_row& x) {
   users_.set(x.uid, x);
 }
 
+result<void> user_overlay::drop_user(const std::string& uid) {
+  auto rows = tables_.devices(rep_, uid);
+  if (!rows)
+    return rows.error();
+  auto& changes = devices_.changes();
+  for (auto i = changes.lower_bound(device_key{uid, 0});
+       i != changes.end() && i->first.first == uid; ++i)
+    devices_.set(i->first, std::nullopt);
+  for (const auto& x : *rows)
+    devices_.set({uid, x.flag}, std::nullopt);
+  users_.set(uid, std::nullopt);
+  return {};
+}
+
 result<std::optional<device_row>> user_overlay::device(std::string_view uid,
                                                        std::uint8_t flag) {
   if (auto x = devices_.find(device_key{uid, flag}))
@@ -35,12 +49,11 @@ result<std::vector<std::string>> user_overlay::tokens(const std::string& uid) {
   std::map<std::uint8_t, std::string> by_flag;
   for (auto& x : *rows)
     by_flag[x.flag] = std::move(x.token);
-  // Changes in memory override the table. Devices are never deleted, so each
-  // change has a row.
+  // Changes in memory override the table.
   auto& changes = devices_.changes();
   for (auto i = changes.lower_bound(device_key{uid, 0});
        i != changes.end() && i->first.first == uid; ++i)
-    by_flag[i->first.second] = i->second.row->token;
+    by_flag[i->first.second] = i->second.row ? i->second.row->token : "";
   std::vector<std::string> res;
   for (auto& [flag, token] : by_flag)
     if (!token.empty())
@@ -101,11 +114,18 @@ void user_overlay::drop_conversation(const std::string& uid,
 }
 
 void user_overlay::seal(state_change& to) {
-  users_.seal([&](const auto&, const auto& row) {
-    to.puts.push_back(put_of(*row, rep_));
+  users_.seal([&](const std::string& uid, const auto& row) {
+    if (row)
+      to.puts.push_back(put_of(*row, rep_));
+    else
+      to.drops.push_back({table::user, {number(rep_), uid}});
   });
-  devices_.seal([&](const auto&, const auto& row) {
-    to.puts.push_back(put_of(*row, rep_));
+  devices_.seal([&](const device_key& key, const auto& row) {
+    if (row)
+      to.puts.push_back(put_of(*row, rep_));
+    else
+      to.drops.push_back(
+        {table::device, {number(rep_), key.first, number(key.second)}});
   });
   conversations_.seal([&](const conversation_key& key, const auto& row) {
     auto& [uid, type, id] = key;

@@ -20,6 +20,7 @@ public:
 
   result<std::optional<user_row>> user(std::string_view uid) override;
   void put(const user_row& x) override;
+  result<void> drop_user(const std::string& uid) override;
   result<std::optional<device_row>> device(std::string_view uid,
                                            std::uint8_t flag) override;
   void put(const device_row& x) override;

@@ -1,19 +1,75 @@
+#include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
-// Applies the commands that erase a user. Nothing proposes them yet.
+// Applies the commands that erase a user. `apply` moves the deletion mark for
+// each of them, so their rows are overwritten and the log is trimmed past them.
 
 namespace jindou::storage {
 
-result<void> applying::on(const command::user_drop& /*x*/) {
-  return refuse(errc::unsupported);
+namespace {
+
+/// True if nothing of the message `seq` names its sender any more.
+result<bool> has_lost_sender(state& in, channel& of, message_seq seq) {
+  if (seq <= of.row.removed_to)
+    return true;
+  auto gone = expired_seqs{in.messages(), of.row}.contains(seq);
+  if (!gone || !*gone)
+    return gone;
+  auto tombstone = in.revisions().find(of.row.chan_no, seq);
+  if (!tombstone)
+    return tombstone.error();
+  if (!*tombstone)
+    return true;
+  auto body = command::decode_append((*tombstone)->record);
+  return !body || body->from_uid.empty();
 }
 
-result<void> applying::on(const command::sender_drop& /*x*/) {
-  return refuse(errc::unsupported);
+} // namespace
+
+result<void> applying::on(const command::user_drop& x) {
+  auto found = state_.users().user(x.uid);
+  if (!found)
+    return found.error();
+  if (!*found)
+    return {};
+  res_.changed = 1;
+  user_changed(x.uid);
+  return state_.users().drop_user(x.uid);
 }
 
-result<void> applying::on(const command::control_drop& /*x*/) {
-  return refuse(errc::unsupported);
+/// Keeps the row if the user has sent another message since the scan, because
+/// the next scan finds the channel by this row. The result does not say so: for
+/// messages from before store format 4, the rows differ from node to node.
+result<void> applying::on(const command::sender_drop& x) {
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || (*found)->head.last_seq == 0 || x.uid.empty())
+    return {};
+  auto last = state_.channels().last_of(**found, x.uid);
+  if (!last)
+    return last.error();
+  auto lost = last->exact ? has_lost_sender(state_, **found, last->seq)
+                          : result<bool>{true};
+  if (!lost)
+    return lost.error();
+  if (*lost)
+    state_.channels().drop_sender(**found, x.uid);
+  return {};
+}
+
+/// Group 0 rejects the command, because its values have copies in memory.
+result<void> applying::on(const command::control_drop& x) {
+  if (head_.group == 0)
+    return refuse(errc::not_allowed);
+  auto found = state_.control(x.name);
+  if (!found)
+    return found.error();
+  if (!*found)
+    return {};
+  state_.drop_control(x.name);
+  res_.changed = 1;
+  return {};
 }
 
 } // namespace jindou::storage

@@ -23,7 +23,7 @@ constexpr auto keep_moved_data = std::to_array<std::string_view>(
    "/conversation/syncByChannels", "/import/complete", "/import/state",
    "/message", "/message/eventsync", "/message/sync", "/messages",
    "/plugins/wk.plugin.search/usersearch", "/retention/get", "/tokens/remove",
-   "/tokens/set", "/user/onlinestatus"});
+   "/tokens/set", "/user/erase_status", "/user/export", "/user/onlinestatus"});
 
 bool writes_moved_data(std::string_view method, std::string_view path) {
   return method == "POST"

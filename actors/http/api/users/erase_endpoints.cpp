@@ -1,0 +1,179 @@
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "messages/raft/cluster.hpp"
+#include "messages/users/erasure_job.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
+
+// The endpoints that start the erasure of a user and report its progress.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// /user/erase waits this long for the data to be hidden. That is enough for
+/// most users, so most back ends need not poll.
+constexpr std::chrono::seconds hiding_wait_max{3};
+constexpr std::chrono::milliseconds hiding_poll_interval{25};
+
+std::string parse_erased_uid(json_fields& x) {
+  auto uid = parse_uid(x);
+  x.refuse_if(uid == well_known::system_uid,
+              "the system account cannot be erased");
+  return uid;
+}
+
+group_id home_of(const http_call& call, const std::string& uid) {
+  return call.options.node.slots->group_of_hash(hash_of_user(uid));
+}
+
+/// Reads what this node has applied, without a barrier.
+waiting<result<std::vector<named_value>>>
+read_named_values(const http_call& call, std::string prefix, group_id group) {
+  fetch_named_values query{std::move(prefix), group, {}};
+  auto slots = expect_answer(call, query.answer);
+  call.options.node.look_up(
+    std::make_shared<look_up>(look_up{std::move(query)}));
+  return only_answer(std::move(slots));
+}
+
+/// Returns the newest unfinished job of a user.
+waiting<result<std::optional<erasure_job>>> read_job(http_call& call,
+                                                     const std::string& uid) {
+  const key_hashes keys(1, hash_of_user(uid));
+  if (auto here = co_await catch_up(call, keys); !here)
+    co_return here.error();
+  auto prefix = std::string{running_erasure_prefix} + erasure_key(uid);
+  auto values
+    = co_await read_named_values(call, std::move(prefix), home_of(call, uid));
+  if (!values)
+    co_return values.error();
+  std::optional<erasure_job> res;
+  for (auto& x : erasure_jobs_in(*values))
+    if (!x.is_leftover() && (x.is_hiding() || !res || !res->is_hiding()))
+      res = std::move(x);
+  co_return res;
+}
+
+json_object erasure_json(std::string_view state, const erasure_counts& counts,
+                         const std::vector<node_id>& pending) {
+  json_object res;
+  res.number("status", 200)
+    .text("state", state)
+    .number("messages", counts.messages)
+    .number("chats", counts.chats)
+    .number("memberships", counts.memberships)
+    .array("pending_nodes", pending,
+           [](node_id x) { return std::to_string(x); });
+  return res;
+}
+
+waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {
+  auto job = co_await read_job(call, uid);
+  if (!job)
+    co_return job.error();
+  if (const auto& x = *job)
+    co_return erasure_json(x->is_hiding() ? "hiding" : "erasing", x->counts(),
+                           x->pending(call.options.node.data_holders()))
+      .text("started_at", time_text(x->started))
+      .end();
+  auto name = std::string{finished_erasure_prefix} + erasure_key(uid);
+  auto values
+    = co_await read_named_values(call, std::move(name), home_of(call, uid));
+  if (!values)
+    co_return values.error();
+  if (values->empty())
+    co_return erasure_json("none", {}, {}).end();
+  const auto done = finished_erasure_in(values->front().value);
+  co_return erasure_json("done", done.counts, {})
+    .text("started_at", time_text(done.started))
+    .text("finished_at", time_text(done.finished))
+    .end();
+}
+
+/// A call for a user whose job is still hiding joins that job.
+/// Errors: `too_large` if too many jobs are running.
+waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
+  auto job = co_await read_job(call, uid);
+  if (!job)
+    co_return job.error();
+  std::vector<command::any> commands;
+  if (*job && (*job)->is_hiding()) {
+    commands.emplace_back(command::user_drop{uid});
+  } else {
+    std::string prefix{running_erasure_prefix};
+    auto all = co_await read_named_values(call, std::move(prefix), 0);
+    if (!all)
+      co_return all.error();
+    if (erasure_jobs_in(*all).size() >= running_erasures_max)
+      co_return errc::too_large;
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    commands = start_of_erasure(uid, static_cast<std::uint64_t>(whole_ms(now)));
+  }
+  co_return co_await propose_for(call, uid, std::move(commands));
+}
+
+/// The tokens must be gone on all nodes first, or a client could log in again.
+waiting<result<void>> close_erased_sessions(http_call& call,
+                                            const std::string& uid) {
+  note_change(call, hash_of_user(uid));
+  if (call.barriers)
+    if (auto visible = co_await wait_until_visible(call); !visible)
+      co_return visible;
+  call.renew_deadline();
+  end_sessions all;
+  co_return co_await end_sessions_of(call, uid, std::move(all));
+}
+
+waiting<void> wait_until_hidden(http_call& call, const std::string& uid) {
+  const auto end = std::chrono::steady_clock::now() + hiding_wait_max;
+  for (auto hiding = true; hiding && std::chrono::steady_clock::now() < end;) {
+    call.deadline = std::chrono::steady_clock::now() + hiding_poll_interval;
+    countdown pause{call, 1};
+    co_await pause.wait();
+    call.renew_deadline();
+    auto job = co_await read_job(call, uid);
+    hiding = job && *job && (*job)->is_hiding();
+  }
+}
+
+waiting<result<std::string, bad_request>> erase_user(http_call& call,
+                                                     std::string uid) {
+  // The log outlasts the erasure, so it must not name the user.
+  call.order = "erase the user with the hash " + erasure_key(uid);
+  if (auto allowed = need_newest_level(call, "erasing a user"); !allowed)
+    co_return allowed.error();
+  auto done = co_await start_erasure(call, uid);
+  if (!done && done.error() == errc::too_large)
+    co_return bad_request{std::to_string(running_erasures_max)
+                          + " users are being erased. Retry when one is done"};
+  if (done)
+    done = co_await close_erased_sessions(call, uid);
+  if (!done)
+    co_return refusal_of(done.error(), call.options.node);
+  co_await wait_until_hidden(call, uid);
+  auto status = co_await erasure_status(call, uid);
+  if (!status)
+    co_return refusal_of(status.error(), call.options.node);
+  co_return *std::move(status);
+}
+
+} // namespace
+
+std::span<const route> erase_routes() {
+  static constexpr route rows[]{
+    {"POST", "/user/erase", steps<parse_erased_uid, erase_user, as_written>},
+    {"POST", "/user/erase_status",
+     steps<parse_uid, erasure_status, as_written>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,62 @@
+#include "actors/http/api/answer_slots.hpp"
+#include "actors/http/api/call_barriers.hpp"
+#include "actors/http/api/json/export_json.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "messages/limits.hpp"
+#include "messages/users/erasure_job.hpp"
+
+#include <utility>
+
+// The endpoint that returns what is stored of a user.
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::int64_t exported_records_max = 5'000;
+
+/// A cursor has two digits for each byte of a stored channel id, which can
+/// consist of two names.
+constexpr std::size_t export_cursor_bytes_max = 5 * limits::name_bytes_max;
+
+export_request parse_export(json_fields& x) {
+  export_request res{parse_uid(x)};
+  if (auto text = x.text("cursor", export_cursor_bytes_max); !text.empty()) {
+    auto cursor = parse_export_cursor(text);
+    x.refuse_if(!cursor, "cursor must come from the previous response");
+    res.from = std::move(cursor).value_or(export_cursor{});
+  }
+  const auto limit = x.number("limit", 0, exported_records_max);
+  res.records_max
+    = static_cast<std::size_t>(limit == 0 ? exported_records_max : limit);
+  return res;
+}
+
+waiting<http_answer> export_user(http_call& call) {
+  auto request = parse_body(parse_export, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  const auto uid = request->uid;
+  call.order = "export a page of the user with the hash " + erasure_key(uid);
+  if (auto here = co_await catch_up(call, call.options.group_keys); !here)
+    co_return failure(here.error(), call.options.node);
+  auto slots = expect_answer(call, request->answer);
+  call.options.node.export_user(*request);
+  request->answer = nullptr;
+  auto page = co_await only_answer(std::move(slots));
+  if (!page)
+    co_return failure(page.error(), call.options.node);
+  co_return http_answer{200, export_lines(uid, *page), "application/x-ndjson"};
+}
+
+} // namespace
+
+std::span<const route> export_routes() {
+  static constexpr route rows[]{
+    {"POST", "/user/export", export_user},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

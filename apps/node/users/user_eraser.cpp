@@ -1,0 +1,257 @@
+#include "apps/node/users/user_eraser.hpp"
+
+#include "apps/node/wiring/node_core.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// How often the jobs are read while there are none, and while there are some.
+constexpr std::chrono::milliseconds idle_job_interval{250};
+constexpr std::chrono::milliseconds busy_job_interval{50};
+
+/// The interval of progress reports, and of retries after a failure.
+constexpr std::chrono::seconds job_report_interval{1};
+
+/// Each scan holds the journal of its group in memory.
+constexpr std::ptrdiff_t user_scans_max = 8;
+
+/// A deleted message writes a tombstone with three indexes. So it counts as
+/// this many rows of `retention.delete-rate`.
+constexpr std::size_t rows_per_deletion = 4;
+
+const std::optional<user_eraser::clock::duration> no_job_work;
+const std::optional no_job_pause = user_eraser::clock::duration::zero();
+
+} // namespace
+
+user_eraser::clock::duration user_eraser::turn() {
+  if (clock::now() >= refresh_at_)
+    refresh();
+  for (std::size_t n = 0; n < jobs_.size(); ++n) {
+    const auto& job = jobs_[next_job_++ % jobs_.size()];
+    auto& mine = work_[job.name];
+    if (clock::now() < mine.retry_at)
+      continue;
+    auto pause = step(job, mine);
+    if (!pause) {
+      warn(job, to_string(pause.error()));
+      mine.retry_at = clock::now() + job_report_interval;
+    }
+    if (!pause || *pause)
+      return pause ? **pause : clock::duration::zero();
+  }
+  return jobs_.empty() ? idle_job_interval : busy_job_interval;
+}
+
+bool user_eraser::leads(group_id group) const {
+  return ports_.slots->cache_validity->leads(group);
+}
+
+void user_eraser::refresh() {
+  refresh_at_ = clock::now() + busy_job_interval;
+  std::uint64_t applied = 0;
+  for (group_id group = 1; group <= ports_.groups(); ++group)
+    applied += ports_.health->applied[group];
+  if (jobs_.empty() && applied_sum_ == applied)
+    return;
+  auto values = ports_.values(running_erasure_prefix, 0);
+  // A job that has ended meanwhile must not continue, so none does.
+  if (!values) {
+    jobs_.clear();
+    applied_sum_.reset();
+    return;
+  }
+  applied_sum_ = applied;
+  jobs_ = erasure_jobs_in(*values);
+  running_ = jobs_.size();
+  std::erase_if(work_, [this](const auto& x) {
+    return std::ranges::count(jobs_, x.first, &erasure_job::name) == 0;
+  });
+}
+
+user_eraser::stepped user_eraser::step(const erasure_job& job,
+                                       local_work& mine) {
+  if (job.is_hiding())
+    return hide(job, mine);
+  mine.scanning.reset();
+  if (job.is_leftover())
+    return leads(job.home) ? write(job, job.removal()) : no_job_work;
+  if (!job.confirmed.contains(ports_.node))
+    return confirm(job, mine);
+  if (leads(job.home) && job.pending(ports_.members()).empty())
+    return finish(job);
+  return no_job_work;
+}
+
+// -- hiding -------------------------------------------------------------------
+
+user_eraser::stepped user_eraser::hide(const erasure_job& job,
+                                       local_work& mine) {
+  auto& current = mine.scanning;
+  if (current
+      && (!leads(current->group)
+          || job.part_of(current->group).rounds != current->part.rounds))
+    current.reset();
+  if (current)
+    return continue_scan(job, mine);
+  const auto round = job.round(ports_.groups());
+  if (round == 0)
+    return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
+  auto scans = [](const auto& x) { return x.second.scanning.has_value(); };
+  if (std::ranges::count_if(work_, scans) >= user_scans_max)
+    return no_job_work;
+  for (auto group : ports_.all_groups())
+    if (job.part_of(group).rounds < round && leads(group))
+      return begin_scan(job, mine, group);
+  return no_job_work;
+}
+
+user_eraser::stepped user_eraser::begin_scan(const erasure_job& job,
+                                             local_work& mine, group_id group) {
+  // With an old copy of the job, this node could erase a new user of that uid.
+  // The next turn reads the job again, before the scan proposes anything.
+  auto ready = ports_.barrier({group, job.home}, false);
+  refresh_at_ = {};
+  if (ready && group == job.home)
+    ready = user_ports::await<void>([&](auto answer) {
+      ports_.online.kick({.uid = job.uid}, std::move(answer));
+    });
+  if (ready)
+    ready = ports_.save(store_, group);
+  if (!ready)
+    return ready.error();
+  const auto part = job.part_of(group);
+  mine.scanning.emplace(
+    scan{group, part, {store_, group, job.uid, part.rounds == 0}});
+  return no_job_pause;
+}
+
+user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
+                                                local_work& mine) {
+  auto& x = *mine.scanning;
+  if (!x.step && !x.walk.busy())
+    return end_scan(job, mine);
+  const auto began = clock::now();
+  if (began >= x.reported + job_report_interval) {
+    x.reported = began;
+    if (x.part.counts != job.part_of(x.group).counts)
+      return write(job, {job.progress(x.group, x.part)});
+  }
+  if (!x.step) {
+    auto next = x.walk.step();
+    if (!next) {
+      warn(job, next.error().context);
+      mine.scanning.reset();
+      return errc::unavailable;
+    }
+    x.step = *std::move(next);
+  }
+  // Reading leaves a third of the time to WAL checkpoints and other threads.
+  const auto after_reading = (clock::now() - began) / 2;
+  if (auto done = carry_out(x); !done)
+    return done.error();
+  const auto rate = std::max(ports_.config->retention.delete_rate,
+                             ports_.config->retention.rate);
+  const std::chrono::microseconds after_writing{
+    std::exchange(x.step, {})->rows * rows_per_deletion * 1'000'000 / rate};
+  return std::optional{std::max<clock::duration>(after_reading, after_writing)};
+}
+
+/// Removes from `x.step` what is applied, so that a retry does only the rest.
+result<void> user_eraser::carry_out(scan& x) const {
+  const auto before = x.part.counts.messages;
+  auto count = [&x](const auto& commands, const auto& results) {
+    for (std::size_t i = 0; i < std::min(commands.size(), results.size()); ++i)
+      x.part.count(commands[i], results[i]);
+  };
+  if (auto& commands = x.step->commands; !commands.empty()) {
+    auto done = ports_.propose(x.group, commands);
+    if (!done)
+      return done.error();
+    count(commands, *done);
+    commands.clear();
+  }
+  ports_.counters->add(counter::messages_deleted,
+                       x.part.counts.messages - before);
+  for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
+    auto done = ports_.change(all.back().channel, all.back().commands);
+    if (!done)
+      return done.error();
+    count(all.back().commands, *done);
+  }
+  return {};
+}
+
+user_eraser::stepped user_eraser::end_scan(const erasure_job& job,
+                                           local_work& mine) {
+  const auto group = mine.scanning->group;
+  auto part = mine.scanning->part;
+  const auto changed = part.changed_in == ++part.rounds;
+  // This command deletes nothing, but moves the deletion mark. Even a group
+  // without rows of the user can have log entries with its data.
+  const command::control_drop trim{std::string{running_erasure_prefix}};
+  if (changed || part.rounds == 1)
+    if (auto done = ports_.propose(group, {trim}); !done)
+      return done.error();
+  if (changed)
+    if (auto done = ports_.barrier({group}, true); !done)
+      return done.error();
+  auto res = write(job, {job.progress(group, part)});
+  if (res)
+    mine.scanning.reset();
+  return res;
+}
+
+// -- erasing ------------------------------------------------------------------
+
+user_eraser::stepped user_eraser::confirm(const erasure_job& job,
+                                          local_work& mine) {
+  if (mine.applied_ms == 0) {
+    if (auto done = ports_.barrier(ports_.all_groups(), false); !done)
+      return done.error();
+    mine.applied_ms = wall_clock_ms();
+  }
+  if (ports_.health->erased_to_ms <= mine.applied_ms
+      || ports_.health->search_erased_to_ms <= mine.applied_ms)
+    return no_job_work;
+  return write(job, {job.confirmation(ports_.node)});
+}
+
+user_eraser::stepped user_eraser::finish(const erasure_job& job) {
+  auto results = ports_.values(finished_erasure_prefix, job.home);
+  if (!results)
+    return results.error();
+  auto res = write(
+    job, job.end(static_cast<std::uint64_t>(wall_clock_ms()), *results));
+  if (res)
+    spdlog::info("[user-erased] all nodes have erased the user with the hash "
+                 "{}, including {} messages",
+                 job.key, job.counts().messages);
+  return res;
+}
+
+user_eraser::stepped user_eraser::write(const erasure_job& job,
+                                        std::vector<command::any> commands) {
+  refresh_at_ = {};
+  if (auto done = ports_.propose(job.home, std::move(commands)); !done)
+    return done.error();
+  return no_job_pause;
+}
+
+void user_eraser::warn(const erasure_job& job, std::string_view why) {
+  if (clock::now() < warn_at_)
+    return;
+  warn_at_ = clock::now() + std::chrono::minutes{1};
+  spdlog::warn("[user-erasure-delayed] a step of the erasure of the user with "
+               "the hash {} has failed: {}. The node retries every second.",
+               job.key, why);
+}
+
+} // namespace jindou::app

@@ -1,0 +1,87 @@
+#pragma once
+
+#include "apps/node/users/user_ports.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/users/user_removal.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace jindou::app {
+
+/// Does this node's share of all jobs that erase users. It scans the groups
+/// that the node leads, and confirms when the node's own files are clean. All
+/// progress is in the log, so another node can continue at any time.
+class user_eraser {
+public:
+  using clock = std::chrono::steady_clock;
+
+  user_eraser(const user_ports& ports, storage::connection db)
+      : ports_(ports), store_(std::move(db)) {
+    // nop
+  }
+
+  /// Runs one step of the next job that has work for this node. Returns the
+  /// time to wait before the next call.
+  clock::duration turn();
+
+  /// Returns the number of unfinished jobs. Any thread may call it.
+  std::size_t running() const {
+    return running_;
+  }
+
+private:
+  /// One round of a job in one group.
+  struct scan {
+    group_id group = 0;
+    erasure_part part;
+    storage::user_removal walk;
+    /// The step whose commands are not known to be applied yet.
+    std::optional<storage::removal_step> step = {};
+    clock::time_point reported = clock::now();
+  };
+
+  /// What this node remembers of a job.
+  struct local_work {
+    std::optional<scan> scanning;
+    /// When this node had applied all commands of the job, or 0.
+    /// Units: ms since 1970.
+    std::int64_t applied_ms = 0;
+    clock::time_point retry_at;
+  };
+
+  /// The pause after a step, or nothing if the job has no work for this node.
+  using stepped = result<std::optional<clock::duration>>;
+
+  bool leads(group_id group) const;
+  void refresh();
+  stepped step(const erasure_job& job, local_work& mine);
+  stepped hide(const erasure_job& job, local_work& mine);
+  stepped begin_scan(const erasure_job& job, local_work& mine, group_id group);
+  stepped continue_scan(const erasure_job& job, local_work& mine);
+  result<void> carry_out(scan& x) const;
+  stepped end_scan(const erasure_job& job, local_work& mine);
+  stepped confirm(const erasure_job& job, local_work& mine);
+  stepped finish(const erasure_job& job);
+  stepped write(const erasure_job& job, std::vector<command::any> commands);
+  void warn(const erasure_job& job, std::string_view why);
+
+  const user_ports& ports_;
+  storage::scanned_store store_;
+  std::vector<erasure_job> jobs_;
+  std::map<std::string, local_work> work_;
+  std::size_t next_job_ = 0;
+  std::atomic<std::size_t> running_{0};
+  clock::time_point refresh_at_;
+  /// The sum of the applied indexes of all groups at the last refresh.
+  std::optional<std::uint64_t> applied_sum_;
+  clock::time_point warn_at_;
+};
+
+} // namespace jindou::app

@@ -1,0 +1,35 @@
+// Connects the erasure and the export of users to the rest of the node.
+
+#include "apps/node/node_impl.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "apps/node/users/user_ports.hpp"
+
+#include <utility>
+
+namespace jindou::app {
+
+result<void, start_error> node::impl::start_user_tasks() {
+  auto tasks = user_tasks::start(
+    {config_, replicas_->slots(), replicas_->applier(), stats_,
+     replicas_->shared_health(), proposer_,
+     [this](const channel_delivery_ptr& x) { deliver(x); }, online_,
+     replicas_->node(), peers_ ? replicas_->host() : nullptr});
+  if (!tasks)
+    return store_fault(config_->node.data_dir, tasks.error());
+  user_tasks_ = *std::move(tasks);
+  stats_->gauge(
+    "jindou_user_erasures_running",
+    "Number of jobs of /user/erase that are not done yet. All nodes of a "
+    "cluster report the same jobs.",
+    "",
+    [this] { return static_cast<double>(user_tasks_->running_erasures()); });
+  return {};
+}
+
+void node::impl::add_user_tasks(actors::http::node_functions& to) {
+  to.export_user
+    = [this](const export_request& x) { user_tasks_->export_user(x); };
+  to.data_holders = [this] { return user_tasks_->members(); };
+}
+
+} // namespace jindou::app

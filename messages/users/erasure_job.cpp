@@ -1,0 +1,195 @@
+#include "messages/users/erasure_job.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/basics/little_endian.hpp"
+
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <charconv>
+#include <utility>
+
+namespace jindou {
+
+namespace {
+
+constexpr std::size_t erasure_key_digits = 32;
+
+/// Appends the counts to the other fields of a value, and returns the value.
+std::string with_counts(byte_vector fields, const erasure_counts& x) {
+  for (auto n : {x.messages, x.chats, x.memberships})
+    append_le(fields, n);
+  return std::string{as_text(fields)};
+}
+
+erasure_counts read_counts(le_reader& from) {
+  erasure_counts res;
+  for (auto* n : {&res.messages, &res.chats, &res.memberships})
+    *n = from.number<std::uint64_t>();
+  return res;
+}
+
+template <class T>
+T decimal_in_name(std::string_view text) {
+  T res = 0;
+  std::from_chars(text.data(), text.data() + text.size(), res);
+  return res;
+}
+
+/// `field` is the last segment of the value's name.
+void add_job_value(std::string_view field, const named_value& x,
+                   erasure_job& to) {
+  le_reader value{as_bytes(x.value)};
+  to.values.push_back(x.name);
+  if (field == "uid") {
+    to.uid = x.value;
+  } else if (field == "all") {
+    to.totals = read_counts(value);
+  } else if (field.starts_with('n')) {
+    to.confirmed.insert(decimal_in_name<node_id>(field.substr(1)));
+  } else if (field.starts_with('g')) {
+    auto& part = to.parts[decimal_in_name<group_id>(field.substr(1))];
+    part.rounds = value.number<std::uint32_t>();
+    part.changed_in = value.number<std::uint32_t>();
+    part.counts = read_counts(value);
+  }
+}
+
+} // namespace
+
+std::string erasure_key(std::string_view uid) {
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
+  SHA256(reinterpret_cast<const unsigned char*>(uid.data()), uid.size(),
+         sum.data());
+  return hex_of(std::as_bytes(std::span{sum}).first(erasure_key_digits / 2));
+}
+
+std::vector<command::any> start_of_erasure(const std::string& uid,
+                                           std::uint64_t now) {
+  auto name = std::string{running_erasure_prefix} + erasure_key(uid) + '/'
+              + std::to_string(now) + "/uid";
+  return {command::control_put{std::move(name), uid}, command::user_drop{uid}};
+}
+
+void erasure_part::count(const command::any& x,
+                         const command::applied& outcome) {
+  if (outcome.changed == 0)
+    return;
+  changed_in = rounds + 1;
+  if (std::holds_alternative<command::messages_delete>(x))
+    counts.messages += static_cast<unsigned>(std::popcount(outcome.changed));
+  else if (std::holds_alternative<command::members_remove>(x))
+    counts.memberships += outcome.changed;
+  else if (const auto* purge = std::get_if<command::messages_hide>(&x))
+    counts.chats += is_command_channel(purge->channel.id) ? 0U : 1U;
+}
+
+finished_erasure finished_erasure_in(std::string_view value) {
+  le_reader from{as_bytes(value)};
+  finished_erasure res;
+  res.started = from.number<std::uint64_t>();
+  res.finished = from.number<std::uint64_t>();
+  res.counts = read_counts(from);
+  return res;
+}
+
+erasure_part erasure_job::part_of(group_id group) const {
+  auto i = parts.find(group);
+  return i == parts.end() ? erasure_part{} : i->second;
+}
+
+erasure_counts erasure_job::counts() const {
+  erasure_counts res;
+  for (const auto& [group, x] : parts) {
+    res.messages += x.counts.messages;
+    res.chats += x.counts.chats;
+    res.memberships += x.counts.memberships;
+  }
+  return totals.value_or(res);
+}
+
+std::uint32_t erasure_job::round(group_id groups) const {
+  auto finished = erasure_rounds_max;
+  std::uint32_t changed_in = 0;
+  for (group_id group = 1; group <= groups; ++group) {
+    const auto x = part_of(group);
+    finished = std::min(finished, x.rounds);
+    changed_in = std::max(changed_in, x.changed_in);
+  }
+  const auto clean = finished >= erasure_rounds_min && changed_in < finished;
+  return clean || finished == erasure_rounds_max ? 0 : finished + 1;
+}
+
+std::vector<node_id> erasure_job::pending(std::vector<node_id> members) const {
+  std::erase_if(members, [this](node_id x) { return confirmed.contains(x); });
+  std::ranges::sort(members);
+  return members;
+}
+
+command::any erasure_job::progress(group_id group,
+                                   const erasure_part& x) const {
+  byte_vector fields;
+  append_le(fields, x.rounds);
+  append_le(fields, x.changed_in);
+  return command::control_put{name + 'g' + std::to_string(group),
+                              with_counts(std::move(fields), x.counts)};
+}
+
+command::any erasure_job::confirmation(node_id node) const {
+  return command::control_put{name + 'n' + std::to_string(node), "1"};
+}
+
+std::vector<command::any> erasure_job::end_of_hiding() const {
+  return {command::control_put{name + "all", with_counts({}, counts())},
+          command::control_drop{name + "uid"}};
+}
+
+std::vector<command::any> erasure_job::removal() const {
+  std::vector<command::any> res;
+  res.reserve(values.size());
+  for (const auto& x : values)
+    res.emplace_back(command::control_drop{x});
+  return res;
+}
+
+std::vector<command::any>
+erasure_job::end(std::uint64_t now,
+                 std::span<const named_value> results) const {
+  const auto own = std::string{finished_erasure_prefix} + key;
+  std::vector<std::pair<std::uint64_t, std::string>> others;
+  for (const auto& x : results)
+    if (x.name != own)
+      others.emplace_back(finished_erasure_in(x.value).finished, x.name);
+  std::ranges::sort(others);
+  byte_vector times;
+  append_le(times, started);
+  append_le(times, now);
+  auto res = removal();
+  res.insert(res.begin(), command::control_put{
+                            own, with_counts(std::move(times), counts())});
+  for (std::size_t i = 0; i + finished_erasures_max <= others.size(); ++i)
+    res.emplace_back(command::control_drop{others[i].second});
+  return res;
+}
+
+std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all) {
+  constexpr auto key_at = running_erasure_prefix.size();
+  constexpr auto start_at = key_at + erasure_key_digits + 1;
+  std::vector<erasure_job> res;
+  for (const auto& x : all) {
+    const auto field_at = x.name.rfind('/') + 1;
+    if (field_at <= start_at)
+      continue;
+    auto name = x.name.substr(0, field_at);
+    if (res.empty() || res.back().name != name)
+      res.push_back({x.group, name, name.substr(key_at, erasure_key_digits),
+                     decimal_in_name<std::uint64_t>(name.substr(start_at))});
+    add_job_value(std::string_view{x.name}.substr(field_at), x, res.back());
+  }
+  return res;
+}
+
+} // namespace jindou

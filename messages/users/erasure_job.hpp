@@ -1,0 +1,136 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "messages/log/command.hpp"
+#include "messages/log/look_up.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The durable job that erases a user. It consists of control values in the
+/// user's Raft group, which is called its home. Each value has one writer, so
+/// no write needs a lock:
+///
+///     erasing/KEY/START/uid   the uid, until all data is hidden
+///     erasing/KEY/START/g5    the progress of the leader of group 5
+///     erasing/KEY/START/all   the counts, from when all data is hidden
+///     erasing/KEY/START/n2    node 2 has erased the data from its files
+///     erased/KEY              the result, which replaces all of the above
+///
+/// KEY is `erasure_key`, and START is the time of the request. All of this file
+/// is pure.
+namespace jindou {
+
+constexpr std::string_view running_erasure_prefix = "erasing/";
+constexpr std::string_view finished_erasure_prefix = "erased/";
+
+/// The maximum number of unfinished jobs. Each node reads their values several
+/// times per second, which takes the applier up to 2 ms.
+constexpr std::size_t running_erasures_max = 64;
+
+/// The number of results that each Raft group keeps.
+constexpr std::size_t finished_erasures_max = 256;
+
+/// A round scans all groups once. The second one finds what other groups have
+/// written meanwhile, such as conversations. The maximum ends a job although
+/// others keep writing to the user.
+constexpr std::uint32_t erasure_rounds_min = 2;
+constexpr std::uint32_t erasure_rounds_max = 5;
+
+/// Returns the first 32 hex digits of the SHA-256 of a uid.
+std::string erasure_key(std::string_view uid);
+
+/// Returns the commands that start a job and delete the user's tokens.
+/// Units: `now` in ms since 1970.
+std::vector<command::any> start_of_erasure(const std::string& uid,
+                                           std::uint64_t now);
+
+struct erasure_counts {
+  std::uint64_t messages = 0;
+  std::uint64_t chats = 0;
+  std::uint64_t memberships = 0;
+
+  bool operator==(const erasure_counts&) const = default;
+};
+
+/// The progress of one job in one Raft group.
+struct erasure_part {
+  /// The number of finished rounds.
+  std::uint32_t rounds = 0;
+  /// The last round that has changed something, or 0.
+  std::uint32_t changed_in = 0;
+  erasure_counts counts = {};
+
+  /// Counts the result of a command of the round after `rounds`.
+  void count(const command::any& x, const command::applied& outcome);
+};
+
+/// The result of a finished job. Units: ms since 1970.
+struct finished_erasure {
+  std::uint64_t started = 0;
+  std::uint64_t finished = 0;
+  erasure_counts counts = {};
+};
+
+finished_erasure finished_erasure_in(std::string_view value);
+
+/// An unfinished job, as its control values describe it.
+struct erasure_job {
+  group_id home = 0;
+  /// The common beginning of the names of its values.
+  std::string name;
+  std::string key;
+  /// Units: ms since 1970.
+  std::uint64_t started = 0;
+  /// It is empty from when all data is hidden.
+  std::string uid = {};
+  std::map<group_id, erasure_part> parts = {};
+  std::optional<erasure_counts> totals = {};
+  std::set<node_id> confirmed = {};
+  /// The names of all its values.
+  std::vector<std::string> values = {};
+
+  bool is_hiding() const {
+    return !uid.empty();
+  }
+
+  /// True if these are only values that were written after the job had ended.
+  bool is_leftover() const {
+    return uid.empty() && !totals;
+  }
+
+  erasure_part part_of(group_id group) const;
+  erasure_counts counts() const;
+
+  /// Returns the round that groups 1 to `groups` have to finish next, counted
+  /// from 1. Returns 0 if no further round is needed.
+  std::uint32_t round(group_id groups) const;
+
+  /// Returns those of `members` that have not confirmed the erasure.
+  std::vector<node_id> pending(std::vector<node_id> members) const;
+
+  command::any progress(group_id group, const erasure_part& x) const;
+  command::any confirmation(node_id node) const;
+
+  /// The following return commands for the leader of `home`. The job stays
+  /// valid if only the first few of them are applied.
+  std::vector<command::any> end_of_hiding() const;
+  std::vector<command::any> removal() const;
+
+  /// Stores the result. `results` are the results that `home` already has.
+  std::vector<command::any> end(std::uint64_t now,
+                                std::span<const named_value> results) const;
+};
+
+/// Returns the jobs that the values with `running_erasure_prefix` describe.
+/// Those of one user are sorted by their start.
+std::vector<erasure_job> erasure_jobs_in(std::span<const named_value> all);
+
+} // namespace jindou

@@ -1,0 +1,43 @@
+#include "messages/users/user_export.hpp"
+
+#include "messages/basics/hex.hpp"
+#include "messages/basics/little_endian.hpp"
+
+#include <charconv>
+
+namespace jindou {
+
+std::string to_string(const export_cursor& x) {
+  byte_vector fields;
+  append_le(fields, x.part);
+  append_le(fields, x.chan_no);
+  append_le(fields, x.stage);
+  append_le(fields, static_cast<std::uint32_t>(x.seq));
+  append_le(fields, x.after.type);
+  append_text(fields, x.after.id);
+  return hex_of(fields);
+}
+
+std::optional<export_cursor> parse_export_cursor(std::string_view text) {
+  byte_vector fields;
+  for (; text.size() >= 2; text.remove_prefix(2)) {
+    std::uint8_t byte = 0;
+    const auto* end = text.data() + 2;
+    if (std::from_chars(text.data(), end, byte, 16).ptr != end)
+      return std::nullopt;
+    fields.push_back(std::byte{byte});
+  }
+  le_reader from{fields};
+  export_cursor res;
+  res.part = from.number<group_id>();
+  res.chan_no = from.number<std::uint32_t>();
+  res.stage = from.number<std::uint8_t>();
+  res.seq = from.number<std::uint32_t>();
+  res.after.type = from.number<std::uint8_t>();
+  res.after.id = from.text(from.left());
+  if (!from.good() || !text.empty())
+    return std::nullopt;
+  return res;
+}
+
+} // namespace jindou

@@ -1,0 +1,145 @@
+#include "storage/users/user_records.hpp"
+
+#include "messages/wire/frame.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// The stages of a channel are its memberships (0), its three lists and its
+/// messages. Those of the account are the user (0) and two kinds of
+/// conversations.
+constexpr std::uint8_t message_stage = 4;
+constexpr std::uint8_t account_stages = 3;
+
+constexpr std::size_t exported_rows_per_query = 256;
+
+} // namespace
+
+result<void> user_records::step(user_scan& scan) {
+  return scan.step([&] {
+    if (at_.part != 0)
+      add_channels(scan);
+    else if (at_.stage == 0)
+      add_account(scan);
+    else if (at_.stage < account_stages)
+      add_conversations(scan, static_cast<std::uint8_t>(at_.stage - 1));
+    else
+      at_ = {.part = 1};
+  });
+}
+
+void user_records::add(exported_record x, std::size_t bytes) {
+  records_.push_back(std::move(x));
+  bytes_ += bytes;
+}
+
+void user_records::next_stage() {
+  ++at_.stage;
+  at_.after = {};
+}
+
+void user_records::add_account(user_scan& scan) {
+  auto& tables = scan.store().tables;
+  if (auto x = scan.or_absent(tables.user(scan.rep(), scan.uid())))
+    add(exported_user{x->created}, 0);
+  for (const auto& x : scan.or_absent(tables.devices(scan.rep(), scan.uid())))
+    add(exported_device{x.flag, x.level, !x.token.empty(), x.updated}, 0);
+  next_stage();
+}
+
+void user_records::add_conversations(user_scan& scan, std::uint8_t kind) {
+  const auto most
+    = std::min(exported_rows_per_query, records_max_ - records_.size());
+  const auto rows = scan.or_absent(scan.store().tables.conversations_after(
+    scan.rep(), scan.uid(), kind, at_.after, most));
+  for (const auto& x : rows) {
+    add(exported_conversation{{x.channel, x.read_to, x.deleted_at, x.updated},
+                              kind},
+        x.channel.id.size());
+    at_.after = x.channel;
+  }
+  if (rows.size() < most)
+    next_stage();
+}
+
+void user_records::add_channels(user_scan& scan) {
+  while (!full() && !scan.exhausted()) {
+    auto no = at_.chan_no;
+    auto in = scan.next_channel(no);
+    if (no != at_.chan_no)
+      at_ = {at_.part, no};
+    if (!in || !add_channel(scan, *in))
+      break;
+    at_ = {at_.part, no + 1};
+  }
+  if (scan.past_channels(at_.chan_no))
+    at_ = {at_.part + 1};
+}
+
+/// Returns true if the channel is finished.
+bool user_records::add_channel(user_scan& scan, user_channel& in) {
+  at_.seq = std::max<message_seq>(at_.seq, in.stored.row.hidden_to);
+  while (at_.stage < message_stage || at_.seq < in.last_relevant) {
+    if (full() || scan.exhausted())
+      return false;
+    if (at_.stage == 0)
+      add_memberships(in);
+    else if (at_.stage < message_stage)
+      add_list(scan, in, static_cast<command::list>(at_.stage - 1));
+    else
+      add_message(scan, in);
+  }
+  return true;
+}
+
+void user_records::add_memberships(const user_channel& in) {
+  const auto& row = in.stored.row;
+  if (in.subscribed)
+    add(exported_membership{row.key, command::list::subscriber, *in.subscribed},
+        row.key.id.size());
+  if (in.allowed)
+    add(exported_membership{row.key, command::list::allow, *in.allowed},
+        row.key.id.size());
+  if (in.own && (row.flags & ~command::channel_flags::exists) != 0)
+    add(exported_settings{row.flags}, 0);
+  at_.stage = in.own ? 1 : message_stage;
+}
+
+void user_records::add_list(user_scan& scan, const user_channel& in,
+                            command::list which) {
+  const auto most
+    = std::min(exported_rows_per_query, records_max_ - records_.size());
+  const auto rows = scan.or_absent(scan.store().tables.members_after(
+    chan_key(scan.rep(), in.stored.row.chan_no), which, at_.after.id, most));
+  scan.count_reads(rows.size());
+  for (const auto& x : rows) {
+    add(exported_list_entry{which, x}, x.uid.size());
+    at_.after.id = x.uid;
+  }
+  if (rows.size() < most)
+    next_stage();
+}
+
+void user_records::add_message(user_scan& scan, user_channel& in) {
+  auto x = scan.message(in, ++at_.seq);
+  if (!x || x->deleted)
+    return;
+  const auto lifetime_ms = std::uint64_t{x->body.expire} * 1'000;
+  if (lifetime_ms != 0 && x->time + lifetime_ms <= expired_ms_)
+    return;
+  const auto& row = in.stored.row;
+  exported_message res{row.key, *std::move(x), {}};
+  const auto& body = res.message.body;
+  if ((body.setting & wire::setting::stream) != 0)
+    res.streams = scan.or_absent(scan.store().tables.streams(
+      chan_key(scan.rep(), row.chan_no), body.client_msg_no));
+  auto bytes = res.message.record.size() + row.key.id.size();
+  for (const auto& stream : res.streams)
+    bytes += stream.content_bytes();
+  add(std::move(res), bytes);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "messages/log/command.hpp"
+#include "storage/users/user_scan.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+/// The next commands that remove the data of a user from one Raft group. All of
+/// them can be repeated.
+struct removal_step {
+  /// Changes of a channel's flags and lists. Its actor must propose them.
+  struct channel_change {
+    channel_key channel;
+    std::vector<command::any> commands;
+  };
+
+  std::vector<command::any> commands;
+  std::vector<channel_change> changes;
+  /// The number of messages and other rows that the step deletes.
+  std::size_t rows = 0;
+};
+
+/// One round of the erasure of a user in one Raft group. It runs on the leader,
+/// and only reads. It keeps no lasting state, so a new leader starts again.
+class user_removal {
+public:
+  /// `first_round` also reads what only the first round can find.
+  user_removal(scanned_store& store, group_id group, std::string uid,
+               bool first_round)
+      : scan_(store, group, std::move(uid), first_round),
+        first_round_(first_round) {
+    // nop
+  }
+
+  bool busy() const {
+    return stage_ != stage::finished;
+  }
+
+  /// Errors: errors from reading. The round must then start again.
+  result<removal_step> step();
+
+private:
+  enum class stage : std::uint8_t {
+    account,
+    channels,
+    conversations,
+    notes,
+    finished,
+  };
+
+  bool is_full(const removal_step& x) const;
+  void drop_account(removal_step& out);
+  void visit_channels(removal_step& out);
+  bool delete_messages(user_channel& in, removal_step& out);
+  void leave_channel(const user_channel& in, removal_step& out) const;
+  void drop_conversations(removal_step& out);
+  void drop_notes(removal_step& out);
+
+  user_scan scan_;
+  bool first_round_;
+  stage stage_ = stage::account;
+  chan_t chan_no_ = 1;
+  /// The last visited message of that channel, conversation and note.
+  message_seq seq_ = 0;
+  conversation_row conversation_;
+  std::string note_ = "stream/";
+};
+
+} // namespace jindou::storage

@@ -1,0 +1,224 @@
+#include "storage/users/user_scan.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/raft/feature_level.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Copying this many bytes of a record takes about as long as finding a row.
+constexpr std::size_t scanned_bytes_per_read = 4'096;
+
+/// A column is -1 if the user has no such row.
+constexpr auto user_channels_sql
+  = "SELECT k, type, id, "
+    "coalesce((SELECT seq FROM sender WHERE k = c.k AND uid = ?3), -1), "
+    "iif(members = 0, -1, coalesce((SELECT since FROM member "
+    "WHERE k = c.k AND list = 0 AND uid = ?3), -1)), "
+    "iif(allowed = 0, -1, coalesce((SELECT since FROM member "
+    "WHERE k = c.k AND list = 2 AND uid = ?3), -1)) "
+    "FROM channel c WHERE k BETWEEN ?1 AND ?2 ORDER BY k";
+
+std::optional<std::uint64_t> number_if_present(const statement& row, int at) {
+  if (row.integer(at) < 0)
+    return std::nullopt;
+  return static_cast<std::uint64_t>(row.integer(at));
+}
+
+std::pair<chan_t, message_seq> journal_order(const journal_entry& x) {
+  return {x.chan_no, x.seq};
+}
+
+} // namespace
+
+scanned_store::scanned_store(connection db)
+    : history(std::move(db)),
+      tables(history.db()),
+      channels(history.db(), user_channels_sql),
+      conversations(history.db(),
+                    "SELECT uid, type, id FROM conversation WHERE rep = ? AND "
+                    "(uid, type, id) > (?, ?, ?) ORDER BY uid, type, id"),
+      stream_notes(history.db(),
+                   "SELECT name, value FROM control WHERE rep = ? AND name > ? "
+                   "AND name < 'stream0' ORDER BY name") {
+  // nop
+}
+
+result<raft::log_index> scanned_store::saved_index(group_id group) {
+  if (history.open(group))
+    return history.checkpoint().applied;
+  return history.outcome() ? damaged("the group has no healthy replica")
+                           : history.outcome().error();
+}
+
+bool is_chat_of(const channel_key& x, std::string_view uid) {
+  if (x.type != channel_type::person && x.type != channel_type::agent)
+    return false;
+  const auto ends = split_channel_id(without_command_suffix(x.id));
+  return ends && (ends->first == uid || ends->second == uid);
+}
+
+result<void> user_scan::step(const std::function<void()>& work) {
+  auto held = store_.tables.hold();
+  if (!held)
+    return held.error();
+  if (auto saved = store_.saved_index(group_); !saved)
+    return saved.error();
+  outcome_ = {};
+  reads_ = 0;
+  block_ = {};
+  if (std::exchange(rep_, store_.history.checkpoint().rep) != rep_)
+    load_journal();
+  work();
+  if (!outcome_ || !store_.history.outcome())
+    return outcome_ ? store_.history.outcome() : outcome_;
+  return held->commit();
+}
+
+void user_scan::load_journal() {
+  unnoted_to_ = with_unnoted_ ? or_absent(store_.tables.unnoted_to(rep_)) : 0;
+  journal_.clear();
+  journal_sent_.clear();
+  std::uint64_t cut_no = 0;
+  while (auto row = or_absent(store_.tables.journal_from(rep_, cut_no))) {
+    cut_no = row->cut_no + 1;
+    auto x = decode_journal(row->bytes);
+    if (!x) {
+      outcome_ = damaged("journal");
+      return;
+    }
+    journal_.insert(journal_.end(), x->entries.begin(), x->entries.end());
+    for (const auto& sender : x->senders)
+      if (sender.uid == uid_)
+        journal_sent_[sender.chan_no] = sender.seq;
+  }
+  std::erase_if(journal_sent_, [](const auto& x) { return x.second == 0; });
+  std::ranges::sort(journal_, {}, journal_order);
+}
+
+std::optional<user_channel> user_scan::next_channel(chan_t& no) {
+  std::optional<user_channel> res;
+  if (past_channels(no))
+    return res;
+  auto& rows = store_.channels;
+  rows.bind(chan_key(rep_, no), chan_key(rep_, chan_max),
+            std::string_view{uid_});
+  while (!res && !exhausted()) {
+    if (!or_absent(rows.step())) {
+      no = store_.history.checkpoint().next_chan;
+      break;
+    }
+    ++reads_;
+    res = examine(rows);
+    no = static_cast<chan_t>(rows.integer(0) & chan_max) + (res ? 0 : 1);
+  }
+  rows.reset();
+  return res;
+}
+
+std::optional<user_channel> user_scan::examine(const statement& row) {
+  const auto no = static_cast<chan_t>(row.integer(0) & chan_max);
+  const channel_key key{static_cast<std::uint8_t>(row.integer(1)),
+                        std::string{row.text(2)}};
+  auto sent = number_if_present(row, 3);
+  if (auto i = journal_sent_.find(no); i != journal_sent_.end())
+    sent = std::max(sent.value_or(0), i->second);
+  user_channel res;
+  res.own = key.type == channel_type::person && key.id == uid_;
+  res.chat = is_chat_of(key, uid_);
+  res.has_sender_row = sent.has_value();
+  res.subscribed = number_if_present(row, 4);
+  res.allowed = number_if_present(row, 5);
+  const auto named = res.own || res.chat || sent || res.subscribed
+                     || res.allowed
+                     || (key.type == channel_type::customer_service
+                         && visitor_of(key.id) == uid_);
+  auto stored
+    = named || unnoted_to_ != 0 ? store_.history.channel_at(no) : std::nullopt;
+  if (!stored)
+    return std::nullopt;
+  reads_ += 2;
+  res.stored = *std::move(stored);
+  res.last_seq = res.stored.head.last_seq;
+  const auto end = std::ranges::lower_bound(
+    journal_, std::pair<chan_t, message_seq>{no + 1, 0}, {}, journal_order);
+  if (end != journal_.begin() && std::prev(end)->chan_no == no)
+    res.last_seq = std::max(res.last_seq, std::prev(end)->seq);
+  if (res.chat)
+    res.last_relevant = res.last_seq;
+  else
+    res.last_relevant
+      = sent ? std::min(*sent, res.last_seq) : last_unnoted(res);
+  if (!named && res.last_relevant == 0)
+    return std::nullopt;
+  return res;
+}
+
+/// Returns the last message from before the store recorded senders, or 0.
+/// Positions increase with sequence numbers, so a binary search works.
+message_seq user_scan::last_unnoted(const user_channel& in) {
+  const message_seq removed = in.stored.row.removed_to;
+  auto low = removed;
+  auto high = unnoted_to_ == 0 ? low : in.last_seq;
+  while (low < high) {
+    // Most channels have no such message, which their first one shows.
+    const auto middle = low == removed ? low + 1 : high - ((high - low) / 2);
+    if (position_of(in, middle) <= unnoted_to_)
+      low = middle;
+    else
+      high = middle - 1;
+  }
+  return low == removed ? 0 : low;
+}
+
+void user_scan::load_block(const user_channel& in, message_seq seq) {
+  const auto no = in.stored.row.chan_no;
+  const auto first = seq - ((seq - 1) % position_block::capacity);
+  if (block_.chan_no == no && block_.first == first)
+    return;
+  block_ = {no, first};
+  reads_ += 2;
+  if (first <= in.stored.head.last_seq)
+    block_.positions = store_.history.block_of(in.stored, first).positions();
+  if (store_.history.checkpoint().feature_level > first_feature_level)
+    block_.revised = or_absent(store_.tables.revisions().list(
+      rep_, {.chan_no = no,
+             .first = first,
+             .last = first + position_block::capacity - 1}));
+}
+
+position user_scan::position_of(const user_channel& in, message_seq seq) {
+  load_block(in, seq);
+  if (seq <= in.stored.head.last_seq)
+    return block_.positions[seq - block_.first];
+  const std::pair wanted{in.stored.row.chan_no, seq};
+  const auto i = std::ranges::lower_bound(journal_, wanted, {}, journal_order);
+  return i != journal_.end() && journal_order(*i) == wanted ? i->pos : 0;
+}
+
+std::optional<stored_message> user_scan::message(user_channel& in,
+                                                 message_seq seq) {
+  const auto pos = position_of(in, seq);
+  const auto revised
+    = std::ranges::binary_search(block_.revised, seq, {}, &revision_key::seq);
+  // A message that was never changed is treated as its own first revision.
+  revision_row row;
+  row.seq = seq;
+  if (revised)
+    row = or_absent(store_.tables.revisions().find(rep_, block_.chan_no, seq))
+            .value_or(row);
+  else if (pos != 0)
+    row.record = or_absent(store_.tables.record_at(pos));
+  reads_ += 1 + (row.record.size() / scanned_bytes_per_read);
+  const auto body = command::decode_append(row.record);
+  if (!body || (!in.chat && body->from_uid != uid_))
+    return std::nullopt;
+  if (!revised && store_.history.has_expired(in.stored, seq))
+    return std::nullopt;
+  return message_of(std::move(row));
+}
+
+} // namespace jindou::storage

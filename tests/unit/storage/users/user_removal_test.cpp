@@ -1,0 +1,227 @@
+#include "messages/log/revision.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/users/user_records.hpp"
+#include "storage/users/user_removal.hpp"
+#include "tests/unit/storage/erasure/erasure_world.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+// Tests the scans and the commands that erase and export a user.
+
+namespace jindou::storage {
+
+namespace {
+
+using command::list;
+using seq_list = std::vector<message_seq>;
+
+const channel_key team{2, "team"};
+const channel_key chat_of_ann{1, "ann@ben"};
+
+struct user_removal_test : testing::Test, test::erasure_world {
+  user_removal_test() {
+    raise_level();
+  }
+
+  void say(const std::string& from, const channel_key& to, int times = 1) {
+    for (int i = 0; i < times; ++i) {
+      const auto payload = "<text of " + from + ">";
+      command::append_message x;
+      x.message_id = node.make.head().index;
+      x.channel_type = to.type;
+      x.channel_id = to.id;
+      x.from_uid = from;
+      x.payload = payload;
+      run(x);
+    }
+  }
+
+  /// Returns the commands of one round, without applying them.
+  std::vector<command::any> plan(bool first = true) {
+    node.state_checkpoint();
+    scanned_store store{node.connect()};
+    std::vector<command::any> res;
+    for (user_removal walk{store, 1, "ann", first}; walk.busy();) {
+      auto step = *walk.step();
+      res.insert(res.end(), step.commands.begin(), step.commands.end());
+      for (const auto& x : step.changes)
+        res.insert(res.end(), x.commands.begin(), x.commands.end());
+    }
+    return res;
+  }
+
+  erasure_counts run_all(const std::vector<command::any>& all) {
+    erasure_part part;
+    for (const auto& x : all)
+      part.count(x, run(x));
+    return part.counts;
+  }
+
+  std::vector<exported_record> exported(const std::string& uid,
+                                        std::size_t page_size = 1'000) {
+    node.state_checkpoint();
+    scanned_store store{node.connect()};
+    std::vector<exported_record> res;
+    for (export_cursor at; at.part <= 1;) {
+      user_records page{at, page_size, 0};
+      user_scan scan{store, 1, uid, true};
+      while (!page.full() && page.cursor().part <= 1)
+        EXPECT_TRUE(page.step(scan));
+      std::ranges::move(page.take(), std::back_inserter(res));
+      at = *parse_export_cursor(to_string(page.cursor()));
+    }
+    return res;
+  }
+
+  std::vector<stored_message> messages_of(const std::string& uid,
+                                          std::size_t page_size = 1'000) {
+    std::vector<stored_message> res;
+    for (const auto& x : exported(uid, page_size))
+      if (const auto* one = std::get_if<exported_message>(&x))
+        res.push_back(one->message);
+    return res;
+  }
+
+  seq_list seqs_of(const std::string& uid, std::size_t page_size = 1'000) {
+    seq_list res;
+    for (const auto& x : messages_of(uid, page_size))
+      res.push_back(x.seq);
+    return res;
+  }
+
+  message_seq last_of(const std::string& uid) {
+    auto& channels = node.replica().channels();
+    return channels.last_of(**channels.find(team.type, team.id), uid)->seq;
+  }
+};
+
+} // namespace
+
+TEST_F(user_removal_test,
+       finds_messages_in_blocks_in_the_head_and_the_journal) {
+  say("ann", team);
+  say("ben", team, 700);
+  say("ann", team, 2);
+  node.compact();
+  say("ben", team, 70);
+  say("ann", team);
+  say("ben", team);
+  EXPECT_EQ(seqs_of("ann"), (seq_list{1, 702, 703, 774}));
+  EXPECT_EQ(seqs_of("ann", 1), seqs_of("ann"));
+  EXPECT_EQ(run_all(plan()).messages, 4U);
+  EXPECT_TRUE(plan(false).empty());
+  EXPECT_EQ(seqs_of("ben").size(), 771U);
+}
+
+TEST_F(user_removal_test, finds_messages_from_before_senders_were_recorded) {
+  say("ben", team, 100);
+  say("ann", team, 2);
+  say("ben", team);
+  node.compact();
+  node.sql("DELETE FROM sender; REPLACE INTO store_meta VALUES('unnoted_to', "
+           + std::to_string(node.last_at) + ")");
+  ASSERT_EQ(node.open(), "");
+  say("ben", team, 100);
+  EXPECT_EQ(seqs_of("ann"), (seq_list{101, 102}));
+  EXPECT_EQ(run_all(plan()).messages, 2U);
+}
+
+TEST_F(user_removal_test, erases_edited_hidden_and_deleted_messages) {
+  say("ann", team, 3);
+  const auto all = messages_of("ann");
+  run(*edit_of(team, all[1], {"<edit of ann>", 0, "r"}));
+  run(command::messages_delete{team, {deletion_of(all[2])}});
+  erase();
+  run(command::messages_hide{team, 1, {}});
+  ASSERT_EQ(seqs_of("ann"), seq_list{2});
+  EXPECT_EQ(messages_of("ann")[0].body.payload, "<edit of ann>");
+  EXPECT_EQ(run_all(plan()).messages, 2U);
+  erase();
+  EXPECT_FALSE(files_hold(" of ann>"));
+  EXPECT_EQ(count("revision WHERE instr(rec, CAST('ann' AS BLOB))"), 0);
+}
+
+TEST_F(user_removal_test, removes_both_sides_of_chats_and_their_conversations) {
+  const channel_key other{1, "anna@ben"};
+  for (const auto& in : {chat_of_ann,
+                         other,
+                         {1, "ann@ben____cmd"},
+                         channel_key{11, "cem@ann"}}) {
+    say("ben", in, 40);
+    run(command::conversations_open{in, 0, 0, {"ben"}});
+  }
+  run(command::conversations_open{team, 0, 0, {"ann", "ben"}});
+  EXPECT_EQ(run_all(plan()), (erasure_counts{120, 2, 0}));
+  EXPECT_TRUE(plan(false).empty());
+  EXPECT_EQ(seqs_of("ben").size(), 40U);
+  EXPECT_EQ(count("conversation"), 2);
+  EXPECT_TRUE(exported("ann").empty());
+}
+
+TEST_F(user_removal_test, keeps_list_entries_whose_removal_would_give_access) {
+  const channel_key closed{2, "closed"};
+  run(command::members_add{team, list::subscriber, false, {"ann", "ben"}});
+  run(command::members_add{team, list::allow, false, {"ann", "ben"}});
+  run(command::members_add{team, list::deny, false, {"ann"}});
+  run(command::members_add{closed, list::allow, false, {"ann"}});
+  run(command::members_add{{1, "ben"}, list::allow, false, {"ann"}});
+  run(command::members_add{{1, "ann"}, list::deny, false, {"cem", "dan"}});
+  run(command::channel_put{{1, "ann"}, command::channel_flags::ban});
+  EXPECT_EQ(exported("ann", 1).size(), 7U);
+  EXPECT_EQ(run_all(plan()).memberships, 3U);
+  EXPECT_EQ(exported("ann").size(), 1U);
+  EXPECT_EQ(count("member WHERE uid = 'ann'"), 2);
+  EXPECT_EQ(count("member WHERE uid <> 'ann'"), 2);
+}
+
+TEST_F(user_removal_test, erases_current_and_replaced_tokens_and_notes) {
+  for (const auto* token : {"<token 1>", "<token 2, a longer one>"}) {
+    run(command::device_put{"ann", 0, device_level::master, token});
+    run(command::device_put{"ben", 0, device_level::master, "<kept>"});
+    node.state_checkpoint();
+  }
+  run(command::control_put{"synced/ann", "x"});
+  run(command::control_put{"stream/1", R"({"from_uid":"ann"})"});
+  run(command::control_put{"stream/2", R"({"from_uid":"anna"})"});
+  const auto commands = plan();
+  run(command::device_put{"ann", 1, device_level::master, "<token 3>"});
+  run_all(commands);
+  EXPECT_TRUE(node.replica().users().tokens("ann")->empty());
+  erase();
+  EXPECT_FALSE(files_hold("<token"));
+  EXPECT_EQ(count("user"), 1);
+  EXPECT_EQ(count("device"), 1);
+  EXPECT_EQ(count("control"), 1);
+}
+
+TEST_F(user_removal_test, a_restart_does_not_bring_a_dropped_sender_back) {
+  say("ann", team);
+  node.compact();
+  say("ann", team);
+  say("ben", team);
+  run_all(plan());
+  node.state_checkpoint();
+  EXPECT_EQ(count("sender WHERE uid = 'ann'"), 0);
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(last_of("ann"), 0U);
+  node.compact();
+  EXPECT_EQ(count("sender WHERE uid = 'ann'"), 0);
+  EXPECT_EQ(last_of("ben"), 3U);
+  say("ann", team);
+  node.state_checkpoint();
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(last_of("ann"), 4U);
+}
+
+TEST_F(user_removal_test, the_next_round_finds_a_message_sent_during_a_round) {
+  say("ann", team);
+  const auto commands = plan();
+  say("ann", team);
+  EXPECT_EQ(run_all(commands).messages, 1U);
+  EXPECT_EQ(run_all(plan(false)).messages, 1U);
+  EXPECT_EQ(last_of("ann"), 0U);
+}
+
+} // namespace jindou::storage
