@@ -94,8 +94,6 @@ public:
   std::set<std::pair<std::string, int>> devices;
   /// The values of Raft group 0.
   control_values control;
-  /// The channels whose messages are all edited.
-  std::set<channel_key> edited;
   /// Who is on line.
   session_table sessions;
   /// A longer history is too large.
@@ -198,10 +196,7 @@ private:
     if (const auto* all = std::get_if<fetch_control>(&x.what))
       return all->answer->answer(control);
     const auto& asked = std::get<fetch_readable>(x.what);
-    std::vector<bool> as_sent;
-    for (const auto& one : asked.messages)
-      as_sent.push_back(!edited.contains(one.channel));
-    asked.answer->answer(std::move(as_sent));
+    asked.answer->answer(std::vector<bool>(asked.messages.size(), true));
   }
 
   channel_view view_of(const fetch_channel& x) {
