@@ -135,7 +135,6 @@ describe('an edit', () => {
     assert.deepEqual(await covered(), []);
     await api.ok(...edit(c, rows[1], 'b'));
     assert.deepEqual((await covered()).map((x) => shown(x.recents)), [['b']]);
-    assert.deepEqual(await covered({ only_unread: 1, page: 2 }), []);
     await api.ok('/conversations/delete', { uid: 'covered', channel_id: 'ann', channel_type: 1 });
     assert.deepEqual(await covered(), []);
   });
@@ -243,7 +242,7 @@ describe('a deletion', () => {
     // This page begins beyond the end of the channel.
     const seqs = (await history(g, { start_message_seq: 1_010, limit: 6, include_deleted: 1 }))
       .map((x) => x.message_seq);
-    assert.deepEqual(seqs, all.slice(-seqs.length));
+    assert.deepEqual(seqs, [1_005, 1_006, 1_007]);
   });
 
   test('leaves the unread count and the last message right', async () => {

@@ -66,12 +66,19 @@ result<byte_vector> facts_record(state& in, channel& of, message_seq seq) {
 result<void> add_tombstones(state& in, const channel& of,
                             const history_range& x,
                             std::vector<message_seq>& seqs) {
-  auto size = std::min<std::size_t>(x.limit, limits::history_rows_max);
+  // The page has the same limits as without tombstones, so it has no gap.
+  auto begin = std::max(of.head.first_seq, message_seq{of.row.hidden_to} + 1);
+  auto first = std::max(x.first, begin);
+  auto last
+    = x.last == 0 ? of.head.last_seq : std::min(x.last, of.head.last_seq);
+  if (last < first)
+    return {};
+  auto size = std::min<std::size_t>(
+    {x.limit, limits::history_rows_max, last - first + 1});
   auto newest = x.which == history_range::order::newest;
   revision_range range{.chan_no = of.row.chan_no,
-                       .first
-                       = std::max(x.first, message_seq{of.row.hidden_to} + 1),
-                       .last = x.last == 0 ? of.head.last_seq : x.last,
+                       .first = std::clamp(oldest_of(x), begin, first),
+                       .last = last,
                        .limit = size,
                        .descending = newest,
                        .only_deleted = true};
