@@ -1,6 +1,8 @@
 #include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/edits/update_feed.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state.hpp"
 #include "actors/http/api/json/json_member.hpp"
@@ -170,6 +172,23 @@ void check(const wanted_messages& x) {
   check_names(x.client_msg_nos);
 }
 
+void check(const edit_request& x) {
+  check(x.request_id);
+  require(!x.payload.empty() && x.payload.size() <= limits::payload_bytes_max);
+}
+
+void check(const delete_request& x) {
+  check(x.wanted);
+  require(x.wanted.seqs.size() + x.wanted.ids.size() <= deletions_max);
+}
+
+void check(const feed_request& x) {
+  check(x.login_uid);
+  require(name_before(x.login_uid) < x.login_uid);
+  require(name_before(x.channel.id) < x.channel.id);
+  require(!compact_json(feed_json(x, {}, {}, 0)).empty());
+}
+
 void check(const connection_request& x) {
   check(x.uid);
 }
@@ -227,7 +246,10 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_temp_subscribers>,
                               parse<parse_removed_conversations>,
                               parse<parse_imported_devices>,
-                              parse<parse_imported_state>};
+                              parse<parse_imported_state>,
+                              parse<parse_edit>,
+                              parse<parse_delete>,
+                              parse<parse_feed>};
 
 void run(byte_span input) {
   auto [which, body] = choose(input, std::size(parsers));
@@ -250,6 +272,9 @@ inputs seeds() {
     R"("channel_id":"a","channel_type":1,)"
     R"("channels":[{"channel_id":"g","channel_type":2}]})",
     R"(["a","b"])",
+    R"({"login_uid":"a","channel_id":"b","channel_type":1,"message_id":"7",)"
+    R"("expected_version":"0","expected_content_epoch":"0","request_id":"r",)"
+    R"("payload":"aGk=","message_seqs":[1],"update_cursor":""})",
     R"({"channel_id":"g","channel_type":2,"client_msg_no":"n","event_id":"e",)"
     R"("event_type":"stream.close","uid":"u","conn_id":1,"message_ids":[1],)"
     R"("payload":{"end_reason":"1","snapshot":{"kind":"text","text":"a"}}})",

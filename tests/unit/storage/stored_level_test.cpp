@@ -1,3 +1,4 @@
+#include "messages/log/content_epoch.hpp"
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/schema/schema.hpp"
@@ -82,7 +83,11 @@ protected:
     replay(other);
     EXPECT_EQ(other.replica().mark().members.all.size(), 1U);
     EXPECT_EQ(other.replica().mark().feature_level, newest_feature_level);
+    EXPECT_EQ(*other.replica().control(content_epoch_name),
+              std::to_string(other.drv.report.restored_at));
     other.make = node.make;
+    // The restore has used the next index for the epoch.
+    other.make.other(record::kind::noop, {});
     EXPECT_EQ(other.run(put(other, 1)).error, errc::none);
   }
 

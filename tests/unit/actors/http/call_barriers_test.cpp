@@ -48,6 +48,12 @@ protected:
     listener = nullptr;
   }
 
+  response read_history() {
+    return post(
+      "/channel/messagesync",
+      R"({"login_uid":"a","channel_id":"g","channel_type":2,"limit":1})");
+  }
+
   response deny() {
     return post("/channel/blacklist_add",
                 R"({"channel_id":"g","channel_type":2,"uids":["a"]})");
@@ -66,11 +72,24 @@ protected:
 };
 
 TEST_F(call_barriers_test, a_read_catches_up_first) {
-  post("/channel/messagesync",
-       R"({"login_uid":"a","channel_id":"g","channel_type":2,"limit":1})");
+  map->cache_validity->publish(0, 0, false);
+  read_history();
   EXPECT_EQ(barriers, "caught up 0");
   EXPECT_EQ(asked, group_lists{{group_of(2, "g")}});
   EXPECT_EQ(node.channels.size(), 1u);
+}
+
+TEST_F(call_barriers_test, only_the_first_read_catches_up_for_the_epoch) {
+  read_history();
+  EXPECT_NE(read_history().head.find("Epoch: 0"), std::string::npos);
+  EXPECT_EQ(asked, (group_lists{{0}, {group_of(2, "g")}, {group_of(2, "g")}}));
+}
+
+TEST_F(call_barriers_test, a_node_that_lags_in_group_0_sends_no_epoch) {
+  leaderless = 0;
+  auto got = read_history();
+  EXPECT_EQ(got.status, 200u);
+  EXPECT_EQ(got.head.find("Epoch"), std::string::npos);
 }
 
 TEST_F(call_barriers_test, a_list_is_visible_on_all_nodes_before_its_200) {
@@ -106,6 +125,7 @@ TEST_F(call_barriers_test, a_list_never_shows_a_stale_conversation) {
 }
 
 TEST_F(call_barriers_test, the_channels_of_a_list_need_no_second_round_trip) {
+  map->cache_validity->publish(0, 0, false); // No barrier for the epoch.
   EXPECT_EQ(sync_conversations().status, 200u);
   EXPECT_EQ(node.longest_look, 1u);
   ASSERT_EQ(asked.size(), 2u) << "both begin before the first read";
