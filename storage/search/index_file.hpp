@@ -34,7 +34,7 @@ struct index_progress {
 };
 
 /// The SQLite file of the search index, with its transactions. All Raft groups
-/// share it, so the index has one page cache and two file descriptors.
+/// share it, so the index has one page cache and few file descriptors.
 ///
 /// A transaction stays open until `commit`, so that a page is written once for
 /// many changes. Searches use the same connection, and see these changes.
