@@ -1,13 +1,15 @@
-// Searches the files of running nodes for purged payloads.
+// Searches the files of running nodes for purged, edited and deleted payloads.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
-import { damage, erased } from './support/verbs.mjs';
+import { damage, erased, exported, verb } from './support/verbs.mjs';
 
 const quick = ['--cluster.groups=2', '--retention.interval=100ms',
   '--retention.rate=100000', '--storage.cut-age=20ms',
@@ -93,6 +95,35 @@ async function purge(t, nodes, count) {
     assert.equal((await node.history('ann', 'kept', 2)).length, count / 5);
 }
 
+/** Returns the options for a webhook whose back end rejects everything. */
+async function failingWebhook(t) {
+  const server = createServer((_, res) => res.writeHead(500).end());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close().closeAllConnections());
+  return `--webhook.http-addr=http://127.0.0.1:${server.address().port}`;
+}
+
+/** Edits the first 10 messages of "secret" twice, and deletes the next 10. */
+async function revise(node) {
+  const all = await node.history('ann', 'secret', 2);
+  for (const x of all.slice(0, 10))
+    for (const [version, text] of ['<secret 0>'.repeat(999), 'new'].entries())
+      await node.must('/message/update', { ...group('secret'),
+        message_id: x.message_idstr, expected_version: String(version),
+        expected_content_epoch: '0', request_id: `r${version}`,
+        payload: btoa(text) });
+  await node.must('/message/delete',
+    { ...group('secret'), message_seqs: range(11, 21) });
+}
+
+async function expectRevised(node) {
+  await erased(node);
+  assert.equal(found(node, 'secret'), 0);
+  assert.deepEqual(
+    (await node.history('ann', 'secret', 2)).map((x) => atob(x.payload)),
+    Array(10).fill('new'));
+}
+
 describe('erasure', { concurrency: true }, () => {
   test('no purged payload is in the files when the metric says so', async (t) => {
     const node = await NodeProcess.start(...quick);
@@ -104,6 +135,40 @@ describe('erasure', { concurrency: true }, () => {
     const cluster = await Cluster.start(...quick);
     t.after(() => cluster.discard());
     await purge(t, cluster.nodes, 100);
+  });
+
+  test('an idle node erases edited and deleted payloads', async (t) => {
+    const node = await NodeProcess.start(...quick, await failingWebhook(t));
+    t.after(() => node.discard());
+    const client = await login(t, node);
+    await fill(client, 0, 20);
+    assert.equal(found(node, 'secret'), 20);
+    await revise(node);
+    await expectRevised(node);
+    assert.deepEqual(await send(client, ['secret', 3], ['secret', 15]), [4, 16]);
+    await expectRevised(node);
+    await node.stop();
+    assert.equal((await verb('--check-store', node.dataFolder)).code, 0);
+    const { all } = await exported(node.dataFolder, '--channel', '2/secret');
+    assert.deepEqual(all.map((x) => `${x.version} ${atob(x.payload)}`),
+      Array(10).fill('2 new'));
+  });
+
+  test('a member erases on its return what was edited meanwhile', async (t) => {
+    const cluster = await Cluster.start(...quick, '--retention.member-wait=1s');
+    t.after(() => cluster.discard());
+    const [one, two, away] = cluster.nodes;
+    await fill(await login(t, one), 0, 20);
+    await away.history('ann', 'secret', 2);
+    await away.stop();
+    await revise(one);
+    await Promise.all([one, two].map(expectRevised));
+    assert.equal(found(away, 'secret'), 20);
+    await away.run();
+    await erased(away);
+    assert.equal(found(away, 'secret'), 0);
+    await away.ready();
+    await expectRevised(away);
   });
 
   test('a member survives the retry of a message in a corrupt page', async (t) => {
