@@ -57,6 +57,8 @@ void clients::act() {
   auto group = static_cast<group_id>(chance.between(0, plan.groups - 1));
   if (!active || !at.listens() || (strict && !at.ready() && !at.stopping()))
     return;
+  if (plan.revises && env_.ledgers[group].can_revise() && chance.percent(35))
+    return revise(at, group);
   if (chance.percent(25))
     return change(at, group);
   if (chance.percent(20))
@@ -94,6 +96,13 @@ void clients::change(machine& at, group_id group) {
   auto what = empty_proposal(group);
   auto attempt = env_.ledgers[group].change(
     at.id(), env_.time.chance.percent(75), *what->block);
+  what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
+  propose({&at, group, env_.time.now(), {attempt}}, what);
+}
+
+void clients::revise(machine& at, group_id group) {
+  auto what = empty_proposal(group);
+  auto attempt = env_.ledgers[group].revise(at.id(), *what->block);
   what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
   propose({&at, group, env_.time.now(), {attempt}}, what);
 }

@@ -65,6 +65,7 @@ private:
   };
 
   void act();
+  void revise(machine& at, group_id group);
   void submit(machine& at, group_id group, std::vector<std::size_t> messages);
   void propose(call x, const propose_ptr& what);
   void await(machine& at, group_id group, bool visible,

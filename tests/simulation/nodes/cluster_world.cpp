@@ -329,6 +329,15 @@ life_summary live_through(std::uint64_t seed, tier stores, bool verbose) {
   return cluster_world{seed, draw_plan(seed, stores), test, verbose}.live();
 }
 
+life_summary live_with_revisions(std::uint64_t seed, tier stores,
+                                 bool verbose) {
+  auto with = draw_plan(seed, stores);
+  with.revises = true;
+  const auto* test = stores == tier::memory ? "revisions_test.*tier_a"
+                                            : "revisions_test.*tier_b";
+  return cluster_world{seed, std::move(with), test, verbose}.live();
+}
+
 millis failover_time(std::uint64_t seed, bool verbose) {
   plan with{.name = "failover",
             .troubles = {},

@@ -24,6 +24,9 @@ struct life_summary {
 life_summary live_through(std::uint64_t seed, tier stores,
                           bool verbose = false);
 
+/// Like `live_through`, but the clients also edit and delete messages.
+life_summary live_with_revisions(std::uint64_t seed, tier stores, bool verbose);
+
 /// Kills one node in a cluster of three nodes and 33 groups. Returns the time
 /// until both other nodes have acknowledged a SEND to every group.
 millis failover_time(std::uint64_t seed, bool verbose = false);

@@ -62,9 +62,25 @@ std::size_t ledger::change(node_id at, bool effective, byte_vector& block) {
   return attempts_.size() - 1;
 }
 
+std::size_t ledger::revise(node_id at, byte_vector& block) {
+  auto& chance = time_.chance;
+  auto attempt = attempts_.size();
+  attempts_.push_back({.at = at, .is_trim = chance.percent(20)});
+  // Mostly one of the newest messages, whose SENDs may still be retried.
+  auto last = history_.size() - 1;
+  auto seq
+    = chance.between(chance.percent(80) && last > 3 ? last - 3 : 1, last);
+  const auto& x = history_[seq];
+  command::encode(attempts_.back().is_trim
+                    ? revisions_.trim(applied_)
+                    : revisions_.revise({seq, x.id, x.entry}, attempt),
+                  block);
+  return attempt;
+}
+
 void ledger::acknowledged(std::size_t attempt,
                           const command::applied& response) {
-  require(attempts_[attempt].result == response,
+  require(attempts_[attempt].is_trim || attempts_[attempt].result == response,
           "V1: an answer says what became of that very record");
   last_acknowledged_ = std::max(last_acknowledged_, response.seq);
 }
@@ -84,21 +100,39 @@ void ledger::applied(byte_span record, const command::applied& result) {
   auto head = record::peek(record);
   time_.mark("no-op for an expired proposal",
              head.kind == record::kind::noop && head.proposal != 0);
+  applied_ = head.index;
   level_ = level_in(record).value_or(level_);
   if (head.kind != record::kind::command || result.error == errc::unknown)
     return;
   if (auto list = member_list_in(record))
     return listed(*list, result.error);
   auto what = command::decode(record);
-  require(what && result.error == errc::none,
+  require(what
+            && (result.error == errc::none
+                || command::op_of(*what) == command::op::message_edit),
           "V7: the log has what was proposed");
   if (auto message = std::get_if<command::append_message>(&*what)) {
     auto& x = carried_out(std::stoul(std::string{message->topic}), result);
-    stored(messages_[x.message], result, head.crc);
+    stored(messages_[x.message], result, head);
   } else if (auto put = std::get_if<command::channel_put>(&*what)) {
     if (result.changed != 0)
       view_ = head.index;
     carried_out(put->flags >> flag_bits, result).view = view_;
+  } else {
+    revised(head.index, *what, result);
+  }
+}
+
+void ledger::revised(log_index index, const command::any& what,
+                     const command::applied& result) {
+  if (const auto* edit = std::get_if<command::message_edit>(&what)) {
+    carried_out(edit->time, result);
+    revisions_.applied(index, *edit, result);
+  } else if (const auto* x = std::get_if<command::messages_delete>(&what)) {
+    carried_out(x->messages.at(0).time, result);
+    revisions_.applied(index, *x, result);
+  } else if (const auto* trim = std::get_if<command::log_trim>(&what)) {
+    revisions_.applied(*trim);
   }
 }
 
@@ -125,7 +159,9 @@ ledger::attempt_row& ledger::carried_out(std::size_t attempt,
 }
 
 void ledger::stored(message_row& x, const command::applied& result,
-                    std::uint32_t crc) {
+                    const record::head& head) {
+  time_.mark("revised message sent again",
+             result.duplicate && revisions_.is_revised(result.seq));
   time_.mark("duplicate found", result.duplicate);
   require(result.seq > x.behind,
           "V5: a message stands behind what was acknowledged before");
@@ -139,7 +175,7 @@ void ledger::stored(message_row& x, const command::applied& result,
           "V4: a message is stored once within the window");
   time_.mark("repeat beyond the window", x.seq != 0);
   x.seq = result.seq;
-  history_.push_back({result.message_id, crc});
+  history_.push_back({result.message_id, head.crc, head.index});
 }
 
 storage::result<log_index> ledger::view_of(storage::state& x) const {
@@ -157,17 +193,27 @@ storage::result<void> ledger::read(storage::state& x, message_seq first,
     return found.error();
   auto end = *found == nullptr ? 0 : (*found)->head.last_seq;
   require(end >= last, "V1: no acknowledged message is missing");
-  for (auto seq = std::max<message_seq>(first, 1); seq <= end; ++seq) {
-    auto at = x.channels().locate(**found, seq);
-    if (!at)
-      return at.error();
-    auto row = x.channels().record_at(*at);
-    if (!row)
-      return row.error();
-    auto head = record::read(*row);
-    require(head && seq < history_.size() && head->crc == history_[seq].crc,
-            "V7: history is the same on every node");
-  }
+  require(end < history_.size(), "V7: history is the same on every node");
+  for (auto seq = std::max<message_seq>(first, 1); seq <= end; ++seq)
+    if (auto done = read_one(x, **found, seq); !done)
+      return done;
+  return {};
+}
+
+storage::result<void> ledger::read_one(storage::state& x, storage::channel& of,
+                                       message_seq seq) const {
+  const auto& wanted = history_[seq];
+  if (revisions_.is_revised(seq))
+    return revisions_.read(x, of, {seq, wanted.id, wanted.entry});
+  auto at = x.channels().locate(of, seq);
+  if (!at)
+    return at.error();
+  auto row = x.channels().record_at(*at);
+  if (!row)
+    return row.error();
+  auto head = record::read(*row);
+  require(head && head->crc == wanted.crc,
+          "V7: history is the same on every node");
   return {};
 }
 

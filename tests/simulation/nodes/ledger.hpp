@@ -4,6 +4,7 @@
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/state.hpp"
+#include "tests/simulation/nodes/revision_model.hpp"
 #include "tests/simulation/nodes/timeline.hpp"
 
 #include <array>
@@ -35,6 +36,16 @@ public:
   /// the buffer `block`. Returns the serial number of this attempt. If
   /// `effective` is false, the record leaves an existing channel unchanged.
   std::size_t change(node_id at, bool effective, byte_vector& block);
+
+  /// True if the group has a message, and the level for edits and deletions.
+  bool can_revise() const {
+    return level_ > first_feature_level && history_.size() > 1;
+  }
+
+  /// Encodes an edit, a deletion or a trim of the log, and appends it to the
+  /// buffer `block`. Returns the serial number of this attempt.
+  /// Shape: `can_revise()`.
+  std::size_t revise(node_id at, byte_vector& block);
 
   // -- responses to clients ---------------------------------------------------
 
@@ -84,6 +95,8 @@ private:
     /// Set only for channel changes. It is the log index of this change, or of
     /// the last effective change before it if this one changed nothing.
     log_index view = 0;
+    /// A trim has no field for its attempt number, so it gets no `result`.
+    bool is_trim = false;
   };
 
   struct message_row {
@@ -97,15 +110,21 @@ private:
   struct stored_row {
     message_id id = 0;
     std::uint32_t crc = 0;
+    log_index entry = 0;
   };
 
   attempt_row& carried_out(std::size_t attempt, const command::applied& result);
   void listed(const member_list& x, errc error);
   void stored(message_row& x, const command::applied& result,
-              std::uint32_t crc);
+              const record::head& head);
+  void revised(log_index index, const command::any& what,
+               const command::applied& result);
+  storage::result<void> read_one(storage::state& x, storage::channel& of,
+                                 message_seq seq) const;
 
   timeline& time_;
   channel_key channel_;
+  revision_model revisions_{time_, channel_};
   // Every proposed record (attempt), by its serial number. Number 0 is unused.
   std::vector<attempt_row> attempts_{1};
   std::vector<message_row> messages_;
@@ -115,7 +134,7 @@ private:
   // is used to check that a node's proposals are applied in order.
   std::array<std::size_t, node_slots> last_attempt_{};
   message_seq last_acknowledged_ = 0;
-  log_index view_ = 0, view_required_ = 0;
+  log_index applied_ = 0, view_ = 0, view_required_ = 0;
   feature_level level_ = first_feature_level;
   std::uint64_t list_version_ = 0;
 };

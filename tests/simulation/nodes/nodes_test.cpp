@@ -51,10 +51,19 @@ situations wanted_in(tier stores) {
   return res;
 }
 
-void run_seeds(tier stores, std::uint64_t usual) {
+situations wanted_with_revisions(tier stores) {
+  situations res{"edit after a trim",          "edit retried",
+                 "edited message deleted",     "edits conflict",
+                 "revised message sent again", "snapshot replaces a log"};
+  if (stores == tier::sqlite)
+    res.insert("rows erased");
+  return res;
+}
+
+void run_seeds(tier stores, std::uint64_t usual, bool revises = false) {
+  auto* live = revises ? live_with_revisions : live_through;
   if (auto seed = setting("JINDOU_REPLAY", 0); seed != 0) {
-    std::cout << "[trace] "
-                   + std::to_string(live_through(seed, stores, true).trace)
+    std::cout << "[trace] " + std::to_string(live(seed, stores, true).trace)
               << '\n';
     return;
   }
@@ -62,7 +71,7 @@ void run_seeds(tier stores, std::uint64_t usual) {
   auto count = setting("JINDOU_SEEDS", usual);
   life_summary sum;
   for (auto seed = first; seed < first + count; ++seed) {
-    auto got = live_through(seed, stores);
+    auto got = live(seed, stores, false);
     sum.steps += got.steps;
     sum.elections += got.elections;
     sum.acknowledged += got.acknowledged;
@@ -75,7 +84,7 @@ void run_seeds(tier stores, std::uint64_t usual) {
             << " virtual s, " << sum.steps << " steps, " << sum.elections
             << " elections, " << sum.acknowledged << " messages\n[trace] "
             << sum.trace << '\n';
-  for (auto x : wanted_in(stores))
+  for (auto x : revises ? wanted_with_revisions(stores) : wanted_in(stores))
     EXPECT_TRUE(count < usual || sum.seen.contains(x))
       << "no seed has met: " << x;
 }
@@ -88,6 +97,14 @@ TEST(tier_a_test, keeps_every_promise_under_every_seed) {
 
 TEST(tier_b_test, keeps_every_promise_under_every_seed) {
   run_seeds(tier::sqlite, 60);
+}
+
+TEST(revisions_test, edits_and_deletions_follow_the_model_in_tier_a) {
+  run_seeds(tier::memory, 30, true);
+}
+
+TEST(revisions_test, edits_and_deletions_follow_the_model_in_tier_b) {
+  run_seeds(tier::sqlite, 12, true);
 }
 
 TEST(failover_test, takes_sends_in_all_groups_within_3_s_of_a_kill) {

@@ -93,6 +93,9 @@ struct plan {
   std::uint32_t spares = 0;
   /// The probability that a read of old entries finds the log trimmed.
   std::uint64_t trim = 0;
+  /// True if clients also edit and delete messages, and propose trims of the
+  /// log. A SQLite store then erases the released rows.
+  bool revises = false;
 
   /// True if the entries of a bootstrap need several appends, which they never
   /// do with the limits of production. A new leader can then drop the first

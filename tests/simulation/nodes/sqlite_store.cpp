@@ -1,10 +1,12 @@
 #include "storage/log/log_store.hpp"
 #include "storage/log/reader.hpp"
+#include "storage/retention/eraser.hpp"
 #include "storage/snapshots/snapshot_sender.hpp"
 #include "storage/sqlite.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/state_store.hpp"
 #include "tests/simulation/nodes/node_store.hpp"
+#include "tests/simulation/report.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/sim_vfs.hpp"
 #include "tests/support/temp_folder.hpp"
@@ -83,6 +85,9 @@ public:
       return done.error();
     if (time_.plan.nodes > 1 && time_.chance.percent(20))
       if (auto done = log_->delete_unused_rows(); !done)
+        return done.error();
+    if (time_.plan.revises && time_.chance.percent(10))
+      if (auto done = erase(); !done)
         return done.error();
     const log_batch* batches[]{&batch};
     auto done = flush(batches);
@@ -200,6 +205,50 @@ public:
   }
 
 private:
+  /// Runs one whole sweep of the eraser.
+  storage::result<void> erase() {
+    auto db = storage::connection::open(
+      {.path = folder_ / "store.db", .vfs = options_.vfs, .read_only = true});
+    if (!db)
+      return db.error();
+    storage::eraser rows{*db, nullptr};
+    std::size_t erased = 0;
+    for (rows.begin(); rows.busy();) {
+      auto step = rows.step(16 << 10);
+      if (!step)
+        return step.error();
+      if (step->change.drops.empty())
+        continue;
+      if (auto done = log_->flush({nullptr, &step->change, {}, {}}); !done)
+        return done.error();
+      erased += step->rows;
+    }
+    time_.mark("rows erased", erased != 0);
+    return erased != 0 ? expect_no_old_payload(*db) : storage::result<void>{};
+  }
+
+  /// Checks the trimmed part of each log. It may hold only the rows of messages
+  /// that have no revision.
+  static storage::result<void> expect_no_old_payload(storage::connection& db) {
+    storage::statement rows{db, "SELECT rec FROM log"};
+    storage::statement is_old{
+      db, "SELECT 1 FROM cut JOIN replica USING(rep) WHERE state = 1 AND "
+          "rep = ?1 AND keep_from >= ?2 AND (?3 OR EXISTS (SELECT 1 FROM "
+          "revision WHERE k >> 26 = ?1 AND entry = ?2))"};
+    return rows.each([&]() -> storage::result<void> {
+      auto head = record::read(rows.blob(0));
+      if (!head)
+        return {};
+      auto is_message = static_cast<bool>(command::decode_append(rows.blob(0)));
+      auto found = is_old.bind(head->rep, head->index, !is_message).step();
+      is_old.reset();
+      if (!found)
+        return found.error();
+      require(!*found, "V14: a sweep leaves no old payload in a trimmed log");
+      return {};
+    });
+  }
+
   /// Writes `batches` together with the prepared checkpoint or compaction step.
   storage::result<storage::flush_report>
   flush(std::span<const log_batch* const> batches) {
