@@ -3,10 +3,7 @@
 #include "messages/basics/little_endian.hpp"
 #include "messages/log/command.hpp"
 #include "messages/wire/frame.hpp"
-
-#include <openssl/sha.h>
-
-#include <array>
+#include "messages/wire/sha256.hpp"
 
 namespace jindou {
 
@@ -18,10 +15,7 @@ std::uint64_t digest_of_edit(const edit_wish& x) {
   byte_vector text;
   append_text(text, x.request_id);
   append_text(text, x.payload);
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
-  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(),
-         sum.data());
-  return load_le<std::uint64_t>(std::as_bytes(std::span{sum}).data());
+  return load_le<std::uint64_t>(wire::sha256(text).data());
 }
 
 bool is_streamed_message(const command::append_message& x) {

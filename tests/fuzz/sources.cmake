@@ -70,7 +70,7 @@ list(APPEND decoders
      storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp
      storage/state/rules/apply_revisions.cpp storage/state/rules/apply_erasure.cpp
      storage/state/formats/revision_rows.cpp storage/state/reads/revision_reads.cpp
-     messages/log/retention.cpp messages/log/revision.cpp
+     messages/log/retention.cpp messages/log/revision.cpp messages/wire/sha256.cpp
      storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
      storage/state/checkpoints/journal.cpp

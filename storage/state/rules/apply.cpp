@@ -70,7 +70,15 @@ result<applied> applying::run(byte_span rec) {
   auto x = command::decode(rec);
   if (!x)
     return finish(refuse(x.error()));
-  return finish(std::visit([this](const auto& cmd) { return on(cmd); }, *x));
+  auto by_its_rules = [this](const auto& cmd) {
+    if constexpr (requires(retention_rules rules) { rules.on(cmd); })
+      return retention_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(revision_rules rules) { rules.on(cmd); })
+      return revision_rules{state_, head_, res_}.on(cmd);
+    else
+      return on(cmd);
+  };
+  return finish(std::visit(by_its_rules, *x));
 }
 
 // -- messages -----------------------------------------------------------------

@@ -5,7 +5,6 @@
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
-#include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
 
@@ -87,7 +86,7 @@ result<retention_view> retention_of(state& in, const channel_key& key) {
   return res;
 }
 
-result<void> applying::on(const command::messages_hide& x) {
+result<void> retention_rules::on(const command::messages_hide& x) {
   auto now = retention_of(state_, x.channel);
   if (!now)
     return now.error();
@@ -110,7 +109,7 @@ result<void> applying::on(const command::messages_hide& x) {
   return {};
 }
 
-result<void> applying::on(const command::messages_remove& x) {
+result<void> retention_rules::on(const command::messages_remove& x) {
   auto found = state_.channels().find(x.chan_no);
   if (!found)
     return found.error();
@@ -132,7 +131,7 @@ result<void> applying::on(const command::messages_remove& x) {
 
 /// Marks a message as expired. It uses only the data in the command, because
 /// the message's row may be corrupt on this node.
-result<void> applying::on(const command::message_expire& x) {
+result<void> retention_rules::on(const command::message_expire& x) {
   auto found = state_.channels().find(x.chan_no);
   if (!found)
     return found.error();
@@ -163,7 +162,7 @@ result<void> applying::on(const command::message_expire& x) {
   return drop_imported_id(state_, **found, x.seq, x.message_id);
 }
 
-result<void> applying::on(const command::log_trim& x) {
+result<void> retention_rules::on(const command::log_trim& x) {
   auto& mark = state_.mark();
   if (x.to <= mark.keep_from)
     return {};

@@ -1,9 +1,20 @@
 #pragma once
 
 #include "messages/log/retention.hpp"
-#include "storage/state/state.hpp"
+#include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {
+
+/// Applies the commands that hide and remove messages and that trim the log.
+class retention_rules : rule_context {
+public:
+  using rule_context::rule_context;
+
+  result<void> on(const command::messages_hide& x);
+  result<void> on(const command::messages_remove& x);
+  result<void> on(const command::message_expire& x);
+  result<void> on(const command::log_trim& x);
+};
 
 /// Returns the retention policies of a channel, and the sequence numbers up to
 /// which retention has hidden its messages from reads and removed them. If

@@ -3,13 +3,12 @@
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
-#include "storage/state/rules/applying.hpp"
 
 #include <string>
 #include <utility>
 
-// Applies edits and deletions. No decision here reads the log row of a message,
-// because each node erases that row at its own time.
+// No decision here reads the log row of a message, because each node erases
+// that row at its own time.
 
 namespace jindou::storage {
 
@@ -82,7 +81,8 @@ result<void> drop_revisions(state& in, chan_t chan_no, message_seq first,
 
 /// Stores the next revision of a message. Its log row stays while other members
 /// may need it. If the log is already trimmed past it, it is released now.
-result<void> applying::revise(channel& of, revision_row x, std::uint64_t time) {
+result<void> revision_rules::revise(channel& of, revision_row x,
+                                    std::uint64_t time) {
   if (x.version == 1 && x.entry <= state_.mark().keep_from)
     if (auto done = release_row(state_, of, x.seq); !done)
       return done;
@@ -91,7 +91,7 @@ result<void> applying::revise(channel& of, revision_row x, std::uint64_t time) {
   return {};
 }
 
-result<void> applying::on(const command::message_edit& x) {
+result<void> revision_rules::on(const command::message_edit& x) {
   auto body = command::decode_append(x.message);
   if (!body || x.message[0] != std::byte{record::format} || !is_editable(*body)
       || x.entry >= head_.index)
@@ -116,8 +116,8 @@ result<void> applying::on(const command::message_edit& x) {
   return *before ? repeat_edit(x, **before) : edit(*in, x);
 }
 
-result<void> applying::repeat_edit(const command::message_edit& x,
-                                   const edit_request_row& first) {
+result<void> revision_rules::repeat_edit(const command::message_edit& x,
+                                         const edit_request_row& first) {
   if (first.payload_digest != x.payload_digest
       || first.version - 1 != x.expected_version)
     return refuse(errc::request_reused);
@@ -127,7 +127,7 @@ result<void> applying::repeat_edit(const command::message_edit& x,
   return {};
 }
 
-result<void> applying::edit(channel& in, const command::message_edit& x) {
+result<void> revision_rules::edit(channel& in, const command::message_edit& x) {
   auto old = state_.revisions().find(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
@@ -147,7 +147,7 @@ result<void> applying::edit(channel& in, const command::message_edit& x) {
                 x.time);
 }
 
-result<void> applying::on(const command::messages_delete& x) {
+result<void> revision_rules::on(const command::messages_delete& x) {
   auto found = state_.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();
@@ -162,9 +162,9 @@ result<void> applying::on(const command::messages_delete& x) {
 
 /// A deleted message is marked like an expired one. So paging, unread counts
 /// and conversation lists skip it without reading its tombstone.
-result<void> applying::delete_message(channel& in,
-                                      const command::deleted_message& x,
-                                      std::size_t item) {
+result<void> revision_rules::delete_message(channel& in,
+                                            const command::deleted_message& x,
+                                            std::size_t item) {
   if (x.seq <= in.row.removed_to || x.seq > in.head.last_seq
       || x.entry >= head_.index)
     return {};
@@ -194,9 +194,9 @@ result<void> applying::delete_message(channel& in,
 }
 
 /// The tombstone keeps its change number, so no feed reports it again.
-result<void> applying::forget_sender(const channel& in,
-                                     const command::deleted_message& x,
-                                     revision_row tombstone) {
+result<void> revision_rules::forget_sender(const channel& in,
+                                           const command::deleted_message& x,
+                                           revision_row tombstone) {
   if (!x.from_uid.empty())
     return {};
   tombstone.record = tombstone_record(in.row, x);

@@ -1,8 +1,28 @@
 #pragma once
 
-#include "storage/state/state.hpp"
+#include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {
+
+/// Applies edits and deletions.
+class revision_rules : rule_context {
+public:
+  using rule_context::rule_context;
+
+  result<void> on(const command::message_edit& x);
+  result<void> on(const command::messages_delete& x);
+
+private:
+  result<void> edit(channel& in, const command::message_edit& x);
+  result<void> repeat_edit(const command::message_edit& x,
+                           const edit_request_row& first);
+  result<void> delete_message(channel& in, const command::deleted_message& x,
+                              std::size_t item);
+  result<void> forget_sender(const channel& in,
+                             const command::deleted_message& x,
+                             revision_row tombstone);
+  result<void> revise(channel& of, revision_row x, std::uint64_t time);
+};
 
 /// Moves the deletion mark to the entry `index`, which is being applied. Unlike
 /// after `request_trim`, the leader then waits only briefly for absent members,

@@ -42,23 +42,9 @@ private:
   done on(const command::conversation_read& x);
   done on(const command::conversations_drop& x);
   done on(const command::event_put& x);
-  done on(const command::messages_hide& x);
-  done on(const command::messages_remove& x);
-  done on(const command::message_expire& x);
-  done on(const command::log_trim& x);
-  done on(const command::message_edit& x);
-  done on(const command::messages_delete& x);
   done on(const command::user_drop& x);
   done on(const command::sender_drop& x);
   done on(const command::control_drop& x);
-  done edit(channel& in, const command::message_edit& x);
-  done repeat_edit(const command::message_edit& x,
-                   const edit_request_row& first);
-  done delete_message(channel& in, const command::deleted_message& x,
-                      std::size_t item);
-  done forget_sender(const channel& in, const command::deleted_message& x,
-                     revision_row tombstone);
-  done revise(channel& of, revision_row x, std::uint64_t time);
   done add_event(const command::event_put& x);
   done move_in(const command::append_message& x);
   done move_in_again(channel& to, const command::append_message& x);

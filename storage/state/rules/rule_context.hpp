@@ -1,0 +1,28 @@
+#pragma once
+
+#include "messages/log/command.hpp"
+#include "storage/state/state.hpp"
+
+namespace jindou::storage {
+
+/// The base of a class that applies one family of commands. Its functions
+/// return errors of the store. A rejection is a part of the result `res_`.
+class rule_context {
+public:
+  rule_context(state& in, const record::head& head, command::applied& res)
+      : state_(in), head_(head), res_(res) {
+    // nop
+  }
+
+protected:
+  result<void> refuse(errc why) {
+    res_.error = why;
+    return {};
+  }
+
+  state& state_;
+  const record::head& head_;
+  command::applied& res_;
+};
+
+} // namespace jindou::storage
