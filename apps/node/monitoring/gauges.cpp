@@ -73,10 +73,10 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
       "messages yet, because it waits for another member or for a webhook.",
       "", [=] { return as_double(replicas->health().retention_held.load()); });
   add("jindou_erased_timestamp_seconds",
-      "A time in seconds since 1970. All messages that retention removed "
-      "before this time are erased from this node's store.db and from its "
-      "write-ahead log. 0 until the first erasure sweep after the start has "
-      "finished.",
+      "A time in seconds since 1970. All data that was removed, edited or "
+      "deleted before this time is erased from this node's store.db and from "
+      "its write-ahead log. 0 until the first erasure sweep after the start "
+      "has finished.",
       "", [=] {
         return as_double(replicas->health().erased_to_ms.load()) / 1'000;
       });
