@@ -49,7 +49,10 @@ public:
       if (matches())
         add({number(time), channel, static_cast<std::uint32_t>(number(id))});
       bytes_ += scanned_bytes_per_row;
-      if (bytes_ >= scanned_bytes_per_check && (bytes_ = 0, must_end()))
+      if (bytes_ < scanned_bytes_per_check)
+        continue;
+      bytes_ = 0;
+      if (must_end())
         return false;
     }
   }

@@ -131,11 +131,11 @@ void search_index::save() {
 
 bool search_index::read_ends() {
   auto found = source_.ends();
-  if (found) {
-    ends_ = *std::move(found);
-    ends_read_ = options_.now();
-  }
-  return static_cast<bool>(found);
+  if (!found)
+    return false;
+  ends_ = *std::move(found);
+  ends_read_ = options_.now();
+  return true;
 }
 
 /// An idle node asks the applier only rarely.
@@ -218,9 +218,9 @@ bool search_index::catch_up(const text_query& query,
   for (const auto& end : ends_) {
     if (!groups.contains(end.group) || !updater_->attach(end))
       continue;
-    while (!updater_->has_changes_to(end) && !late())
-      if (!updater_->follow_changes(end))
-        break;
+    auto good = true;
+    while (good && !updater_->has_changes_to(end) && !late())
+      good = updater_->follow_changes(end);
     lag += updater_->lag(end);
     wanted.push_back(end);
   }
