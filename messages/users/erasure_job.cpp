@@ -3,11 +3,9 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
-
-#include <openssl/sha.h>
+#include "messages/wire/sha256.hpp"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <charconv>
 #include <utility>
@@ -61,10 +59,8 @@ void add_job_value(std::string_view field, const named_value& x,
 } // namespace
 
 std::string erasure_key(std::string_view uid) {
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
-  SHA256(reinterpret_cast<const unsigned char*>(uid.data()), uid.size(),
-         sum.data());
-  return hex_of(std::as_bytes(std::span{sum}).first(erasure_key_digits / 2));
+  const auto sum = wire::sha256(as_bytes(uid));
+  return hex_of(byte_span{sum}.first(erasure_key_digits / 2));
 }
 
 std::vector<command::any> start_of_erasure(const std::string& uid,

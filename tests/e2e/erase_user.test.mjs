@@ -118,16 +118,16 @@ describe('erasing users', { concurrency: true }, () => {
   });
 
   test('a job survives a killed leader and waits for that member', async (t) => {
-    // At this rate, the import below keeps the job busy for about 5 seconds.
+    // At this rate, the import below keeps the job busy for about 6 seconds.
     const cluster = await Cluster.start(...quick, '--retention.rate=100',
       '--retention.delete-rate=1000');
     t.after(() => cluster.discard());
     const apis = await Promise.all(cluster.nodes.map((x) => Api.of(x)));
     await fill(apis[0]);
     await apis[0].ok('/import/messages', { channels: [moved(group('big'), 1,
-      1_200, { payload: base64('<secret of many>') })] });
+      1_600, { payload: base64('<secret of many>') })] });
     const lines = await exportOf([apis[1]], 'ann');
-    assert.equal(lines.filter((x) => x.type === 'message').length, 1_207);
+    assert.equal(lines.filter((x) => x.type === 'message').length, 1_607);
     assert.deepEqual(await exportOf(apis, 'ann', 100), lines);
     const client = await login(t, cluster.node(3), 'ann', '<secret token>');
     assert.equal(client.reason, 1);

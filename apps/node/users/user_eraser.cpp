@@ -107,9 +107,11 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
   auto scans = [](const auto& x) { return x.second.scanning.has_value(); };
   if (std::ranges::count_if(work_, scans) >= user_scans_max)
     return no_job_work;
-  for (auto group : ports_.all_groups())
-    if (job.part_of(group).rounds < round && leads(group))
-      return begin_scan(job, mine, group);
+  for (group_id n = 0; n < ports_.groups(); ++n) {
+    mine.group = (mine.group % ports_.groups()) + 1;
+    if (job.part_of(mine.group).rounds < round && leads(mine.group))
+      return begin_scan(job, mine, mine.group);
+  }
   return no_job_work;
 }
 

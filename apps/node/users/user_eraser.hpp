@@ -50,6 +50,9 @@ private:
   /// What this node remembers of a job.
   struct local_work {
     std::optional<scan> scanning;
+    /// The group that was tried last. The groups take turns, so that a corrupt
+    /// one does not keep the others from being scanned.
+    group_id group = 0;
     /// When this node had applied all commands of the job, or 0.
     /// Units: ms since 1970.
     std::int64_t applied_ms = 0;

@@ -193,7 +193,7 @@ TEST_F(user_removal_test, erases_current_and_replaced_tokens_and_notes) {
   EXPECT_FALSE(files_hold("<token"));
   EXPECT_EQ(count("user"), 1);
   EXPECT_EQ(count("device"), 1);
-  EXPECT_EQ(count("control"), 1);
+  EXPECT_EQ(count("control WHERE name GLOB 's*/*'"), 1);
 }
 
 TEST_F(user_removal_test, a_restart_does_not_bring_a_dropped_sender_back) {
