@@ -1,10 +1,16 @@
-// The demo chat: log in, talk to one person or group, see what came meanwhile.
+// The demo chat: log in, talk to one person or group, see what came meanwhile,
+// edit and recall your own messages, and search.
 // What is typed goes to the node that this page came from, and nowhere else.
+import { ask, chatsOf, keyOf, messageOf } from "./back_end.js";
+import { Changes } from "./changes.js";
+import { ChatList } from "./chat_list.js";
 import { ImClient, reasonText } from "./im_client.js";
-import { shownText, textPayload } from "./payload.js";
-import { Timeline } from "./timeline.js";
+import { shownText, textMessageIn, textPayload } from "./payload.js";
+import { Search } from "./search.js";
+import { element, Timeline } from "./timeline.js";
 
 const shownPerChat = 50;
+const shownAfterHit = 20;
 const web = 1; // device flag
 const shortPage = 560; // pixels: a phone with its keyboard open
 
@@ -12,8 +18,17 @@ const by = (id) => document.getElementById(id);
 const fields = ["uid", "token", "peer", "kind"].map(by);
 const timeline = new Timeline(by("messages"), by("newest"));
 const waiting = new Map(); // client_msg_no -> the line that waits
-const client = new ImClient({ onStatus, onMessage, onSent });
+const messages = new WeakMap(); // line -> the message that it shows
+const client = new ImClient({ onStatus, onMessage, onSent, onEvent });
+const search = new Search({ user: () => me, onOpen: openHit,
+  noteOf: (chat, hit) => noteOf(messageOf(chat, hit), true) });
+const chatList = new ChatList(by("chats"), {
+  messages: () => timeline.lines.map((x) => messages.get(x)),
+  preview: (x) => `${isEdited(x) ? "edited: " : ""}${textOf(x)}`,
+  isOpen: (chat) => isOpen(chat), onOpen: (x) => open(x.chat, x.id) });
 let me = {}; // uid and token of the log-in
+let changes; // follows the edits and recalls for this log-in
+let editing; // { message, draft } while the text field holds an edit
 
 const person = (kind) => Number(kind) === 1;
 
@@ -27,68 +42,207 @@ function timeText(seconds) {
 
 // -- messages -----------------------------------------------------------------
 
-/** Where a message belongs, unless it is the chat that is open. */
-function placeOf(channelId, channelType) {
-  if (channelId === by("peer").value.trim()
-      && channelType === Number(by("kind").value))
-    return "";
-  return person(channelType) ? ` to ${channelId}` : ` in ${channelId}`;
+const openChat = () =>
+  ({ id: by("peer").value.trim(), type: Number(by("kind").value) });
+const isOpen = (chat) => keyOf(chat) === keyOf(openChat());
+
+/** Names the chat of a message only if it is not the open one, or `always`. */
+function noteOf({ chat, from, timestamp }, always = false) {
+  const mine = from === me.uid;
+  const obvious = (person(chat.type) && !mine) || (isOpen(chat) && !always);
+  const place = obvious ? "" : ` ${person(chat.type) ? "to" : "in"} ${chat.id}`;
+  return `${mine ? "you" : from || "system"}${place}, ${timeText(timestamp)}`;
 }
 
-function show({ id, from, channelId, channelType, payload, timestamp }) {
-  const mine = from === me.uid;
-  const place = person(channelType) && !mine
-    ? "" : placeOf(channelId, channelType);
-  timeline.add({ id, mine, text: shownText(payload),
-    note: `${mine ? "you" : from || "system"}${place}, ${timeText(timestamp)}` });
+const textOf = (x) => x.recalled ? "Message recalled" : shownText(x.payload);
+const isEdited = (x) => x.version > 0 && !x.recalled;
+const canRecall = (x) => x.from === me.uid && x.seq > 0 && !x.recalled;
+const canEdit = (x) => canRecall(x) && !x.streamed && textMessageIn(x.payload);
+
+function button(onClick, text) {
+  const res = element("button", text);
+  res.addEventListener("click", onClick);
+  return res;
+}
+
+/** Shows a message, unless the page already has this or a later version. */
+function show(x, note = noteOf(x)) {
+  const line = timeline.find(x.id)
+    ?? timeline.add({ id: x.id, mine: x.from === me.uid });
+  if (messages.get(line)?.version >= x.version)
+    return;
+  if (messages.has(line) || x.version > 0)
+    search.refresh(x.id);
+  messages.set(line, x);
+  line.classList.toggle("recalled", x.recalled === true);
+  timeline.fill(line, textOf(x), isEdited(x) ? `${note}, edited` : note, [
+    canEdit(x) && button(() => beginEdit(x), "Edit"),
+    canRecall(x) && button(() => recall(x), "Recall")].filter(Boolean));
+  if (x.recalled && editing?.message.id === x.id)
+    endEdit();
+  chatList.update();
+}
+
+function removeUpTo(chat, seq) {
+  for (const line of timeline.lines) {
+    const x = messages.get(line);
+    if (keyOf(x.chat) === keyOf(chat) && x.seq > 0 && x.seq <= seq)
+      timeline.remove(line);
+  }
+  chatList.update();
 }
 
 function onMessage(x) {
-  show({ ...x, id: x.messageId, from: x.fromUid });
+  // A command has a sequence number of another channel.
+  const stored = !x.header?.syncOnce && !x.header?.noPersist;
+  show({ chat: { id: x.channelId, type: x.channelType }, id: x.messageId,
+    seq: stored ? x.messageSeq : 0, from: x.fromUid, timestamp: x.timestamp,
+    payload: x.payload, version: 0, streamed: x.setting?.stream });
 }
 
 function onSent(number, { reasonCode, messageId, messageSeq, text }) {
-  const line = waiting.get(number);
+  const { line, ...x } = waiting.get(number);
   waiting.delete(number);
   if (reasonCode !== 1)
-    return timeline.note(line, `not sent: ${text ?? reasonText(reasonCode)}`);
-  timeline.note(line, `sent, number ${messageSeq}`);
+    return timeline.fill(line, textOf(x),
+      `not sent: ${text ?? reasonText(reasonCode)}`);
   timeline.settle(line, messageId);
+  if (messages.get(timeline.find(messageId))?.version === 0)
+    messages.delete(timeline.find(messageId)); // The history came first.
+  show({ ...x, id: messageId, seq: messageSeq }, `sent, number ${messageSeq}`);
 }
 
 function send() {
   const text = by("text").value;
   if (!text.trim() || by("send").disabled)
     return;
+  if (editing)
+    return saveEdit(text);
   by("text").value = "";
-  const payload = textPayload(text);
-  const [to, kind] = [by("peer").value.trim(), Number(by("kind").value)];
-  const line = timeline.add({ mine: true, text, note: "sending" });
-  waiting.set(client.send(to, kind, payload), line);
+  by("problem").textContent = "";
+  search.close();
+  const [chat, payload] = [openChat(), textPayload(text)];
+  const line = timeline.add({ mine: true });
+  timeline.fill(line, text, "sending");
+  waiting.set(client.send(chat.id, chat.type, payload), { line, chat, payload,
+    from: me.uid, version: 0, timestamp: Date.now() / 1_000 });
 }
 
-// -- what the node tells over HTTP --------------------------------------------
+// -- edits and recalls --------------------------------------------------------
 
-async function ask(path, headers = {}) {
-  const answer = await fetch(new URL(path, location.origin), { headers,
-    signal: AbortSignal.timeout(10_000) });
-  return { status: answer.status, ...await answer.json().catch(() => ({})) };
+const complain = (what) => (error) => {
+  by("problem").textContent = `${what}: ${error.message}`;
+};
+
+function compose(text) {
+  by("text").value = text;
+  by("editing").hidden = !editing;
+  by("send").textContent = editing ? "Save" : "Send";
+  by("problem").textContent = "";
 }
 
-/** The chats of whoever has this token, and the device that it is for. */
-function ownChats(count) {
-  const query = new URLSearchParams({ uid: me.uid, msg_count: count });
-  return ask(`/demo/chats?${query}`, { token: encodeURIComponent(me.token) });
+function beginEdit(message) {
+  editing = { message, draft: editing?.draft ?? by("text").value };
+  compose(textMessageIn(message.payload).content);
+  by("text").focus();
+}
+
+function endEdit() {
+  if (!editing)
+    return;
+  const { draft } = editing;
+  editing = undefined;
+  compose(draft);
+}
+
+function editLast() {
+  const last = chatList.messages()
+    .findLast((x) => isOpen(x.chat) && canEdit(x));
+  if (last)
+    beginEdit(last);
+}
+
+async function saveEdit(text) {
+  const edit = editing;
+  if (edit.saving)
+    return;
+  edit.saving = true;
+  try {
+    await changes.edit(edit.message,
+      textPayload(text, textMessageIn(edit.message.payload)));
+    if (editing === edit)
+      endEdit();
+  } catch (error) {
+    complain("Not edited")(error);
+    // After a conflict, the page shows the other edit. Saving again replaces it.
+    edit.message = messages.get(timeline.find(edit.message.id)) ?? edit.message;
+    edit.saving = false;
+  }
+}
+
+function recall(message) {
+  by("problem").textContent = "";
+  if (confirm("Recall this message for everybody? You cannot undo this."))
+    changes.recall(message).catch(complain("Not recalled"));
+}
+
+/** After a failure, the next event or log-in continues at the same cursor. */
+const follow = (chat) => changes?.follow(chat).catch(() => {});
+
+function onEvent(type, data) {
+  // From this event on no change is missed, so now the page catches up.
+  if (type === "message_updates.ready")
+    return showOwnChats();
+  if (type === "message_updated" || type === "message_deleted") {
+    const x = JSON.parse(data);
+    follow({ id: x.channel_id, type: x.channel_type });
+  }
+}
+
+// -- conversations ------------------------------------------------------------
+
+/** Makes a chat the one that the user writes to, and shows a message of it. */
+function open(chat, id) {
+  if ([...by("kind").options].some((x) => Number(x.value) === chat.type)) {
+    [by("peer").value, by("kind").value] = [chat.id, chat.type];
+    sessionStorage.setItem("login",
+      JSON.stringify([me.uid, me.token, chat.id, chat.type]));
+  }
+  endEdit();
+  search.close();
+  nameBoth();
+  if (timeline.find(id))
+    timeline.reveal(timeline.find(id));
+}
+
+/** The message of a hit can be older than those on the page. */
+async function openHit(chat, hit) {
+  const mine = changes;
+  try {
+    await mine.follow(chat);
+    await mine.readHistory(chat, hit.message_seq + shownAfterHit);
+    if (mine === changes)
+      open(chat, hit.message_idstr);
+  } catch (error) {
+    complain("Cannot open the chat")(error);
+  }
 }
 
 async function showOwnChats() {
-  const { chats } = await ownChats(shownPerChat).catch(() => ({}));
-  for (const { recents } of chats ?? [])
+  const mine = me;
+  const { chats } = await chatsOf(me, shownPerChat).catch(() => ({}));
+  if (mine !== me)
+    return;
+  for (const { channel_id: id, channel_type: type, recents } of chats ?? [])
     for (const x of recents ?? [])
-      show({ id: x.message_idstr, from: x.from_uid, channelId: x.channel_id,
-        channelType: x.channel_type, payload: x.payload,
-        timestamp: x.timestamp });
+      show(messageOf({ id, type }, x));
+  // The node does not list a chat whose messages are all recalled.
+  const all = [openChat(), ...chatList.lastMessages().map((x) => x.chat)];
+  for (const chat of new Map(all.map((x) => [keyOf(x), x])).values())
+    await follow(chat);
 }
+
+// -- log-in -------------------------------------------------------------------
 
 /** Says who asks: this page may speak JSON-RPC where nobody else may. */
 const ofPage = (url) => `${url}${url.includes("?") ? "&" : "?"}demo`;
@@ -103,7 +257,19 @@ async function address() {
   return ofPage(secure);
 }
 
-// -- log-in -------------------------------------------------------------------
+/** Forgets all that the previous user has seen. */
+function become(user) {
+  me = user;
+  // A late response for the previous user must not reach the page.
+  const ifCurrent = (f) => (...args) => me === user && f(...args);
+  changes = new Changes(user,
+    { onChange: ifCurrent(show), onRemoved: ifCurrent(removeUpTo) });
+  endEdit();
+  search.close();
+  timeline.clear();
+  by("keyword").value = by("problem").textContent = "";
+  chatList.update();
+}
 
 function onStatus(state, text) {
   by("status").textContent = text;
@@ -114,7 +280,6 @@ function onStatus(state, text) {
   by("leave").hidden = by("text").disabled;
   by("connect").textContent = by("text").disabled ? "Connect" : "Change";
   if (state === "on") {
-    showOwnChats();
     if (by("login").contains(document.activeElement)
         || document.activeElement === document.body)
       by("text").focus();
@@ -131,12 +296,11 @@ async function login() {
   if (same && !by("text").disabled)
     return by("text").focus(); // only the chat is another one
   if (!same)
-    timeline.clear();
-  me = { uid, token };
+    become({ uid, token });
   const mine = me;
   onStatus("wait", "connecting");
   try {
-    const [url, known] = await Promise.all([address(), ownChats(0)]);
+    const [url, known] = await Promise.all([address(), chatsOf(me, 0)]);
     if (mine !== me)
       return;
     if (known.status === 400)
@@ -150,9 +314,8 @@ async function login() {
 
 function logout() {
   sessionStorage.removeItem("login");
-  me = {};
   client.logout();
-  timeline.clear();
+  become({});
   by("uid").focus();
 }
 
@@ -168,6 +331,21 @@ function fit() {
 
 function nameBoth() {
   by("who").textContent = `${by("uid").value} → ${by("peer").value}`;
+  chatList.update();
+}
+
+function onTextKey(event) {
+  if (event.shiftKey || event.isComposing)
+    return;
+  if (event.key === "Enter")
+    send();
+  else if (event.key === "Escape")
+    endEdit();
+  else if (event.key === "ArrowUp" && !by("text").value)
+    editLast();
+  else
+    return;
+  event.preventDefault();
 }
 
 function listen() {
@@ -184,11 +362,10 @@ function listen() {
   });
   // A tap on the button leaves the keyboard of a phone open.
   by("send").addEventListener("pointerdown", (event) => event.preventDefault());
-  by("text").addEventListener("keydown", (event) => {
-    if (event.key !== "Enter" || event.shiftKey || event.isComposing)
-      return;
-    event.preventDefault();
-    send();
+  by("text").addEventListener("keydown", onTextKey);
+  by("cancel").addEventListener("click", () => {
+    endEdit();
+    by("text").focus();
   });
   for (const field of fields.slice(0, 3))
     field.addEventListener("focus", () => field.select());

@@ -32,7 +32,7 @@ function refusalText(result, error) {
     ? reasonText(named?.[1] ?? result?.reasonCode) : error.message;
 }
 
-function randomName() {
+export function randomName() {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   return Array.from(bytes, (x) => x.toString(16).padStart(2, "0")).join("");
 }
@@ -51,10 +51,10 @@ export class ImClient {
    * `onStatus(state, text)` reports the connection state ("wait", "on", "off"
    * or "failed") with a text for the user. `onMessage(message)` reports a
    * received message. `onSent(clientMsgNo, result)` reports the result of a
-   * `send`.
+   * `send`. `onEvent(type, data)` reports an event, such as an edit.
    */
-  constructor({ onStatus, onMessage, onSent }) {
-    Object.assign(this, { onStatus, onMessage, onSent });
+  constructor({ onStatus, onMessage, onSent, onEvent }) {
+    Object.assign(this, { onStatus, onMessage, onSent, onEvent });
   }
 
   /** Logs in. `who` has the fields url, uid, token and deviceFlag. */
@@ -115,6 +115,9 @@ export class ImClient {
     this.#known = true;
     this.#retries = 0;
     this.#after(pingInterval, () => this.#heartbeat());
+    // The opt-in for edits and recalls belongs to one connection.
+    this.#notify("event",
+      { type: "message_updates.enable", data: '{"enabled":true}' });
     this.onStatus("on", "online");
     for (const message of this.#outgoing.values())
       this.#deliver(message);
@@ -153,16 +156,21 @@ export class ImClient {
     });
   }
 
+  #notify(method, params) {
+    this.#socket?.send(JSON.stringify({ jsonrpc: "2.0", method, params }));
+  }
+
   #take(x) {
     if (x.id !== undefined)
       return this.#answers.get(String(x.id))?.(x);
     if (x.method === "disconnect")
       return this.#end("failed", `ended: ${reasonText(x.params.reasonCode)}`);
+    if (x.method === "event")
+      return this.onEvent(x.params.type, x.params.data);
     if (x.method !== "recv")
       return;
     const { header, messageId, messageSeq } = x.params;
-    this.#socket.send(JSON.stringify({ jsonrpc: "2.0", method: "recvack",
-      params: { header, messageId, messageSeq } }));
+    this.#notify("recvack", { header, messageId, messageSeq });
     this.onMessage(x.params);
   }
 

@@ -20,10 +20,19 @@ function jsonIn(text) {
   }
 }
 
-/** Returns the base64-encoded payload of a text message. */
-export function textPayload(text) {
+/** Returns the JSON of a payload if it is a text message. */
+export function textMessageIn(base64) {
+  const x = jsonIn(textIn(bytesOf(base64)));
+  return x?.type === 1 && typeof x.content === "string" ? x : undefined;
+}
+
+/**
+ * Returns the base64-encoded payload of a text message. It keeps the other
+ * fields of `before`.
+ */
+export function textPayload(text, before = {}) {
   const bytes = new TextEncoder().encode(
-    JSON.stringify({ type: 1, content: text }));
+    JSON.stringify({ ...before, type: 1, content: text }));
   return btoa(Array.from(bytes, (x) => String.fromCharCode(x)).join(""));
 }
 

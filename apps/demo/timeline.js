@@ -5,6 +5,13 @@
 const linesMax = 500;
 const nearEnd = 40; // within this many pixels, the list counts as at its end
 
+/** Creates an element. A child that is a string becomes text. */
+export function element(name, ...children) {
+  const res = document.createElement(name);
+  res.append(...children);
+  return res;
+}
+
 export class Timeline {
   #lines = new Map(); // message id -> list item
   #follows = true;
@@ -22,32 +29,56 @@ export class Timeline {
     this.#look();
   }
 
+  /** Returns the list item of a message, if it is shown. */
+  find(id) {
+    return this.#lines.get(id);
+  }
+
+  /** The list items of the acknowledged messages, oldest first. */
+  get lines() {
+    return [...this.list.children].filter((x) => x.dataset.id);
+  }
+
   /**
-   * Adds a message unless it is already shown, and returns its list item. `id`
-   * is a string, and is empty until the node acknowledges the message. `mine`
-   * is true for the user's own messages. `note` is the small text below `text`.
+   * Adds an empty list item, and returns it. `id` is a string, and is empty
+   * until the node acknowledges the message. `mine` is true for the user's own
+   * messages.
    */
-  add({ id = "", mine, text, note }) {
-    if (this.#lines.has(id))
-      return this.#lines.get(id);
-    const line = document.createElement("li");
+  add({ id = "", mine }) {
+    const line = element("li", element("span"), element("small"));
     line.className = mine ? "mine" : "theirs";
-    const words = document.createElement("span");
-    words.textContent = text;
-    const small = document.createElement("small");
-    line.append(words, small);
-    this.note(line, note);
+    line.tabIndex = -1;
     this.#place(line, id);
+    if (line.nextElementSibling?.dataset.id)
+      return line; // an older message, which the user may have searched for
     this.#trim();
-    if (this.#follows || (mine && !id))
-      this.toEnd();
-    else
-      this.button.hidden = false;
+    if (mine && !id)
+      this.#follows = true;
+    this.button.hidden = this.#follows;
     return line;
   }
 
-  note(line, text) {
-    line.lastChild.textContent = text;
+  /** Sets the text of a list item, the small note below it, and its buttons. */
+  fill(line, text, note, buttons = []) {
+    const hadFocus = line.contains(document.activeElement);
+    line.replaceChildren(element("span", text), element("small", note),
+      ...buttons);
+    if (hadFocus)
+      line.focus({ preventScroll: true });
+    if (this.#follows)
+      this.toEnd();
+  }
+
+  /** Scrolls to a list item and gives it the focus. */
+  reveal(line) {
+    line.focus({ preventScroll: true });
+    line.scrollIntoView({ block: "center" });
+    this.#look();
+  }
+
+  remove(line) {
+    this.#lines.delete(line.dataset.id);
+    line.remove();
   }
 
   /** Sets the message id of a list item after the node has acknowledged it. */
@@ -81,10 +112,8 @@ export class Timeline {
   }
 
   #trim() {
-    while (this.list.children.length > linesMax) {
-      this.#lines.delete(this.list.firstElementChild.dataset.id);
-      this.list.firstElementChild.remove();
-    }
+    while (this.list.children.length > linesMax)
+      this.remove(this.list.firstElementChild);
   }
 
   #look() {

@@ -34,7 +34,7 @@ constexpr bool listens_on(access who, http_port port) {
 }
 
 bool is_demo(const http_request& x) {
-  return x.port == http_port::api && x.method == "GET"
+  return x.port == http_port::api && (x.method == "GET" || x.method == "POST")
          && (x.path == "/demo" || x.path.starts_with("/demo/"));
 }
 

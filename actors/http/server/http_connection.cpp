@@ -30,8 +30,8 @@ constexpr std::size_t buffer_bytes_max = 64 << 10;
 /// What one read of a header asks for.
 constexpr std::size_t read_bytes = 4 << 10;
 
-/// Of the body of a request that anybody may make. Nobody reads it, but some
-/// clients send one with every GET.
+/// Of the body of a request that anybody may make. Only the demo page needs
+/// one, but some clients send one with every GET.
 constexpr std::size_t idle_body_bytes_max = 16 << 10;
 
 /// How long a refused body is read: in all, and for each part of that size, so

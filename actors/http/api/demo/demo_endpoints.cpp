@@ -1,15 +1,21 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/message_endpoints.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/search/user_search_endpoints.hpp"
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
 #include <optional>
+#include <type_traits>
+#include <utility>
 
 // Serves the demo page, and the data that it requests on behalf of its
-// logged-in user.
+// logged-in user. These endpoints do what an application's back end does: they
+// take the bodies of the API's calls, and restrict them to that user.
 
 namespace jindou::actors::http {
 
@@ -20,6 +26,9 @@ namespace {
 constexpr std::uint8_t flags_tried[]{1, 0, 2};
 
 constexpr std::size_t chats_max = 50;
+
+/// The size of a page of the history, and the largest page of a search.
+constexpr std::uint32_t demo_rows_max = 50;
 
 /// Returns the flag of the user's device that has this token. Returns no value
 /// if no device has it or the user is banned.
@@ -49,7 +58,16 @@ auto chats_of(http_call& call, const std::string& uid) {
   return sync_conversations(call, std::move(request));
 }
 
-waiting<http_answer> demo_chats(http_call& call) {
+/// The user whose token a request has.
+struct demo_user {
+  std::string uid;
+  std::uint8_t device_flag = 0;
+};
+
+using demo_handler = waiting<http_answer> (*)(http_call&, const demo_user&);
+
+/// Runs `handler` if the request has a token of the user in its query.
+waiting<http_answer> as_demo_user(http_call& call, demo_handler handler) {
   auto uid = query_value(call.request.query, "uid").value_or("");
   if (is_blank(uid) || uid.size() > limits::name_bytes_max
       || has_special_characters(uid))
@@ -63,20 +81,118 @@ waiting<http_answer> demo_chats(http_call& call) {
     co_return failure(device.error(), call.options.node);
   if (!*device)
     co_return http_answer{401, R"({"msg":"this is no token of this user"})"};
-  auto chats = co_await chats_of(call, uid);
+  const demo_user user{std::move(uid), **device};
+  co_return co_await handler(call, user);
+}
+
+template <class Error>
+http_answer demo_answer(const http_call& call, result<std::string, Error> x) {
+  if (x)
+    return {200, *std::move(x)};
+  if constexpr (std::is_same_v<Error, edit_error>)
+    return {x.error().status, x.error().json()};
+  else
+    return failure(x.error(), call.options.node);
+}
+
+/// The feed rejects a user who is not a member, and a disbanded channel. Its
+/// result is only checked for an error.
+auto check_member(http_call& call, const channel_key& channel,
+                  const demo_user& user) {
+  feed_request request;
+  request.channel = channel;
+  request.login_uid = user.uid;
+  return read_feed(call, std::move(request));
+}
+
+waiting<http_answer> demo_chats(http_call& call, const demo_user& user) {
+  auto chats = co_await chats_of(call, user.uid);
   if (!chats)
     co_return failure(chats.error(), call.options.node);
   json_object out;
-  out.number("device_flag", **device).json("chats", *chats);
+  out.number("device_flag", user.device_flag).json("chats", *chats);
   co_return http_answer{200, out.end()};
 }
+
+waiting<http_answer> demo_history(http_call& call, const demo_user& user) {
+  auto request = parse_body(parse_sync, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  if (auto member = co_await check_member(call, request->channel, user);
+      !member)
+    co_return demo_answer(call, std::move(member));
+  request->limit = demo_rows_max;
+  co_return demo_answer(call,
+                        co_await sync_messages(call, *std::move(request)));
+}
+
+waiting<http_answer> demo_updates(http_call& call, const demo_user& user) {
+  auto request = parse_body(parse_feed, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  request->login_uid = user.uid;
+  auto answer
+    = demo_answer(call, co_await read_feed(call, *std::move(request)));
+  answer.content_epoch = call.epoch;
+  co_return answer;
+}
+
+waiting<http_answer> demo_edit(http_call& call, const demo_user& user) {
+  auto request = parse_body(parse_edit, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  // Otherwise a former member could still write to a group.
+  if (auto member = co_await check_member(call, request->channel, user);
+      !member)
+    co_return demo_answer(call, std::move(member));
+  request->from_uid = user.uid;
+  co_return demo_answer(call, co_await edit_message(call, *std::move(request)));
+}
+
+waiting<http_answer> demo_recall(http_call& call, const demo_user& user) {
+  auto request = parse_body(parse_delete, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  request->from_uid = user.uid;
+  co_return demo_answer(call,
+                        co_await delete_messages(call, *std::move(request)));
+}
+
+waiting<http_answer> demo_search(http_call& call, const demo_user& user) {
+  auto request = parse_body(parse_user_search, call.request.body);
+  if (!request)
+    co_return failure(request.error().text);
+  if (request->query.limit > demo_rows_max)
+    co_return failure("limit must be at most 50");
+  request->uid = user.uid;
+  co_return demo_answer(call,
+                        co_await search_messages(call, *std::move(request)));
+}
+
+struct demo_route {
+  std::string_view method;
+  std::string_view path;
+  demo_handler handler;
+};
+
+constexpr demo_route demo_routes[]{
+  {"GET", "/demo/chats", demo_chats},
+  {"POST", "/demo/edit", demo_edit},
+  {"POST", "/demo/history", demo_history},
+  {"POST", "/demo/recall", demo_recall},
+  {"POST", "/demo/search", demo_search},
+  {"POST", "/demo/updates", demo_updates},
+};
 
 } // namespace
 
 waiting<http_answer> serve_demo(http_call& call) {
-  if (call.request.path == "/demo/chats")
-    return demo_chats(call);
-  if (auto file = call.demo.find(call.request.path))
+  const auto& request = call.request;
+  for (const auto& x : demo_routes)
+    if (x.method == request.method && x.path == request.path)
+      return as_demo_user(call, x.handler);
+  const auto* file = call.demo.find(request.path);
+  if (file != nullptr && request.method == "GET")
     return ready_answer({200, file->bytes, file->content_type});
   return ready_answer(no_such_page());
 }

@@ -1,3 +1,5 @@
+#include "actors/http/api/messages/message_endpoints.hpp"
+
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/history_page.hpp"
@@ -156,15 +158,19 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
                       *std::move(streams)};
 }
 
-std::string page_json(const page_read& x) {
-  return history_json(x.request, x.found, history_bytes_max, x.streams);
-}
-
 std::string max_seq_json(const channel_view& x) {
   return json_object{}.number("message_seq", x.last_seq).end();
 }
 
 } // namespace
+
+waiting<result<std::string>> sync_messages(http_call& call,
+                                           sync_request request) {
+  auto x = co_await read_page(call, std::move(request));
+  if (!x)
+    co_return x.error();
+  co_return history_json(x->request, x->found, history_bytes_max, x->streams);
+}
 
 std::span<const route> message_routes() {
   static constexpr route rows[]{
@@ -172,7 +178,7 @@ std::span<const route> message_routes() {
     {"POST", "/message/sendbatch",
      steps<parse_send_batch, send_to_each, failed_json>},
     {"POST", "/channel/messagesync",
-     with_epoch<steps<parse_sync, read_page, page_json>>},
+     with_epoch<steps<parse_sync, sync_messages, as_written>>},
     {"GET", "/channel/max_message_seq",
      steps<parse_max_seq, fetch_view, max_seq_json>},
   };
