@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign model-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
 build: ## programs and tests, in build/bin and build/tests
 	@scripts/build.sh release
@@ -63,6 +63,9 @@ power: ## ROUNDS=1000 stores and nodes whose disk loses power
 
 cluster-campaign: ## CORES=50000 A=50000 B=5000 C=1000 X=1 MUTANTS=1 ROUNDS=100; FIRST=1
 	@scripts/cluster-campaign.sh
+
+model-campaign: ## three failing nodes against a model: SEEDS=10 runs of ROUNDS=12
+	@scripts/model-campaign.sh
 
 upgrade-test: ## a cluster under load from release 0.2.0 to this one; OLD=its build/bin
 	@scripts/upgrade-test.sh

@@ -96,10 +96,12 @@ stage_clients() {
   run_clients build 900
 }
 
-# Real clusters through each kind of failure, once, and through member changes.
+# Real clusters through each kind of failure, once, through member changes, and
+# against a model of edits, deletions, erasure and search.
 stage_cluster() {
   timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
   timeout 300 node --test tests/cluster/members.test.mjs
+  timeout 300 node --test tests/cluster/model.test.mjs
 }
 
 run_stage() {

@@ -1,0 +1,47 @@
+// Compares three real nodes with a model while they fail. See README.md.
+// JINDOU_MODEL_ROUNDS sets the number of rounds. JINDOU_SEED repeats the choices
+// of an earlier run. The timing inside the nodes will still differ.
+import { randomInt } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { Cluster } from '../e2e/support/cluster.mjs';
+import { binFolder } from '../e2e/support/node_process.mjs';
+import { groups, Run } from './model/run.mjs';
+import { Dice } from './rig.mjs';
+
+const rounds = Number(process.env.JINDOU_MODEL_ROUNDS ?? 2);
+const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
+
+function options() {
+  const dice = new Dice(`options ${seed}`);
+  return ['--search.on=true', `--cluster.groups=${groups}`,
+    '--storage.reserve-bytes=0', '--retention.interval=200ms',
+    `--storage.fold-age=${dice.pick(['1s', '3s'])}`,
+    // With the short wait, a node that was away can need a snapshot.
+    `--retention.member-wait=${dice.pick(['1s', '1h'])}`];
+}
+
+test(`three nodes equal the model in ${rounds} rounds`, async (t) => {
+  const began = Date.now();
+  const say = (x) => console.log(`${((Date.now() - began) / 1e3).toFixed(1)} s ${x}`);
+  say(`seed ${seed}`);
+  const cluster = await Cluster.start(...options());
+  const run = new Run(cluster, seed, say);
+  t.after(async () => {
+    run.driver.stop();
+    await cluster.discard();
+    mkdirSync(join(binFolder, '../logs'), { recursive: true });
+    writeFileSync(join(binFolder, '../logs/model-nodes.log'), run.allLogs());
+  });
+  await run.setUp();
+  for (let round = 1; round <= rounds; ++round) {
+    await run.round(round);
+    if (round % 3 === 1)
+      await run.eraseUser();
+  }
+  say('waiting for the files');
+  await run.finish();
+  say(`${run.done} operations, ${run.driver.unknown} unknown outcomes`);
+});

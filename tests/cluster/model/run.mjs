@@ -1,0 +1,186 @@
+// One run of the model test: rounds of operations, each with a failure, and a
+// comparison of every node with the model after each round.
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { eventually } from '../../e2e/support/node_process.mjs';
+import { ask } from '../../e2e/support/shell.mjs';
+import { Dice } from '../rig.mjs';
+import { Checker } from './checks.mjs';
+import { Driver } from './driver.mjs';
+import { Channel, Model } from './model.mjs';
+import { deck, Operations } from './operations.mjs';
+import { markersIn } from './texts.mjs';
+
+export const groups = 3;
+
+/** The member who reads the groups in the checks, and is never erased. */
+const reader = 'reader';
+
+/** The failures. Each gets a promise for the end of the round's operations. */
+const failures = {
+  async 'kill one node for a moment'(run) {
+    const node = run.dice.pick(run.cluster.nodes);
+    await node.kill();
+    await run.restart(node);
+  },
+  async 'kill one node for the round'(run, work) {
+    const node = run.dice.pick(run.cluster.nodes);
+    await node.kill();
+    await work;
+    await run.restart(node);
+  },
+  async 'kill all nodes'(run) {
+    await Promise.all(run.cluster.nodes.map((x) => x.kill()));
+    await Promise.all(run.cluster.nodes.map((x) => run.restart(x)));
+  },
+  async 'stop and start one node'(run) {
+    const node = run.dice.pick(run.cluster.nodes);
+    await node.stop();
+    await run.restart(node);
+  },
+  async 'transfer the leaders'({ cluster, dice, driver }) {
+    for (let group = 0; group < groups; ++group) {
+      const line = `transfer ${group} ${dice.pick(cluster.nodes).id}`;
+      await driver.persist(line, (node) => ask(node, line)
+        .then(() => ({ known: true }), (e) => ({ error: e.message })));
+    }
+  },
+};
+
+export class Run {
+  model = new Model();
+  /** Maps each channel to its operations, and to two cursors of its feed. */
+  operations = new Map();
+  cursors = new Map();
+  /** The log output of the earlier processes of the nodes. */
+  logs = '';
+  done = 0;
+  #failures = [];
+
+  constructor(cluster, seed, say) {
+    Object.assign(this, { cluster, seed, say });
+    this.dice = new Dice(`run ${seed}`);
+    this.driver = new Driver(cluster, seed);
+  }
+
+  async restart(node) {
+    if (this.driver.stopped)
+      return; // The test has failed, and must leave no process behind.
+    this.logs += node.output;
+    await node.run();
+  }
+
+  async setUp() {
+    await this.addUser(reader);
+    for (const id of ['team', 'club']) {
+      await this.driver.ok('/channel',
+        { channel_id: id, channel_type: 2, subscribers: [reader] });
+      await this.addChannel(new Channel([reader], id));
+    }
+    for (const uid of ['ann', 'ben', 'cem'])
+      await this.addUser(uid);
+  }
+
+  /** Adds a user to the groups, and opens a chat with each earlier user. */
+  async addUser(uid) {
+    const { model, driver } = this;
+    const others = model.users.filter((x) => x !== reader);
+    await driver.ok('/user/token',
+      { uid, token: `${uid}-token`, device_flag: 1, device_level: 0 });
+    model.users.push(uid);
+    for (const group of model.channels.filter((x) => x.groupId)) {
+      await driver.ok('/channel/subscriber_add',
+        { ...group.as(), subscribers: [uid] });
+      group.join(uid);
+    }
+    for (const other of others)
+      await this.addChannel(new Channel([other, uid]));
+  }
+
+  async addChannel(channel) {
+    const operations = new Operations(this, channel, this.operations.size);
+    this.model.channels.push(channel);
+    this.operations.set(channel, operations);
+    await operations.send();
+    this.cursors.set(channel, [await this.cursorOf(channel)]);
+  }
+
+  async cursorOf(channel) {
+    const res = await this.driver.ok('/channel/messageupdates', channel.as());
+    return { text: res.next_update_cursor, changes: channel.changes };
+  }
+
+  /** Runs `work`, and the next failure when `isTime` says so. */
+  async withFailure(what, work, isTime) {
+    if (this.#failures.length === 0)
+      this.#failures = this.dice.shuffle(Object.keys(failures));
+    const name = this.#failures.pop();
+    this.say(`${what}: ${name}`);
+    await Promise.all([work, Promise.race([work, isTime])
+      .then(() => failures[name](this, work))]);
+    await this.cluster.ready();
+    await this.compare();
+  }
+
+  /** All channels work at once. One is purged, and one gets a policy. */
+  round(number) {
+    const { dice } = this;
+    const open = dice.shuffle(this.model.channels.filter((x) => !x.closed));
+    const work = Promise.all(open.map(async (channel, i) => {
+      const names = dice.shuffle(deck);
+      if (i < 2)
+        names.splice(dice.between(6, deck.length), 0, ['purge', 'retain'][i]);
+      for (const name of names) {
+        await this.operations.get(channel)[name]();
+        ++this.done;
+      }
+    }));
+    const start = this.done + dice.between(0.1, 0.6) * open.length * deck.length;
+    return this.withFailure(`round ${number}`, work, eventually(() =>
+      this.done >= start || this.driver.stopped, 'the operations', 120_000));
+  }
+
+  /** Erases a user and adds another one. */
+  async eraseUser() {
+    const { model, driver, dice } = this;
+    const uid = dice.pick(model.users.filter((x) => x !== reader));
+    const work = (async () => {
+      await driver.ok('/user/erase', { uid });
+      await driver.until('/user/erase_status', { uid },
+        (x) => ['erasing', 'done'].includes(x.state));
+      model.erase(uid);
+    })();
+    await this.withFailure(`erasure of ${uid}`, work, sleep(dice.between(0, 100)));
+    await this.addUser(`user${model.erased.length}`);
+  }
+
+  /** The checkers of all nodes throw the same dice. */
+  checkers() {
+    const seed = this.dice.between(0, 1);
+    return this.cluster.nodes.map((x) => new Checker(this, x, new Dice(seed)));
+  }
+
+  async compare() {
+    const [first, ...others]
+      = await Promise.all(this.checkers().map((x) => x.all(this.cursors)));
+    for (const pages of others)
+      assert.deepEqual(pages, first, 'the nodes order search hits differently');
+    for (const [channel, cursors] of this.cursors)
+      cursors[1] = await this.cursorOf(channel);
+  }
+
+  /** Checks that removed texts leave all files, and that nothing else does. */
+  async finish() {
+    await Promise.all(this.checkers().map((x) => x.files()));
+    for (const uid of this.model.erased)
+      await this.driver.until('/user/erase_status', { uid },
+        (x) => x.state === 'done');
+    await this.compare();
+    assert.deepEqual(markersIn(this.allLogs()), [], 'a log has a payload');
+  }
+
+  allLogs() {
+    return this.logs + this.cluster.nodes.map((x) => x.output).join('');
+  }
+}

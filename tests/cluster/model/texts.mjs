@@ -1,0 +1,21 @@
+// The texts of the messages. Each has a marker that no other text has.
+const words = ['Lunch', 'lunar', 'BLUNT', 'plan', 'planet', '北京大学', '南京', '大家'];
+
+export const keywords = ['lun', 'LUNCH', 'unch', 'plan', 'plane', '京', '京大',
+  '大 plan', 'zq'];
+
+/** A marker has only small letters, so the search index stores it as it is. */
+export const markersIn = (text) => text.match(/zq[a-j]{8}qz/g) ?? [];
+
+export const payloadOf = (content) => JSON.stringify({ type: 1, content });
+export const base64 = (text) => Buffer.from(text).toString('base64');
+export const plain = (coded) => Buffer.from(coded, 'base64').toString();
+
+/** Returns a text whose marker is made from the unique number `n`. */
+export function textOf(n, dice) {
+  const letters = String(n).padStart(8, '0')
+    .replace(/\d/g, (x) => 'abcdefghij'[x]);
+  // The longest texts fill several pages of the store.
+  const marker = `zq${letters}qz `.repeat(dice.pick([2, 2, 2, 2, 2, 30, 1_500]));
+  return `${marker}${dice.pick(words)} ${dice.pick(words)}`;
+}
