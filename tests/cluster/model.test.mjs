@@ -13,22 +13,20 @@ import { Dice } from './rig.mjs';
 
 const rounds = Number(process.env.JINDOU_MODEL_ROUNDS ?? 2);
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
-
-function options() {
-  const dice = new Dice(`options ${seed}`);
-  return ['--search.on=true', `--cluster.groups=${groups}`,
-    '--storage.reserve-bytes=0', '--retention.interval=200ms',
-    `--storage.fold-age=${dice.pick(['1s', '3s'])}`,
-    // With the short wait, a node that was away can need a snapshot.
-    `--retention.member-wait=${dice.pick(['1s', '1h'])}`];
-}
+const dice = new Dice(`options ${seed}`);
+// Waiting for the logs to be trimmed takes too long for the short run.
+const withSnapshots = dice.chance(0.7) && rounds > 2;
+const options = ['--search.on=true', `--cluster.groups=${groups}`,
+  '--storage.reserve-bytes=0', '--retention.interval=200ms',
+  `--storage.fold-age=${dice.pick(['1s', '3s'])}`,
+  `--retention.member-wait=${withSnapshots ? '1s' : '1h'}`];
 
 test(`three nodes equal the model in ${rounds} rounds`, async (t) => {
   const began = Date.now();
   const say = (x) => console.log(`${((Date.now() - began) / 1e3).toFixed(1)} s ${x}`);
-  say(`seed ${seed}`);
-  const cluster = await Cluster.start(...options());
-  const run = new Run(cluster, seed, say);
+  say(`seed ${seed}${withSnapshots ? ', with snapshots' : ''}`);
+  const cluster = await Cluster.start(...options);
+  const run = new Run(cluster, { seed, withSnapshots, say });
   t.after(async () => {
     run.driver.stop();
     await cluster.discard();

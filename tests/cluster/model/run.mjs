@@ -28,10 +28,20 @@ const failures = {
     const node = run.dice.pick(run.cluster.nodes);
     await node.kill();
     await work;
-    await run.restart(node);
+    await run.compare();
+    if (!run.withSnapshots)
+      return run.restart(node);
+    // The others trim their logs to erase the old texts. A leader also has the
+    // newest entries in memory, so only its restart makes snapshots necessary.
+    await run.compareFiles();
+    await failures['kill all nodes'](run);
+    await run.cluster.ready();
+    const count = node.output.split('[snapshot-installed]').length - 1;
+    run.say(`node ${node.id} has installed ${count} snapshots`);
   },
   async 'kill all nodes'(run) {
-    await Promise.all(run.cluster.nodes.map((x) => x.kill()));
+    await Promise.all(run.cluster.nodes.filter((x) => x.running)
+      .map((x) => x.kill()));
     await Promise.all(run.cluster.nodes.map((x) => run.restart(x)));
   },
   async 'stop and start one node'(run) {
@@ -58,8 +68,9 @@ export class Run {
   done = 0;
   #failures = [];
 
-  constructor(cluster, seed, say) {
-    Object.assign(this, { cluster, seed, say });
+  /** `withSnapshots` says that the nodes erase while a member is absent. */
+  constructor(cluster, { seed, withSnapshots, say }) {
+    Object.assign(this, { cluster, seed, withSnapshots, say });
     this.dice = new Dice(`run ${seed}`);
     this.driver = new Driver(cluster, seed);
   }
@@ -119,6 +130,8 @@ export class Run {
     this.say(`${what}: ${name}`);
     await Promise.all([work, Promise.race([work, isTime])
       .then(() => failures[name](this, work))]);
+    for (const node of this.cluster.nodes)
+      assert.ok(node.running, `node ${node.id} has ended:\n${node.output}`);
     await this.cluster.ready();
     await this.compare();
   }
@@ -155,10 +168,11 @@ export class Run {
     await this.addUser(`user${model.erased.length}`);
   }
 
-  /** The checkers of all nodes throw the same dice. */
+  /** The checkers of all running nodes throw the same dice. */
   checkers() {
     const seed = this.dice.between(0, 1);
-    return this.cluster.nodes.map((x) => new Checker(this, x, new Dice(seed)));
+    return this.cluster.nodes.filter((x) => x.running)
+      .map((x) => new Checker(this, x, new Dice(seed)));
   }
 
   async compare() {
@@ -171,12 +185,18 @@ export class Run {
   }
 
   /** Checks that removed texts leave all files, and that nothing else does. */
+  compareFiles() {
+    return Promise.all(this.checkers().map((x) => x.files()));
+  }
+
   async finish() {
-    await Promise.all(this.checkers().map((x) => x.files()));
+    await this.compareFiles();
     for (const uid of this.model.erased)
       await this.driver.until('/user/erase_status', { uid },
         (x) => x.state === 'done');
     await this.compare();
+    for (const node of this.cluster.nodes)
+      await node.stop();
     assert.deepEqual(markersIn(this.allLogs()), [], 'a log has a payload');
   }
 
