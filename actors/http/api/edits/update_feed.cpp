@@ -107,11 +107,15 @@ std::string feed_json(const feed_request& request, feed_cursor now,
   now.change = reset ? page.latest : page.passed;
   std::vector<const stored_message*> updates;
   std::vector<const stored_message*> deletions;
-  for (const auto& x : page.changes)
+  for (const auto& x : page.changes) {
+    // The store lists hidden tombstones until it has removed them.
+    if (x.message.seq <= page.hidden_to)
+      continue;
     if (x.message.deleted)
       deletions.push_back(&x.message);
     else if (!lifetime_has_ended(x.message, expired_to))
       updates.push_back(&x.message);
+  }
   const channel_key named{request.channel.type, request.named_id};
   auto row = [&named](const auto* x) { return feed_row_json(named, *x); };
   json_object res;

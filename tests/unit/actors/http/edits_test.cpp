@@ -184,6 +184,20 @@ TEST(update_feed_test, leaves_out_a_message_whose_lifetime_has_ended) {
   EXPECT_EQ(at(7'000)["more"], true);
 }
 
+TEST(update_feed_test, lists_no_tombstone_of_a_purged_message) {
+  auto page = empty_feed_page(2, 2);
+  page.hidden_to = 1;
+  for (const message_seq seq : {1U, 2U}) {
+    page.changes.push_back({seq, {}, numbered_message(seq, "ann", "")});
+    page.changes.back().message.deleted = true;
+  }
+  auto request = feed_from({});
+  request.with_deleted = true;
+  auto got = nlohmann::json::parse(feed_json(request, {}, page, 0));
+  ASSERT_EQ(got["deletions"].size(), 1U);
+  EXPECT_EQ(got["deletions"][0]["message_seq"], "2");
+}
+
 TEST(update_feed_test, finds_the_name_directly_before_another) {
   EXPECT_LT(name_before("ben"), "ben");
   EXPECT_GT(name_before("ben"), "bem" + std::string(2'046, '\xff'));
