@@ -68,7 +68,7 @@ member_list_ptr newer_list(const member_list_ptr& known,
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
   x.list = newer_list(now.list, x.list);
   for (auto& group : now.groups) {
-    // The store gets format 7 with the first entry that raises a level.
+    // The store gets format 8 with the first entry that raises a level.
     if (group.level > first_feature_level)
       x.protocol_min = newest_protocol;
     if (group.id >= x.groups.size() || group.role == "aside")

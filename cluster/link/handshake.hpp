@@ -43,7 +43,7 @@ struct handshake {
   };
 
   /// A node stops offering the first protocol when it has data that release
-  /// 0.2.0 would misread: a member list, or a store of format 7.
+  /// 0.2.0 would misread: a member list, or a store of format 8.
   std::uint16_t protocol_min = first_protocol, protocol_max = newest_protocol;
   node_id node = 0;
   /// The id of the node that the sender expects at the other end.

@@ -17,8 +17,8 @@ using feature_level = std::uint32_t;
 /// The level of a new log, and the only level of release 0.2.0.
 constexpr feature_level first_feature_level = 1;
 
-/// The level that adds member changes, snapshots and store format 7. All work
-/// until the next release shares it.
+/// The level that adds member changes, snapshots, edits and store format 8. All
+/// work until the next release shares it.
 constexpr feature_level newest_feature_level = 2;
 
 /// Returns the log record that raises a group to `level`. The Raft host fills
