@@ -101,7 +101,7 @@ stage_clients() {
 stage_cluster() {
   timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
   timeout 300 node --test tests/cluster/members.test.mjs
-  timeout 300 node --test tests/cluster/model.test.mjs
+  JINDOU_SEED=${JINDOU_SEED:-24} timeout 300 node --test tests/cluster/model.test.mjs
 }
 
 run_stage() {

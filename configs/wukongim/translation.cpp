@@ -53,6 +53,8 @@ public:
     apply_cluster_rules();
     add_default("gateway.trusted-proxies", private_networks);
     add_default("search.on", "true");
+    // v2 has its demo page on by default, but its users cannot edit messages.
+    add_default("demo.edits-on", "false");
     for (const auto& row : counterparts())
       write(row);
     if (const auto* token = find("managerToken"))

@@ -94,8 +94,20 @@ private:
     });
   }
 
+  using block_places = std::array<position, position_block::capacity>;
+
+  /// Reads the positions in the block of `seq`. They are 0 if it is corrupt.
+  static result<void> read_places(replica_store& in, channel& of,
+                                  message_seq seq, block_places& to) {
+    auto block = in.channels().block_of(of, seq);
+    if (!block && !is_damage(block.error()))
+      return block.error();
+    to = block ? (*block)->positions() : block_places{};
+    return {};
+  }
+
   result<void> check_messages(replica_store& in, channel& x) {
-    std::array<position, position_block::capacity> places{};
+    block_places places{};
     expired_seqs expired{in.messages(), x.row};
     auto first = x.row.hidden_to + message_seq{1};
     auto revised = check_revisions(in, x);
@@ -103,16 +115,13 @@ private:
       return revised.error();
     for (auto seq = first; seq <= x.head.last_seq; ++seq) {
       auto i = (seq - 1) % places.size();
-      if (i == 0 || seq == first) {
-        auto block = in.channels().block_of(x, seq);
-        if (!block && !is_damage(block.error()))
-          return block.error();
-        places = block ? (*block)->positions() : decltype(places){};
-      }
+      if (i == 0 || seq == first)
+        if (auto done = read_places(in, x, seq, places); !done)
+          return done;
       auto gone = expired.contains(seq);
       if (!gone)
         return gone.error();
-      census_.messages += *gone ? 0U : 1U;
+      census_.messages += static_cast<unsigned>(!*gone);
       if (!*gone && !std::ranges::binary_search(*revised, seq))
         check_message(in, x, seq, places[i]);
     }

@@ -19,9 +19,14 @@ std::size_t expiry_cost(const retention_step& in, chan_t chan_no) {
   return near || in.commands.empty() ? 1 : 16;
 }
 
-/// Returns the facts of the message that the log entry `index` has stored, if
-/// that message has a revision.
-message_facts revised_facts(stored_history& in, raft::log_index index) {
+/// Returns the facts of the message that the log entry `index` has stored. They
+/// come from its revision if its row is erased.
+message_facts facts_of_entry(stored_history& in, logged_row row,
+                             raft::log_index index, bool has_hints) {
+  auto res = row.hint != 0 ? in.message_at(row.pos) : message_facts{};
+  // A rebuilt block has no hint for an erased row.
+  if (res.readable || (row.hint == 0 && has_hints))
+    return res;
   auto found = in.revisions(
     {.by = revision_range::order::entry, .first = index, .last = index});
   return found.empty() ? message_facts{}
@@ -61,11 +66,8 @@ bool expiry_scan::scan_block(stored_history& in, std::uint64_t now,
     if (out.full())
       return false;
     auto i = scanned_++;
-    auto x = block.hint(i) != 0 ? in.message_at(block.at(i)) : message_facts{};
     raft::log_index index = next_ * position_block::capacity + i + 1;
-    // A rebuilt block has no hint for an erased row.
-    if (!x.readable && (block.hint(i) != 0 || !has_hints))
-      x = revised_facts(in, index);
+    auto x = facts_of_entry(in, {block.at(i), block.hint(i)}, index, has_hints);
     const logged_row row{block.at(i),
                          has_hints ? block.hint(i) : std::uint16_t{0}};
     if (x.expires != 0

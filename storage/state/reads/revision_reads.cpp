@@ -48,6 +48,25 @@ result<std::size_t> add_change(state& in, const revision_key& key,
   return to.changes.back().message.record.size();
 }
 
+result<void> add_changes(state& of, revision_range range, revision_page& res) {
+  auto wanted = range.limit++; // one more shows whether the page is the last
+  auto all = of.revisions().list(range);
+  if (!all)
+    return all.error();
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < all->size(); ++i) {
+    if (i == wanted || bytes >= revision_page_bytes_enough) {
+      res.passed = (*all)[i - 1].change;
+      break;
+    }
+    auto size = add_change(of, (*all)[i], res);
+    if (!size)
+      return size.error();
+    bytes += *size;
+  }
+  return {};
+}
+
 } // namespace
 
 result<byte_vector> facts_record(state& in, channel& of, message_seq seq) {
@@ -158,21 +177,8 @@ result<revision_page> view_of(const fetch_revisions& what, state& of) {
   }
   if (what.after >= res.latest || range.limit == 0)
     return res;
-  auto wanted = range.limit++; // one more shows whether the page is the last
-  auto all = of.revisions().list(range);
-  if (!all)
-    return all.error();
-  std::size_t bytes = 0;
-  for (std::size_t i = 0; i < all->size(); ++i) {
-    if (i == wanted || bytes >= revision_page_bytes_enough) {
-      res.passed = (*all)[i - 1].change;
-      break;
-    }
-    auto size = add_change(of, (*all)[i], res);
-    if (!size)
-      return size.error();
-    bytes += *size;
-  }
+  if (auto done = add_changes(of, range, res); !done)
+    return done.error();
   return res;
 }
 

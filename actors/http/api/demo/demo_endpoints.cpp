@@ -173,13 +173,14 @@ struct demo_route {
   std::string_view method;
   std::string_view path;
   demo_handler handler;
+  bool changes_messages = false;
 };
 
 constexpr demo_route demo_routes[]{
   {"GET", "/demo/chats", demo_chats},
-  {"POST", "/demo/edit", demo_edit},
+  {"POST", "/demo/edit", demo_edit, true},
   {"POST", "/demo/history", demo_history},
-  {"POST", "/demo/recall", demo_recall},
+  {"POST", "/demo/recall", demo_recall, true},
   {"POST", "/demo/search", demo_search},
   {"POST", "/demo/updates", demo_updates},
 };
@@ -188,9 +189,14 @@ constexpr demo_route demo_routes[]{
 
 waiting<http_answer> serve_demo(http_call& call) {
   const auto& request = call.request;
-  for (const auto& x : demo_routes)
-    if (x.method == request.method && x.path == request.path)
-      return as_demo_user(call, x.handler);
+  for (const auto& x : demo_routes) {
+    if (x.method != request.method || x.path != request.path)
+      continue;
+    if (x.changes_messages && !call.options.config->demo.edits_on)
+      return ready_answer(
+        {403, R"({"msg":"the option demo.edits-on is off","status":403})"});
+    return as_demo_user(call, x.handler);
+  }
   const auto* file = call.demo.find(request.path);
   if (file != nullptr && request.method == "GET")
     return ready_answer({200, file->bytes, file->content_type});

@@ -52,9 +52,10 @@ prepare_edit(http_call& call, const edit_request& request) {
     = edit_of(request.channel, found->front(),
               {request.payload, request.expected_version, request.request_id});
   proposal_list res;
-  if (edit)
+  const auto fits = static_cast<bool>(edit);
+  if (fits)
     res.add(request.channel, command::any{*std::move(edit)});
-  if (!edit || res.error() != errc::none)
+  if (!fits || res.error() != errc::none)
     co_return invalid_request("field payload is too long");
   co_return res;
 }

@@ -1,5 +1,6 @@
 // Tests GET /demo/chats, which the demo page calls on behalf of its user.
 
+#include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/fake_node.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
@@ -110,4 +111,14 @@ TEST_F(demo_endpoints_test, rejects_requests_if_the_page_is_disabled) {
   tokens[{"alice", 0}] = "t";
   options.demo_folder.clear();
   EXPECT_EQ(ask(of_alice, "t").status, 401u);
+}
+
+TEST_F(demo_endpoints_test, changes_no_message_if_edits_are_off) {
+  jindou::test::edit(options.config)->demo.edits_on = false;
+  tokens[{"alice", 0}] = "t0";
+  for (const auto* path : {"/demo/edit?uid=alice", "/demo/recall?uid=alice"}) {
+    auto got = raw(text("POST", path, "{}", "token: t0\r\n"));
+    EXPECT_EQ(got.status, 403u) << got.body;
+    EXPECT_NE(got.body.find("demo.edits-on"), std::string::npos);
+  }
 }
