@@ -50,6 +50,10 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   for (auto& one : presence_.online)
     try_push(batch, one.to, *one.who, sum);
   presence_.online.clear(); // keeps no session alive
+  // These events hold credit of the applier. If idle pushers kept enough of it,
+  // the applier would wait for ever.
+  if (is_opt_in_event(*batch.content))
+    writer_.begin(nullptr);
   options_.traces->pushed(*batch.content, pushed_to_, began / 1'000);
   wake_dirty();
   auto events = batch.receivers->size() * batch.content->items.size();

@@ -213,6 +213,15 @@ TEST_F(pusher_test, gives_message_updates_only_to_sessions_that_opted_in) {
   EXPECT_TRUE(other->closes.empty());
 }
 
+TEST_F(pusher_test, keeps_no_message_update_while_it_is_idle) {
+  auto content = std::make_shared<push_content>();
+  content->event = std::make_shared<pushed_event>(
+    pushed_event{{}, "message_deleted", 0, "{}", true});
+  const std::weak_ptr<const pushed_event> event = content->event;
+  push(std::move(content), {"a"});
+  EXPECT_TRUE(event.expired()) << "it holds credit of the applier";
+}
+
 TEST_F(pusher_test, does_not_push_a_payload_that_changed_while_it_waited) {
   auto to = log_in("b");
   auto content = content_of(channel_type::group, "a");
