@@ -350,6 +350,8 @@ test('the endpoints of the page act only for the user of the token', async () =>
   assert.equal((await as('ola', 'search')).body.total, 1);
   assert.equal((await as('ola', 'edit')).status, 404);
   assert.deepEqual((await as('ola', 'recall')).body.data.deleted, []);
+  assert.equal((await demoCall('recall', 'pia',
+    { ...group('pair'), client_msg_nos: ['any'] })).status, 400);
   await node.must('/channel/subscriber_remove',
     { ...group('pair'), subscribers: ['ned'] });
   assert.equal((await as('ned', 'edit')).status, 403);

@@ -153,6 +153,9 @@ waiting<http_answer> demo_recall(http_call& call, const demo_user& user) {
   auto request = parse_body(parse_delete, call.request.body);
   if (!request)
     co_return failure(request.error().text);
+  // Otherwise any user could make the node search the whole of any channel.
+  if (!request->wanted.client_msg_nos.empty())
+    co_return failure("client_msg_nos cannot be used here");
   request->from_uid = user.uid;
   co_return demo_answer(call,
                         co_await delete_messages(call, *std::move(request)));
