@@ -106,10 +106,12 @@ void removal_walk::begin(stored_history& in, raft::log_index trimmed) {
   if (now == bounds_ && !awaits_compaction_)
     return;
   // Each edit causes a trim, which need not cause a pass over all channels.
-  if (now.hidden_at == bounds_.hidden_at && !found_hidden_)
+  if (now.hidden_at == bounds_.hidden_at && !may_have_hidden_)
     return;
   *this = {};
   bounds_ = now;
+  // `request_trim` names the next entry, which can turn out to hide messages.
+  may_have_hidden_ = now.hidden_at > in.checkpoint().applied;
   next_ = 1;
 }
 
@@ -119,7 +121,7 @@ void removal_walk::go_on(stored_history& in, retention_step& out) {
     out.reads += reads_per_scan;
     auto last = std::min(next_ + channels_per_scan, end) - 1;
     auto found = in.first_with_hidden(next_, last);
-    found_hidden_ = found_hidden_ || found != 0;
+    may_have_hidden_ = may_have_hidden_ || found != 0;
     if (found != next_)
       removed_to_ = 0;
     next_ = found != 0 ? found : last;

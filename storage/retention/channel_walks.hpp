@@ -71,8 +71,9 @@ private:
   /// The sequence number up to which removal has been proposed for the channel
   /// `next_`. The channel's row on disk may still have an older value.
   std::uint32_t removed_to_ = 0;
-  /// True if the last pass has met a channel with hidden messages.
-  bool found_hidden_ = false;
+  /// False if the last pass has shown that no message is hidden as of
+  /// `bounds_.hidden_at`.
+  bool may_have_hidden_ = false;
   bool awaits_compaction_ = false;
   bool awaits_webhook_ = false;
 };

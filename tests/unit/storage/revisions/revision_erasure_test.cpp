@@ -65,6 +65,27 @@ TEST_F(revision_erasure_test,
   EXPECT_FALSE(files_hold("<a5>")) << "the log was already trimmed past it";
 }
 
+TEST_F(revision_erasure_test, removal_sees_a_purge_right_after_a_trim_request) {
+  fill(1, 2);
+  run(deletion({1}));
+  command::append_message rejected;
+  rejected.chan_no = 99;
+  run(rejected);
+  node.compact();
+  stored_history store{node.connect()};
+  removal_walk walk;
+  retention_step step;
+  ASSERT_TRUE(store.open(1));
+  walk.begin(store, 0);
+  walk.go_on(store, step);
+  ASSERT_FALSE(walk.busy());
+  hide("b");
+  node.compact();
+  ASSERT_TRUE(store.open(1));
+  walk.begin(store, 1);
+  EXPECT_TRUE(walk.busy());
+}
+
 TEST_F(revision_erasure_test, erases_retries_that_come_after_the_erasure) {
   command::append_message imported;
   imported.channel_type = 2;
