@@ -2,6 +2,7 @@
 
 #include <caf/send.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <numeric>
 #include <thread>
@@ -36,9 +37,15 @@ result<std::vector<named_value>> user_ports::values(std::string_view prefix,
 
 result<std::vector<command::applied>>
 user_ports::propose(group_id group, std::vector<command::any> commands) const {
-  return await<std::vector<command::applied>>([&](auto answer) {
+  auto res = await<std::vector<command::applied>>([&](auto answer) {
     proposer->propose_to(group, std::move(commands), std::move(answer));
   });
+  // A group that is still at the first feature level rejects the commands of an
+  // erasure with this error. The job must not pass over that group.
+  auto rejected = [](const auto& x) { return x.error == errc::corrupt; };
+  if (res && std::ranges::any_of(*res, rejected))
+    return errc::unavailable;
+  return res;
 }
 
 result<std::vector<command::applied>>
