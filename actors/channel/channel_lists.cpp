@@ -3,6 +3,7 @@
 #include "actors/channel/permission.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/command.hpp"
+#include "messages/users/erased_chat.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -76,7 +77,7 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
   auto exists = (flags_ & channel_flags::exists) != 0;
   if (auto* put = std::get_if<channel_put>(&x);
       put && !(put->only_if_missing && exists))
-    flags_ = put->flags | channel_flags::exists;
+    flags_ = channel_flags::after_put(flags_, put->flags);
   else if (std::holds_alternative<channel_disband>(x) && exists)
     flags_ |= channel_flags::disband;
   else if (auto* remove = std::get_if<members_remove>(&x))

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/log/command_parts.hpp"
+
 #include <cstdint>
 
 namespace jindou::command::channel_flags {
@@ -8,5 +10,14 @@ namespace jindou::command::channel_flags {
 /// of this channel creates. So later messages create them too. It needs feature
 /// level 2.
 constexpr std::uint32_t lost_conversations = 64;
+
+/// Returns the flags of a channel after a `channel_put` with the flags `put`.
+/// An erasure puts `lost_conversations` alone, which changes no other flag. A
+/// back end does not know that flag, so its settings never clear it.
+constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
+  if (put == lost_conversations)
+    return before | put;
+  return put | exists | (before & lost_conversations);
+}
 
 } // namespace jindou::command::channel_flags

@@ -72,8 +72,7 @@ std::vector<command::any> leave_lists(const user_channel& in,
     res.emplace_back(command::members_remove{row.key, list::allow, {uid}});
   if (opens_conversations_once(in, uid)
       && (row.flags & lost_conversations) == 0)
-    res.emplace_back(
-      command::channel_put{row.key, row.flags | lost_conversations});
+    res.emplace_back(command::channel_put{row.key, lost_conversations});
   return res;
 }
 

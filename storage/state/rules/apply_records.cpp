@@ -2,6 +2,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -67,7 +68,7 @@ result<void> applying::on(const command::channel_put& x) {
     return {};
   if (!exists)
     row.created = head_.time;
-  row.flags = x.flags | command::channel_flags::exists;
+  row.flags = command::channel_flags::after_put(row.flags, x.flags);
   row.updated = head_.time;
   res_.changed = 1;
   state_.channels().touch(**to);

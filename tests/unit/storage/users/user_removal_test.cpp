@@ -1,4 +1,5 @@
 #include "messages/log/revision.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/users/user_records.hpp"
 #include "storage/users/user_removal.hpp"
@@ -158,6 +159,21 @@ TEST_F(user_removal_test, removes_both_sides_of_chats_and_their_conversations) {
   EXPECT_EQ(seqs_of("ben").size(), 40U);
   EXPECT_EQ(count("conversation"), 2);
   EXPECT_TRUE(exported("ann").empty());
+}
+
+TEST_F(user_removal_test, marking_a_chat_and_its_settings_keep_each_other) {
+  using namespace command::channel_flags;
+  auto flags = [this] {
+    auto& channels = node.replica().channels();
+    return (*channels.find(chat_of_ann.type, chat_of_ann.id))->row.flags;
+  };
+  say("ben", chat_of_ann);
+  const auto commands = plan();
+  run(command::channel_put{chat_of_ann, ban});
+  run_all(commands);
+  EXPECT_EQ(flags(), ban | exists | lost_conversations);
+  run(command::channel_put{chat_of_ann, large});
+  EXPECT_EQ(flags(), large | exists | lost_conversations);
 }
 
 TEST_F(user_removal_test, keeps_list_entries_whose_removal_would_give_access) {
