@@ -1,5 +1,6 @@
 #include "messages/search/search_payload.hpp"
 
+#include "messages/search/search_text.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
@@ -92,7 +93,8 @@ private:
 /// Writes an object again, without some members and without its last brace.
 class member_filter final : public wire::json_listener {
 public:
-  explicit member_filter(const text_members& dropped) : dropped_(dropped) {
+  member_filter(const text_members& dropped, std::span<const std::string> html)
+      : dropped_(dropped), html_(html) {
     // nop
   }
 
@@ -110,7 +112,9 @@ public:
 
   bool text(std::string_view x) override {
     put("");
-    if (!skipping_)
+    if (!skipping_ && escaping_)
+      wire::append_json_string(out, highlighted(x, {}));
+    else if (!skipping_)
       wire::append_json_string(out, x);
     return true;
   }
@@ -121,9 +125,14 @@ public:
   }
 
   bool name(std::string_view x) override {
-    if (closers_.size() == 1)
+    const auto outermost = closers_.size() == 1;
+    if (outermost) {
       skipping_ = dropped_.contains(x);
+      escaping_ = false;
+    }
     text(x);
+    if (outermost)
+      escaping_ = std::ranges::binary_search(html_, x, std::less{});
     out += skipping_ ? "" : ":";
     return true;
   }
@@ -154,8 +163,10 @@ private:
   }
 
   const text_members& dropped_;
+  std::span<const std::string> html_;
   std::string closers_;
   bool skipping_ = false;
+  bool escaping_ = false;
 };
 
 std::string text_of_stream(const stream_state& x) {
@@ -195,8 +206,9 @@ std::optional<payload_fields> read_fields(std::string_view json,
   return std::move(fields.found);
 }
 
-std::string with_members(std::string_view json, const text_members& members) {
-  member_filter rest{members};
+std::string with_members(std::string_view json, const text_members& members,
+                         std::span<const std::string> html) {
+  member_filter rest{members, html};
   std::string res = read_object(json, rest) ? std::move(rest.out) : "{";
   for (const auto& [name, text] : members) {
     res += res.size() > 1 ? "," : "";

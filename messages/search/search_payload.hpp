@@ -38,8 +38,11 @@ std::optional<payload_fields>
 read_fields(std::string_view json, std::span<const std::string> keys = {});
 
 /// Returns the JSON object `json`, in which `members` replace or add members.
-/// Anything else than an object counts as an empty object.
-std::string with_members(std::string_view json, const text_members& members);
+/// Anything else than an object counts as an empty object. Of the other
+/// members, those that `html` names get all their strings escaped as HTML.
+/// Shape: `html` is sorted.
+std::string with_members(std::string_view json, const text_members& members,
+                         std::span<const std::string> html = {});
 
 /// True if stream events can add text to the message.
 bool has_streams(const command::append_message& x);

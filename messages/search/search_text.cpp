@@ -133,21 +133,6 @@ std::size_t find_term(std::string_view text, std::string_view term,
                        : static_cast<std::size_t>(at - text.data());
 }
 
-/// Returns 1 for each byte of `text` that belongs to an occurrence of a term.
-std::string marked_bytes(std::string_view text,
-                         std::span<const std::string> terms) {
-  std::vector<std::uint32_t> origins;
-  auto plain = normalize(text, &origins);
-  origins.push_back(static_cast<std::uint32_t>(text.size()));
-  std::string res(text.size(), '\0');
-  for (const auto& term : terms)
-    for (auto at = find_term(plain, term); at != std::string_view::npos;
-         at = find_term(plain, term, at + term.size()))
-      std::fill(res.begin() + origins[at + (term.front() == ' ' ? 1 : 0)],
-                res.begin() + origins[at + term.size()], '\1');
-  return res;
-}
-
 bool continues_character(char c) {
   return (static_cast<unsigned char>(c) & 0xc0U) == 0x80;
 }
@@ -163,6 +148,31 @@ std::size_t chars_on(std::string_view text, std::size_t at, std::size_t n) {
     if (!continues_character(text[at]) && n-- == 0)
       break;
   return at;
+}
+
+/// Returns 1 for each byte of `text` that belongs to an occurrence of a term.
+/// It skips occurrences that are too late for the fragment, because a long text
+/// can have millions of them.
+std::string marked_bytes(std::string_view text,
+                         std::span<const std::string> terms) {
+  std::string res(text.size(), '\0');
+  if (terms.empty())
+    return res;
+  std::vector<std::uint32_t> origins;
+  auto plain = normalize(text, &origins);
+  origins.push_back(static_cast<std::uint32_t>(text.size()));
+  for (const auto& term : terms) {
+    const std::size_t space = term.front() == ' ' ? 1 : 0;
+    auto at = find_term(plain, term);
+    if (at == std::string_view::npos)
+      continue;
+    const auto end = chars_on(text, origins[at + space], fragment_chars);
+    for (; at != std::string_view::npos && origins[at + space] < end;
+         at = find_term(plain, term, at + term.size()))
+      std::fill(res.begin() + origins[at + space],
+                res.begin() + origins[at + term.size()], '\1');
+  }
+  return res;
 }
 
 void append_html(std::string& to, char c) {

@@ -107,6 +107,13 @@ TEST(search_text_test, replaces_members_and_keeps_all_others) {
   EXPECT_EQ(with_members("plain", {{"a", "b"}}), R"({"a":"b"})");
 }
 
+TEST(search_text_test, escapes_every_string_of_a_member_that_is_html) {
+  const std::vector<std::string> html{"<", "a"};
+  EXPECT_EQ(
+    with_members(R"({"a":["<i>",{"<":1}],"b":"<","<":"&","a":2})", {}, html),
+    R"({"a":["&lt;i&gt;",{"&lt;":1}],"b":"<","<":"&amp;","a":2})");
+}
+
 TEST(search_text_test, puts_the_key_of_streams_first) {
   EXPECT_EQ(payload_keys(" name , content,,name"),
             (std::vector<std::string>{"content", "name"}));

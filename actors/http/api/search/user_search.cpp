@@ -100,9 +100,9 @@ std::string shown_payload(const user_search& x,
                          : search::highlighted(text, {});
   }
   const auto& body = found.stored.body;
-  return changed.empty() && !search::has_streams(body)
+  return changed.empty() && x.highlights.empty() && !search::has_streams(body)
            ? std::string{body.payload}
-           : search::with_members(body.payload, changed);
+           : search::with_members(body.payload, changed, x.highlights);
 }
 
 void text_unless_empty(json_object& to, std::string_view name,
@@ -124,6 +124,7 @@ user_search parse_user_search(json_fields& x) {
       out.highlights.push_back(name.substr(prefix.size()));
   x.refuse_if(out.highlights.size() > searched_types_max,
               "highlights must have at most 1000 elements");
+  std::ranges::sort(out.highlights);
   auto& query = out.query;
   query.types = x.numbers("payload_types", INT64_MIN + 1, INT64_MAX);
   x.refuse_if(query.types.size() > searched_types_max,

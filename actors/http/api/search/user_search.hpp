@@ -28,7 +28,7 @@ struct user_search {
   channel_key channel;
   /// The keyword for each key of the payload. None of them is blank.
   search::text_members keywords;
-  /// The keys of the payload that the response has as HTML.
+  /// The keys of the payload that the response has as HTML, sorted.
   std::vector<std::string> highlights;
   std::size_t page = 1;
   /// It has no channels and no terms yet.
