@@ -5,7 +5,8 @@ set(targets
     grpc_responses
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
-    proxy records remote_pushes rows webhook_answers websocket_request websocket_stream)
+    proxy records remote_pushes rows search_and_users
+    webhook_answers websocket_request websocket_stream)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
   list(APPEND sources ${target}.cpp)
@@ -85,6 +86,12 @@ list(APPEND decoders
 list(APPEND decoders
      apps/move/json_values.cpp apps/move/v2/log_entries.cpp apps/move/v2/old_state.cpp
      apps/move/v2/state_file.cpp)
+list(APPEND decoders
+     actors/channel/permission.cpp actors/http/api/edits/edit_requests.cpp
+     actors/http/api/edits/update_feed.cpp actors/http/api/search/user_search.cpp
+     messages/search/search_payload.cpp messages/search/search_text.cpp
+     messages/users/erasure_job.cpp messages/users/user_export.cpp
+     messages/wire/update_events.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"

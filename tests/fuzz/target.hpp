@@ -53,6 +53,7 @@ extern const target apply_log;
 extern const target blocks;
 extern const target journal;
 extern const target rows;
+extern const target search_and_users;
 
 /// The target of this program, where there is one program per target.
 const target& chosen_target();
