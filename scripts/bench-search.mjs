@@ -119,15 +119,24 @@ async function restart(on) {
     await sleep(250);
 }
 
-async function fill() {
-  await restart(false);
-  for (const body of imports()) {
+/** A call can time out while the disk is slow, and it is safe to repeat. */
+async function importMessages(body) {
+  for (let left = 10; ; --left) {
     const res = await fetch(`http://${node.http}/import/messages`,
       { method: 'POST', headers: { token: node.token }, body });
     const answer = await res.text();
-    if (res.status !== 200)
+    if (res.status === 200)
+      return;
+    if (left === 0)
       throw new Error(`/import/messages: ${answer}`);
+    await sleep(1_000);
   }
+}
+
+async function fill() {
+  await restart(false);
+  for (const body of imports())
+    await importMessages(body);
   for (const { uid, first, channels } of readers)
     await node.must('/import/conversations',
       { conversations: some(channels, (i) => ({ uid, ...channel(first + i) })) });
