@@ -98,7 +98,9 @@ void run(byte_span input) {
 inputs seeds() {
   const auto job = std::string{running_erasure_prefix} + erasure_key("u");
   const std::pair<unsigned, std::string> all[]{
-    {0, "İs 京大 <\n<b>İSTANBUL & 北京大学\xff ＩＳ" + std::string(300, 'x')},
+    {0, "İs 京大 <\n"
+        "<b>İSTANBUL & 北京大学\xff ＩＳ"
+          + std::string(300, 'x')},
     {1, R"({"uid":"a","payload":{"content":"hi 中"},"payload_types":[1],)"
         R"("highlights":["payload.content","payload.name"],"page":2,"limit":5})"
         "\n"
