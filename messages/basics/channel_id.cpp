@@ -132,6 +132,18 @@ std::string_view without_command_suffix(std::string_view id) {
   return id;
 }
 
+std::string peer_channel_id(const channel_key& channel,
+                            std::string_view reader) {
+  if (reader.empty() || channel.type != channel_type::person)
+    return {};
+  auto ends = split_channel_id(without_command_suffix(channel.id));
+  if (!ends || (ends->first != reader && ends->second != reader))
+    return {};
+  auto peer = ends->first == reader ? ends->second : ends->first;
+  return is_command_channel(channel.id) ? command_channel_id(peer)
+                                        : std::string{peer};
+}
+
 std::string temp_channel_id(std::span<const std::string> receivers) {
   fnv1a hash;
   std::string_view separator;

@@ -49,6 +49,11 @@ bool is_command_channel(std::string_view id);
 /// Returns `id` without the suffix, if it has one.
 std::string_view without_command_suffix(std::string_view id);
 
+/// Returns how `reader` names a one-to-one chat or its command channel. Returns
+/// "" for other channels and for the chats of other users.
+std::string peer_channel_id(const channel_key& channel,
+                            std::string_view reader);
+
 /// The stored id of the temporary channel to a list of receivers: decimal
 /// FNV-1a 64 of the uids, joined by commas as given, with the command suffix.
 std::string temp_channel_id(std::span<const std::string> receivers);

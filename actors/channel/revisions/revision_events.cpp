@@ -27,18 +27,6 @@ void add_deletions(const command::messages_delete& x, std::uint32_t bits,
       to.push_back({x.messages[i].message_id, x.messages[i].seq});
 }
 
-/// A command channel keeps its suffix, because it has sequence numbers of its
-/// own.
-std::string channel_id_seen_by(std::string_view receiver,
-                               const channel_key& x) {
-  auto base = without_command_suffix(x.id);
-  auto ends = split_channel_id(base);
-  if (x.type != channel_type::person || !ends)
-    return x.id;
-  std::string res{ends->first == receiver ? ends->second : ends->first};
-  return res.append(x.id, base.size());
-}
-
 void append_revision_line(const channel_key& shown, const revised_message& x,
                           std::string& to) {
   byte_vector json;
@@ -83,8 +71,9 @@ std::vector<std::shared_ptr<push_content>>
 revision_pushes(const channel_news& from,
                 std::span<const revised_message> changes,
                 std::string_view receiver) {
-  const channel_key shown{from.channel.type,
-                          channel_id_seen_by(receiver, from.channel)};
+  auto shown = from.channel;
+  if (auto peer = peer_channel_id(shown, receiver); !peer.empty())
+    shown.id = std::move(peer);
   std::vector<std::shared_ptr<push_content>> res;
   pushed_event* last = nullptr;
   for (const auto& x : changes) {

@@ -29,20 +29,6 @@ std::string_view shown_sender(const stored_message& x) {
                                                    : x.body.from_uid;
 }
 
-/// Returns how `reader` names a one-to-one chat or its command channel. Returns
-/// "" for other channels and for the chats of other users.
-std::string peer_channel_id(const channel_key& channel,
-                            std::string_view reader) {
-  if (reader.empty() || channel.type != channel_type::person)
-    return {};
-  auto ends = split_channel_id(without_command_suffix(channel.id));
-  if (!ends || (ends->first != reader && ends->second != reader))
-    return {};
-  auto peer = ends->first == reader ? ends->second : ends->first;
-  return is_command_channel(channel.id) ? command_channel_id(peer)
-                                        : std::string{peer};
-}
-
 void add_revision_fields(const stored_message& x, json_object& to) {
   to.text("version", std::to_string(x.version));
   if (x.deleted)

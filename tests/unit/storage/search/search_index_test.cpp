@@ -263,7 +263,8 @@ TEST_F(search_index_test, rebuilds_a_missing_or_corrupt_file) {
     settle();
     index.reset();
     std::fstream file{folder / "search.db", std::ios::in | std::ios::out};
-    file.seekp(offset) << std::string(4'096 * 3, 'z') << std::flush;
+    file.seekp(offset) << std::string(3 * std::size_t{4'096}, 'z')
+                       << std::flush;
     reopen();
     EXPECT_EQ(total("word"), 500U);
   }
