@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t export_batch_bytes = 4 << 20;
 constexpr std::size_t export_write_bytes = 256 << 10;
 
-void append_line(byte_vector& to, const exported_message& x) {
+void append_line(byte_vector& to, const exported_row& x) {
   namespace flags = command::append_flags;
   auto body = *command::decode_append(x.record);
   fmt::format_int id{body.message_id};
@@ -51,7 +51,7 @@ void append_line(byte_vector& to, const exported_message& x) {
 
 } // namespace
 
-result<void> export_printer::print(const exported_message& x) {
+result<void> export_printer::print(const exported_row& x) {
   auto& bytes = filling_.bytes;
   for (auto part : {as_bytes(x.channel_id), x.record})
     bytes.insert(bytes.end(), part.begin(), part.end());

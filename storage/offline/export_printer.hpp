@@ -16,7 +16,7 @@ class export_printer {
 public:
   /// Adds a message to the current batch.
   /// Errors: a failure to write an earlier batch.
-  result<void> print(const exported_message& x);
+  result<void> print(const exported_row& x);
 
   /// Prints the last batch, and blocks until all messages are written.
   result<void> finish();

@@ -18,10 +18,10 @@ namespace {
 /// channels, so the export keeps one cursor per channel in memory. Cursors are
 /// small: a million of them fit in memory, but the full data of a million
 /// channels would not.
-struct export_cursor {
-  export_cursor() = default;
+struct channel_cursor {
+  channel_cursor() = default;
 
-  explicit export_cursor(const channel& x)
+  explicit channel_cursor(const channel& x)
       : id(x.row.key.id),
         given(x.row.hidden_to),
         last(static_cast<std::uint32_t>(x.head.last_seq)) {
@@ -59,7 +59,7 @@ public:
 
   /// Exports the channel's messages up to the sequence number `last` that have
   /// not been exported yet.
-  result<void> read_up_to(replica_store& in, channel& x, export_cursor& at,
+  result<void> read_up_to(replica_store& in, channel& x, channel_cursor& at,
                           message_seq last) const {
     expired_seqs expired{in.messages(), x.row};
     while (at.given < last) {
@@ -82,7 +82,7 @@ private:
 
   /// Advances `kept_to`. After an error, it stays where it is, so the messages
   /// after it are read one by one, which reports the error.
-  static void find_kept(replica_store& in, channel& x, export_cursor& at) {
+  static void find_kept(replica_store& in, channel& x, channel_cursor& at) {
     at.kept_to = std::max(at.kept_to, at.given);
     auto revised = in.revisions().list({.chan_no = x.row.chan_no,
                                         .first = at.kept_to + message_seq{1},
@@ -102,7 +102,7 @@ private:
 
   struct group {
     /// The export cursors, indexed by channel number.
-    std::vector<export_cursor> cursors;
+    std::vector<channel_cursor> cursors;
     /// The number of the log index block that is cached in `block`. Such a
     /// block locates 64 consecutive Raft log entries.
     std::optional<std::uint64_t> block_no;
@@ -112,7 +112,7 @@ private:
   result<void> add_cursor(replica_store& in, channel& x) {
     auto& all = groups_[in.group()].cursors;
     all.resize(in.mark().next_chan);
-    auto& at = all[x.row.chan_no] = export_cursor{x};
+    auto& at = all[x.row.chan_no] = channel_cursor{x};
     if (x.row.expired == 0)
       find_kept(in, x, at);
     if (at.given == 0 || at.given >= at.last)
@@ -146,7 +146,7 @@ private:
   /// Otherwise they are left to the log scan, which can still identify them
   /// through the index of the Raft log.
   static message_seq last_up_to(replica_store& in, channel& x,
-                                const export_cursor& at, position pos) {
+                                const channel_cursor& at, position pos) {
     message_seq res = at.given;
     for (auto seq = res + 1; seq <= at.last; ++seq) {
       auto place = in.channels().locate(x, seq);
@@ -159,7 +159,7 @@ private:
 
   /// Exports the channel's remaining messages that are stored at or before
   /// `pos`.
-  result<void> catch_up(replica_store& of, chan_t no, export_cursor& at,
+  result<void> catch_up(replica_store& of, chan_t no, channel_cursor& at,
                         position pos) const {
     if (at.given >= at.last)
       return {};
@@ -170,7 +170,7 @@ private:
   }
 
   result<void> read_one(replica_store& in, channel& x,
-                        const export_cursor& at) const {
+                        const channel_cursor& at) const {
     auto revised = in.revisions().find(x.row.chan_no, at.given);
     if (!revised)
       return revised.error();
@@ -188,7 +188,7 @@ private:
     return {};
   }
 
-  result<void> give_revised(const channel& of, const export_cursor& at,
+  result<void> give_revised(const channel& of, const channel_cursor& at,
                             revision_row row) const {
     if (auto x = message_of(std::move(row)))
       return to_({at.id, at.given, x->record.span(), x->version, x->updated});
@@ -196,7 +196,7 @@ private:
     return {};
   }
 
-  result<void> give(const export_cursor& at, byte_span rec,
+  result<void> give(const channel_cursor& at, byte_span rec,
                     const command::append_message& body) const {
     auto gone = (body.flags & command::append_flags::expired) != 0;
     return gone ? result<void>{} : to_({at.id, at.given, rec});
@@ -267,7 +267,7 @@ result<void> export_channel(offline_store& store, const channel_key& key,
       return x.error();
     if (*x == nullptr)
       continue;
-    export_cursor at{**x};
+    channel_cursor at{**x};
     return message_exporter{store, to}.read_up_to(in, **x, at, at.last);
   }
   return error{fault::not_found, 0, 0,

@@ -9,7 +9,7 @@ namespace jindou::storage {
 
 /// One exported message. The views are valid only during the call of the
 /// `export_fun`.
-struct exported_message {
+struct exported_row {
   std::string_view channel_id;
   message_seq seq = 0;
   /// The log record. Its checksum is valid, and it holds a
@@ -22,7 +22,7 @@ struct exported_message {
 };
 
 /// Receives each exported message. Returning an error stops the export.
-using export_fun = std::function<result<void>(const exported_message&)>;
+using export_fun = std::function<result<void>(const exported_row&)>;
 
 /// Exports all messages that a history request could return. They come in file
 /// order, which is sequence number order within each channel. Corrupt messages

@@ -23,7 +23,7 @@ struct revision_erasure_test : testing::Test, test::revision_world {
                                       [&](const auto& x) { res += x + "! "; });
     auto census = *check_store(*store);
     res += std::to_string(census.messages) + ": ";
-    EXPECT_TRUE(export_all(*store, [&](const exported_message& x) {
+    EXPECT_TRUE(export_all(*store, [&](const exported_row& x) {
       res += command::decode_append(x.record)->payload.substr(0, 4);
       res += x.version != 0 ? "v" + std::to_string(x.version) : "";
       return result<void>{};
