@@ -106,8 +106,9 @@ test('tap shows what happens, and ends by its count or its time', async () => {
 
 test('a disk that hangs shows in top, queue, show and alerts', async () => {
   writeFileSync(slow, 'slow');
+  // All 90 fit. A batch that does not fit into the queue is rejected whole.
   for (const c of clients)
-    pour(c, 40);
+    pour(c, 30);
   await eventually(async () => {
     const [first] = (await ask(node, 'top channel')).rows;
     return first.actor === group && first.queue > 0.8 * queueMax
@@ -119,7 +120,7 @@ test('a disk that hangs shows in top, queue, show and alerts', async () => {
   assert.ok(queue.rows[0].age_ms > 500);
   assert.equal(fact(await ask(node, `show ${group}`), 'waits_for'), 'the log');
   await eventually(async () => {
-    pour(clients[0], 5);
+    pour(clients[0], 15);
     const got = await run([...toNode(node), '--json', '-e', 'alerts']);
     const rules = JSON.parse(got.out || '{"rows":[]}').rows.map((x) => x.alert);
     return got.code === 5 && rules.includes('JindouQueueFilling')

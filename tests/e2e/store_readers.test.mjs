@@ -100,6 +100,11 @@ test('another writer makes the node reject SENDs, but not exit', async () => {
     // This SEND is already being written, so it is kept for the next flush.
     const underWay = sendMany(c, 1, 'meanwhile');
     await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
+    // Until the Raft host knows of the lock, it accepts a SEND, and the later
+    // SENDs of that chat wait behind it. So each probe uses another chat.
+    let probes = 0;
+    await eventually(async () =>
+      (await sendMany(d, 1, 'probe', `probe${++probes}`)).longest < 500, 'a rejection');
     const refused = await sendMany(d, 10, 'meanwhile', 'e');
     assert.deepEqual(refused.reasons, [15]);
     assert.ok(refused.longest < 500);
