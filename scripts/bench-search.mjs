@@ -237,7 +237,9 @@ async function measureErasure() {
   try {
     await sleep(2_000); // until the load runs
     const began = Date.now(), before = await metric('sends_refused_total');
-    await node.must('/user/erase', { uid });
+    const { status, body } = await node.post('/user/erase', { uid });
+    if (status >= 300)
+      throw new Error(`/user/erase: ${body.msg}`);
     while (!/"state":"done"/.test(
       JSON.stringify(await node.must('/user/erase_status', { uid }))))
       await sleep(250);

@@ -14,6 +14,9 @@ assert.ok(process.env.JINDOU_OLD_BIN_DIR, 'run `make upgrade-test`');
 const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
   .map((x) => join(x, 'jindou-node'));
 
+// Release 0.2.0 ignores this variable.
+process.env.JINDOU_SEARCH_ON = 'true';
+
 const begin = (rig) => rig.nodes.forEach((x) => { x.program = older; });
 
 const formats = (rig) =>
@@ -32,6 +35,37 @@ const roll = (program, ...ids) => async (rig) => {
   }
 };
 
+const chat = { login_uid: 'editor', channel_id: 'reader', channel_type: 1 };
+const payloadOf = (content) => Buffer.from(JSON.stringify({ content })).toString('base64');
+
+async function hitsOf(node, content) {
+  const found = await node.must('/plugins/wk.plugin.search/usersearch',
+    { uid: 'reader', payload: { content } });
+  return found.total;
+}
+
+/** Edits the first message of the chat. */
+async function edit(node) {
+  const { messages } = await node.must('/channel/messagesync', { ...chat, limit: 1 });
+  return node.post('/message/update', { ...chat, message_id: messages[0].message_idstr,
+    expected_version: '0', expected_content_epoch: '0', request_id: 'r1',
+    payload: payloadOf('second') });
+}
+
+async function onlySearchWorks([node]) {
+  await node.must('/message/send', { ...chat, from_uid: 'editor', payload: payloadOf('first') });
+  await retry(async () => assert.equal(await hitsOf(node, 'first'), 1));
+  for (const res of [await edit(node), await node.post('/user/erase', { uid: 'editor' }),
+    await node.post('/message/delete', { ...chat, message_seqs: [1] })])
+    assert.match(res.body.msg, /upgrade finalize/);
+}
+
+async function editingWorks(nodes) {
+  await retry(async () => assert.equal((await edit(nodes[0])).status, 200));
+  for (const node of nodes)
+    assert.deepEqual([await hitsOf(node, 'first'), await hitsOf(node, 'second')], [0, 1]);
+}
+
 // In a step whose name starts with "rolling", no client may get an error.
 test('scenario 10: nodes go forward and back in any order until finalized', () =>
   scenario('upgrade', { begin }, {
@@ -41,6 +75,7 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
         /node 3 still runs an older version/);
       await assert.rejects(ask(rig.nodes[0], 'member remove 3'),
         /only after the upgrade is finalized/);
+      await onlySearchWorks(rig.nodes);
     },
     'rolling forward, the last node': roll(newer, 3),
     'rolling back': roll(older, 2, 1, 3),
@@ -50,6 +85,7 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
       await ask(rig.nodes[1], 'upgrade finalize');
       await membersAgree(rig);
       await retry(() => assert.deepEqual(formats(rig), [8, 8, 8]));
+      await editingWorks(rig.nodes);
     },
     async 'rolling back too late'(rig) {
       const [node] = rig.nodes;

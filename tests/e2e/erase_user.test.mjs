@@ -7,6 +7,7 @@ import { describe, test } from 'node:test';
 import { Api, base64, group, moved, plain, words } from './support/api.mjs';
 import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
+import { failingWebhook } from './support/failing_webhook.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 const quick = ['--cluster.groups=3', '--retention.interval=100ms'];
@@ -83,7 +84,7 @@ async function expectHidden(api) {
 
 describe('erasing users', { concurrency: true }, () => {
   test('a node exports a user, erases it, and leaves a new one alone', async (t) => {
-    const node = await NodeProcess.start(...quick);
+    const node = await NodeProcess.start(...quick, await failingWebhook(t));
     t.after(() => node.discard());
     const api = await Api.of(node);
     await fill(api);
@@ -132,7 +133,8 @@ describe('erasing users', { concurrency: true }, () => {
     const client = await login(t, cluster.node(3), 'ann', '<secret token>');
     assert.equal(client.reason, 1);
 
-    assert.equal((await apis[1].ok('/user/erase', ann)).state, 'hiding');
+    const { status, body } = await apis[1].call('/user/erase', ann);
+    assert.deepEqual([status, body.state], [202, 'hiding']);
     await until(() => client.closed, 'the end of the session');
     assert.notEqual((await login(t, cluster.node(1), 'ann', '<secret token>'))
       .reason, 1);

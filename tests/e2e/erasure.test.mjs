@@ -1,13 +1,12 @@
 // Searches the files of running nodes for purged, edited and deleted payloads.
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
+import { failingWebhook } from './support/failing_webhook.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { damage, erased, exported, verb } from './support/verbs.mjs';
 
@@ -93,14 +92,6 @@ async function purge(t, nodes, count) {
   await expectNone();
   for (const node of nodes)
     assert.equal((await node.history('ann', 'kept', 2)).length, count / 5);
-}
-
-/** Returns the options for a webhook whose back end rejects everything. */
-async function failingWebhook(t) {
-  const server = createServer((_, res) => res.writeHead(500).end());
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => server.close().closeAllConnections());
-  return `--webhook.http-addr=http://127.0.0.1:${server.address().port}`;
 }
 
 /** Edits the first 10 messages of "secret" twice, and deletes the next 10. */

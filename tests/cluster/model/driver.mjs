@@ -9,7 +9,7 @@ import { Dice } from '../rig.mjs';
 const patienceMs = 60_000;
 
 /** The API also reports a failure of the node with status 400. */
-const isKnown = (status) => [200, 403, 404, 409, 422].includes(status);
+const isKnown = (status) => [200, 202, 403, 404, 409, 422].includes(status);
 
 export class Driver {
   /** The number of attempts whose outcome was not known. */

@@ -159,9 +159,12 @@ export class Run {
     const { model, driver, dice } = this;
     const uid = dice.pick(model.users.filter((x) => x !== reader));
     const work = (async () => {
-      await driver.ok('/user/erase', { uid });
-      await driver.until('/user/erase_status', { uid },
-        (x) => ['erasing', 'done'].includes(x.state));
+      const { status } = await driver.call('/user/erase', { uid });
+      assert.ok([200, 202].includes(status), `/user/erase: ${status}`);
+      if (status === 202) {
+        await driver.until('/user/erase_status', { uid },
+          (x) => ['erasing', 'done'].includes(x.state));
+      }
       model.erase(uid);
     })();
     await this.withFailure(`erasure of ${uid}`, work, sleep(dice.between(0, 100)));

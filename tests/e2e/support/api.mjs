@@ -57,17 +57,17 @@ export class Api {
     const path = target.split('?')[0].replace(
       /^(\/cluster\/channels)\/[^/]*\/[^/]*/, '$1/{channel_id}/{channel_type}');
     const place = ['paths', path, body ? 'post' : 'get', 'responses',
-      res.status === 200 ? '200' : '4XX'];
+      res.status < 300 ? String(res.status) : '4XX'];
     const { $ref } = place.reduce((x, name) => x[name], description);
     Api.check(res.body, ...$ref?.split('/').slice(1) ?? place, 'content',
       res.type);
     return res;
   }
 
-  /** Asserts that the response has status 200, and returns its body. */
+  /** Asserts that the response is a documented success, and returns its body. */
   async ok(target, body) {
     const res = await this.call(target, body);
-    assert.equal(res.status, 200, `${target}: ${res.body.msg}`);
+    assert.ok(res.status < 300, `${target}: ${res.status} ${res.body.msg}`);
     return res.body;
   }
 

@@ -62,10 +62,11 @@ waiting<result<std::optional<erasure_job>>> read_job(http_call& call,
   co_return res;
 }
 
-json_object erasure_json(std::string_view state, const erasure_counts& counts,
+json_object erasure_json(unsigned status, std::string_view state,
+                         const erasure_counts& counts,
                          const std::vector<node_id>& pending) {
   json_object res;
-  res.number("status", 200)
+  res.number("status", status)
     .text("state", state)
     .number("messages", counts.messages)
     .number("chats", counts.chats)
@@ -75,27 +76,40 @@ json_object erasure_json(std::string_view state, const erasure_counts& counts,
   return res;
 }
 
-waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {
+/// The response has the status `while_hiding` if reads can still show data of
+/// the user, and 200 otherwise.
+waiting<result<http_answer>>
+report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
   auto job = co_await read_job(call, uid);
   if (!job)
     co_return job.error();
-  if (const auto& x = *job)
-    co_return erasure_json(x->is_hiding() ? "hiding" : "erasing", x->counts(),
-                           x->pending(call.options.node.data_holders()))
-      .text("started_at", time_text(x->started))
-      .end();
+  if (const auto& x = *job) {
+    const auto status = x->is_hiding() ? while_hiding : 200;
+    auto json
+      = erasure_json(status, x->is_hiding() ? "hiding" : "erasing", x->counts(),
+                     x->pending(call.options.node.data_holders()));
+    co_return http_answer{status,
+                          json.text("started_at", time_text(x->started)).end()};
+  }
   auto name = std::string{finished_erasure_prefix} + erasure_key(uid);
   auto values
     = co_await read_named_values(call, std::move(name), home_of(call, uid));
   if (!values)
     co_return values.error();
   if (values->empty())
-    co_return erasure_json("none", {}, {}).end();
+    co_return http_answer{200, erasure_json(200, "none", {}, {}).end()};
   const auto done = finished_erasure_in(values->front().value);
-  co_return erasure_json("done", done.counts, {})
-    .text("started_at", time_text(done.started))
-    .text("finished_at", time_text(done.finished))
-    .end();
+  co_return http_answer{200, erasure_json(200, "done", done.counts, {})
+                               .text("started_at", time_text(done.started))
+                               .text("finished_at", time_text(done.finished))
+                               .end()};
+}
+
+waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {
+  auto res = co_await report_erasure(call, uid, 200);
+  if (!res)
+    co_return res.error();
+  co_return std::move(res->body);
 }
 
 /// A call for a user whose job is still hiding joins that job.
@@ -144,32 +158,36 @@ waiting<void> wait_until_hidden(http_call& call, const std::string& uid) {
   }
 }
 
-waiting<result<std::string, bad_request>> erase_user(http_call& call,
-                                                     std::string uid) {
+/// As for a deletion, status 200 says that no node shows the data any more.
+/// Until then, the status is 202 (Accepted).
+waiting<http_answer> erase_user(http_call& call) {
+  auto uid = parse_body(parse_erased_uid, call.request.body);
+  if (!uid)
+    co_return failure(uid.error().text);
   // The log outlasts the erasure, so it must not name the user.
-  call.order = "erase the user with the hash " + erasure_key(uid);
+  call.order = "erase the user with the hash " + erasure_key(*uid);
   if (auto allowed = need_newest_level(call, "erasing a user"); !allowed)
-    co_return allowed.error();
-  auto done = co_await start_erasure(call, uid);
+    co_return failure(allowed.error().text);
+  auto done = co_await start_erasure(call, *uid);
   if (!done && done.error() == errc::too_large)
-    co_return bad_request{std::to_string(running_erasures_max)
-                          + " users are being erased. Retry when one is done"};
+    co_return failure(std::to_string(running_erasures_max)
+                      + " users are being erased. Retry when one is done");
   if (done)
-    done = co_await close_erased_sessions(call, uid);
+    done = co_await close_erased_sessions(call, *uid);
   if (!done)
-    co_return refusal_of(done.error(), call.options.node);
-  co_await wait_until_hidden(call, uid);
-  auto status = co_await erasure_status(call, uid);
-  if (!status)
-    co_return refusal_of(status.error(), call.options.node);
-  co_return *std::move(status);
+    co_return failure(done.error(), call.options.node);
+  co_await wait_until_hidden(call, *uid);
+  auto res = co_await report_erasure(call, *uid, 202);
+  if (!res)
+    co_return failure(res.error(), call.options.node);
+  co_return *std::move(res);
 }
 
 } // namespace
 
 std::span<const route> erase_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/erase", steps<parse_erased_uid, erase_user, as_written>},
+    {"POST", "/user/erase", erase_user},
     {"POST", "/user/erase_status",
      steps<parse_uid, erasure_status, as_written>},
   };
