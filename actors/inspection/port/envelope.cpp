@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -44,6 +45,12 @@ json parse(std::string_view text) {
   return json::parse(text, nullptr, false);
 }
 
+/// Returns 0 unless `x` is a whole number without a sign. `get_to` would cast a
+/// huge floating-point number, which is undefined behaviour.
+std::uint64_t count_in(const json& x) {
+  return x.is_number_unsigned() ? x.get<std::uint64_t>() : 0;
+}
+
 table read_table(const json& x) {
   table res;
   res.end = named<outcome>(outcomes, x.at("outcome").get<std::string>());
@@ -60,7 +67,7 @@ table read_table(const json& x) {
   res.rows.resize(std::min(res.rows.size(), 2 * rows_max));
   for (auto& row : res.rows)
     row.resize(res.columns.size());
-  x.at("total").get_to(res.total);
+  res.total = count_in(x.at("total"));
   x.at("notes").get_to(res.notes);
   x.at("next").get_to(res.next);
   return res;
@@ -84,7 +91,8 @@ result<question, std::string> decode_question(std::string_view text) {
   auto x = parse(text);
   try {
     question res;
-    x.at("version").get_to(res.version);
+    res.version = static_cast<std::uint32_t>(
+      std::min<std::uint64_t>(count_in(x.at("version")), UINT32_MAX));
     if (res.version != envelope_version)
       return "the node uses version " + std::to_string(envelope_version)
              + " of the shell protocol, but the shell uses version "

@@ -135,6 +135,15 @@ TEST_F(dispatcher_test, names_both_versions_to_a_shell_of_another_one) {
             "version 2");
 }
 
+TEST_F(dispatcher_test, casts_no_huge_number_to_an_integer) {
+  EXPECT_TRUE(
+    answer_to(R"({"version":6e40})").notes.at(0).ends_with("uses version 0"));
+  auto got = decode_table(R"({"outcome":"ok","facts":[],"columns":[],"rows":[],
+                              "total":6e40,"notes":[],"next":""})");
+  ASSERT_TRUE(got);
+  EXPECT_EQ(got->total, 0u);
+}
+
 TEST_F(dispatcher_test, truncates_a_list_and_reports_its_total) {
   add_list();
   auto got = ask("list --limit 2");
