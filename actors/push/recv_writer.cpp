@@ -111,7 +111,7 @@ void recv_writer::append(recv_block& x, const push_item& item,
                         !f.flags.no_persist, item.mark, f.message_seq});
 }
 
-/// Web clients of versions 1 and 2 would connect anew at an EVENT that they
+/// Web clients of versions 1 and 2 reconnect when they get an EVENT that they
 /// have not asked for.
 void recv_writer::append_event(recv_block& x, bool websocket,
                                const session_identity& who) {
