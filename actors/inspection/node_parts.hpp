@@ -70,6 +70,14 @@ struct node_parts {
   /// of the channel actor.
   std::function<void(fetch_channel_ptr)> fetch_channel;
   std::function<void(history_request_ptr)> fetch_history;
+  /// Asks the applier. It waits for no read barrier.
+  std::function<void(look_up_ptr)> look_up;
+  /// These two put an event into the queue of an actor, as the HTTP API does.
+  std::function<void(user_delivery_ptr)> deliver_user;
+  std::function<void(channel_delivery_ptr)> deliver_channel;
+  std::function<bool(const std::string& uid)> is_system_account;
+  /// True while the node only receives a move from WuKongIM v2.
+  std::function<bool()> receives_move = [] { return false; };
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);
   slot_map_ptr slots;
   /// Requests the status text of an actor. The result is `errc::unknown` if the

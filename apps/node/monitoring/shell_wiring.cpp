@@ -101,6 +101,11 @@ inspection::node_parts node::impl::node_parts_of() {
   auto calls = node_functions_of();
   x.fetch_channel = calls.fetch_channel;
   x.fetch_history = calls.fetch_history;
+  x.look_up = calls.look_up;
+  x.deliver_user = calls.deliver_user;
+  x.deliver_channel = calls.deliver_channel;
+  x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
+  x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
     auto& health = replicas_->health();
