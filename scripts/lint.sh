@@ -1,9 +1,10 @@
 #!/bin/bash
 # Checks the files that came after the first release: clang-tidy for C++, ESLint
-# for JavaScript, flake8 for Python, shellcheck for scripts. Older ones stay as
-# they are, under new names, too. A C++ source takes some 8 s of a core, so those
-# found good are noted by their content in scripts/linted: commit it with them. Of
-# the older sources it checks that each compiles alone, which batches do not show.
+# for JavaScript, tsc and ESLint for TypeScript, flake8 for Python, shellcheck for
+# scripts. Older ones stay as they are, under new names, too.
+# A C++ source takes some 8 s of a core, so those found good are noted by their
+# content in scripts/linted: commit it with them. Of the older sources it checks that
+# each compiles alone, which batches do not show.
 # usage: scripts/lint.sh [--new]   (only the new files, for at most ten minutes)
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -111,6 +112,14 @@ lint_js() {
     xargs -r -d '\n' "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
 }
 
+# A build installs only what the bundle needs, so the tools can be missing.
+lint_typescript() (
+  cd apps/console
+  [ -x node_modules/.bin/tsc ] && [ node_modules/.package-lock.json -nt package-lock.json ] ||
+    npm ci --ignore-scripts --no-audit --no-fund >/dev/null
+  npm run --silent lint
+)
+
 lint_python() {
   { grep -E '\.py$' "$1" || true; } | xargs -r -d '\n' flake8 --max-line-length 100
 }
@@ -134,6 +143,7 @@ main() {
   new_files >"$files"
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
+  lint_typescript || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_older_sources "$files" || code=1
