@@ -16,7 +16,7 @@ test: ## everything that must pass before a change lands
 sanitize: ## every suite with ASan and UBSan, real processes too
 	@scripts/test.sh sanitize
 
-bench: ## what has a floor or target, in 22 minutes; ARGS="--json pairs ..."
+bench: ## what has a floor or target, in 25 minutes; ARGS="--json pairs ..."
 	@scripts/bench.sh $(ARGS)
 
 bench-peers: ## 1:1 and fan-out beside mosquitto and nats-server

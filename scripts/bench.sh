@@ -4,9 +4,12 @@
 # them in one table.
 # usage: scripts/bench.sh [--json] [FIGURE ...]
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
-#          isolation idle-transports, in about 22 minutes; without names, too
+#          isolation idle-transports everyday, in about 25 minutes; without
+#          names, too
 #          history idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
+#        everyday: OLD=folder compares with the jindou-node of another build;
+#          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -14,7 +17,7 @@ runs=${RUNS:-5}
 duration=${DURATION:-5s}
 json=
 all=(echo pairs ack fanout fanout-plain pools-user pools pools-pusher isolation
-  idle-transports)
+  idle-transports everyday)
 figures=()
 for word in "$@"; do
   case $word in
@@ -22,17 +25,19 @@ for word in "$@"; do
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | pools-user | pools-pusher | isolation | \
-    idle-transports) figures+=("$word") ;;
+    idle-transports | everyday) figures+=("$word") ;;
     *)
-      sed -n '2,9s/^# //p' "$0" >&2
+      sed -n '2,12s/^# //p' "$0" >&2
       exit 2
       ;;
   esac
 done
 [ ${#figures[@]} -gt 0 ] || figures=("${all[@]}")
 
-[[ " ${figures[*]} " != *' idle-transports '* ]] ||
+[[ " ${figures[*]} " != *' idle-transports '* &&
+  " ${figures[*]} " != *' everyday '* ]] ||
   scripts/install.sh test >&2 # Node.js
+[[ " ${figures[*]} " != *' everyday '* ]] || scripts/install.sh count >&2
 scripts/build.sh release jindou-node jindou-bench >&2
 bench=build/bin/jindou-bench
 mkdir -p build/bench
@@ -105,6 +110,14 @@ for figure in "${figures[@]}"; do
         done
       done
       ;;
+    everyday)
+      everyday=(env TMPDIR="$PWD/$work" node scripts/bench-everyday.mjs)
+      if [ -n "$json" ]; then
+        keep "${everyday[@]}" --json
+      else
+        "${everyday[@]}" >"$work/everyday" || sound=1
+      fi
+      ;;
     isolation) report isolation --data-dir "$work/isolation" "${length[@]}" ;;
     pools)
       for rate in 100000 200000; do
@@ -146,5 +159,6 @@ done
 echo "measured in $((SECONDS / 60)) minutes; the hypervisor took" \
   "$(stolen_percent) % of the processors" >&2
 [ ${#reports[@]} = 0 ] || "$bench" summary $json "${reports[@]}"
+[ ! -e "$work/everyday" ] || cat "$work/everyday"
 [ ${#missing[@]} = 0 ] || printf 'NOT MEASURED: %s\n' "${missing[@]}" >&2
 exit "$sound"

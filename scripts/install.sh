@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on Debian 12.
-# usage: scripts/install.sh build|test|peers|profile|fuzz|python|lint|package|root|images
+# usage: scripts/install.sh build|test|peers|count|profile|fuzz|python|lint|package|root|images
 set -euo pipefail
 
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
@@ -14,6 +14,7 @@ declare -A more_packages=(
   [build]=
   [test]= # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench-peers.sh
+  [count]="linux-perf strace"     # bench-everyday.mjs
   [profile]=valgrind              # instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
   [python]=python3-venv           # api-fuzz.sh
