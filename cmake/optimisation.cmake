@@ -10,6 +10,7 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/node
     actors/http/api/users
+    actors/http/console
     actors/http/webhooks/client # libcurl does the work
     actors/inspection
     apps/client

@@ -190,6 +190,7 @@ void node::impl::announce() const {
   x.token_given = !token_.empty() && token_file_.empty();
   x.token_auth = config_->auth.token_auth_on;
   x.demo = demo_there_;
+  x.console_off = why_console_is_off();
   x.receives_move = config_->node.receive_move;
   x.start_ms = std::chrono::duration<double, std::milli>(
                  std::chrono::steady_clock::now() - started_)

@@ -83,11 +83,12 @@ private:
   actors::gateway_options gateway_options_of();
   void open_search();
   void open_shell_port();
-  void answer_members(const actors::inspection::dispatcher& commands,
-                      const std::string& secret);
+  void answer_members(const std::string& secret);
   result<actors::inspection::secrets, start_error> shell_secrets() const;
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
+  std::string why_console_is_off() const;
+  actors::http::console_parts console_parts_of();
   actors::http::node_functions node_functions_of();
   actors::http::http_options http_options_of();
   actors::http::route_addresses addresses() const;

@@ -196,8 +196,8 @@ void warn_of_open_defaults(configuration& to) {
                   + x.http.addr + " can read and send messages as any user");
   if (by_default("monitor.addr"))
     out.push_back("anyone who can connect to " + x.monitor.addr
-                  + " can read the metrics. To close this port, set "
-                    "manager.on to false");
+                  + " can read the metrics and open the login page of the web "
+                    "console. To close this port, set manager.on to false");
   if (by_default("demo.on"))
     out.emplace_back("the API port serves the demo page at /demo. To turn it "
                      "off, set demo.on to false");

@@ -99,7 +99,8 @@ constexpr std::pair<std::string_view, std::string_view> all_remarks[]{
    "msg.notify is retried until the back end accepts it. See "
    "webhook.refusals-max"},
   {"auth.* jwt.* external.manageraddr external.apiurl",
-   "there is no web console. Use jindou-shell"},
+   "the web console has no users. Log in with look.secret or operate.secret, "
+   "and list its host names in JINDOU_CONSOLE_HOSTS"},
   {"demo.addr", "the demo page is at /demo on the API port"},
   {"conversation.on conversation.cacheexpire conversation.sync* "
    "conversation.bytespersave conversation.savepoolsize conversation.worker*",

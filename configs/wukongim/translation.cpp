@@ -130,6 +130,10 @@ private:
         no_effect(*address, "manager.on is false");
       read_["manager.addr"]
         = {option_values{}.monitor.addr, find("manager.on")->from};
+    } else {
+      add_default("console.remote-on", "true");
+      if (const auto* ip = find("external.ip"))
+        add_default("console.hosts", ip->text);
     }
   }
 

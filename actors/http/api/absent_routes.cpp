@@ -4,8 +4,9 @@ namespace jindou::actors::http {
 
 namespace {
 
-constexpr std::string_view no_console
-  = "there is no web console: use jindou-shell, /varz, /connz and /metrics";
+constexpr std::string_view other_console
+  = "the web console is at /console/ on the monitor port, and has other calls: "
+    "scripts can use jindou-shell, /varz, /connz and /metrics";
 constexpr std::string_view no_plugins
   = "there are no plugins: use the webhook msg.notify, or the built-in "
     "/plugins/wk.plugin.search/usersearch";
@@ -24,12 +25,12 @@ struct absent_route {
 };
 
 constexpr absent_route all_absent[]{
-  {"/cluster", no_console},
-  {"/manager", no_console},
-  {"/web", no_console},
-  {"/metrics/app", no_console},
-  {"/metrics/cluster", no_console},
-  {"/metrics/system", no_console},
+  {"/cluster", other_console},
+  {"/manager", other_console},
+  {"/web", other_console},
+  {"/metrics/app", other_console},
+  {"/metrics/cluster", other_console},
+  {"/metrics/system", other_console},
   {"/plugin", no_plugins},
   {"/plugins", no_plugins},
   {"/pluginconfig", no_plugins},

@@ -39,6 +39,12 @@ using history_request_ptr = std::shared_ptr<history_request>;
 
 } // namespace jindou
 
+namespace jindou::actors::inspection {
+
+class shell_port;
+
+} // namespace jindou::actors::inspection
+
 namespace jindou::actors::http {
 
 struct keyed_records;
@@ -114,6 +120,16 @@ struct node_functions {
   std::function<std::string()> backup_state;
 };
 
+/// What the web console needs besides the options of `[console]`.
+struct console_parts {
+  /// Says why the console is off and how to turn it on. Empty if it is on.
+  std::string why_off = "the web console is off";
+  /// The folder of the static files.
+  std::string folder;
+  /// Returns the port that runs shell commands, or null if there is none yet.
+  std::function<const inspection::shell_port*()> shell;
+};
+
 /// Everything the HTTP side of a node is told.
 struct http_options : server_options {
   /// Of the program.
@@ -136,6 +152,7 @@ struct http_options : server_options {
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;
+  console_parts console;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
   node_functions node;

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/console/console_service.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 #include "messages/basics/visible_text.hpp"
@@ -80,7 +81,9 @@ void log_call(const http_call& call, unsigned status) {
 class api_service final : public http_service {
 public:
   explicit api_service(const http_options& options)
-      : options_(options), demo_(options.demo_folder) {
+      : options_(options),
+        demo_(options.demo_folder),
+        console_(make_console(options_)) {
     // nop
   }
 
@@ -88,6 +91,8 @@ public:
   admission admit(const http_request& head) override {
     if (head.method == "OPTIONS" && head.port == http_port::api)
       return {.answer = {204, "", {}}}; // browsers ask without the token
+    if (is_console_request(head))
+      return console_->admit(head);
     if (is_demo(head) && !options_.demo_folder.empty())
       return admit_to(serve_demo, true);
     auto found = route_of(head);
@@ -160,6 +165,7 @@ private:
 
   http_options options_;
   demo_files demo_;
+  std::unique_ptr<http_service> console_;
   synced_commands synced_;
   std::optional<std::uint64_t> epoch_;
 };

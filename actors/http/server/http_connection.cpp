@@ -92,6 +92,8 @@ http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
 
 http_connection::~http_connection() {
   --shared_.connections;
+  if (kept_for_browser_)
+    --shared_.browser_connections;
 }
 
 waiting<void> http_connection::run() {
@@ -150,6 +152,8 @@ waiting<bool> http_connection::serve_one() {
   if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
   auto asked = request();
+  if (port_ == http_port::monitor)
+    asked.browser = browser_part();
   auto what = shared_.service->admit(asked);
   if (what.handler) {
     anonymous_ = anonymous_ && what.open;
@@ -169,7 +173,8 @@ waiting<bool> http_connection::serve_one() {
       what.answer = reject_for_memory();
   }
   // An unread body would be taken for the next request.
-  auto keep = parser_->keep_alive() && parser_->is_done();
+  auto keep = parser_->keep_alive() && parser_->is_done()
+              && (!what.from_browser || keep_for_browser());
   co_return co_await write(std::move(what.answer), keep);
 }
 
@@ -272,6 +277,7 @@ std::string http_connection::head_of(const http_answer& answer,
   out += "X-Content-Type-Options: nosniff\r\n";
   if (port_ == http_port::api) // a page is to read refusals, too
     out += cors_lines;
+  out += answer.header_lines;
   if (answer.content_epoch)
     out += fmt::format("X-WK-Content-Epoch: {}\r\n"
                        "Access-Control-Expose-Headers: X-WK-Content-Epoch\r\n",

@@ -63,7 +63,9 @@ private:
   waiting<error_code> read_some(std::size_t bytes_max);
   error_code parse_buffer();
   http_request request() const;
+  std::shared_ptr<const browser_request> browser_part() const;
   bool is_small_body();
+  bool keep_for_browser();
 
   // -- answers ----------------------------------------------------------------
   bool lacks_memory() const;
@@ -92,6 +94,7 @@ private:
   bool receiving_ = false;               // a request, or waits for one
   bool timed_out_ = false;
   bool anonymous_ = true;
+  bool kept_for_browser_ = false;
 };
 
 } // namespace jindou::actors::http

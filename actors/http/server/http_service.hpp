@@ -12,6 +12,7 @@
 namespace jindou::actors::http {
 
 class loop_gate;
+struct browser_request;
 
 /// The port on which a request arrived.
 enum class http_port : unsigned char { api, monitor };
@@ -32,6 +33,8 @@ struct http_request {
   std::shared_ptr<loop_gate> gate;
   /// The value of the `User-Agent` header.
   std::string_view user_agent = {};
+  /// Null on the API port.
+  std::shared_ptr<const browser_request> browser = {};
 };
 
 /// The response to an HTTP request.
@@ -41,6 +44,9 @@ struct http_answer {
   std::string_view content_type = "application/json; charset=utf-8";
   /// The value of the header `X-WK-Content-Epoch`.
   std::optional<std::uint64_t> content_epoch = {};
+  /// Further header lines, each with its CR LF. They never contain text of the
+  /// caller, except for digits.
+  std::string header_lines = {};
 };
 
 /// The return type of a coroutine that runs on the HTTP thread. Such a
@@ -58,6 +64,9 @@ struct admission {
   /// True if the endpoint needs no token. The server then accepts only a small
   /// body.
   bool open = false;
+  /// True for the web console. Browsers keep several idle connections each, so
+  /// the server keeps only some of them open.
+  bool from_browser = false;
 };
 
 /// The interface through which the HTTP server calls the API. It is used only

@@ -23,6 +23,8 @@ struct http_shared {
   address_list proxies;
   std::shared_ptr<loop_gate> gate;
   std::size_t connections = 0;
+  /// The connections that are kept open for the web console.
+  std::size_t browser_connections = 0;
   bool stopping = false;
   log_limits<std::string_view> complaints{1'000};
   std::array<char, 64 << 10> waste; // where unread bodies go

@@ -99,6 +99,17 @@ std::optional<role> dispatcher::role_of(const std::string& secret) const {
   return std::nullopt;
 }
 
+bool dispatcher::operates(std::string_view line) const {
+  const auto words = words_of(line);
+  if (!words || words->empty())
+    return false;
+  const auto* found = commands_.find(words->front());
+  if (found == nullptr)
+    return false;
+  const auto asked = read_request(std::span{*words}.subspan(1), found->options);
+  return asked && found->operates(*asked);
+}
+
 void dispatcher::ask(std::string_view text, const request_timing& now,
                      const reply_ptr<std::string>& answer) const {
   auto back = make_reply<table>([answer](result<table> x) {

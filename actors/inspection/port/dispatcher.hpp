@@ -36,8 +36,13 @@ public:
   void ask(std::string_view question, const request_timing& now,
            const reply_ptr<std::string>& answer) const;
 
-private:
+  /// Returns the role that `secret` grants, if any.
   std::optional<role> role_of(const std::string& secret) const;
+
+  /// True if `line` is a valid command line that needs `role::operate`.
+  bool operates(std::string_view line) const;
+
+private:
   table complete(const question& x) const;
   void run(const question& x, role as, const request_timing& now,
            const reply_ptr<table>& answer) const;

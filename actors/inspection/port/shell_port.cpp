@@ -82,6 +82,10 @@ void shell_port::run(std::function<void()> what) const {
   run_on(inner_->inspector, std::move(what));
 }
 
+const dispatcher& shell_port::commands() const {
+  return *inner_->commands;
+}
+
 shell_port::~shell_port() {
   end(std::exchange(inner_->inspector, nullptr));
   inner_->system = nullptr; // Blocks until the inspector has stopped.

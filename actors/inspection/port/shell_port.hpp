@@ -61,6 +61,9 @@ public:
   /// may call this.
   void run(std::function<void()> what) const;
 
+  /// Returns the dispatcher. Any thread may call its `role_of` and `operates`.
+  const dispatcher& commands() const;
+
   /// Returns the TCP port number, or 0 if no port is open.
   std::uint16_t port() const {
     return port_;

@@ -133,7 +133,7 @@ inspection::node_parts node::impl::node_parts_of() {
 /// Opens the inspection port. If that fails, the node logs a warning and keeps
 /// running, because messages do not depend on this port.
 void node::impl::open_shell_port() {
-  if (config_->inspection.addr.empty() && !member_)
+  if (config_->inspection.addr.empty() && !member_ && !config_->console.on)
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] cannot open the inspection port {}, so "
@@ -160,17 +160,16 @@ void node::impl::open_shell_port() {
     else
       closed(port.error());
   }
+  if (!shells_) // The web console and other members need no inspection port.
+    shells_ = *inspection::shell_port::open({}, commands);
   if (member_)
-    answer_members(commands, secrets->look);
+    answer_members(secrets->look);
 }
 
 /// Serves read-only commands that other members relay from their shells, and
 /// their requests for `/connz`. This works even if this node has no inspection
 /// port.
-void node::impl::answer_members(const inspection::dispatcher& commands,
-                                const std::string& secret) {
-  if (!shells_)
-    shells_ = *inspection::shell_port::open({}, commands);
+void node::impl::answer_members(const std::string& secret) {
   shell_relay_->answer_by(
     [this, secret](std::string line, reply_ptr<std::string> answer) {
       if (line.starts_with(actors::http::connections_question)) {

@@ -36,6 +36,17 @@ std::string look_inside(const banner_facts& x) {
   return res + "\n";
 }
 
+/// Returns the lines that say where the web console is and how to log in.
+std::string console_lines(const banner_facts& x) {
+  if (!x.console_off.empty())
+    return "  " + x.console_off + "\n";
+  return fmt::format("  console   http://{}/console/\n"
+                     "            log in with the content of {}/operate.secret "
+                     "or look.secret\n",
+                     from_here(x.monitor),
+                     x.secret_dir.empty() ? x.data_dir : x.secret_dir);
+}
+
 /// Returns the line that says which token the HTTP API asks for.
 std::string token_line(const banner_facts& x) {
   if (x.token_given)
@@ -104,6 +115,7 @@ std::string banner(const banner_facts& x) {
   res += token_line(x);
   if (x.demo)
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
+  res += console_lines(x);
   res += look_inside(x);
   if (x.receives_move)
     return res + copy_command(x);

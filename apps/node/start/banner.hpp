@@ -38,6 +38,8 @@ struct banner_facts {
   std::string member;
   /// The option `node.receive-move`.
   bool receives_move = false;
+  /// Says why the web console is off. Empty if it is on.
+  std::string console_off;
 };
 
 /// Returns where a listener is, whose port may have been chosen by the system.

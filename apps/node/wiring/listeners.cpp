@@ -54,12 +54,47 @@ actors::http::route_addresses node::impl::addresses() const {
   return x;
 }
 
+namespace {
+
+/// Returns a folder of static files that is installed with this program.
+std::string shared_folder(const std::string& name) {
+  std::error_code unreadable;
+  auto self = std::filesystem::read_symlink("/proc/self/exe", unreadable);
+  return (self.parent_path().parent_path() / "share/jindou" / name).string();
+}
+
+} // namespace
+
+std::string node::impl::why_console_is_off() const {
+  if (!config_->console.on)
+    return "the web console is off. Set console.on = true to turn it on";
+  if (config_->console.remote_on
+      || configs::is_loopback(*configs::parse_address(config_->monitor.addr)))
+    return {};
+  return "the web console is off, because monitor.addr is not a loopback "
+         "address. Set console.remote-on = true to turn it on";
+}
+
+actors::http::console_parts node::impl::console_parts_of() {
+  actors::http::console_parts x;
+  x.why_off = why_console_is_off();
+  x.folder = shared_folder("console");
+  // HTTP starts before the shell port and stops before it.
+  x.shell = [this] { return built_ ? shells_.get() : nullptr; };
+  std::error_code unreadable;
+  if (x.why_off.empty()
+      && !std::filesystem::exists(x.folder + "/index.html", unreadable))
+    spdlog::info("[console-missing] {} has no index.html, so the web console "
+                 "has no pages. Run scripts/build-console.sh in the source "
+                 "tree, and restart the node.",
+                 x.folder);
+  return x;
+}
+
 /// Returns the folder of the demo page; empty: it was not built.
 std::string node::impl::find_demo() {
   std::error_code unreadable;
-  auto self = std::filesystem::read_symlink("/proc/self/exe", unreadable);
-  auto folder
-    = (self.parent_path().parent_path() / "share/jindou/demo").string();
+  auto folder = shared_folder("demo");
   demo_there_ = std::filesystem::exists(folder + "/index.html", unreadable);
   if (demo_there_)
     return folder;
@@ -216,6 +251,7 @@ actors::http::http_options node::impl::http_options_of() {
     x.addresses = addresses();
   if (config_->demo.on)
     x.demo_folder = find_demo();
+  x.console = console_parts_of();
   x.counters = stats_;
   x.memory = memory_;
   x.traces = traces_;

@@ -67,7 +67,7 @@ TEST(wk_yaml_test, names_what_has_no_counterpart_without_its_value) {
   auto text = made_of_yaml(yaml);
   for (const auto* line :
        {"; TO DO: the manager token is left out",
-        "; jwt.secret has no effect: there is no",
+        "; jwt.secret has no effect: the web console has no users",
         "; TO DO: tokenAuth has no effect: it is not a setting"})
     EXPECT_NE(text.find(line), std::string::npos) << text;
   EXPECT_EQ(text.find("s3cret"), std::string::npos);

@@ -42,8 +42,8 @@ demo_files::demo_files(const std::string& folder) {
   }
 }
 
-const demo_file* demo_files::find(std::string_view path) const {
-  constexpr std::string_view root = "/demo";
+const demo_file* demo_files::find(std::string_view path,
+                                  std::string_view root) const {
   if (!path.starts_with(root))
     return nullptr;
   path.remove_prefix(root.size());

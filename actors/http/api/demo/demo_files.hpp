@@ -12,8 +12,8 @@ struct demo_file {
   std::string_view content_type;
 };
 
-/// The demo page, read once. A request names a file of this table or nothing,
-/// so no path of a request ever reaches the file system.
+/// The demo page or the web console, read once. A request names a file of this
+/// table or nothing, so no path of a request ever reaches the file system.
 class demo_files {
 public:
   /// Reads the files of known kinds in `folder`, without its subfolders;
@@ -21,8 +21,9 @@ public:
   /// Shape: at most 64 files of at most 4 MiB; others are left out.
   explicit demo_files(const std::string& folder);
 
-  /// Returns the file for `/demo` or `/demo/NAME`, or null.
-  const demo_file* find(std::string_view path) const;
+  /// Returns the file for the path `ROOT` or `ROOT/NAME`, or null.
+  const demo_file* find(std::string_view path,
+                        std::string_view root = "/demo") const;
 
 private:
   std::map<std::string, demo_file, std::less<>> files_;

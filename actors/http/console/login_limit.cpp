@@ -1,0 +1,46 @@
+#include "actors/http/console/login_limit.hpp"
+
+#include "actors/net/address_list.hpp"
+
+#include <boost/asio/ip/address.hpp>
+
+#include <algorithm>
+
+namespace jindou::actors::http {
+
+namespace {
+
+std::string login_key(const std::string& client) {
+  boost::system::error_code ec;
+  const auto ip = plain_address(boost::asio::ip::make_address(client, ec));
+  if (ec)
+    return client;
+  if (ip.is_v4())
+    return ip.to_string();
+  auto bytes = ip.to_v6().to_bytes();
+  std::fill(bytes.begin() + 8, bytes.end(), 0);
+  return boost::asio::ip::address_v6{bytes}.to_string();
+}
+
+} // namespace
+
+std::int64_t login_limit::wait_ms(const std::string& client,
+                                  std::int64_t now_ms) const {
+  const auto found = clear_at_ms_.find(login_key(client));
+  if (found == clear_at_ms_.end())
+    return 0;
+  return std::max<std::int64_t>(0, found->second - now_ms
+                                     - ((burst - 1) * interval_ms));
+}
+
+void login_limit::note_failure(const std::string& client, std::int64_t now_ms) {
+  const auto key = login_key(client);
+  if (size() >= clients_max && !clear_at_ms_.contains(key))
+    clear_at_ms_.erase(std::min_element(
+      clear_at_ms_.begin(), clear_at_ms_.end(),
+      [](const auto& x, const auto& y) { return x.second < y.second; }));
+  auto& clear_at = clear_at_ms_[key];
+  clear_at = std::max(clear_at, now_ms) + interval_ms;
+}
+
+} // namespace jindou::actors::http
