@@ -75,6 +75,9 @@ struct node_parts {
   /// These two put an event into the queue of an actor, as the HTTP API does.
   std::function<void(user_delivery_ptr)> deliver_user;
   std::function<void(channel_delivery_ptr)> deliver_channel;
+  /// Runs a function on a thread of the scheduler. It must not block.
+  std::function<void(std::function<void()>)> in_background
+    = [](const std::function<void()>& f) { f(); };
   std::function<bool(const std::string& uid)> is_system_account;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };

@@ -152,6 +152,10 @@ result<request, std::string> read_request(std::span<const std::string> words,
       res.arguments.push_back(*i);
       continue;
     }
+    if (*i == "--") {
+      res.arguments.insert(res.arguments.end(), i + 1, words.end());
+      break;
+    }
     auto equals = i->find('=');
     auto name = i->substr(2, equals == i->npos ? equals : equals - 2);
     if (equals == i->npos && ++i == words.end())

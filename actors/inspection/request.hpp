@@ -92,8 +92,9 @@ result<std::vector<std::string>, std::string> words_of(std::string_view line);
 std::string quoted_word(std::string_view word);
 
 /// Parses the words after the command name into `arguments`, `limit`, `sort`
-/// and `options`. `known` lists the options of the command.
-/// Errors: a message for the operator that names the invalid option.
+/// and `options`. `known` lists the options of the command. All words after
+/// `--` are arguments. Errors: a message for the operator that names the
+/// invalid option.
 result<request, std::string> read_request(std::span<const std::string> words,
                                           std::span<const option> known);
 

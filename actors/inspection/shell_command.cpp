@@ -8,6 +8,7 @@
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
+#include "actors/inspection/stored/stored_commands.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -55,12 +56,15 @@ registry all_commands(const node_parts& of) {
   add_show_command(all, of);
   add_queue_command(all, of);
   add_trace_commands(all, of);
+  add_user_commands(all, of);
+  add_channel_commands(all, of);
   add_hold_commands(all, of);
   add_cluster_commands(all, of);
   add_member_command(all, of);
   add_upgrade_command(all, of);
   add_config_command(all, of);
   add_kick_command(all, of);
+  add_ban_commands(all, of);
   add_quarantine_command(all, of);
   add_webhooks_command(all, of);
   add_search_command(all, of);

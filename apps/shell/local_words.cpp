@@ -2,6 +2,7 @@
 
 #include "actors/inspection/request.hpp"
 
+#include <algorithm>
 #include <array>
 #include <span>
 
@@ -15,10 +16,7 @@ namespace inspection = actors::inspection;
 std::string as_one_word(const std::string& word) {
   if (!word.empty() && word.find_first_of(" \t\r\n\"'") == word.npos)
     return word;
-  std::string res = "\"";
-  for (auto c : word)
-    res += c == '"' ? R"("'"'")" : std::string(1, c);
-  return res + "\"";
+  return inspection::quoted_word(word);
 }
 
 constexpr std::array<inspection::option, 1> watch_option{
@@ -58,13 +56,15 @@ result<shell_line, std::string> read_line(const std::string& line) {
   if (!words)
     return res; // Send the line unchanged. The node reports the syntax error.
   std::string rest;
-  for (auto i = words->begin(); i != words->end(); ++i) {
+  // The words from `--` on are arguments, whatever they look like.
+  const auto end = std::ranges::find(*words, "--");
+  for (auto i = words->begin(); i != end; ++i) {
     auto word = *i;
     std::string value;
     if (word.starts_with("--watch=")) {
       value = word.substr(word.find('=') + 1);
       word = "--watch";
-    } else if ((word == "--watch" || word == "-o") && i + 1 != words->end()) {
+    } else if ((word == "--watch" || word == "-o") && i + 1 != end) {
       value = *++i;
     }
     if (word != "--json" && word != "-o" && word != "--watch")
@@ -72,6 +72,8 @@ result<shell_line, std::string> read_line(const std::string& line) {
     else if (auto wrong = take(word, value, res); !wrong.empty())
       return wrong;
   }
+  for (auto i = end; i != words->end(); ++i)
+    rest += " " + as_one_word(*i);
   res.text = rest;
   return res;
 }

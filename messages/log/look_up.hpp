@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/log/browse.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
@@ -210,7 +211,7 @@ struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
                fetch_readable, fetch_id_spans, fetch_candidates, fetch_read_to,
                fetch_note, fetch_retention, fetch_revisions, fetch_control,
-               fetch_named_values, start_checkpoint>
+               fetch_named_values, start_checkpoint, browse>
     what;
 };
 

@@ -77,6 +77,26 @@ result<byte_vector> bytes_or_none(statement& from) {
   return std::move(*row).value_or(byte_vector{});
 }
 
+constexpr auto channel_keys_sql
+  = "SELECT type, id FROM channel WHERE rep = ?1 AND (type, id) >= (?2, ?3) "
+    "ORDER BY type, id";
+constexpr auto uids_sql
+  = "SELECT 0, uid FROM user WHERE rep = ?1 AND uid >= ?2 ORDER BY uid";
+
+result<void> visit_keys(statement& rows, const first_names::visitor& visit) {
+  for (;;) {
+    const auto more = rows.step();
+    if (!more)
+      return more.error();
+    if (!*more
+        || !visit({static_cast<std::uint8_t>(rows.integer(0)),
+                   std::string{rows.text(1)}}))
+      break;
+  }
+  rows.reset();
+  return {};
+}
+
 } // namespace
 
 state_tables::state_tables(connection& db)
@@ -117,8 +137,23 @@ state_tables::state_tables(connection& db)
       journal_(db, "SELECT k, b FROM journal WHERE k >= ?1 AND k < ?2 "
                    "ORDER BY k LIMIT 1"),
       dedupe_(db, "SELECT k, b FROM dedupe WHERE k >= ?1 AND k < ?2 "
-                  "ORDER BY k") {
+                  "ORDER BY k"),
+      channel_keys_(db, channel_keys_sql),
+      uids_(db, uids_sql) {
   // nop
+}
+
+// -- names in order -----------------------------------------------------------
+
+result<void> state_tables::scan_channels(rep_t rep, const channel_key& from,
+                                         const first_names::visitor& visit) {
+  return visit_keys(
+    channel_keys_.bind(rep, from.type, std::string_view{from.id}), visit);
+}
+
+result<void> state_tables::scan_users(rep_t rep, const channel_key& from,
+                                      const first_names::visitor& visit) {
+  return visit_keys(uids_.bind(rep, std::string_view{from.id}), visit);
 }
 
 // -- channels -----------------------------------------------------------------

@@ -3,6 +3,7 @@
 #include "storage/sqlite.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/first_names.hpp"
 #include "storage/state/revision_queries.hpp"
 #include "storage/state/state.hpp"
 
@@ -33,6 +34,15 @@ public:
   result<std::optional<channel_row>> channel(rep_t rep, std::uint8_t type,
                                              std::string_view id);
   result<std::optional<channel_row>> channel(rep_t rep, chan_t chan_no);
+
+  /// Visits the keys of the channels from `from` on, in order, until `visit`
+  /// returns false.
+  result<void> scan_channels(rep_t rep, const channel_key& from,
+                             const first_names::visitor& visit);
+
+  /// The same for uids, as keys of the type 0.
+  result<void> scan_users(rep_t rep, const channel_key& from,
+                          const first_names::visitor& visit);
 
   /// Returns the highest number of a channel; 0 = there is none.
   result<chan_t> last_channel(rep_t rep);
@@ -133,6 +143,8 @@ private:
   statement all_control_;
   statement journal_;
   statement dedupe_;
+  statement channel_keys_;
+  statement uids_;
 };
 
 } // namespace jindou::storage

@@ -8,6 +8,7 @@
 #include "configs/value.hpp"
 #include "storage/store_health.hpp"
 
+#include <caf/event_based_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 #include <chrono>
@@ -51,6 +52,19 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
     res.push_back({configs::full_name(x), configs::render_in_public(x, running),
                    configs::render(x, by_default)});
   return res;
+}
+
+void add_store_access(inspection::node_parts& to,
+                      const actors::http::node_functions& calls,
+                      caf::actor_system& system) {
+  to.fetch_channel = calls.fetch_channel;
+  to.fetch_history = calls.fetch_history;
+  to.look_up = calls.look_up;
+  to.deliver_user = calls.deliver_user;
+  to.deliver_channel = calls.deliver_channel;
+  to.in_background = [&system](std::function<void()> f) {
+    system.spawn<caf::hidden>([f = std::move(f)] { f(); });
+  };
 }
 
 void add_cluster_parts(
@@ -98,12 +112,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.stats = stats_;
   x.traces = traces_;
   x.config = config_;
-  auto calls = node_functions_of();
-  x.fetch_channel = calls.fetch_channel;
-  x.fetch_history = calls.fetch_history;
-  x.look_up = calls.look_up;
-  x.deliver_user = calls.deliver_user;
-  x.deliver_channel = calls.deliver_channel;
+  add_store_access(x, node_functions_of(), *system_);
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };

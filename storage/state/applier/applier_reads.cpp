@@ -4,6 +4,7 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/read_entries.hpp"
+#include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"
@@ -196,6 +197,8 @@ void applier_reads::on_look_up(const look_up& x) {
       on_fetch_named_values(what);
     else if constexpr (std::is_same_v<Fetch, start_checkpoint>)
       on_start_checkpoint(what);
+    else if constexpr (std::is_same_v<Fetch, browse>)
+      what.answer->answer(browse_replicas(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_revisions>)
       answer_at(what, what.channel.id.empty()
                         ? replicas_.of_group(what.group)

@@ -87,6 +87,17 @@ void channel_overlay::touch(channel& x) {
   cache_.used(c);
 }
 
+/// Channels are never deleted, and a new one is in `touched_` or `sealed_`
+/// until the table has it.
+result<void> channel_overlay::add_names(first_names& to) {
+  for (const auto* unsaved : {&touched_, &sealed_})
+    for (const auto chan_no : *unsaved)
+      to.add(cache_.find(chan_no)->row.key);
+  return to.add_sorted([this](const auto& from, const auto& visit) {
+    return shared_.tables.scan_channels(mark_.rep, from, visit);
+  });
+}
+
 // -- messages -----------------------------------------------------------------
 
 void channel_overlay::append(channel& x, position pos, std::uint16_t hint,

@@ -40,6 +40,9 @@ public:
   result<last_sent> last_of(channel& x, std::string_view uid) override;
   void drop_sender(channel& x, std::string_view uid) override;
 
+  /// Adds the keys of this replica's channels to `to`.
+  result<void> add_names(first_names& to);
+
   /// Remembers the last message that `uid` has sent to the channel, after a
   /// search of the log has found it. Such a search is needed for messages from
   /// the time before the store kept an index of senders.

@@ -3,7 +3,6 @@
 #include "storage/schema/columns.hpp"
 
 #include <algorithm>
-#include <map>
 
 namespace jindou::storage {
 
@@ -42,22 +41,49 @@ void user_overlay::put(const device_row& x) {
   devices_.set({x.uid, x.flag}, x);
 }
 
-result<std::vector<std::string>> user_overlay::tokens(const std::string& uid) {
+result<void> user_overlay::add_names(first_names& to) {
+  auto& changes = users_.changes();
+  auto done = to.add_sorted([&](const auto& from, const auto& visit) {
+    for (auto i = changes.lower_bound(from.id); i != changes.end(); ++i)
+      if (i->second.row && !visit({0, i->first}))
+        break;
+    return result<void>{};
+  });
+  if (!done)
+    return done;
+  return to.add_sorted([&](const auto& from, const auto& visit) {
+    return tables_.scan_users(rep_, from, [&](const channel_key& key) {
+      const auto* change = users_.find(key.id);
+      return (change != nullptr && !*change) || visit(key);
+    });
+  });
+}
+
+result<std::vector<device_row>> user_overlay::devices(const std::string& uid) {
   auto rows = tables_.devices(rep_, uid);
   if (!rows)
-    return rows.error();
-  std::map<std::uint8_t, std::string> by_flag;
-  for (auto& x : *rows)
-    by_flag[x.flag] = std::move(x.token);
+    return rows;
   // Changes in memory override the table.
   auto& changes = devices_.changes();
   for (auto i = changes.lower_bound(device_key{uid, 0});
-       i != changes.end() && i->first.first == uid; ++i)
-    by_flag[i->first.second] = i->second.row ? i->second.row->token : "";
+       i != changes.end() && i->first.first == uid; ++i) {
+    std::erase_if(*rows,
+                  [&](const auto& x) { return x.flag == i->first.second; });
+    if (const auto& row = i->second.row)
+      rows->push_back(*row);
+  }
+  std::ranges::sort(*rows, {}, &device_row::flag);
+  return rows;
+}
+
+result<std::vector<std::string>> user_overlay::tokens(const std::string& uid) {
+  auto rows = devices(uid);
+  if (!rows)
+    return rows.error();
   std::vector<std::string> res;
-  for (auto& [flag, token] : by_flag)
-    if (!token.empty())
-      res.push_back(std::move(token));
+  for (auto& x : *rows)
+    if (!x.token.empty())
+      res.push_back(std::move(x.token));
   return res;
 }
 

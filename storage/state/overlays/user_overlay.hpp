@@ -25,6 +25,12 @@ public:
                                            std::uint8_t flag) override;
   void put(const device_row& x) override;
 
+  /// Adds the uids of this replica to `to`.
+  result<void> add_names(first_names& to);
+
+  /// Returns the devices of a user, by flag.
+  result<std::vector<device_row>> devices(const std::string& uid);
+
   /// Returns the non-empty tokens of all devices of a user.
   result<std::vector<std::string>> tokens(const std::string& uid);
   result<std::optional<conversation_row>>

@@ -36,6 +36,12 @@ TEST(shell_words_test, takes_its_own_options_out_of_a_line) {
   EXPECT_EQ(read_line("top -o csv --watch=500ms")->as, format::csv);
 }
 
+TEST(shell_words_test, leaves_the_words_after_two_dashes_to_the_node) {
+  auto x = *read_line("user -o csv -- --json");
+  EXPECT_EQ(x.text, "user -- --json");
+  EXPECT_EQ(x.as, format::csv);
+}
+
 TEST(shell_words_test, keeps_quoted_words_whole) {
   EXPECT_EQ(read_line("show \"user:a b\" --json")->text, "show \"user:a b\"");
   EXPECT_EQ(read_line("show 'a\"b'")->text, "show \"a\"'\"'\"b\"");

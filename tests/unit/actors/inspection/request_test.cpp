@@ -30,6 +30,20 @@ TEST(request_test, keeps_blanks_of_a_quoted_word) {
   EXPECT_EQ(words_of("show \"user:a").error(), "a quote is not closed");
 }
 
+TEST(request_test, any_id_survives_quoting) {
+  using namespace std::string_literals;
+  for (const auto& id :
+       {"a b"s, R"("'"')"s, R"(a\)"s, "a/2"s, "\n\t\x01\0"s, "张三"s, ""s})
+    EXPECT_EQ(*words_of("user " + quoted_word(id) + " devices"),
+              (words{"user", id, "devices"}));
+}
+
+TEST(request_test, two_dashes_end_the_options) {
+  auto x = *read_request(words{"a", "--max", "7", "--", "--max", "--"}, known);
+  EXPECT_EQ(x.arguments, (words{"a", "--max", "--"}));
+  EXPECT_EQ(x.number("max", 0), 7);
+}
+
 TEST(request_test, rejects_a_line_with_too_many_words) {
   std::string line;
   for (int i = 0; i < 65; ++i)

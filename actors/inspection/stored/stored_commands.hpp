@@ -1,0 +1,17 @@
+#pragma once
+
+#include "actors/inspection/node_parts.hpp"
+#include "actors/inspection/shell_command.hpp"
+
+namespace jindou::actors::inspection {
+
+/// Adds `users` and `user`.
+void add_user_commands(registry& to, const node_parts& of);
+
+/// Adds `channels` and `channel`.
+void add_channel_commands(registry& to, const node_parts& of);
+
+/// Adds `ban` and `unban`.
+void add_ban_commands(registry& to, const node_parts& of);
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,157 @@
+#include "actors/inspection/stored/stored_reads.hpp"
+
+#include "actors/inspection/commands/member_commands.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/log/look_up.hpp"
+
+#include <atomic>
+#include <charconv>
+#include <memory>
+#include <set>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+std::vector<group_id> groups_of_keys(const slot_map& slots,
+                                     const std::vector<std::uint64_t>& keys) {
+  std::set<group_id> res;
+  for (const auto key : keys)
+    res.insert(slots.group_of_hash(key));
+  if (keys.empty())
+    res.insert(slots.group_of.begin(), slots.group_of.end());
+  return {res.begin(), res.end()};
+}
+
+/// Returns no key if the query can read any group.
+std::vector<std::uint64_t> keys_browsed_by(const browse& x) {
+  if (x.what == browse::subject::user)
+    return {hash_of_user(x.key.id),
+            hash_of_channel(channel_type::person, x.key.id),
+            hash_of_channel(channel_type::person, well_known::system_uid)};
+  if (x.what == browse::subject::channel || x.what == browse::subject::members)
+    return {hash_of_channel(x.key.type, x.key.id)};
+  return {};
+}
+
+bool has_pages(browse::subject x) {
+  return x != browse::subject::user && x != browse::subject::channel;
+}
+
+/// Adds the facts that all responses end with.
+table with_page_facts(table x, const browsed& found, bool paged, bool stale) {
+  if (paged)
+    x.facts.push_back({"next", found.next ? cursor_text(*found.next) : ""});
+  x.facts.push_back({"stale", yes_or_no(stale || found.partial)});
+  if (found.next)
+    x.notes.emplace_back(
+      "More rows follow. Pass the value of `next` as --after to see them.");
+  if (stale)
+    x.notes.emplace_back("This node cannot confirm that it is up to date, so "
+                         "recent changes may be missing. See `raft`.");
+  if (found.partial)
+    x.notes.emplace_back("The data of a corrupt group is missing. See `raft`.");
+  // Dropping or moving a row would make the cursor wrong.
+  x.arranged = true;
+  x.total = x.rows.size();
+  return x;
+}
+
+/// Returns an error message, or an empty string if the options are valid.
+std::string read_page_options(const request& asked, browse& to) {
+  if (!asked.sort.empty())
+    return "--sort is not possible, because stored data is listed by its id";
+  to.limit = asked.limit;
+  const auto after = asked.options.find(after_option.name);
+  if (after == asked.options.end())
+    return {};
+  const auto cursor = parse_browse_cursor(after->second);
+  if (!cursor || !has_pages(to.what))
+    return "--after must be the value `next` of the previous page";
+  to.after = *cursor;
+  return {};
+}
+
+} // namespace
+
+void catch_up(const node_parts& of, const request& asked,
+              const std::vector<std::uint64_t>& keys,
+              std::function<void(bool stale)> then) {
+  if (!of.slots || !of.slots->barrier)
+    return then(false);
+  // The barrier and the timer end on different threads.
+  auto once = [ended = std::make_shared<std::atomic<bool>>(false),
+               then = std::move(then)](bool stale) {
+    if (!ended->exchange(true))
+      then(stale);
+  };
+  auto x = std::make_shared<barrier>();
+  x->groups = groups_of_keys(*of.slots, keys);
+  x->answer = make_reply<void>([once](const result<void>& ok) { once(!ok); });
+  of.slots->barrier(std::move(x));
+  asked.later(catch_up_time_max, [once] { once(true); });
+}
+
+void answer_browse(const node_parts& of, const request& asked, browse query,
+                   browsed_view view, const reply_ptr<table>& answer) {
+  if (auto fault = read_page_options(asked, query); !fault.empty())
+    return answer->answer(ended(outcome::usage, std::move(fault)));
+  auto respond = [view = std::move(view), paged = has_pages(query.what),
+                  answer](const result<browsed>& found, bool stale) {
+    if (found)
+      return answer->answer(
+        with_page_facts(view(*found), *found, paged, stale));
+    answer->answer(
+      ended(outcome::failed,
+            "cannot read the store: " + std::string{to_string(found.error())}));
+  };
+  auto read
+    = [ask = of.look_up, run = of.in_background, query, respond](bool stale) {
+        auto x = query;
+        // The applier must not wait while the table is formatted and encoded.
+        x.answer = make_reply<browsed>([=](result<browsed> found) {
+          run([=, found = std::move(found)] { respond(found, stale); });
+        });
+        ask(std::make_shared<look_up>(look_up{std::move(x)}));
+      };
+  catch_up(of, asked, keys_browsed_by(query), std::move(read));
+}
+
+std::string cursor_text(const browse_cursor& x) {
+  const std::string head{static_cast<char>(x.kind),
+                         static_cast<char>(x.key.type)};
+  const auto bytes = head + x.key.id;
+  return hex_of(std::as_bytes(std::span{bytes}));
+}
+
+std::optional<browse_cursor> parse_browse_cursor(std::string_view text) {
+  std::string bytes;
+  for (; text.size() >= 2; text.remove_prefix(2)) {
+    std::uint8_t byte = 0;
+    const auto* end = text.data() + 2;
+    if (std::from_chars(text.data(), end, byte, 16).ptr != end)
+      return std::nullopt;
+    bytes += static_cast<char>(byte);
+  }
+  if (!text.empty() || bytes.size() < 3)
+    return std::nullopt;
+  return browse_cursor{static_cast<std::uint8_t>(bytes[0]),
+                       {static_cast<std::uint8_t>(bytes[1]), bytes.substr(2)}};
+}
+
+std::string prefix_asked(const request& asked) {
+  const auto i = asked.options.find(prefix_option.name);
+  return i == asked.options.end() ? std::string{} : i->second;
+}
+
+std::string flag_cell(std::uint32_t flags, std::uint32_t flag) {
+  return yes_or_no((flags & flag) != 0);
+}
+
+std::string unless_zero(std::uint64_t x) {
+  return x == 0 ? std::string{} : std::to_string(x);
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "actors/inspection/node_parts.hpp"
+#include "actors/inspection/request.hpp"
+#include "actors/inspection/table.hpp"
+#include "messages/log/browse.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// What the commands that read stored users and channels have in common.
+namespace jindou::actors::inspection {
+
+/// How long a command waits for a read barrier.
+constexpr std::chrono::seconds catch_up_time_max{1};
+
+/// Waits for a read barrier in the groups of the hashes `keys`, or in all data
+/// groups if there are none. `then` runs once, on any thread. `stale` is true
+/// if the barrier has failed or has not ended in time.
+/// Shape: call it on the thread of the shell commands.
+void catch_up(const node_parts& of, const request& asked,
+              const std::vector<std::uint64_t>& keys,
+              std::function<void(bool stale)> then);
+
+using browsed_view = std::function<table(const browsed&)>;
+
+/// Catches up, reads what `query` asks for, and responds with the table of
+/// `view`. For a list, it takes the page from `--after` and `--limit`, and adds
+/// the fact `next`. It always adds the fact `stale`.
+void answer_browse(const node_parts& of, const request& asked, browse query,
+                   browsed_view view, const reply_ptr<table>& answer);
+
+/// A cursor is hexadecimal, so that it needs no quotes and survives JSON even
+/// if the id is not valid UTF-8.
+std::string cursor_text(const browse_cursor& x);
+std::optional<browse_cursor> parse_browse_cursor(std::string_view text);
+
+constexpr option after_option{"after", option::type::text, 1, 8'192,
+                              "The value `next` of the previous page"};
+constexpr option prefix_option{"prefix", option::type::text, 0, 4'096,
+                               "Only ids that begin with this text"};
+
+/// The number of rows in a page if `--limit` is not given.
+constexpr std::size_t browsed_rows_usual = 50;
+
+/// Returns the value of `--prefix`, or an empty string.
+std::string prefix_asked(const request& asked);
+
+/// Formats whether `flags` has the bit `flag`.
+std::string flag_cell(std::uint32_t flags, std::uint32_t flag);
+
+/// Formats a number for which 0 means none.
+std::string unless_zero(std::uint64_t x);
+
+} // namespace jindou::actors::inspection

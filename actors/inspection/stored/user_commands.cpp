@@ -1,0 +1,165 @@
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/stored/stored_commands.hpp"
+#include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+table users_table(const online_users& online, const browsed& found) {
+  namespace flags = command::channel_flags;
+  table res;
+  res.columns = {{"uid"},
+                 {"created", kind::time},
+                 {"ban"},
+                 {"send_ban"},
+                 {"sessions", kind::number}};
+  for (const auto& x : found.users)
+    res.rows.push_back({x.uid, unless_zero(x.created),
+                        x.flags ? flag_cell(*x.flags, flags::ban) : "",
+                        x.flags ? flag_cell(*x.flags, flags::send_ban) : "",
+                        std::to_string(online.devices(x.uid).size())});
+  return res;
+}
+
+table table_about_user(const std::string& uid, const browsed& found) {
+  table res;
+  res.facts = {{"uid", uid}, {"exists", yes_or_no(!found.users.empty())}};
+  return res;
+}
+
+table account_table(const std::string& uid, const browsed& found, bool system,
+                    std::size_t sessions) {
+  namespace flags = command::channel_flags;
+  const auto own
+    = found.channels.empty() ? browsed_channel{} : found.channels.front();
+  const auto created = found.users.empty() ? 0 : found.users.front().created;
+  auto res = table_about_user(uid, found);
+  res.facts.insert(
+    res.facts.end(),
+    {{"created", unless_zero(created), kind::time},
+     {"ban", flag_cell(own.flags, flags::ban)},
+     {"send_ban", flag_cell(own.flags, flags::send_ban)},
+     {"disband", flag_cell(own.flags, flags::disband)},
+     {"allow_stranger", flag_cell(own.flags, flags::allow_stranger)},
+     {"system", yes_or_no(system)},
+     {"online", yes_or_no(sessions > 0)},
+     {"sessions", std::to_string(sessions), kind::number},
+     {"devices", std::to_string(found.devices.size()), kind::number},
+     {"deny", std::to_string(own.counts[1]), kind::number},
+     {"allow", std::to_string(own.counts[2]), kind::number}});
+  return res;
+}
+
+table devices_table(const std::string& uid, const browsed& found,
+                    const std::vector<online_device>& sessions) {
+  constexpr std::array names{"app", "web", "pc"};
+  auto res = table_about_user(uid, found);
+  res.columns = {{"flag", kind::number},
+                 {"device"},
+                 {"level"},
+                 {"token"},
+                 {"updated", kind::time},
+                 {"sessions", kind::number}};
+  for (const auto& x : found.devices)
+    res.rows.push_back(
+      {std::to_string(x.flag), x.flag < names.size() ? names[x.flag] : "other",
+       x.level == device_level::master ? "master" : "slave",
+       yes_or_no(x.has_token), unless_zero(x.updated),
+       std::to_string(
+         std::ranges::count(sessions, x.flag, &online_device::flag))});
+  return res;
+}
+
+table conversations_table(const std::string& uid, const browsed& found) {
+  auto res = table_about_user(uid, found);
+  res.columns = {{"channel"},
+                 {"id"},
+                 {"type", kind::number},
+                 {"peer"},
+                 {"kind"},
+                 {"unread", kind::number},
+                 {"read_to", kind::number},
+                 {"deleted_to", kind::number},
+                 {"last_seq", kind::number},
+                 {"updated", kind::time}};
+  for (const auto& x : found.conversations) {
+    const auto& key = x.view.channel;
+    const auto peer = peer_channel_id(key, uid);
+    res.rows.push_back(
+      {spell(key), key.id, std::to_string(key.type),
+       std::string{without_command_suffix(peer)},
+       x.kind == command::conversation_kind::chat ? "chat" : "command",
+       std::to_string(x.unread), std::to_string(x.view.read_to),
+       std::to_string(x.view.deleted_at), std::to_string(x.last_seq),
+       unless_zero(x.view.updated)});
+  }
+  return res;
+}
+
+void answer_stored_user(const node_parts& of, const request& asked,
+                        const reply_ptr<table>& answer) {
+  const std::string uid{read_uid(asked.arguments[0])};
+  const auto part = asked.arguments.size() > 1 ? asked.arguments[1] : "";
+  if (uid.empty())
+    return answer->answer(ended(outcome::usage, "the uid must not be empty"));
+  if (!part.empty() && part != "devices" && part != "conversations")
+    return answer->answer(ended(
+      outcome::usage, "expected `devices` or `conversations` after the uid"));
+  auto view = [uid, part, online = of.online,
+               is_system = of.is_system_account](const browsed& found) {
+    if (part == "conversations")
+      return conversations_table(uid, found);
+    if (part == "devices")
+      return devices_table(uid, found, online.devices(uid));
+    return account_table(uid, found, is_system(uid),
+                         online.devices(uid).size());
+  };
+  const auto what = part == "conversations" ? browse::subject::conversations
+                                            : browse::subject::user;
+  answer_browse(of, asked, {what, {0, uid}}, std::move(view), answer);
+}
+
+void add_user_list_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "users";
+  x.sentence = "List the stored users, page by page";
+  x.example = "users --prefix al";
+  x.options = {prefix_option, after_option};
+  x.limit = browsed_rows_usual;
+  x.run = [of](const request& r, const reply_ptr<table>& answer) {
+    auto view = [online = of.online](const browsed& found) {
+      return users_table(online, found);
+    };
+    answer_browse(of, r, {browse::subject::users, {0, prefix_asked(r)}},
+                  std::move(view), answer);
+  };
+  to.add(std::move(x));
+}
+
+} // namespace
+
+void add_user_commands(registry& to, const node_parts& of) {
+  add_user_list_command(to, of);
+  shell_command x;
+  x.name = "user";
+  x.usage = "UID [devices|conversations]";
+  x.sentence = "Show the flags, devices or conversations of a stored user";
+  x.example = "user alice devices";
+  x.arguments_min = 1;
+  x.arguments_max = 2;
+  x.options = {after_option};
+  x.limit = browsed_rows_usual;
+  x.run = [of](const request& r, const reply_ptr<table>& answer) {
+    answer_stored_user(of, r, answer);
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,297 @@
+#include "storage/state/applier/browse_reads.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "storage/state/applier/served_replicas.hpp"
+#include "storage/state/reads/first_names.hpp"
+#include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/replica_store.hpp"
+#include "storage/state/rules/apply_retention.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Returns the sequence number before the first message that is not hidden.
+message_seq before_visible(const channel& x) {
+  return std::max(x.head.first_seq - 1, message_seq{x.row.hidden_to});
+}
+
+/// Uses only the marks of expired messages, so that no log row is read.
+result<message_seq> count_after(state& in, channel& of, message_seq after) {
+  after = std::max(after, before_visible(of));
+  if (after >= of.head.last_seq)
+    return message_seq{0};
+  return readable_seqs{in, of, nullptr}.count(after, of.head.last_seq);
+}
+
+result<void> add_unread(state& in, channel& of, const std::string& uid,
+                        browsed_conversation& to) {
+  auto own = in.channels().last_of(of, uid);
+  if (!own)
+    return own.error();
+  const auto unread = count_after(
+    in, of,
+    std::max({to.view.read_to, to.view.deleted_at, own->exact ? own->seq : 0}));
+  if (!unread)
+    return unread.error();
+  to.last_seq = of.head.last_seq;
+  to.unread = *unread;
+  return {};
+}
+
+/// Builds the response to one query. It reads one row more than the page has,
+/// to learn whether another page follows.
+class state_browser {
+public:
+  state_browser(const browse& what, served_replicas& replicas)
+      : what_(what),
+        replicas_(replicas),
+        limit_(std::clamp<std::size_t>(what.limit, 1, browsed_rows_max)) {
+    // nop
+  }
+
+  errc read();
+
+  browsed res;
+
+private:
+  using group_read = std::function<result<void>(replica_store&)>;
+  using channel_read = std::function<result<void>(replica_store&, channel&)>;
+
+  errc in_group(std::uint64_t hash, const group_read& f);
+  errc in_channel(const channel_key& key, const channel_read& f);
+  std::vector<channel_key> page_of_names();
+  errc add_user(const std::string& uid);
+  errc add_channel(const channel_key& key);
+  result<void> add_devices(replica_store& in);
+  result<void> add_conversations(replica_store& in);
+  result<void> add_members(replica_store& in, const channel& of);
+  errc read_user();
+  errc read_conversations();
+  errc read_channel();
+  void read_users();
+  void read_name();
+
+  /// In a list, a corrupt group costs only its own rows.
+  void tolerate(errc e) {
+    res.partial = res.partial || e != errc::none;
+  }
+
+  const browse& what_;
+  served_replicas& replicas_;
+  std::size_t limit_;
+};
+
+errc state_browser::in_group(std::uint64_t hash, const group_read& f) {
+  const auto index = replicas_.of_hash(hash);
+  if (!index)
+    return index.error();
+  const auto done = f(replicas_[*index]);
+  return done ? errc::none : replicas_.failed(*index, done.error());
+}
+
+/// Does not call `f` if the channel is not stored.
+errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
+  return in_group(hash_of_channel(key.type, key.id),
+                  [&](replica_store& in) -> result<void> {
+                    auto found = in.channels().find(key.type, key.id);
+                    if (!found)
+                      return found.error();
+                    return *found == nullptr ? result<void>{} : f(in, **found);
+                  });
+}
+
+std::vector<channel_key> state_browser::page_of_names() {
+  const auto users = what_.what == browse::subject::users;
+  const std::uint8_t type = users ? 0 : what_.key.type;
+  const std::uint8_t type_max = users || type != 0 ? type : UINT8_MAX;
+  first_names page{{type, type_max, what_.key.id, what_.after.key, limit_ + 1}};
+  for (std::size_t i = 0; i < replicas_.size(); ++i) {
+    if (!replicas_.usable(i)) {
+      res.partial = true;
+      continue;
+    }
+    auto& in = replicas_[i];
+    const auto done
+      = users ? in.users().add_names(page) : in.channels().add_names(page);
+    if (!done)
+      tolerate(replicas_.failed(i, done.error()));
+  }
+  std::vector<channel_key> keys{page.keys().begin(), page.keys().end()};
+  if (keys.size() > limit_) {
+    keys.pop_back();
+    res.next = browse_cursor{0, keys.back()};
+  }
+  return keys;
+}
+
+errc state_browser::add_user(const std::string& uid) {
+  return in_group(hash_of_user(uid), [&](replica_store& in) -> result<void> {
+    const auto row = in.users().user(uid);
+    if (!row)
+      return row.error();
+    if (const auto& x = *row)
+      res.users.push_back({uid, x->created});
+    return {};
+  });
+}
+
+errc state_browser::add_channel(const channel_key& key) {
+  return in_channel(key, [&](replica_store& in, channel& x) -> result<void> {
+    const auto count = count_after(in, x, 0);
+    if (!count)
+      return count.error();
+    const auto first = before_visible(x) + 1;
+    res.channels.push_back({key, x.row.flags, x.row.counts, x.row.created,
+                            x.row.updated, first > x.head.last_seq ? 0 : first,
+                            x.head.last_seq, x.row.hidden_to, *count});
+    return {};
+  });
+}
+
+result<void> state_browser::add_devices(replica_store& in) {
+  const auto rows = in.users().devices(what_.key.id);
+  if (!rows)
+    return rows.error();
+  for (const auto& x : *rows)
+    res.devices.push_back({x.flag, x.level, !x.token.empty(), x.updated});
+  return {};
+}
+
+result<void> state_browser::add_conversations(replica_store& in) {
+  auto& all = res.conversations;
+  for (auto at = what_.after;
+       at.kind <= command::conversation_kind::command && all.size() <= limit_;
+       at = {static_cast<std::uint8_t>(at.kind + 1)}) {
+    const auto rows = in.users().conversations(what_.key.id, at.kind, at.key,
+                                               limit_ + 1 - all.size());
+    if (!rows)
+      return rows.error();
+    for (const auto& x : *rows)
+      all.push_back({{x.channel, x.read_to, x.deleted_at, x.updated}, x.kind});
+  }
+  if (all.size() > limit_) {
+    all.pop_back();
+    res.next = browse_cursor{all.back().kind, all.back().view.channel};
+  }
+  return {};
+}
+
+result<void> state_browser::add_members(replica_store& in, const channel& of) {
+  auto rows = in.lists().members(of.row.chan_no, what_.list, what_.after.key.id,
+                                 limit_ + 1);
+  if (!rows)
+    return rows.error();
+  res.members = *std::move(rows);
+  if (res.members.size() > limit_) {
+    res.members.pop_back();
+    res.next = browse_cursor{0, {0, res.members.back().uid}};
+  }
+  return {};
+}
+
+errc state_browser::read_user() {
+  const auto& uid = what_.key.id;
+  if (const auto e = add_user(uid); e != errc::none)
+    return e;
+  if (const auto e = add_channel({channel_type::person, uid}); e != errc::none)
+    return e;
+  return in_group(hash_of_user(uid),
+                  [this](replica_store& in) { return add_devices(in); });
+}
+
+errc state_browser::read_conversations() {
+  const auto& uid = what_.key.id;
+  if (const auto e = add_user(uid); e != errc::none)
+    return e;
+  const auto e = in_group(hash_of_user(uid), [this](replica_store& in) {
+    return add_conversations(in);
+  });
+  for (auto& x : res.conversations)
+    tolerate(in_channel(x.view.channel, [&](replica_store& in, channel& of) {
+      return add_unread(in, of, uid, x);
+    }));
+  return e;
+}
+
+errc state_browser::read_channel() {
+  const auto& key = what_.key;
+  if (const auto e = add_channel(key); e != errc::none)
+    return e;
+  if (what_.what == browse::subject::members)
+    return in_channel(key, [this](replica_store& in, channel& of) {
+      return add_members(in, of);
+    });
+  return in_group(hash_of_channel(key.type, key.id),
+                  [&](replica_store& in) -> result<void> {
+                    const auto view = retention_of(in, key);
+                    if (!view)
+                      return view.error();
+                    res.retention = *view;
+                    return {};
+                  });
+}
+
+void state_browser::read_users() {
+  for (const auto& key : page_of_names())
+    tolerate(add_user(key.id));
+  for (auto& x : res.users) {
+    std::uint32_t flags = 0;
+    const auto e = in_channel({channel_type::person, x.uid},
+                              [&](replica_store&, channel& of) {
+                                flags = of.row.flags;
+                                return result<void>{};
+                              });
+    tolerate(e);
+    if (e == errc::none)
+      x.flags = flags;
+  }
+}
+
+void state_browser::read_name() {
+  tolerate(add_user(what_.key.id));
+  for (unsigned type = 1; type <= UINT8_MAX; ++type)
+    tolerate(add_channel({static_cast<std::uint8_t>(type), what_.key.id}));
+}
+
+errc state_browser::read() {
+  switch (what_.what) {
+  case browse::subject::user:
+    return read_user();
+  case browse::subject::conversations:
+    return read_conversations();
+  case browse::subject::channel:
+  case browse::subject::members:
+    return read_channel();
+  case browse::subject::users:
+    read_users();
+    break;
+  case browse::subject::channels:
+    for (const auto& key : page_of_names())
+      tolerate(add_channel(key));
+    break;
+  case browse::subject::name:
+    read_name();
+    break;
+  }
+  return errc::none;
+}
+
+} // namespace
+
+jindou::result<browsed> browse_replicas(const browse& what,
+                                        served_replicas& replicas) {
+  state_browser browser{what, replicas};
+  const auto e = browser.read();
+  if (replicas.dead())
+    return errc::disk_failed;
+  if (e != errc::none)
+    return e;
+  return std::move(browser.res);
+}
+
+} // namespace jindou::storage
