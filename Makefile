@@ -1,8 +1,8 @@
 # Thin entries; the work is done by scripts/ and CMake.
 .PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign model-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
-build: ## programs and tests, in build/bin and build/tests
-	@scripts/build.sh release
+build: ## programs and tests, in build/bin and build/tests, and the web console
+	@scripts/build-with-console.sh
 
 run: ## a node with configs/single.conf, data in data/; ARGS=--demo.on
 	@scripts/run.sh $(ARGS)

@@ -77,6 +77,9 @@ send >/dev/null
 inside jindou-shell "127.0.0.1:$((base + 4))" -e version # finds its secret
 zgrep -q quarantine "$root/usr/share/man/man1/jindou-shell.1.gz" \
   || fail "no man page of the shell"
+curl -fsS -o /dev/null "127.0.0.1:$monitor/console/app.js" || fail "no web console"
+grep -q Copyright "$root/usr/share/doc/jindou/copyright.console" \
+  || fail "no licence notices of the web console"
 stop_node
 
 say "upgrade keeps configuration and messages"

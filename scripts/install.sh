@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on Debian 12.
-# usage: scripts/install.sh build|test|peers|count|profile|fuzz|python|lint|package|root|images
+# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|python|lint|package|root|images
 set -euo pipefail
 
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
@@ -12,6 +12,7 @@ test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3 python3-grpci
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=
+  [console]="" # npm, unless it is there; build-console.sh
   [test]= # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench-peers.sh
   [count]="linux-perf strace"     # bench-everyday.mjs
@@ -45,6 +46,7 @@ missing_packages() {
   for name in $build_packages ${more_packages[$1]}; do
     is_installed "$name" || echo "$name"
   done
+  [ "$1" != console ] || command -v npm >/dev/null || echo npm
   [ "$1" = test ] || return 0
   for name in $test_packages; do
     [ "$name" = chromium ] && has_chromium && continue

@@ -5,6 +5,6 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/build.sh release jindou-node jindou-client jindou-shell
+scripts/build-with-console.sh jindou-node jindou-client jindou-shell
 scripts/build-demo.sh
 exec build/bin/jindou-node --config-file=configs/single.conf "$@"

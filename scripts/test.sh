@@ -50,6 +50,7 @@ stage_asan() {
 # Against the programs of the build folder $1, for at most $2 seconds.
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
+  scripts/build-console.sh "$1/share/jindou/console"
   (cd tests/e2e && npm ci --no-audit --no-fund && timeout "$2" npm test)
 }
 

@@ -18,6 +18,8 @@ x-options: &options
   # others only on the address of its own name.
   JINDOU_CLUSTER_MEMBERS: 1@peer-1:5400,2@peer-2:5400,3@peer-3:5400
   JINDOU_CLUSTER_PRIVATE_NETWORK: "true"
+  # The ports of the web console are published only on 127.0.0.1.
+  JINDOU_CONSOLE_REMOTE_ON: "true"
   # With one token for all nodes, a back end can call any of them.
   JINDOU_HTTP_MANAGER_TOKEN: ${MANAGER_TOKEN:?set it in configs/docker/.env}
 

@@ -14,12 +14,14 @@ services:
     environment:
       # The host name or IP address at which clients reach this machine.
       JINDOU_GATEWAY_EXTERNAL_IP: ${EXTERNAL_IP:-127.0.0.1}
+      # The port of the web console is published only on 127.0.0.1.
+      JINDOU_CONSOLE_REMOTE_ON: "true"
     ports:
       - 5100:5100 # clients over TCP
       - 5200:5200 # clients over WebSocket
       # These two have no TLS, so only this machine can reach them.
       - 127.0.0.1:5001:5001 # HTTP API
-      - 127.0.0.1:5300:5300 # metrics and probes
+      - 127.0.0.1:5300:5300 # metrics, probes and the web console
     volumes:
       - data:/var/lib/jindou
       - backups:/var/backups/jindou

@@ -20,6 +20,7 @@ test('one node serves on its published ports and keeps its data', async (t) => {
   assert.deepEqual(await backEnd.must('/route'), {
     tcp_addr: 'im.example.org:5100', ws_addr: 'ws://im.example.org:5200', wss_addr: '' });
   await new BackEnd('127.0.0.1:5300').must('/readyz');
+  assert.equal((await fetch('http://127.0.0.1:5300/console/')).status, 200);
   await backEnd.say('kept');
   await node.must('jindou-node', '--backup-to', '/var/backups/jindou/one');
   assert.deepEqual(await one.down(), [0]);

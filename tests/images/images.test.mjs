@@ -55,6 +55,14 @@ test('the default image rejects callers and clients without a token', async (t) 
     (e) => e.cause.code === 'ECONNREFUSED');
 });
 
+test('both images have the web console, and only the drop-in turns it on', async (t) => {
+  const status = async (node) =>
+    (await fetch(`http://${node.address}:5300/console/app.js`)).status;
+  assert.equal(await status(await ready(t)), 403);
+  assert.equal(await status(await ready(t, { env: { JINDOU_CONSOLE_REMOTE_ON: 'true' } })), 200);
+  assert.equal(await status(await dropIn(t)), 200);
+});
+
 test('SIGTERM stops the node, and the next container finds the messages', async (t) => {
   const first = await ready(t);
   await (await backEndOf(first)).say('kept');
