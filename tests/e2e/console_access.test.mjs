@@ -64,6 +64,7 @@ async function counter(name) {
 test('the banner and the addresses of v2 lead to the console', async () => {
   const page = `http://${node.monitor}/console/`;
   assert.ok(node.banner.includes(page), node.banner);
+  assert.match(node.banner, /no shell/);
   for (const path of ['/', '/web', '/web/', '/console']) {
     const { status, headers } = await call('GET', path);
     assert.equal(status, 302);
@@ -213,6 +214,18 @@ test('idle browsers leave room for probes and metrics', async (t) => {
   }
   assert.ok(kept > 0 && kept <= 32, `${kept} connections were kept`);
   assert.equal(await counter('http_connections_refused'), 0);
+});
+
+test('commands in progress are limited, and probes still respond', async () => {
+  const begin = await shell(bearer('look'), { line: 'tap user:nobody' });
+  // Each command waits 250 ms. A slow machine may need another try to overlap them.
+  await eventually(async () => {
+    const all = Array.from({ length: 64 },
+      () => shell(bearer('look'), { line: begin.json.next }));
+    assert.equal((await call('GET', '/readyz')).status, 200);
+    return (await Promise.all(all)).some((x) => x.json.error === 'busy');
+  }, 'a rejection', 30_000);
+  assert.equal((await shell(bearer('look'))).status, 200);
 });
 
 async function startOn(t, ip, ...options) {

@@ -1,3 +1,4 @@
+#include "actors/http/console/browser_checks.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
 #include "messages/limits.hpp"
@@ -73,6 +74,23 @@ void check_lines(std::string_view head) {
   require(lengths <= 1);
 }
 
+/// The name of the cookie is the only text of a caller in a response header.
+void check_console_headers(const http::fields& head) {
+  const actors::http::browser_request x{.host = head["Host"],
+                                        .origin = head["Origin"],
+                                        .content_type = head["Content-Type"],
+                                        .cookie = head["Cookie"],
+                                        .authorization = head["Authorization"]};
+  const auto name = actors::http::session_cookie_name(x);
+  require(name.find_first_not_of("jindou_session0123456789") == name.npos);
+  require(actors::http::session_cookie(x).find(';') == name.npos);
+  require(actors::http::bearer_secret(x).size() <= x.authorization.size());
+  require(!actors::http::allowed_hosts{x.cookie}.allows(x) || !x.host.empty());
+  require(actors::http::is_cross_site(x) || x.origin.empty()
+          || x.origin.size() > x.host.size());
+  require(!actors::http::has_json_body(x) || !x.content_type.empty());
+}
+
 void run(byte_span input) {
   request_parser parser;
   auto head = accepted(parser, as_text(input));
@@ -83,6 +101,7 @@ void run(byte_span input) {
   require(actors::http::split_target(target).path.starts_with('/')
           || target == "*");
   check_lines(*head);
+  check_console_headers(parser.get());
 }
 
 inputs seeds() {
@@ -96,6 +115,10 @@ inputs seeds() {
         "Content-Length : 3\r\n", "A: b\nB: c\r\n", "token: t\r\n",
         "Content-Length: +3\r\n", "Expect: 100-continue\r\n"})
     res.push_back(bytes_of(start + std::string{x} + "\r\n{}"));
+  res.push_back(bytes_of(
+    "POST /console/api/shell HTTP/1.1\r\nHost: [::1]:53\r\n"
+    "Origin: http://[::1]:53\r\nCookie: a=b; jindou_session53=c\r\n"
+    "Authorization: Bearer d\r\nContent-Type: application/json\r\n\r\n"));
   res.push_back(bytes_of("GET / HTTP/1.0\r\n\r\n"));
   res.push_back(bytes_of("GET / HTTP/1.1\nHost: x\n\n"));
   res.push_back(bytes_of("GET http://x/ HTTP/1.1\r\nHost: x\r\n\r\n"));

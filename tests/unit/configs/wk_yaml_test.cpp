@@ -96,6 +96,13 @@ TEST(wk_yaml_test, applies_the_variables_of_v2) {
             std::string::npos);
 }
 
+TEST(wk_yaml_test, turns_the_console_on_unless_the_manager_is_off) {
+  const auto on = loaded_from_yaml("external: {ip: 203.0.113.7}");
+  EXPECT_TRUE(on.console.remote_on);
+  EXPECT_EQ(on.console.hosts, "203.0.113.7");
+  EXPECT_FALSE(loaded_from_yaml("manager: {on: false}").console.remote_on);
+}
+
 TEST(wk_yaml_test, refuses_with_the_line) {
   for (const auto* wrong :
        {"cluster: {nodeId: 5000}", "Mode: debug", "a: b: c", "a: &a {b: *a}"}) {
