@@ -115,8 +115,9 @@ lint_js() {
 # A build installs only what the bundle needs, so the tools can be missing.
 lint_typescript() (
   cd apps/console
-  [ -x node_modules/.bin/tsc ] && [ node_modules/.package-lock.json -nt package-lock.json ] ||
-    npm ci --ignore-scripts --no-audit --no-fund >/dev/null
+  if [ ! -x node_modules/.bin/tsc ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
+    npm ci --ignore-scripts --no-audit --no-fund >/dev/null || exit 1
+  fi
   npm run --silent lint
 )
 

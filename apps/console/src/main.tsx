@@ -1,7 +1,11 @@
 import { render } from 'preact';
 
-import '../styles/base.css';
+import 'uplot/dist/uPlot.min.css';
+import '../styles/index.css';
+import { resume } from './api/session';
+import { App } from './frame/app';
 
 const root = document.getElementById('app');
 if (root)
-  render(<h1>jindou</h1>, root);
+  render(<App />, root);
+void resume();

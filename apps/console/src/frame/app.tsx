@@ -1,0 +1,110 @@
+// The frame around all pages.
+import type { ComponentType } from 'preact';
+import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
+
+import { asFailure } from '../api/http';
+import { login, type Session } from '../api/session';
+import { ActorPage } from '../pages/pools/actor';
+import { ChannelPage } from '../pages/channels/channel';
+import { ChannelsPage } from '../pages/channels/channels';
+import { ClusterPage } from '../pages/cluster/cluster';
+import { GroupPage } from '../pages/cluster/group';
+import { NodePage } from '../pages/cluster/node';
+import { MessagePage } from '../pages/messages/message';
+import { MessagesPage } from '../pages/messages/messages';
+import { OperationsPage } from '../pages/operations/operations';
+import { OverviewPage } from '../pages/overview/overview';
+import { PoolsPage } from '../pages/pools/pools';
+import { SearchPage } from '../pages/search';
+import { UserPage } from '../pages/users/user';
+import { UsersPage } from '../pages/users/users';
+import { Icon } from '../parts/icon';
+import { Empty, FailureText, Loading } from '../parts/panel';
+import { useStore } from '../store';
+import { language, t } from '../text/language';
+import { Confirmation } from './confirm';
+import { LoginPage } from './login';
+import { href, type PageName, type Params, route, type Route } from './routes';
+import { theme } from './theme';
+import { Toast } from './toast';
+import { TopBar } from './top_bar';
+
+const sections
+  = ['overview', 'pools', 'users', 'channels', 'messages', 'cluster', 'operations'] as const;
+
+/** The component of each page, and the entry of the menu that it belongs to. */
+const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]> = {
+  overview: [OverviewPage, 'overview'],
+  pools: [PoolsPage, 'pools'],
+  actor: [ActorPage, 'pools'],
+  users: [UsersPage, 'users'],
+  user: [UserPage, 'users'],
+  channels: [ChannelsPage, 'channels'],
+  channel: [ChannelPage, 'channels'],
+  messages: [MessagesPage, 'messages'],
+  message: [MessagePage, 'messages'],
+  cluster: [ClusterPage, 'cluster'],
+  node: [NodePage, 'cluster'],
+  group: [GroupPage, 'cluster'],
+  operations: [OperationsPage, 'operations'],
+  search: [SearchPage],
+};
+
+/** Identifies what a page is about. Other parameters only change how it is shown. */
+const subjectOf = ({ page, params: x }: Route) =>
+  JSON.stringify([page, x.uid, x.name, x.id, x.channel, x.seq, x.text]);
+
+function Page({ page, params }: Route) {
+  const [error] = useErrorBoundary() as [unknown, unknown];
+  if (error)
+    return <p class="outcome bad" role="alert"><FailureText failure={asFailure(error)} /></p>;
+  if (!page)
+    return <Empty text={t('noSuchPage')} />;
+  const [Content] = pages[page];
+  return <Content {...params} />;
+}
+
+function Frame({ session }: { session: Session }) {
+  const current = useStore(route);
+  const main = useRef<HTMLElement>(null);
+  const subject = subjectOf(current);
+  const section = current.page && pages[current.page][1];
+  const title = `${t(section ?? 'search')} · jindou`;
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
+  useEffect(() => {
+    scrollTo(0, 0);
+    main.current?.focus({ preventScroll: true });
+  }, [subject]);
+  return (
+    <div class="frame">
+      <aside>
+        <a class="brand" href={href('overview')}><img src="icon.svg" alt="" />jindou</a>
+        <nav aria-label={t('menu')}>
+          {sections.map((x) => (
+            <a key={x} href={href(x)} aria-current={x === section ? 'page' : undefined}>
+              <Icon name={x} />{t(x)}
+            </a>
+          ))}
+        </nav>
+        <a class="served" href={href('node', { id: String(session.node) })}>
+          <Icon name="node" />{t('servedBy', session.node)}
+        </a>
+      </aside>
+      <TopBar session={session} />
+      <main ref={main} tabIndex={-1}><Page key={subject} {...current} /></main>
+      <Confirmation />
+      <Toast />
+    </div>
+  );
+}
+
+export function App() {
+  useStore(language);
+  useStore(theme);
+  const now = useStore(login);
+  if (now.state === 'checking')
+    return <Loading />;
+  return now.state === 'in' ? <Frame session={now.session} /> : <LoginPage why={now.why} />;
+}

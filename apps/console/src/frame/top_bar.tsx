@@ -1,0 +1,55 @@
+// The search box and the controls of the session.
+import { useEffect, useRef } from 'preact/hooks';
+
+import { asFailure } from '../api/http';
+import { logOut, type Session } from '../api/session';
+import { Badge } from '../parts/badge';
+import { Icon } from '../parts/icon';
+import { FailureText } from '../parts/panel';
+import { t } from '../text/language';
+import { go, href } from './routes';
+import { Switches } from './switches';
+import { toast } from './toast';
+
+function SearchBox() {
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    const focusOnSlash = (e: KeyboardEvent) => {
+      if (e.key !== '/' || (e.target as Element).closest('input, select, dialog'))
+        return;
+      e.preventDefault();
+      input.current?.select();
+    };
+    addEventListener('keydown', focusOnSlash);
+    return () => removeEventListener('keydown', focusOnSlash);
+  }, []);
+  const submit = (e: Event) => {
+    e.preventDefault();
+    const text = input.current?.value.trim();
+    if (text)
+      go(href('search', { text }));
+  };
+  return (
+    <form class="search" role="search" onSubmit={submit}>
+      <Icon name="search" />
+      <input ref={input} id="search" type="search" placeholder={t('searchHint')}
+        aria-label={t('search')} autocomplete="off" autocapitalize="off" spellcheck={false} />
+      <kbd>/</kbd>
+    </form>
+  );
+}
+
+export function TopBar({ session }: { session: Session }) {
+  const leave = () => logOut().catch((e) => toast('bad', <FailureText failure={asFailure(e)} />));
+  return (
+    <header class="top">
+      <SearchBox />
+      <div class="tools">
+        <Badge tone={session.role === 'operate' ? 'info' : 'plain'}>{t(session.role)}</Badge>
+        <Switches />
+        <button type="button" id="logout" class="quiet square" title={t('logOut')}
+          aria-label={t('logOut')} onClick={leave}><Icon name="logout" /></button>
+      </div>
+    </header>
+  );
+}

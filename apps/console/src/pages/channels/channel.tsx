@@ -1,0 +1,74 @@
+import { usePages } from '../../api/paging';
+import { every, useCommand } from '../../api/polling';
+import type { Kind } from '../../api/table';
+import { channelWord } from '../../api/words';
+import { href, type Params } from '../../frame/routes';
+import { Badge, State } from '../../parts/badge';
+import { Choice, chosen } from '../../parts/choice';
+import { Facts } from '../../parts/facts';
+import { Heading } from '../../parts/heading';
+import { UserLink } from '../../parts/links';
+import { type Custom, List } from '../../parts/list';
+import { Panel } from '../../parts/panel';
+import { Tap } from '../../parts/tap';
+import { Text } from '../../parts/text';
+import { UidList } from '../../parts/uid_list';
+import { Value } from '../../parts/value';
+import { format } from '../../text/format';
+import { t } from '../../text/language';
+
+const tabs = ['messages', 'members', 'deny', 'allow'] as const;
+
+const limit = (name: string, kind: Kind): Custom =>
+  ({ name, show: (x) => x[name] ? format(x[name], kind) : t('noLimit') });
+
+function Messages({ channel }: { channel: string }) {
+  const answer = usePages(`history ${channelWord(channel)}`, every.normal, 'before');
+  return (
+    <Panel id="messages" answer={answer} empty={t('noMessages')}>{(table) => (
+      <List table={table} common={{ channel: table.facts.channel }} columns={[
+        'seq', 'time', 'from', 'state', 'message_id', 'number', 'size',
+      ]} />
+    )}</Panel>
+  );
+}
+
+export function ChannelPage({ name = '' }: Params) {
+  const answer = useCommand(`channel ${channelWord(name)}`, every.slow);
+  const facts = answer.table?.facts;
+  const tab = chosen('tab', tabs);
+  const about = <>
+    {t('channel')}
+    {facts && <Badge><Value name="type" kind="number" row={facts} /></Badge>}
+    {facts?.ban === 'yes' && <State word="banned" />}
+    {facts?.disband === 'yes' && <State word="disbanded" />}
+    {facts?.type === '1' && facts.id?.split('@').map((x) => <UserLink key={x} uid={x} />)}
+    <a href={href('actor', { name: `channel:${facts?.channel ?? name}` })}>{t('actorAndQueue')}</a>
+  </>;
+  return <>
+    <Heading icon="channels" title={<Text value={name} />} about={about} />
+    <Panel id="channel" answer={answer}>{(table) => <>
+      {table.facts.exists === 'no' && <p class="notice">{t('noChannelRecord')}</p>}
+      <Facts figures table={table} items={['messages', 'members', 'deny', 'allow']} />
+      <div class="halves">
+        <section>
+          <h3>{t('flags')}</h3>
+          <Facts table={table} items={[
+            'ban', 'disband', 'send_ban', 'large', 'allow_stranger', 'created',
+          ]} />
+        </section>
+        <section>
+          <h3>{t('retention')}</h3>
+          <Facts table={table} items={[
+            limit('max_age', 'duration'), limit('max_count', 'number'), 'retention_source',
+            'first_seq', 'last_seq', 'removed_to',
+          ]} />
+        </section>
+      </div>
+    </>}</Panel>
+    <Choice tabs param="tab" value={tab} label={t('channel')}
+      options={tabs.map((x) => [x, t(x)])} />
+    {tab === 'messages' ? <Messages channel={name} /> : <UidList channel={name} list={tab} />}
+    <Tap actor={channelWord(name)} />
+  </>;
+}

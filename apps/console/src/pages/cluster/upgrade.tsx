@@ -1,0 +1,45 @@
+// The state of a rolling upgrade, and its next step.
+import { every, useCommand } from '../../api/polling';
+import type { Table } from '../../api/table';
+import { option } from '../../api/words';
+import { Action } from '../../parts/action';
+import { Badge } from '../../parts/badge';
+import { Facts } from '../../parts/facts';
+import { List } from '../../parts/list';
+import { Meter } from '../../parts/meter';
+import { Panel } from '../../parts/panel';
+import { t, translate } from '../../text/language';
+import { upgradeSteps } from '../../text/terms';
+
+function Status({ table }: { table: Table }) {
+  const upgraded = table.rows.filter((x) => x.upgraded === 'yes').length;
+  const all = table.rows.length;
+  const done = table.facts.finalized === 'yes';
+  return <>
+    <div class="padded">
+      <p>{translate(upgradeSteps, table.facts.step)}</p>
+      {all > 0 && <span class="gauge">
+        <Meter part={upgraded / all} label={t('upgrade')} tone={done ? 'good' : 'info'} />
+        {t('upgradedOf', upgraded, all)}
+      </span>}
+    </div>
+    <Facts table={table} items={[
+      { name: 'level', title: 'feature_level' }, 'newest_level', 'finalized',
+    ]} />
+    {!done && all > 0 && <List table={table} size={10} />}
+  </>;
+}
+
+export function Upgrade() {
+  const answer = useCommand('upgrade status --limit 1000', every.normal);
+  const tools = answer.table && (answer.table.facts.finalized === 'yes'
+    ? <Badge tone="good">{t('upToDate')}</Badge>
+    : <Action report danger label="finalize" effect="finalizeEffect"
+      fields={[{ name: 'without', label: 'without', pattern: '\\d{1,4}', optional: true }]}
+      line={(x) => `upgrade finalize${option('without', x.without)}`} />);
+  return (
+    <Panel id="upgrade" title={t('upgrade')} tools={tools} answer={answer}>
+      {(table) => <Status table={table} />}
+    </Panel>
+  );
+}

@@ -1,0 +1,40 @@
+import { every, refresh, useCommand } from '../../api/polling';
+import { channelWord, word } from '../../api/words';
+import type { Params } from '../../frame/routes';
+import { State } from '../../parts/badge';
+import { Facts } from '../../parts/facts';
+import { Heading } from '../../parts/heading';
+import { ChannelLink } from '../../parts/links';
+import { Empty, Panel } from '../../parts/panel';
+import { Text } from '../../parts/text';
+import { t, translate } from '../../text/language';
+import { traces } from '../../text/terms';
+import { Payload } from './payload';
+import { Timeline } from './timeline';
+import { Why } from './why';
+
+export function MessagePage({ channel = '', seq = '', to }: Params) {
+  const message = `${channelWord(channel)} ${word(seq)}`;
+  // The command reads the traces of all nodes, so it is repeated only on request.
+  const answer = useCommand(`message ${message} --limit 1000`, every.once);
+  const { state, trace } = answer.table?.facts ?? {};
+  const about = <><ChannelLink name={channel} />{state && <State word={state} />}</>;
+  return <>
+    <Heading icon="messages" title={<Text value={t('messageN', seq)} />} about={about}>
+      <button type="button" onClick={refresh}>{t('refresh')}</button>
+    </Heading>
+    <Panel id="message" answer={answer} showsSilent>{(table) => !table.facts.message_id
+      ? <Empty text={t('noSuchMessage')} />
+      : <Facts table={table} items={[
+        'from', 'time', 'size', 'origin', 'flags', 'expires', 'version', 'updated',
+        { name: 'message_id', wide: true }, { name: 'number', wide: true },
+      ]} />}
+    </Panel>
+    {trace && (
+      <Panel id="timeline" title={t('timeline')} hint={translate(traces, trace)} answer={answer}
+        empty={t('noStages')}>{(table) => <Timeline rows={table.rows} />}</Panel>
+    )}
+    <Why channel={channel} seq={seq} to={to} />
+    {(state === 'stored' || state === 'edited') && <Payload message={message} />}
+  </>;
+}

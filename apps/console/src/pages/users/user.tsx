@@ -1,0 +1,100 @@
+import { usePages } from '../../api/paging';
+import { every, useCommand } from '../../api/polling';
+import type { Row } from '../../api/table';
+import { userWord } from '../../api/words';
+import { href, type Params } from '../../frame/routes';
+import { Action } from '../../parts/action';
+import { State } from '../../parts/badge';
+import { Choice, chosen } from '../../parts/choice';
+import { Facts } from '../../parts/facts';
+import { Heading } from '../../parts/heading';
+import { List } from '../../parts/list';
+import { Panel } from '../../parts/panel';
+import { Sessions } from '../../parts/sessions';
+import { Tap } from '../../parts/tap';
+import { Text } from '../../parts/text';
+import { UidList } from '../../parts/uid_list';
+import { Value } from '../../parts/value';
+import { t, translate } from '../../text/language';
+import { terms } from '../../text/terms';
+
+const tabs = ['conversations', 'devices', 'deny', 'allow'] as const;
+
+// Below, `user` is the uid as a word of a command line.
+
+function Connections({ user }: { user: string }) {
+  const answer = useCommand(`show ${user} --limit 1000`, every.live);
+  return (
+    <Panel id="connections" title={t('chartConnections')} answer={answer}
+      empty={t('noConnections')}>
+      {(table) => <Sessions table={table} />}
+    </Panel>
+  );
+}
+
+function Devices({ user }: { user: string }) {
+  const answer = useCommand(`user ${user} devices --limit 256`, every.slow);
+  return (
+    <Panel id="devices" answer={answer} empty={t('noDevices')}>{(table) => (
+      <List table={table} columns={[
+        { name: 'device', show: (x) => `${translate(terms, x.device)} (${x.flag})` },
+        'level', 'token', 'updated', 'sessions',
+      ]} />
+    )}</Panel>
+  );
+}
+
+const newest = ({ channel, last_seq }: Row) =>
+  <Value name="seq" kind="number" row={{ channel, seq: last_seq === '0' ? '' : last_seq }} />;
+
+function Conversations({ user }: { user: string }) {
+  const answer = usePages(`user ${user} conversations`, every.slow);
+  return (
+    <Panel id="conversations" answer={answer} empty={t('noConversations')}>{(table) => (
+      <List table={table} columns={[
+        'channel', 'type', { name: 'peer', title: 'partner' }, 'kind', 'updated', 'unread',
+        'read_to', { name: 'last_seq', show: newest },
+      ]} />
+    )}</Panel>
+  );
+}
+
+function Controls({ user, facts }: { user: string; facts: Row }) {
+  return <>
+    <Action danger label="kickAll" effect="kickAllEffect" line={`kick ${user}`}
+      blocked={facts.online === 'yes' ? undefined : t('noConnections')} />
+    {facts.ban === 'yes'
+      ? <Action label="unban" effect="unbanEffect" line={`unban ${user}`} />
+      : <Action danger label="ban" effect="banEffect" line={`ban ${user}`} />}
+  </>;
+}
+
+export function UserPage({ uid = '' }: Params) {
+  const user = userWord(uid);
+  const answer = useCommand(`user ${user}`, every.normal);
+  const facts = answer.table?.facts;
+  const tab = chosen('tab', tabs);
+  const about = <>
+    {t('user')}
+    {facts && <State word={facts.online === 'yes' ? 'online' : 'offline'} />}
+    {facts?.ban === 'yes' && <State word="banned" />}
+    <a href={href('actor', { name: `user:${uid}` })}>{t('actorAndQueue')}</a>
+  </>;
+  return <>
+    <Heading icon="users" title={<Text value={uid} />} about={about}>
+      {facts && <Controls user={user} facts={facts} />}
+    </Heading>
+    <Panel id="user" answer={answer}>{(table) => <>
+      {table.facts.exists === 'no' && <p class="notice">{t('noUserRecord')}</p>}
+      <Facts table={table} items={[
+        'created', 'devices', 'ban', 'send_ban', 'allow_stranger', 'system',
+      ]} />
+    </>}</Panel>
+    <Connections user={user} />
+    <Choice tabs param="tab" value={tab} label={t('user')} options={tabs.map((x) => [x, t(x)])} />
+    {tab === 'conversations' ? <Conversations user={user} />
+      : tab === 'devices' ? <Devices user={user} />
+        : <UidList channel={`${uid}/1`} list={tab} />}
+    <Tap actor={user} />
+  </>;
+}

@@ -1,0 +1,42 @@
+// The charts of the cluster or of one node.
+import { every, useCommand } from '../api/polling';
+import { option } from '../api/words';
+import { type Label, t } from '../text/language';
+import type { Name } from '../text/names';
+import { Chart } from './chart';
+import { Choice, chosen } from './choice';
+import { Loaded } from './panel';
+
+const charts: [title: Label, series: Name[]][] = [
+  ['chartConnections', ['connections', 'users']],
+  ['chartMessages', ['messages_in', 'messages_out', 'stored']],
+  ['chartLatency', ['ack_p50', 'ack_p99']],
+  ['chartErrors', ['rejected', 'http_errors', 'dropped']],
+  ['chartMemory', ['memory']],
+  ['chartDisk', ['store_size', 'disk_free']],
+];
+
+const allSeries = charts.flatMap(([, series]) => series).join(' ');
+
+export function History({ node }: { node?: string }) {
+  const since = chosen('since', ['1h', '5m', '6h', '24h']);
+  const answer = useCommand(
+    `chart ${allSeries} --since ${since} --points 120${option('node', node)}`, every.slow);
+  return (
+    <section id="history">
+      <header class="subheading">
+        <h2>{t('history')}</h2>
+        <Choice param="since" value={since} label={t('range')} options={[
+          ['5m', t('minutes', 5)], ['1h', t('hoursOnly', 1)], ['6h', t('hoursOnly', 6)],
+          ['24h', t('hoursOnly', 24)],
+        ]} />
+      </header>
+      <Loaded answer={answer}>{(table) => (
+        <div class="charts">
+          {charts.map(([title, series]) =>
+            <Chart key={title} title={t(title)} table={table} series={series} />)}
+        </div>
+      )}</Loaded>
+    </section>
+  );
+}

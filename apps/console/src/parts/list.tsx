@@ -1,0 +1,62 @@
+// The rows of a response as a table. On a phone, each row becomes a block.
+import type { ComponentChildren } from 'preact';
+
+import { pageRows } from '../api/paging';
+import type { Row, Table } from '../api/table';
+import { t, translate } from '../text/language';
+import { type Name, names } from '../text/names';
+import { Pager, useSlice } from './pager';
+import { isQuantity, Value } from './value';
+
+/** A column or a fact, with another title or another display than its name implies. */
+export interface Custom {
+  name: string;
+  title?: Name;
+  show?: (row: Row) => ComponentChildren;
+  /** If true, the value needs much space. */
+  wide?: boolean;
+}
+
+export type Item = Name | Custom;
+
+export const customOf = (x: Item): Custom => typeof x === 'string' ? { name: x } : x;
+export const titleOf = (x: Custom) => translate(names, x.title ?? x.name);
+
+interface Props {
+  table: Table;
+  /** All columns by default. A column that the response lacks is left out. */
+  columns?: Item[];
+  /** Values that hold for every row, such as the channel of a list of messages. */
+  common?: Row;
+  size?: number;
+}
+
+export function List({ table, columns, common, size = pageRows }: Props) {
+  const [rows, pages] = useSlice(table.rows, size);
+  const shown = (columns?.map(customOf) ?? Object.keys(table.columns).map((name) => ({ name })))
+    .filter((x: Custom) => x.show || table.columns[x.name]);
+  const classOf = (x: Custom) => x.wide ? 'wide'
+    : x.name === 'actions' ? 'actions'
+      : isQuantity(x.name, table.columns[x.name]) ? 'quantity' : undefined;
+  const cell = (x: Custom, row: Row) => (
+    <td key={x.name} class={classOf(x)} data-title={titleOf(x)}>
+      {x.show ? x.show(row) : <Value name={x.name} row={row} kind={table.columns[x.name]} />}
+    </td>
+  );
+  const truncated = table.total > table.rows.length;
+  return <>
+    <div class="scroll">
+      <table>
+        <thead>
+          <tr>{shown.map((x) => <th key={x.name} class={classOf(x)}>{titleOf(x)}</th>)}</tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) =>
+            <tr key={i}>{shown.map((x) => cell(x, { ...common, ...row }))}</tr>)}
+        </tbody>
+      </table>
+    </div>
+    <Pager pages={pages}
+      note={truncated ? t('firstOf', table.rows.length, table.total.toLocaleString('en')) : ''} />
+  </>;
+}

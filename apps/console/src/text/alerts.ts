@@ -1,0 +1,27 @@
+// The problems that the command `overview` reports.
+import type { Phrase } from './language';
+
+export const alerts = {
+  NodeSilent: ['A node does not respond', '节点没有响应'],
+  NodeNotReady: ['A node is not ready', '节点未就绪'],
+  DiskFull: ['The disk is full', '磁盘已满'],
+  GroupsDamaged: ['Raft groups are corrupt', 'Raft 组已损坏'],
+  JindouEventsSlow: ['Events are slow', '事件处理缓慢'],
+  JindouHandlerErrors: ['A handler fails often', '处理器频繁出错'],
+  JindouQueueFull: ['A queue is full', '队列已满'],
+  JindouQueueFilling: ['A queue is nearly full', '队列即将占满'],
+  JindouRateDropped: ['The event rate has dropped', '事件速率骤降'],
+  JindouMemberMissing: ['A member is missing', '有成员缺席'],
+  JindouMemberUnstable: ['A member is unstable', '成员不稳定'],
+  JindouMemberJobStuck: ['A member change is stuck', '成员变更停滞'],
+  JindouNodeLagging: ['A node is lagging', '节点落后过多'],
+  JindouClockAhead: ['A clock is ahead', '节点时钟超前'],
+  JindouGroupsLeaderless: ['Raft groups have no leader', '有 Raft 组没有 Leader'],
+  JindouReplicasDiffer: ['Replicas differ', '副本不一致'],
+  JindouUpgradeNotFinalized: ['The upgrade is not finalized', '升级尚未完成'],
+  JindouMessagesDamaged: ['Stored messages are corrupt', '存储的消息已损坏'],
+  JindouRetentionHeld: ['The removal of old messages is blocked', '旧消息的清理受阻'],
+  JindouBackupMissing: ['A backup is missing', '缺少备份'],
+  JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],
+  JindouWebhookLosing: ['A webhook loses events', 'Webhook 正在丢失事件'],
+} satisfies Record<string, Phrase>;

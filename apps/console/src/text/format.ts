@@ -1,0 +1,70 @@
+// Formats the values of the shell's kinds for people.
+import type { Kind } from '../api/table';
+import { t } from './language';
+
+export const none = '–';
+
+const grouped = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
+const threeDigits = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
+const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
+
+export const formatNumber = (x: number) => (x < 1 ? threeDigits : grouped).format(x);
+
+/** For the axis of a chart. */
+export const formatShort = (x: number) => compact.format(x);
+
+function formatBytes(bytes: number) {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
+  let i = 0;
+  for (; bytes >= 1_000 && i + 1 < units.length; ++i)
+    bytes /= 1_024;
+  return `${threeDigits.format(bytes)} ${units[i]}`;
+}
+
+function formatDuration(ns: number) {
+  if (ns === 0)
+    return '0';
+  if (ns < 1e6)
+    return `${threeDigits.format(ns / 1e3)} µs`;
+  if (ns < 1e9)
+    return `${threeDigits.format(ns / 1e6)} ms`;
+  if (ns < 60e9)
+    return `${threeDigits.format(ns / 1e9)} s`;
+  const minutes = Math.floor(ns / 60e9);
+  const hours = Math.floor(minutes / 60);
+  if (hours === 0)
+    return t('minutes', minutes);
+  return hours < 24
+    ? t('hours', hours, minutes % 60)
+    : t('days', Math.floor(hours / 24), hours % 24);
+}
+
+const padded = (x: number, digits = 2) => String(x).padStart(digits, '0');
+
+/** Returns the local time of day, to the minute, second or millisecond. */
+export function formatClock(ms: number, to: 'min' | 's' | 'ms' = 's') {
+  const x = new Date(ms);
+  const seconds = to === 'min' ? '' : `:${padded(x.getSeconds())}`;
+  const fraction = to === 'ms' ? `.${padded(x.getMilliseconds(), 3)}` : '';
+  return `${padded(x.getHours())}:${padded(x.getMinutes())}${seconds}${fraction}`;
+}
+
+function formatTime(ms: number) {
+  const x = new Date(ms);
+  return `${x.getFullYear()}-${padded(x.getMonth() + 1)}-${padded(x.getDate())} ${formatClock(ms)}`;
+}
+
+export function format(value: string | number | null | undefined, kind: Kind = 'number'): string {
+  if (value === undefined || value === null || value === '')
+    return none;
+  const x = Number(value);
+  if (kind === 'text' || Number.isNaN(x))
+    return String(value);
+  switch (kind) {
+    case 'bytes': return formatBytes(x);
+    case 'duration': return formatDuration(x);
+    case 'time': return formatTime(x);
+    case 'percent': return `${grouped.format(x)} %`;
+    default: return formatNumber(x);
+  }
+}
