@@ -2,6 +2,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/inspection/history/backup_report.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/recording/skipped_messages.hpp"
@@ -91,6 +92,7 @@ struct node_parts {
   std::vector<std::pair<std::string, status_actor>> others;
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
+  std::function<backup_report()> backups;
   std::function<search_status()> search = [] { return search_status{}; };
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.

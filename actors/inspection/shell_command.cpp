@@ -8,6 +8,7 @@
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
+#include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 
 #include <algorithm>
@@ -51,6 +52,9 @@ const shell_command* registry::find(std::string_view name) const {
 registry all_commands(const node_parts& of) {
   registry all;
   add_health_commands(all, of);
+  add_overview_command(all, of);
+  add_chart_command(all, of);
+  add_recent_command(all, of);
   add_pools_command(all, of);
   add_top_commands(all, of);
   add_show_command(all, of);
@@ -67,6 +71,7 @@ registry all_commands(const node_parts& of) {
   add_ban_commands(all, of);
   add_quarantine_command(all, of);
   add_webhooks_command(all, of);
+  add_backups_command(all, of);
   add_search_command(all, of);
   add_log_command(all);
   add_version_command(all, of);

@@ -83,7 +83,7 @@ private:
   actors::gateway_options gateway_options_of();
   void open_search();
   void open_shell_port();
-  void answer_members(const std::string& secret);
+  void answer_members(const actors::inspection::secrets& keys);
   result<actors::inspection::secrets, start_error> shell_secrets() const;
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
@@ -96,6 +96,7 @@ private:
   void add_gauges();
   void add_known_gauges();
   void add_pool_gauges();
+  void start_history();
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
   bool serves_with_peers() const;

@@ -1,6 +1,7 @@
 #include "apps/node/program.hpp"
 
 #include "actors/http/webhooks/client/destinations.hpp"
+#include "actors/inspection/history/recent_log.hpp"
 #include "actors/net/address_list.hpp"
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
@@ -327,6 +328,7 @@ int run_program(int argc, char** argv) {
   auto signals = block_signals();
   if (auto ok = configs::start_logging(chosen.log, chosen.log_levels); !ok)
     return reject(to_string(ok.error()));
+  actors::inspection::keep_recent_lines();
   move.accept();
   auto code = node_runner{argc, argv, chosen, signals}.run();
   configs::stop_logging();

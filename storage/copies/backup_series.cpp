@@ -67,6 +67,18 @@ bool backup_series::entry::is_unverified() const {
   return whole && made_by != owner::foreign && verified == 0;
 }
 
+std::string_view backup_series::entry::state() const {
+  if (!whole)
+    return "unfinished";
+  if (!damage.empty())
+    return "corrupt";
+  if (made_by != owner::own)
+    return "foreign";
+  if (suspect)
+    return "suspect";
+  return verified == 0 ? "unverified" : "good";
+}
+
 backup_series::backup_series(std::string dir, node_id node, store_lineage store)
     : dir_(std::move(dir)),
       prefix_("node-" + std::to_string(node) + '-'),
@@ -100,6 +112,8 @@ backup_series::newest_first(std::int64_t now) const {
                    .whole = !is_absent(manifest),
                    .stamp = stamp_of_file(manifest)
                             + stamp_of_file(copy_store_path(i->path()))});
+    if (struct stat x{}; ::stat(copy_store_path(i->path()).c_str(), &x) == 0)
+      res.back().bytes = static_cast<std::uint64_t>(x.st_size);
   }
   std::ranges::sort(res, std::greater{}, &entry::begun);
   return res;
@@ -194,6 +208,14 @@ backup_series::summary backup_series::look() const {
       res.foreign = x.path;
     }
   }
+  return res;
+}
+
+std::vector<backup_series::listed> backup_series::list() const {
+  std::vector<listed> res;
+  res.reserve(known_.size());
+  for (const auto& x : known_)
+    res.push_back({x.path, x.begun, x.state(), x.bytes});
   return res;
 }
 

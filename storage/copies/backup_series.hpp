@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace jindou::storage {
@@ -69,6 +70,20 @@ public:
 
   summary look() const;
 
+  /// One backup in the directory.
+  struct listed {
+    std::string path;
+    std::int64_t begun = 0;
+    /// One of "unfinished", "corrupt", "foreign", "suspect", "unverified" and
+    /// "good".
+    std::string_view state;
+    /// The size of its copy of the store.
+    std::uint64_t bytes = 0;
+  };
+
+  /// Returns the backups of the last scan, newest first.
+  std::vector<listed> list() const;
+
   /// Marks a backup as suspect by adding `.doubtful` to its name. This is for a
   /// backup that may lack messages or was made from a corrupt store. `prune`
   /// never removes a good backup in favor of a suspect one.
@@ -92,11 +107,13 @@ private:
     std::string damage = {};
     /// When the checksum was last verified, or 0.
     std::int64_t verified = 0;
+    std::uint64_t bytes = 0;
 
     /// Returns 0 for a good backup, 1 for a suspect and 2 for a corrupt one.
     int rank() const;
     bool is_good() const;
     bool is_unverified() const;
+    std::string_view state() const;
   };
 
   std::vector<entry> newest_first(std::int64_t now) const;

@@ -15,7 +15,7 @@ import { promisify } from 'node:util';
 import { Client } from './support/client5.mjs';
 import { Cluster, freeAddresses } from './support/cluster.mjs';
 import { binFolder, eventually } from './support/node_process.mjs';
-import { ask, start, toNode } from './support/shell.mjs';
+import { ask, run, start, toNode } from './support/shell.mjs';
 
 function shell() {
   const [ann, bob] = ['ann', 'bob'].map((x) =>
@@ -84,6 +84,37 @@ function shell() {
     await c.node(2).says(/\[shell-operates\].*kick user:ben/);
   });
 
+  test('runs local commands on other nodes', async () => {
+    assert.deepEqual(await cells('node --node all', 'node', 'sessions'),
+      ['1 1', '2 0', '3 1']);
+    assert.equal((await rows('pools --node all')).length, 9);
+    assert.deepEqual(await cells('config node.id --node 3', 'node', 'value'),
+      ['3 3']);
+    assert.deepEqual(await cells('backups', 'node', 'state', 'last'),
+      ['1 off none', '2 off none', '3 off none']);
+    await assert.rejects(ask(c.node(2), 'hold user:ann --node 1', 'look'),
+      /operate/);
+    assert.equal((await ask(c.node(2), 'hold user:ann --node 1')).held, 'yes');
+    assert.equal((await ask(c.node(1), 'show user:ann')).state, 'held');
+    assert.equal((await ask(c.node(3), 'release user:ann --node 1')).held, 'no');
+    const page = await ask(c.node(3), 'recent actions --node 1 --limit 1', 'look');
+    assert.equal(page.rows[0].text, 'release user:ann');
+    const rest = await ask(c.node(2), `recent actions --node 1 --after ${page.next}`);
+    assert.deepEqual([rest.rows.length, rest.next], [1, '']);
+    assert.match(rest.rows[0].who, / via node 2$/);
+  });
+
+  test('charts the sum of all nodes', async () => {
+    const now = async (more) =>
+      (await rows(`chart users memory --since 10s ${more}`)).at(-1);
+    await eventually(async () => {
+      const x = await now('');
+      return x.nodes === 3 && x.users === 2 && x.memory_bytes > 1e6;
+    }, 'a sample of each node', 30_000);
+    assert.equal((await now('--node 2')).users, 0);
+    assert.equal((await ask(c.node(2), 'overview', 'look')).state, 'ok');
+  });
+
   test('transfers leadership for the operate role, as metrics show', async () => {
     await assert.rejects(ask(c.node(2), 'transfer 1 1', 'look'),
       /needs operate\.secret, but the shell uses the read-only/);
@@ -111,6 +142,11 @@ function shell() {
     await ann.send('again', 'bob');
     await eventually(async () => (await rows('lag'))[2].unwritten > 0, 'lag');
     assert.equal((await cells('nodes', 'state'))[2], 'silent: not linked');
+    const { code, out } = await run([...toNode(c.node(2)), '--json', '-e', 'overview']);
+    const { state, silent, rows: [problem] } = JSON.parse(out);
+    assert.deepEqual([code, state, silent], [5, 'critical', '3']);
+    assert.ok(['NodeSilent', 'NodeNotReady'].includes(problem.alert));
+    assert.equal((await ask(c.node(2), 'chart users')).silent, '3');
     await assert.rejects(rows('transfer 1 3'), /node 3 is not connected/);
     await c.node(1).stop();
     assert.match(c.node(1).output, /leads-handed-over/);

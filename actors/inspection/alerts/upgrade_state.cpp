@@ -22,22 +22,28 @@ bool runs_old_program(const member& x) {
   return x.alive && !x.upgraded;
 }
 
-/// Returns the next step for a cluster that has no member list.
-std::string step_before_finalizing(const std::vector<member>& all) {
-  if (auto old = std::ranges::find_if(all, runs_old_program); old != all.end())
-    return fmt::format("Upgrade node {0} when `member can-stop {0}` says yes",
-                       old->listed.node());
+/// Sets the next step for a cluster that has no member list.
+void choose_upgrade_step(upgrade_state& to, const std::vector<member>& all) {
   auto down = std::ranges::find(all, false, &member::alive);
-  if (down == all.end())
-    return "Run `upgrade finalize`, after which no node can go back to the "
-           "previous release";
-  auto res
-    = fmt::format("Start node {} with the new program", down->listed.node());
-  if (std::ranges::count(all, false, &member::alive) == 1 && all.size() > 2)
-    res += fmt::format(" and run `upgrade finalize`, or run `upgrade finalize "
-                       "--without {}` if its data is lost",
-                       down->listed.node());
-  return res;
+  if (auto old = std::ranges::find_if(all, runs_old_program);
+      old != all.end()) {
+    to.step = "upgrade_node";
+    to.step_node = old->listed.node();
+    to.next = fmt::format(
+      "Upgrade node {0} when `member can-stop {0}` says yes", to.step_node);
+  } else if (down == all.end()) {
+    to.step = "finalize";
+    to.next = "Run `upgrade finalize`, after which no node can go back to the "
+              "previous release";
+  } else {
+    to.step = "start_node";
+    to.step_node = down->listed.node();
+    to.next = fmt::format("Start node {} with the new program", to.step_node);
+    if (std::ranges::count(all, false, &member::alive) == 1 && all.size() > 2)
+      to.next += fmt::format(" and run `upgrade finalize`, or run `upgrade "
+                             "finalize --without {}` if its data is lost",
+                             to.step_node);
+  }
 }
 
 } // namespace
@@ -49,11 +55,13 @@ upgrade_state upgrade_state_of(const raft_snapshot& x) {
   if (res.finalized) {
     res.next = "There is nothing to do";
   } else if (res.level == 0) {
+    res.step = "join";
     res.next = "Wait until this node has joined the Raft groups";
   } else if (!needs_list) {
+    res.step = "finalizing";
     res.next = "Wait, because finalizing is in progress";
   } else {
-    res.next = step_before_finalizing(x.members);
+    choose_upgrade_step(res, x.members);
     auto alive = std::ranges::count(x.members, true, &member::alive);
     res.due = 2 * alive > std::ssize(x.members)
               && std::ranges::none_of(x.members, runs_old_program);

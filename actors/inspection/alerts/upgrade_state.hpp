@@ -4,6 +4,7 @@
 #include "messages/raft/raft_snapshot.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace jindou::actors::inspection {
 
@@ -21,6 +22,10 @@ struct upgrade_state {
   bool due = false;
   /// What the operator should do next, without a final full stop.
   std::string next = {};
+  /// The same for programs: "nothing", "join", "finalizing", "upgrade_node",
+  /// "start_node" or "finalize". `step_node` is 0 if the step names no node.
+  std::string_view step = "nothing";
+  node_id step_node = 0;
 };
 
 upgrade_state upgrade_state_of(const raft_snapshot& x);

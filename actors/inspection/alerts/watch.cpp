@@ -2,12 +2,48 @@
 
 #include "actors/inspection/alerts/webhook_view.hpp"
 #include "actors/log.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <utility>
 
 namespace jindou::actors::inspection {
+
+series_values sample_of(const watch_report& x, const resource_use& now,
+                        std::int64_t processor_ns) {
+  const auto& in = x.moment;
+  const auto value = [](auto n) { return static_cast<float>(n); };
+  const auto rate = [&](auto which) { return value(in.per_second(which)); };
+  const auto sends
+    = std::ranges::find(in.events, event_type::on_send, &timed_count::event);
+  const auto ack_ns = [&](double q) {
+    const auto seconds = sends == in.events.end() ? 0 : sends->quantile(q);
+    return seconds > 0 ? value(seconds * 1e9) : NAN;
+  };
+  // The order is that of `all_series`.
+  return {value(now.connections),
+          value(now.users),
+          rate(in.of(counter::sends)),
+          rate(in.of(counter::recvs)),
+          rate(in.of(counter::messages_stored)),
+          ack_ns(0.5),
+          ack_ns(0.99),
+          rate(in.of(counter::sends_refused)),
+          rate(in.of(counter::http_errors)),
+          rate(in.of(counter::pushes_dropped)),
+          value(now.memory),
+          100 * value(processor_ns) / value(in.ns),
+          value(now.store_size),
+          value(now.disk_free),
+          value(x.loads[0].queue),
+          value(x.loads[1].queue),
+          value(x.loads[2].queue),
+          rate(in.of(pool::user).events),
+          rate(in.of(pool::channel).events),
+          rate(in.of(pool::pusher).events)};
+}
 
 watch::watch(metrics_ptr stats, lost_fun lost, cluster_fun cluster)
     : stats_(std::move(stats)),
@@ -42,7 +78,29 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
   for (auto& x : changes.ended)
     log().info("[alert-ended] {} {}", x.rule, x.what);
   now->alerts = book_.active();
+  record(*now, steady_ns / 1'000'000);
   last_ = std::move(now);
+}
+
+void watch::measure_with(std::function<resource_use()> resources) {
+  const std::lock_guard guard{mutex_};
+  resources_ = std::move(resources);
+}
+
+std::vector<std::optional<series_values>>
+watch::history(const time_grid& grid, std::int64_t steady_ms) const {
+  const std::lock_guard guard{mutex_};
+  return history_.read(grid, steady_ms);
+}
+
+void watch::record(const watch_report& x, std::int64_t steady_ms) {
+  const std::lock_guard guard{mutex_};
+  if (!resources_)
+    return;
+  const auto now = resources_();
+  // A rate needs two measurements, so the first one is not recorded.
+  if (const auto before = std::exchange(processor_ns_, now.processor_ns))
+    history_.add(steady_ms, sample_of(x, now, now.processor_ns - *before));
 }
 
 } // namespace jindou::actors::inspection

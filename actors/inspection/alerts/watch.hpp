@@ -2,6 +2,7 @@
 
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/trend.hpp"
+#include "actors/inspection/history/series_history.hpp"
 #include "actors/recording/webhook_state.hpp"
 #include "messages/metrics/metrics.hpp"
 
@@ -9,6 +10,8 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
+#include <optional>
 #include <vector>
 
 namespace jindou::actors::inspection {
@@ -24,9 +27,24 @@ struct watch_report {
   std::vector<alert> alerts;
 };
 
+/// The current values of the series that the metrics do not count.
+struct resource_use {
+  std::uint64_t connections = 0, users = 0;
+  /// Units: bytes.
+  std::uint64_t memory = 0, store_size = 0, disk_free = 0;
+  /// The processor time of the process since its start.
+  std::int64_t processor_ns = 0;
+};
+
+/// Returns one sample of all series. `processor_ns` is the processor time that
+/// the process has used during `x.moment`.
+series_values sample_of(const watch_report& x, const resource_use& now,
+                        std::int64_t processor_ns);
+
 /// Samples the metrics every few seconds and evaluates the alert rules. It logs
-/// each alert that starts or ends, and keeps the latest report. Only one thread
-/// may call `look`. Any thread may read the report.
+/// each alert that starts or ends, and keeps the latest report and the history
+/// of the series. Only one thread may call `look`. Any thread may read the
+/// report.
 class watch {
 public:
   using lost_fun = std::function<lost_messages()>;
@@ -43,6 +61,13 @@ public:
   void look_at(std::function<std::vector<webhook_state>()> hooks) {
     hooks_ = std::move(hooks);
   }
+
+  /// Starts the history of the series. Any thread may call it.
+  void measure_with(std::function<resource_use()> resources);
+
+  /// See `series_history::read`. Any thread may call it.
+  std::vector<std::optional<series_values>>
+  history(const time_grid& grid, std::int64_t steady_ms) const;
 
   /// Returns the current status of each webhook.
   std::vector<webhook_state> webhooks() const {
@@ -62,6 +87,8 @@ public:
   }
 
 private:
+  void record(const watch_report& x, std::int64_t steady_ms);
+
   metrics_ptr stats_;
   lost_fun lost_;
   cluster_fun cluster_;
@@ -72,6 +99,11 @@ private:
   std::int64_t next_ns_ = 0;
   std::atomic<std::shared_ptr<const watch_report>> last_{
     std::make_shared<const watch_report>()};
+  /// Protects the members below.
+  mutable std::mutex mutex_;
+  std::function<resource_use()> resources_;
+  std::optional<std::int64_t> processor_ns_;
+  series_history history_;
 };
 
 } // namespace jindou::actors::inspection

@@ -9,7 +9,8 @@ namespace jindou::actors::inspection {
 void add_cluster_commands(registry& to, const node_parts& of);
 
 /// Wraps the commands that list per-node data, such as `ps`, so that they query
-/// all cluster members. With `--node`, they query only that member.
+/// all cluster members. With `--node`, they query only that member. Also
+/// adds `--node` to the commands that cover only this node by default.
 void spread_over_nodes(registry& all, const node_parts& of);
 
 } // namespace jindou::actors::inspection

@@ -87,6 +87,7 @@ std::vector<std::string> row_of(const member& x) {
 
 table list_table(const raft_snapshot& cluster) {
   table res;
+  res.facts = {{"groups", std::to_string(cluster.group_count), kind::number}};
   res.columns = {{"node", kind::number},
                  {"address"},
                  {"state"},

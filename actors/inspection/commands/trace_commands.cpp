@@ -23,7 +23,7 @@ constexpr std::int64_t second_ns = 1'000'000'000;
 
 /// The `slow` command lists only messages from this most recent period (ten
 /// minutes).
-constexpr std::int64_t slow_us = 600'000'000;
+constexpr auto slow_time = 10min;
 
 /// The `tap` command shows only trace events that are at least this old. An
 /// event can become visible shortly after its timestamp, and could otherwise be
@@ -61,7 +61,8 @@ void answer_slow(const node_parts& of, const request& x,
       ended(outcome::usage, "the number of rows must be from 1 to 1000"));
   auto now = clock_pair::read();
   auto seen = of.traces->look();
-  auto since = std::max(seen.exact_since_us, now.steady_us - slow_us);
+  auto since = std::max(seen.exact_since_us,
+                        now.steady_us - x.time("since", slow_time) / 1us);
   message_traces all{seen, since, [](auto&) { return true; }};
   auto res = slowest(all.all(), *rows, now);
   res.notes.push_back(since_in_words(seen, now, since));
@@ -188,6 +189,8 @@ void add_trace_commands(registry& to, const node_parts& of) {
   slow.usage = "[ROWS]";
   slow.arguments_max = 1;
   slow.limit = rows_max;
+  slow.options = {{"since", option::type::time, second_ns, slow_time / 1ns,
+                   "Cover only this much of the past (default: 10m)"}};
   to.add(std::move(slow));
   auto why
     = make(of, "why", "Explain why a user did or did not receive a message",

@@ -16,7 +16,10 @@ table status_table(const raft_snapshot& cluster) {
     = {{"level", now.level == 0 ? "" : std::to_string(now.level), kind::number},
        {"newest_level", std::to_string(newest_feature_level), kind::number},
        {"finalized", yes_or_no(now.finalized)},
-       {"next", now.next + "."}};
+       {"next", now.next + "."},
+       {"step", std::string{now.step}},
+       {"step_node", now.step_node == 0 ? "" : std::to_string(now.step_node),
+        kind::number}};
   res.columns = {{"node", kind::number}, {"upgraded"}, {"alive"}};
   res.rows.reserve(cluster.members.size());
   for (const auto& x : cluster.members)

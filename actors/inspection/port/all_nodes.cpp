@@ -5,6 +5,7 @@
 #include "actors/inspection/commands/cluster_commands.hpp"
 #include "actors/inspection/port/merged_actor.hpp"
 #include "actors/inspection/port/merged_tap.hpp"
+#include "actors/inspection/port/node_scope.hpp"
 #include "actors/inspection/port/survey.hpp"
 #include "actors/inspection/trace_queries/slow.hpp"
 
@@ -26,11 +27,10 @@ using spread_fun
 void spread_list(const node_parts& of, const request& asked,
                  const std::vector<node_id>& nodes,
                  const reply_ptr<table>& answer) {
-  auto lines = same_line(nodes, asked.line);
+  auto lines = same_line(nodes, relayed_line(asked));
   // Without `--node`, a member of release 0.2.0 would query all members too.
-  if (!asked.options.contains("node"))
-    for (auto& [node, line] : lines)
-      line += " --node " + std::to_string(node);
+  for (auto& [node, line] : lines)
+    line.insert(asked.command.size(), " --node " + std::to_string(node));
   survey(of, asked.later, lines, [asked, answer](answers all) {
     answer->answer(merged(std::move(all), asked));
   });
@@ -80,13 +80,8 @@ reply_ptr<table> with_node(node_id node, const reply_ptr<table>& answer) {
 /// the only form that members of release 0.2.0 accept.
 request with_stored_channel(request x) {
   if (x.command == "why") {
-    auto key = read_channel_name(x.arguments[0], read_uid(x.arguments[2]));
-    if (!key)
-      return x;
-    x.line = "why " + quoted_word(spell(actor_name{*key})) + " "
-             + quoted_word(x.arguments[1]) + " " + quoted_word(x.arguments[2]);
-    for (const auto& [name, value] : x.options)
-      x.line += " --" + name + " " + quoted_word(value);
+    if (auto key = read_channel_name(x.arguments[0], read_uid(x.arguments[2])))
+      x.arguments[0] = spell(actor_name{*key});
   } else if (!x.arguments.empty()) {
     if (auto name = read_actor_name(x.arguments[0]))
       x.arguments[0] = spell(*name);
@@ -95,31 +90,31 @@ request with_stored_channel(request x) {
 }
 
 void spread(shell_command& x, const node_parts& of, spread_fun f) {
-  x.options.push_back({"node", option::type::number, 1, 1'023,
-                       "Query only the cluster member with this id"});
+  x.options.push_back(node_option);
   x.run = [here = std::move(x.run), of, f](const request& asked,
                                            const reply_ptr<table>& answer) {
     auto one = static_cast<node_id>(asked.number("node", 0));
     if (asked.relayed)
       return here(asked, one == 0 ? answer : with_node(of.node, answer));
-    auto members = current_members(of);
-    if (one != 0 && std::ranges::count(members, one) == 0)
+    auto members = selected_nodes(of, asked);
+    if (members.empty())
       return answer->answer(ended(outcome::usage, "there is no such node"));
     if (!of.relay)
       return here(asked, answer);
     if (one == of.node && f == spread_list)
       return here(asked, with_node(one, answer));
-    f(of, with_stored_channel(asked), one == 0 ? members : std::vector{one},
-      answer);
+    f(of, with_stored_channel(asked), members, answer);
   };
 }
 
-/// Wraps `hold`, `step` or `release`. Members run only read-only commands for
-/// each other, so the command changes only the actor on this node. Its result
-/// names the other nodes that have an actor of the same name.
+/// Wraps `hold`, `step` or `release`. Without `--node`, the command changes
+/// only the actor on this node. Its result then names the other nodes that have
+/// an actor of the same name.
 void name_other_actors(shell_command& x, const node_parts& of) {
   x.run = [here = std::move(x.run), of](const request& asked,
                                         const reply_ptr<table>& answer) {
+    if (asked.relayed)
+      return here(asked, answer);
     // These commands reply on the calling thread, as `survey` requires.
     here(asked, make_reply<table>([of, asked, answer](result<table> local) {
            if (!local || local->end == outcome::usage)
@@ -150,6 +145,11 @@ void spread_over_nodes(registry& all, const node_parts& of) {
       spread(x, of, spread_tap);
     else if (is({"hold", "step", "release"}) && of.relay)
       name_other_actors(x, of);
+    if (is({"health", "node", "version", "search"}))
+      allow_other_nodes(x, of, true);
+    else if (is({"alerts", "pools", "config", "webhooks", "quarantine", "log",
+                 "hold", "step", "release"}))
+      allow_other_nodes(x, of, false);
   }
 }
 

@@ -12,23 +12,6 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-std::string fact_in(const table& x, std::string_view name) {
-  auto at = std::ranges::find(x.facts, name, &fact::name);
-  return at == x.facts.end() ? "" : at->text;
-}
-
-std::string cell_in(const table& x, const std::vector<std::string>& row,
-                    std::string_view name) {
-  auto at = std::ranges::find(x.columns, name, &column::name);
-  return at == x.columns.end()
-           ? ""
-           : row[static_cast<std::size_t>(at - x.columns.begin())];
-}
-
-bool has_failed(const node_answer& x) {
-  return x.said.end != outcome::ok;
-}
-
 /// Returns the length of the actor's queue from a response to `show` or
 /// `queue`, or -1 if the actor is not in memory.
 std::int64_t queue_length(const node_answer& x) {
@@ -50,18 +33,6 @@ std::string ids_where(const std::vector<node_answer>& all, F matches) {
     if (matches(x))
       res += (res.empty() ? "" : ",") + std::to_string(x.node);
   return res;
-}
-
-/// Names the nodes that gave no result: in a fact for programs, and in notes
-/// for people.
-void add_silent_nodes(table& to, const std::vector<node_answer>& all) {
-  if (auto ids = ids_where(all, has_failed); !ids.empty())
-    to.facts.push_back({"silent", std::move(ids)});
-  for (auto& x : all)
-    if (has_failed(x))
-      to.notes.push_back(fmt::format("node {}{}: {}", x.node,
-                                     x.silent ? " is silent" : "",
-                                     reason_in(x.said)));
 }
 
 std::string other_actor(const node_answer& x) {
@@ -125,7 +96,7 @@ table with_other_actors(table local, const std::vector<node_answer>& all,
     if (x.node != self && is_in_memory(x))
       local.notes.push_back(fmt::format(
         "Node {0} has its own actor of this name, which this command does not "
-        "affect. Connect the shell to node {0} to control it.",
+        "affect. Add --node {0} to control it.",
         x.node));
   add_silent_nodes(local, all);
   return local;

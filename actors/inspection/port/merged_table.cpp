@@ -75,8 +75,53 @@ std::string reason_in(const table& x) {
   return x.notes.empty() ? "no answer" : x.notes.front();
 }
 
+std::string fact_in(const table& x, std::string_view name) {
+  auto at = std::ranges::find(x.facts, name, &fact::name);
+  return at == x.facts.end() ? "" : at->text;
+}
+
+std::string cell_in(const table& x, const std::vector<std::string>& row,
+                    std::string_view name) {
+  auto at = std::ranges::find(x.columns, name, &column::name);
+  return at == x.columns.end()
+           ? ""
+           : row[static_cast<std::size_t>(at - x.columns.begin())];
+}
+
+bool has_failed(const node_answer& x) {
+  return x.said.end != outcome::ok && x.said.end != outcome::unhealthy;
+}
+
+void add_silent_fact(table& to, const std::vector<node_answer>& all) {
+  std::string ids;
+  for (const auto& x : all)
+    if (has_failed(x))
+      ids += (ids.empty() ? "" : ",") + std::to_string(x.node);
+  if (!ids.empty())
+    to.facts.push_back({"silent", std::move(ids)});
+}
+
+void add_silent_nodes(table& to, const std::vector<node_answer>& all) {
+  add_silent_fact(to, all);
+  for (const auto& x : all)
+    if (has_failed(x))
+      to.notes.push_back("node " + std::to_string(x.node)
+                         + (x.silent ? " is silent: " : ": ")
+                         + reason_in(x.said));
+}
+
+table failure_of(const std::vector<node_answer>& all) {
+  for (const auto& x : all)
+    if (x.said.end == outcome::usage)
+      return x.said;
+  table res;
+  res.end = outcome::failed;
+  add_silent_nodes(res, all);
+  return res;
+}
+
 void add_node(table& to, node_id node) {
-  if (!to.facts.empty())
+  if (!to.facts.empty() && fact_in(to, "node").empty())
     to.facts.push_back({"node", std::to_string(node), kind::number});
   if (to.columns.empty() || to.columns[0].name == "node")
     return;
@@ -86,13 +131,14 @@ void add_node(table& to, node_id node) {
 }
 
 table merged(std::vector<node_answer> all, request asked) {
-  for (auto& x : all)
-    if (x.said.end == outcome::usage)
-      return std::move(x.said);
   auto& best = *std::ranges::min_element(all, {}, rank_of_response);
-  if (best.said.end != outcome::ok)
-    return ended(outcome::failed, "node " + std::to_string(best.node) + ": "
-                                    + reason_in(best.said));
+  if (best.said.end != outcome::ok) {
+    auto res = failure_of(all);
+    if (res.end == outcome::failed)
+      res.notes
+        = {"node " + std::to_string(best.node) + ": " + reason_in(best.said)};
+    return res;
+  }
   table res;
   res.facts = best.said.facts;
   res.columns = best.said.columns;
@@ -109,6 +155,7 @@ table merged(std::vector<node_answer> all, request asked) {
   for (auto& x : all)
     if (x.said.end != outcome::ok)
       add_silent_row(res, x);
+  add_silent_fact(res, all);
   res.arranged = true;
   return res;
 }

@@ -17,15 +17,23 @@ void shell_relay::answer_by(answerer f) {
   answerer_.swap(f);
 }
 
-std::uint64_t shell_relay::ask(node_id node, const std::string& line) {
+std::uint64_t shell_relay::ask(node_id node, const std::string& line,
+                               const std::optional<std::string>& admin) {
   std::lock_guard guard{mutex_};
   auto& x = open_[++last_] = {node};
+  const auto name = admin.value_or("").substr(0, 127);
   if (node == self_)
-    serve({node, 0, last_}, line);
-  else if (links_.contains(node))
-    send({node, links_[node].epoch, last_}, line_kind, line);
-  else
+    serve({node, 0, last_}, {line, admin});
+  else if (!links_.contains(node))
     x.answer = encode_failure(not_linked);
+  else if (!admin)
+    send({node, links_[node].epoch, last_}, line_kind, line);
+  else if (links_[node].upgraded)
+    send({node, links_[node].epoch, last_}, admin_kind,
+         static_cast<char>(name.size()) + name + line);
+  else
+    x.answer = encode_failure("that node runs an older release, which takes "
+                              "admin commands only from its own shell");
   return last_;
 }
 
@@ -43,7 +51,8 @@ void shell_relay::on_link(const peer::link_state& x) {
   std::lock_guard guard{mutex_};
   auto open = x.open[static_cast<std::size_t>(peer::lane::bulk)];
   if (x.up)
-    links_[x.node] = {x.epoch, open, open ? 0 : links_[x.node].queued};
+    links_[x.node]
+      = {x.epoch, open, open ? 0 : links_[x.node].queued, x.upgraded};
   else
     links_.erase(x.node);
 }
@@ -56,15 +65,19 @@ void shell_relay::on_batch(const peer::batch& x) {
   for (auto& one : x.records) {
     le_reader in{one.body.span()};
     asker from{x.node, x.epoch, in.number<std::uint64_t>()};
+    std::optional<std::string> admin;
+    if (one.kind == admin_kind)
+      admin = in.text(in.number<std::uint8_t>());
     auto text = in.text(in.left());
     if (one.kind == table_kind)
       note(from, std::string{text});
-    else if (one.kind == line_kind && text.size() <= question_bytes_max)
-      serve(from, std::string{text});
+    else if ((one.kind == line_kind || admin) && in.good()
+             && text.size() <= question_bytes_max)
+      serve(from, {std::string{text}, std::move(admin)});
   }
 }
 
-void shell_relay::serve(const asker& from, std::string line) {
+void shell_relay::serve(const asker& from, command what) {
   if (!answerer_ || answering_ >= answering_max)
     return give(from, encode_failure("takes no questions now"));
   ++answering_;
@@ -73,7 +86,7 @@ void shell_relay::serve(const asker& from, std::string line) {
     --self->answering_;
     self->give(from, x ? *std::move(x) : encode_failure("lost the question"));
   };
-  answerer_(std::move(line), make_reply<std::string>(std::move(back)));
+  answerer_(std::move(what), make_reply<std::string>(std::move(back)));
 }
 
 void shell_relay::give(const asker& to, std::string text) {
@@ -104,7 +117,7 @@ void shell_relay::send(const asker& to, record_kind kind,
   // A link between two nodes has several lanes, which are streams with separate
   // flow control. Requests use the control lane, because operators need the
   // shell most when the other lanes are blocked.
-  auto lane = kind == line_kind ? peer::lane::control : peer::lane::bulk;
+  auto lane = kind == table_kind ? peer::lane::bulk : peer::lane::control;
   peer::record one{kind, lane, shared_bytes{std::move(body)}};
   send_({{to.node, to.epoch, peer::service::shell, {std::move(one)}}});
 }

@@ -18,9 +18,17 @@ namespace jindou::actors::inspection {
 /// network thread does no parsing. Any thread may call the functions.
 class shell_relay : public std::enable_shared_from_this<shell_relay> {
 public:
+  /// A command line from a member.
+  struct command {
+    std::string line;
+    /// The name of the caller, if the member has checked that the caller has
+    /// the role `operate`.
+    std::optional<std::string> admin = {};
+  };
+
   /// A function that runs a command line on this node. It must not reply before
   /// it returns, because the relay calls it with its mutex locked.
-  using answerer = std::function<void(std::string, reply_ptr<std::string>)>;
+  using answerer = std::function<void(command, reply_ptr<std::string>)>;
 
   /// The maximum number of relayed commands that this node runs at the same
   /// time.
@@ -38,8 +46,9 @@ public:
   void answer_by(answerer f);
 
   /// Sends a command line to `node`, which may be this node. Returns a request
-  /// number for `is_answered` and `take`.
-  std::uint64_t ask(node_id node, const std::string& line);
+  /// number for `is_answered` and `take`. See `command::admin`.
+  std::uint64_t ask(node_id node, const std::string& line,
+                    const std::optional<std::string>& admin = {});
   bool is_answered(std::uint64_t question) const;
   /// Removes the request and returns its response, or nullopt if no response
   /// has arrived.
@@ -49,9 +58,10 @@ public:
   void on_batch(const peer::batch& x);
 
 private:
-  /// The record types on the wire. The body of both is the request number
-  /// (u64), followed by a string.
-  enum record_kind : std::uint8_t { line_kind = 1, table_kind };
+  /// The record types on the wire. Each body is the request number (u64),
+  /// followed by a string. In `admin_kind`, that string is the length of the
+  /// caller's name (u8), the name and the line. Release 0.2.0 lacks this type.
+  enum record_kind : std::uint8_t { line_kind = 1, table_kind, admin_kind };
 
   struct asked {
     node_id node = 0;
@@ -67,10 +77,11 @@ private:
     std::uint64_t epoch = 0;
     bool open = false;
     std::size_t queued = 0;
+    bool upgraded = false;
   };
 
   // The caller of these four functions must hold `mutex_`.
-  void serve(const asker& from, std::string line);
+  void serve(const asker& from, command what);
   void give(const asker& to, std::string text);
   void note(const asker& from, std::string text);
   void send(const asker& to, record_kind kind, const std::string& text) const;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -13,12 +14,17 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// A member that is linked but sends no heartbeats gets only this time. It may
+/// be frozen, or only its Raft host may be stuck.
+constexpr auto suspect_wait = 300ms;
+
 /// The requests of one survey. The thread that executes shell commands polls
 /// for the responses, so that it does all the parsing and merging itself.
 struct open_survey : std::enable_shared_from_this<open_survey> {
   void poll() {
-    if (std::ranges::all_of(
-          open, [this](auto& x) { return relay->is_answered(x.second); }))
+    if (std::ranges::all_of(open, [this](auto& x) {
+          return given_up.contains(x.first) || relay->is_answered(x.second);
+        }))
       return finish();
     later(5ms, [self = shared_from_this()] { self->poll(); });
   }
@@ -29,8 +35,9 @@ struct open_survey : std::enable_shared_from_this<open_survey> {
     for (auto [node, number] : std::exchange(open, {})) {
       auto text = relay->take(number);
       auto silent = !text || *text == encode_failure(shell_relay::not_linked);
-      auto x
-        = decode_table(text.value_or(encode_failure("no answer within 2 s")));
+      const auto* why = given_up.contains(node) ? "no answer and no heartbeat"
+                                                : "no answer within 2 s";
+      auto x = decode_table(text ? *text : encode_failure(why));
       all.push_back(
         {node, x ? *std::move(x) : ended(outcome::failed, x.error()), silent});
     }
@@ -42,19 +49,32 @@ struct open_survey : std::enable_shared_from_this<open_survey> {
   later_fun later;
   std::function<void(std::vector<node_answer>)> done;
   std::map<node_id, std::uint64_t> open;
+  std::set<node_id> given_up;
 };
+
+std::set<node_id> members_without_heartbeat(const node_parts& of) {
+  std::set<node_id> res;
+  if (const auto cluster = of.raft ? of.raft() : nullptr)
+    for (const auto& x : cluster->members)
+      if (!x.alive)
+        res.insert(x.listed.node());
+  return res;
+}
 
 } // namespace
 
 void survey(const node_parts& of, const later_fun& later,
             const node_lines& lines,
-            std::function<void(std::vector<node_answer>)> done) {
+            std::function<void(std::vector<node_answer>)> done,
+            const std::optional<std::string>& admin) {
   auto x = std::make_shared<open_survey>();
   x->relay = of.relay;
   x->later = later;
   x->done = std::move(done);
   for (auto& [node, line] : lines)
-    x->open[node] = of.relay->ask(node, line);
+    x->open[node] = of.relay->ask(node, line, admin);
+  if (auto nodes = members_without_heartbeat(of); !nodes.empty())
+    later(suspect_wait, [x, nodes = std::move(nodes)] { x->given_up = nodes; });
   later(2s, [x] { x->finish(); });
   x->poll();
 }

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,9 +18,11 @@ using node_lines = std::map<node_id, std::string>;
 /// Sends read-only commands to several nodes, which may include this node.
 /// Calls `done` with one response per node, sorted by node, after at most 2 s.
 /// Call it on the thread that runs the shell commands, where `done` also runs.
+/// With `admin`, which names the caller, the commands may be admin commands.
 void survey(const node_parts& of, const later_fun& later,
             const node_lines& lines,
-            std::function<void(std::vector<node_answer>)> done);
+            std::function<void(std::vector<node_answer>)> done,
+            const std::optional<std::string>& admin = {});
 
 /// Returns the current members of the cluster, including this node.
 std::vector<node_id> current_members(const node_parts& of);

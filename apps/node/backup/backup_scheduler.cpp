@@ -20,6 +20,19 @@ using namespace std::chrono_literals;
 /// per second, because the backups may be on the disk of the store.
 constexpr auto verification_pause = 8ms;
 
+std::string_view result_word(const backup_state& x) {
+  switch (x.at) {
+  case backup_state::step::none:
+    return "none";
+  case backup_state::step::done:
+    return x.good() ? "good" : "suspect";
+  case backup_state::step::failed:
+    return "failed";
+  default:
+    return "running";
+  }
+}
+
 } // namespace
 
 backup_scheduler::backup_scheduler(shared_options config,
@@ -120,7 +133,30 @@ void backup_scheduler::publish(std::int64_t now) {
     next.backup_fault = found.corrupt.front() + " is corrupt";
   next.backups_good = found.good_count;
   next.backups_corrupt = found.corrupt.size();
+  next.all
+    = std::make_shared<const std::vector<storage::backup_series::listed>>(
+      series_.list());
   last_ = std::make_shared<const report>(std::move(next));
+}
+
+actors::inspection::backup_report backup_scheduler::describe() const {
+  const auto known = last();
+  const auto run = backups_.state();
+  actors::inspection::backup_report res{known.backup_age_s, known.backups_good,
+                                        known.backups_corrupt,
+                                        result_word(run)};
+  // A backup first copies all bytes, and then checks them.
+  const auto part
+    = static_cast<double>(run.done)
+      / static_cast<double>(std::max<std::uint64_t>(run.total, 1));
+  res.progress = 50 * (part + (run.at == backup_state::step::checking ? 1 : 0));
+  res.problem = known.backup_fault;
+  if (res.problem.empty() && run.at == backup_state::step::failed)
+    res.problem = "the last backup failed: " + run.why;
+  if (known.all)
+    for (const auto& x : *known.all)
+      res.all.push_back({x.begun, x.state, x.bytes, x.path});
+  return res;
 }
 
 void backup_scheduler::begin_backup(std::int64_t now) {

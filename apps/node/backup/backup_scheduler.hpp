@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/history/backup_report.hpp"
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_runner.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -17,6 +18,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <vector>
 
 namespace jindou::app {
 
@@ -35,6 +37,8 @@ public:
     std::string backup_fault;
     /// The numbers of good and of corrupt daily backups.
     std::size_t backups_good = 0, backups_corrupt = 0;
+    /// The daily backups. A pointer, because reports are copied often.
+    std::shared_ptr<const std::vector<storage::backup_series::listed>> all;
   };
 
   /// A backup starts only while `serves` returns true. A cluster member that is
@@ -51,6 +55,10 @@ public:
   report last() const {
     return *last_.load();
   }
+
+  /// Returns the state of the backups for the shell, without reading the disk.
+  /// Any thread may call it while the backup runner exists.
+  actors::inspection::backup_report describe() const;
 
   void add_gauges(metrics& to) const;
 

@@ -9,6 +9,7 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
+#include <ctime>
 #include <string>
 
 namespace jindou::app {
@@ -150,7 +151,23 @@ void node::impl::add_known_gauges() {
       [this] { return sessions_->session_count(); });
 }
 
+/// Starts the history that the shell command `chart` shows. The sweeper can
+/// take a last sample while the node stops, when `replicas_` is already gone.
+void node::impl::start_history() {
+  watch_->measure_with([this, health = replicas_->shared_health()] {
+    const auto store = backup_scheduler_->last().size;
+    return inspection::resource_use{gateway_->connection_count(),
+                                    sessions_->user_count(),
+                                    memory_->used(),
+                                    store.used + store.reusable + store.wal,
+                                    health->free_bytes,
+                                    std::clock()
+                                      * (1'000'000'000 / CLOCKS_PER_SEC)};
+  });
+}
+
 void node::impl::add_gauges() {
+  start_history();
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);

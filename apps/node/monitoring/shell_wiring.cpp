@@ -122,6 +122,7 @@ inspection::node_parts node::impl::node_parts_of() {
                                    replicas_->condition().damaged_groups(),
                                    backup_scheduler_->last().backup_age_s};
   };
+  x.backups = [this] { return backup_scheduler_->describe(); };
   if (search_)
     x.search = [this] { return search_->status(); };
   x.quarantine = replicas_->quarantine_orders();
@@ -172,28 +173,28 @@ void node::impl::open_shell_port() {
   if (!shells_) // The web console and other members need no inspection port.
     shells_ = *inspection::shell_port::open({}, commands);
   if (member_)
-    answer_members(secrets->look);
+    answer_members(*secrets);
 }
 
-/// Serves read-only commands that other members relay from their shells, and
+/// Serves the commands that other members relay from their shells, and
 /// their requests for `/connz`. This works even if this node has no inspection
 /// port.
-void node::impl::answer_members(const std::string& secret) {
-  shell_relay_->answer_by(
-    [this, secret](std::string line, reply_ptr<std::string> answer) {
-      if (line.starts_with(actors::http::connections_question)) {
-        // The scan of all sessions must not block the network thread.
-        shells_->run([all = sessions_, line, answer] {
-          answer->answer(actors::http::report_connections(*all, line));
-        });
-        return;
-      }
-      shells_->ask({.secret = secret,
-                    .who = "a member",
-                    .line = std::move(line),
-                    .relayed = true},
-                   std::move(answer));
-    });
+void node::impl::answer_members(const inspection::secrets& keys) {
+  shell_relay_->answer_by([this, keys](inspection::shell_relay::command x,
+                                       reply_ptr<std::string> answer) {
+    if (x.line.starts_with(actors::http::connections_question)) {
+      // The scan of all sessions must not block the network thread.
+      shells_->run([all = sessions_, line = x.line, answer] {
+        answer->answer(actors::http::report_connections(*all, line));
+      });
+      return;
+    }
+    shells_->ask({.secret = x.admin ? keys.operate : keys.look,
+                  .who = x.admin.value_or("a member"),
+                  .line = std::move(x.line),
+                  .relayed = true},
+                 std::move(answer));
+  });
 }
 
 } // namespace jindou::app

@@ -31,6 +31,7 @@ TEST(merged_table_test, sorts_all_rows_and_always_lists_silent_nodes) {
                                  {"2", "9", "idle"},
                                  {"1", "", "silent: not linked"}}));
   EXPECT_EQ(x.total, 21u);
+  EXPECT_EQ(fact_in(x, "silent"), "1");
 }
 
 TEST(merged_table_test, takes_no_rows_of_another_shape) {
@@ -83,8 +84,10 @@ protected:
   shell_relay_test() {
     asking->on_link({2, 1, true});
     asked->on_link({1, 1, true});
-    asked->answer_by(
-      [this](const auto&, const auto& answer) { held.push_back(answer); });
+    asked->answer_by([this](const auto& x, const auto& answer) {
+      commands.push_back(x);
+      held.push_back(answer);
+    });
   }
 
   void carry(node_id from, shell_relay& to) {
@@ -99,6 +102,7 @@ protected:
   std::shared_ptr<shell_relay> asking = std::make_shared<shell_relay>(1, send);
   std::shared_ptr<shell_relay> asked = std::make_shared<shell_relay>(2, send);
   std::vector<reply_ptr<std::string>> held;
+  std::vector<shell_relay::command> commands;
 };
 
 TEST_F(shell_relay_test, accepts_a_response_only_from_the_queried_node) {
@@ -112,6 +116,20 @@ TEST_F(shell_relay_test, accepts_a_response_only_from_the_queried_node) {
   carry(2, *asking);
   EXPECT_EQ(asking->take(number), "rows");
   EXPECT_EQ(asking->take(asking->ask(3, "ps")), encode_failure("not linked"));
+}
+
+TEST_F(shell_relay_test, sends_admin_commands_only_to_upgraded_members) {
+  auto refusal = asking->take(asking->ask(2, "step user:a", "eve"));
+  EXPECT_EQ(decode_table(refusal.value())->end, outcome::failed);
+  EXPECT_TRUE(sent.empty());
+  asking->on_link({.node = 2, .epoch = 1, .up = true, .upgraded = true});
+  asking->ask(2, "step user:a", "eve");
+  asking->ask(2, "step user:b");
+  carry(1, *asked);
+  ASSERT_EQ(commands.size(), 2u);
+  EXPECT_EQ(commands[0].line, "step user:a");
+  EXPECT_EQ(commands[0].admin, "eve");
+  EXPECT_FALSE(commands[1].admin);
 }
 
 TEST_F(shell_relay_test, limits_requests_and_queued_responses) {

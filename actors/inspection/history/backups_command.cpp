@@ -1,0 +1,100 @@
+// The `backups` command. It shows what the backup thread has last seen on the
+// disk, so it never waits for the disk.
+
+#include "actors/inspection/figures.hpp"
+#include "actors/inspection/history/dated_page.hpp"
+#include "actors/inspection/history/history_commands.hpp"
+#include "actors/inspection/port/node_scope.hpp"
+
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+table backup_status(const node_parts& of) {
+  const auto x = of.backups();
+  const auto given = of.config->backup;
+  const auto* state = given.dir.empty() ? "off" : "ok";
+  table res;
+  res.columns = {{"node", kind::number},
+                 {"state"},
+                 {"time"},
+                 {"keep", kind::number},
+                 {"dir"},
+                 {"age", kind::duration},
+                 {"good", kind::number},
+                 {"corrupt", kind::number},
+                 {"last"},
+                 {"progress", kind::percent},
+                 {"problem"}};
+  res.rows.push_back(
+    {std::to_string(of.node), x.problem.empty() ? state : "problem", given.time,
+     std::to_string(given.keep), given.dir,
+     x.age_s < 0 ? "" : digits(std::chrono::seconds{x.age_s}),
+     std::to_string(x.good), std::to_string(x.corrupt), std::string{x.last},
+     x.last == "running" ? with_one_decimal(x.progress) : "", x.problem});
+  return res;
+}
+
+table merged_backup_status(const std::vector<node_answer>& all) {
+  auto res = merged_nodes(all, false);
+  for (const auto& x : all)
+    if (has_failed(x) && res.columns.size() > 1) {
+      res.rows.push_back({std::to_string(x.node), "silent"});
+      res.rows.back().resize(res.columns.size());
+    }
+  return res;
+}
+
+table stored_backups(const node_parts& of) {
+  table res;
+  res.columns = {{"node", kind::number},
+                 {"at", kind::time},
+                 {"state"},
+                 {"size", kind::bytes},
+                 {"path"}};
+  for (const auto& x : of.backups().all)
+    res.rows.push_back({std::to_string(of.node),
+                        std::to_string(x.begun_s * 1'000), std::string{x.state},
+                        std::to_string(x.bytes), x.path});
+  return res;
+}
+
+void answer_backups(const node_parts& of, const request& asked,
+                    const reply_ptr<table>& answer) {
+  const auto verb = asked.arguments.empty() ? "status" : asked.arguments[0];
+  const auto here = [&of](const request&, const reply_ptr<table>& to) {
+    to->answer(backup_status(of));
+  };
+  if (verb == "list")
+    answer_dated_page(
+      of, asked, [&of] { return stored_backups(of); }, answer);
+  else if (verb != "status")
+    answer->answer(ended(outcome::usage, "usage: backups [status|list]"));
+  else if (asked.relayed)
+    here(asked, answer);
+  else
+    gather(of, asked, here, merged_backup_status, answer);
+}
+
+} // namespace
+
+void add_backups_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = x.example = "backups";
+  x.usage = "[status|list]";
+  x.sentence = "Show the backups of all nodes";
+  x.forms = {{"status", "Show the backup schedule and last result of each node",
+              "backups"},
+             {"list", "List the daily backups of all nodes", "backups list"}};
+  x.arguments_max = 1;
+  x.options = {dated_after_option, node_option};
+  x.complete = first_words_of(x.forms);
+  x.run = [of](const request& asked, const reply_ptr<table>& answer) {
+    answer_backups(of, asked, answer);
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,116 @@
+// The `overview` command, which lists the problems of all nodes. It asks the
+// members for `health`, so that those of release 0.2.0 respond too.
+
+#include "actors/inspection/history/history_commands.hpp"
+#include "actors/inspection/port/node_scope.hpp"
+
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// What an alert is about: a kind of thing, and which one.
+struct alert_subject {
+  std::string subject, target = {};
+};
+
+/// `what` is the column of that name in the response of `node`.
+alert_subject subject_of(const std::string& rule, const std::string& what,
+                         const std::string& node) {
+  const auto first = what.substr(0, what.find(' '));
+  if (rule.starts_with("JindouWebhook"))
+    return {"webhook", what};
+  if (rule == "JindouNodeLagging" || rule == "JindouClockAhead")
+    return {"node", node};
+  if (what.starts_with("node "))
+    return {"node", what.substr(first.size() + 1)};
+  for (const auto x : every_pool)
+    if (first == to_string(x))
+      return {"pool", first};
+  return {first};
+}
+
+/// Adds the problems of a node that is not ready. `why` is the text of /readyz.
+void add_outage(table& to, const std::string& node, const std::string& why) {
+  const auto add = [&](const char* name, const char* subject,
+                       const std::string& target) {
+    to.rows.push_back({node, "critical", name, subject, target, "", "", why});
+  };
+  constexpr std::string_view damaged = "damaged-groups ";
+  const auto full = why.find("disk-full") != why.npos;
+  if (full)
+    add("DiskFull", "store", "");
+  if (why.starts_with(damaged)) {
+    const auto rest = why.substr(damaged.size());
+    add("GroupsDamaged", "group",
+        rest.substr(0, rest.find_first_not_of("0123456789,")));
+  } else if (!why.starts_with("disk-full")) {
+    add("NodeNotReady", "node", node);
+  }
+}
+
+/// Returns true if the node is ready. Otherwise adds its problems to `to`.
+bool check_readiness(table& to, const node_answer& x) {
+  constexpr std::string_view not_ready = "not ready: ";
+  const auto node = std::to_string(x.node);
+  const auto state = fact_in(x.said, "state");
+  if (has_failed(x))
+    to.rows.push_back({node, "critical", "NodeSilent", "node", node, "", "",
+                       reason_in(x.said)});
+  else if (state.starts_with(not_ready))
+    add_outage(to, node, state.substr(not_ready.size()));
+  else
+    return true;
+  return false;
+}
+
+void add_warnings(table& to, const node_answer& x) {
+  const auto node = std::to_string(x.node);
+  for (const auto& row : x.said.rows) {
+    const auto cell
+      = [&](const char* name) { return cell_in(x.said, row, name); };
+    const auto about = subject_of(cell("alert"), cell("what"), node);
+    to.rows.push_back({node, "warning", cell("alert"), about.subject,
+                       about.target, cell("since"), cell("what"), cell("why")});
+  }
+}
+
+} // namespace
+
+table overview_of(const std::vector<node_answer>& all) {
+  table res;
+  res.columns
+    = {{"node", kind::number}, {"level"}, {"alert"}, {"subject"}, {"target"},
+       {"since", kind::time},  {"what"},  {"why"}};
+  std::size_t ready = 0;
+  for (const auto& x : all)
+    ready += check_readiness(res, x) ? 1 : 0;
+  for (const auto& x : all)
+    add_warnings(res, x);
+  const auto* state = res.rows.empty() ? "ok" : "warning";
+  res.end = res.rows.empty() ? outcome::ok : outcome::unhealthy;
+  res.facts = {{"state", ready < all.size() ? "critical" : state},
+               {"nodes", std::to_string(all.size()), kind::number},
+               {"ready", std::to_string(ready), kind::number},
+               {"problems", std::to_string(res.rows.size()), kind::number}};
+  add_silent_fact(res, all);
+  return res;
+}
+
+void add_overview_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = x.example = "overview";
+  x.sentence = "Show whether all nodes are well, and list their problems";
+  x.limit = rows_max;
+  x.run = [of, health = to.find("health")->run](
+            const request& asked, const reply_ptr<table>& answer) {
+    auto part = asked;
+    part.command = "health";
+    part.options = {{"limit", std::to_string(rows_max)}};
+    gather(of, std::move(part), health, overview_of, answer);
+  };
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection
