@@ -16,6 +16,7 @@
 #include "messages/peers/peer_status.hpp"
 #include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
+#include "messages/search/message_scan.hpp"
 #include "messages/search/search_port.hpp"
 
 #include <chrono>
@@ -82,6 +83,9 @@ struct node_parts {
   std::function<bool(const std::string& uid)> is_system_account;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
+  std::function<void(log_page_request_ptr)> read_log;
+  /// Only the thread of the shell commands may call this function.
+  std::function<void(message_scan)> scan_messages;
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);
   slot_map_ptr slots;
   /// Requests the status text of an actor. The result is `errc::unknown` if the

@@ -10,6 +10,7 @@
 #include "actors/inspection/commands/trace_commands.hpp"
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
+#include "actors/inspection/stored_messages/message_commands.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -59,6 +60,8 @@ registry all_commands(const node_parts& of) {
   add_top_commands(all, of);
   add_show_command(all, of);
   add_queue_command(all, of);
+  add_find_command(all, of);
+  add_message_commands(all, of);
   add_trace_commands(all, of);
   add_user_commands(all, of);
   add_channel_commands(all, of);

@@ -92,7 +92,8 @@ test('a denied sender is named', async () => {
     { channel_id: 'strict', channel_type: group, uids: ['a'] });
   const a = await login('a');
   const number = begin(a, 'strict');
-  await expectWhy('strict/2', number, 'b', 'refused', /deny list/);
+  const said = await expectWhy('strict/2', number, 'b', 'refused', /deny list/);
+  assert.deepEqual([said.reason, said.rejected_by], ['denied', 'channel']);
   a.close();
 });
 
@@ -111,8 +112,9 @@ test('a held channel is named, and its full queue', async () => {
   await a.send('first', 'held', group);
   await ask(node, 'hold channel:held/2 --for 60s');
   const waits = begin(a, 'held');
-  await expectWhy('held/2', waits, 'b', "waits in the channel's queue",
-    /held by an operator/);
+  const said = await expectWhy('held/2', waits, 'b',
+    "waits in the channel's queue", /held by an operator/);
+  assert.equal(said.waits_because, 'held');
   // Each connection may have only 64 unacknowledged SENDs, so use three.
   for (const c of crowd)
     for (let i = 0; i < 60; ++i)

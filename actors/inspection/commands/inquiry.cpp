@@ -34,22 +34,37 @@ double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
 
-/// Returns a sentence that tells the operator why a message waits for an actor.
+/// Returns the reason why a message waits for an actor, as a word for scripts
+/// and as a sentence for the operator.
 /// The actor may be absent from memory, paused with the `hold` command, blocked
 /// in a slow handler, or busy with other queued events.
-std::string condition_of(const std::string& name, const lease* x) {
+std::pair<std::string, std::string> condition_of(const std::string& name,
+                                                 const lease* x) {
   if (x == nullptr)
-    return name + " is not in memory.";
+    return {"absent", name + " is not in memory."};
   auto now = steady_ns();
   if (is_held(*x))
-    return fmt::format("{} is held by an operator for another {:.0f} s.", name,
-                       seconds(x->held_until_ns - now));
+    return {"held",
+            fmt::format("{} is held by an operator for another {:.0f} s.", name,
+                        seconds(x->held_until_ns - now))};
   auto since = x->running_since_ns.load();
   if (since != 0 && now - since > 100'000'000)
-    return fmt::format(
-      "{} is stuck: its handler has been running for {:.1f} s.", name,
-      seconds(now - since));
-  return fmt::format("{} has {} events in its queue.", name, x->depth());
+    return {
+      "stuck",
+      fmt::format("{} is stuck: its handler has been running for {:.1f} s.",
+                  name, seconds(now - since))};
+  return {"busy",
+          fmt::format("{} has {} events in its queue.", name, x->depth())};
+}
+
+void explain_rejection(table& to, const message_trace& x, bool store_full) {
+  const auto disk_full = store_full && x.verdict == errc::unavailable;
+  const auto* by = x.end_of(stage::permission) != 0 ? "channel" : "user";
+  to.facts.push_back(
+    {"reason", disk_full ? "disk_full" : std::string{to_string(x.verdict)}});
+  to.facts.push_back(
+    {"rejected_by", x.end_of(stage::channel_queue) != 0 ? "log" : by});
+  to.notes.push_back(reason_of(x, store_full));
 }
 
 } // namespace
@@ -303,19 +318,21 @@ void inquiry::explain(table& to, cause why) const {
   else if (kept)
     fact("sent", std::to_string(kept->sent_ms), kind::time);
   if (why == cause::refused)
-    to.notes.push_back(reason_of(*way, of_.store().full));
+    explain_rejection(to, *way, of_.store().full);
   if (why == cause::not_kept && of_.relay)
     to.notes.emplace_back(
       "This result covers only the node where the message was sent. A "
       "noPersist message is not traced on the other nodes.");
-  if (auto place = where_it_waits(why); !place.empty())
-    to.notes.push_back(std::move(place));
+  if (auto [word, sentence] = where_it_waits(why); !word.empty()) {
+    fact("waits_because", word);
+    to.notes.push_back(std::move(sentence));
+  }
   to.notes.push_back(
     fmt::format("Message traces are available for the last {:.0f} s.",
                 seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
 }
 
-std::string inquiry::where_it_waits(cause why) const {
+std::pair<std::string, std::string> inquiry::where_it_waits(cause why) const {
   auto lease_of = [](auto&& ref) { return ref.lease.get(); };
   if (why == cause::in_user_queue) {
     auto& uid = facts_.way->from_uid;
@@ -324,9 +341,10 @@ std::string inquiry::where_it_waits(cause why) const {
   if (why == cause::in_channel_queue)
     return condition_of("channel:" + spell(channel_),
                         lease_of(of_.channels->find(directory_key(channel_))));
+  if (why == cause::in_log && of_.store().full)
+    return {"disk_full", "The disk of the store is full."};
   if (why == cause::in_log)
-    return of_.store().full ? "The disk of the store is full."
-                            : "The Raft log has not confirmed the message yet.";
+    return {"not_committed", "The Raft log has not confirmed the message yet."};
   return {};
 }
 

@@ -14,6 +14,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors::inspection {
@@ -54,7 +55,7 @@ private:
   std::vector<connection_id> open_connections() const;
   void finish();
   void explain(table& to, cause why) const;
-  std::string where_it_waits(cause why) const;
+  std::pair<std::string, std::string> where_it_waits(cause why) const;
   void add_links(table& to) const;
 
   /// The function to run after a response from the store. The thread that

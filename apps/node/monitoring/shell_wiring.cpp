@@ -3,6 +3,7 @@
 
 #include "actors/http/api/node/connection_list.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/search/message_scans.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
@@ -115,6 +116,10 @@ inspection::node_parts node::impl::node_parts_of() {
   add_store_access(x, node_functions_of(), *system_);
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.receives_move = [this] { return move_->only_receives(); };
+  x.read_log = [to = replicas_->applier()](log_page_request_ptr what) {
+    caf::anon_send(to, std::move(what));
+  };
+  x.scan_messages = message_scans(config_->node.data_dir);
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
     auto& health = replicas_->health();
