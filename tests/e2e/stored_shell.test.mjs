@@ -55,7 +55,7 @@ test('shows a user and a channel, but no token', async () => {
   for (const text of ['one', 'two'])
     assert.equal((await ann.send(text, 'bob')).reason, 1);
   await c.node(1).must('/retention/set',
-    { channel_type: 1, all_channels: true, max_count: 500 });
+    { channel_type: 1, all_channels: 1, max_count: 500 });
   assert.equal((await look(`user -- ${quoted(odd)}`)).exists, 'yes');
   assert.equal((await look('user nobody')).exists, 'no');
   await eventually(async () => (await look('user ann')).online === 'yes', 'ann');

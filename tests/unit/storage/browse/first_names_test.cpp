@@ -24,7 +24,7 @@ first_names::scan counting_scan(const key_set& all, std::size_t& read) {
 TEST(first_names_test, skips_the_keys_without_the_prefix_in_each_type) {
   key_set all{{1, "m1"}, {2, "m"}, {255, "m\xff"}};
   const auto matches = all;
-  for (const std::uint8_t type : {1, 2, 7, 255})
+  for (const auto type : std::vector<std::uint8_t>{1, 2, 7, 255})
     for (int i = 0; i < 1'000; ++i)
       all.insert({type, (i % 2 == 0 ? "a" : "z") + std::to_string(i)});
   std::size_t read = 0;
