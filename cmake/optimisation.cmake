@@ -6,11 +6,11 @@
 # and a folder that is in neither list is hot.
 set(jindou_cold_folders
     actors/http/api/channels
+    actors/http/api/console
     actors/http/api/demo
     actors/http/api/import
     actors/http/api/node
     actors/http/api/users
-    actors/http/console
     actors/http/webhooks/client # libcurl does the work
     actors/inspection
     apps/client

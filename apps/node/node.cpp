@@ -202,13 +202,6 @@ void node::impl::announce() const {
                  replicas_->node(), x.start_ms);
 }
 
-std::string node::impl::ports() const {
-  return fmt::format("{} {} {} {} {} {} {}", gateway_->tcp_address(),
-                     gateway_->ws_address(), gateway_->tls_address(),
-                     gateway_->wss_address(), http_->api_port(),
-                     http_->monitor_port(), shells_ ? shells_->port() : 0);
-}
-
 node::request node::impl::poll() {
   if (replicas_->requests().removed) {
     spdlog::warn(

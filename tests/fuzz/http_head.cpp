@@ -1,4 +1,4 @@
-#include "actors/http/console/browser_checks.hpp"
+#include "actors/http/api/console/browser_checks.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
 #include "messages/limits.hpp"

@@ -39,12 +39,6 @@ using history_request_ptr = std::shared_ptr<history_request>;
 
 } // namespace jindou
 
-namespace jindou::actors::inspection {
-
-class shell_port;
-
-} // namespace jindou::actors::inspection
-
 namespace jindou::actors::http {
 
 struct keyed_records;
@@ -120,14 +114,28 @@ struct node_functions {
   std::function<std::string()> backup_state;
 };
 
+/// A command line of the shell, with the secret and the name of its caller.
+struct console_command {
+  std::string secret;
+  std::string who;
+  std::string line;
+};
+
+enum class console_role : unsigned char { none, look, operate };
+
 /// What the web console needs besides the options of `[console]`.
 struct console_parts {
   /// Says why the console is off and how to turn it on. Empty if it is on.
   std::string why_off = "the web console is off";
   /// The folder of the static files.
   std::string folder;
-  /// Returns the port that runs shell commands, or null if there is none yet.
-  std::function<const inspection::shell_port*()> shell;
+  /// Must return true before the functions below are called.
+  std::function<bool()> has_shell;
+  std::function<console_role(const std::string& secret)> role_of;
+  /// True if the command line needs the role `operate`.
+  std::function<bool(std::string_view line)> operates;
+  /// Replies from any thread with the shell's table as JSON.
+  std::function<void(const console_command&, reply_ptr<std::string>)> run;
 };
 
 /// Everything the HTTP side of a node is told.

@@ -1,8 +1,8 @@
 #include "actors/http/api/routes.hpp"
 
 #include "actors/http/api/absent_routes.hpp"
+#include "actors/http/api/console/console_service.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/console/console_service.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 #include "messages/basics/visible_text.hpp"

@@ -80,7 +80,24 @@ actors::http::console_parts node::impl::console_parts_of() {
   x.why_off = why_console_is_off();
   x.folder = shared_folder("console");
   // HTTP starts before the shell port and stops before it.
-  x.shell = [this] { return built_ ? shells_.get() : nullptr; };
+  x.has_shell = [this] { return built_ && shells_ != nullptr; };
+  x.role_of = [this](const std::string& secret) {
+    using actors::http::console_role;
+    const auto role = shells_->commands().role_of(secret);
+    if (!role)
+      return console_role::none;
+    return role == actors::inspection::role::operate ? console_role::operate
+                                                     : console_role::look;
+  };
+  x.operates = [this](std::string_view line) {
+    return shells_->commands().operates(line);
+  };
+  x.run = [this](const actors::http::console_command& command,
+                 reply_ptr<std::string> answer) {
+    shells_->ask(
+      {.secret = command.secret, .who = command.who, .line = command.line},
+      std::move(answer));
+  };
   std::error_code unreadable;
   if (x.why_off.empty()
       && !std::filesystem::exists(x.folder + "/index.html", unreadable))
@@ -251,7 +268,6 @@ actors::http::http_options node::impl::http_options_of() {
     x.addresses = addresses();
   if (config_->demo.on)
     x.demo_folder = find_demo();
-  x.console = console_parts_of();
   x.counters = stats_;
   x.memory = memory_;
   x.traces = traces_;
@@ -287,11 +303,20 @@ result<void, start_error> node::impl::open_listeners() {
   gateway_ = std::make_unique<actors::gateway>(gateway_options_of());
   if (auto why = gateway_->start(); !why.empty())
     return start_error{1, why};
-  auto http = actors::http::serve_api(http_options_of());
+  auto options = http_options_of();
+  options.console = console_parts_of();
+  auto http = actors::http::serve_api(options);
   if (!http)
     return start_error{1, http.error()};
   http_ = *std::move(http);
   return {};
+}
+
+std::string node::impl::ports() const {
+  return fmt::format("{} {} {} {} {} {} {}", gateway_->tcp_address(),
+                     gateway_->ws_address(), gateway_->tls_address(),
+                     gateway_->wss_address(), http_->api_port(),
+                     http_->monitor_port(), shells_ ? shells_->port() : 0);
 }
 
 } // namespace jindou::app

@@ -1,6 +1,6 @@
-#include "actors/http/console/browser_checks.hpp"
-#include "actors/http/console/console_sessions.hpp"
-#include "actors/http/console/login_limit.hpp"
+#include "actors/http/api/console/browser_checks.hpp"
+#include "actors/http/api/console/console_sessions.hpp"
+#include "actors/http/api/console/login_limit.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/http/console/browser_checks.hpp"
+#include "actors/http/api/console/browser_checks.hpp"
 
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/net/address_list.hpp"

@@ -1,13 +1,12 @@
-#include "actors/http/console/console_service.hpp"
+#include "actors/http/api/console/console_service.hpp"
 
+#include "actors/http/api/console/browser_checks.hpp"
+#include "actors/http/api/console/console_sessions.hpp"
+#include "actors/http/api/console/login_limit.hpp"
 #include "actors/http/api/demo/demo_files.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/console/browser_checks.hpp"
-#include "actors/http/console/console_sessions.hpp"
-#include "actors/http/console/login_limit.hpp"
 #include "actors/http/server/loop_gate.hpp"
-#include "actors/inspection/port/shell_port.hpp"
 #include "actors/log.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/steady_ms.hpp"
@@ -175,8 +174,7 @@ private:
   }
 
   waiting<http_answer> serve(const http_request& x) {
-    const auto* shell = options_.console.shell();
-    if (shell == nullptr)
+    if (!options_.console.has_shell())
       co_return console_error(503, "unavailable",
                               "the node is starting, or it cannot read the "
                               "secrets of jindou-shell. See its log");
@@ -184,12 +182,12 @@ private:
       co_return console_error(400, "bad_request",
                               "Content-Type must be application/json");
     if (x.method != "POST" || x.path != "/console/api/shell")
-      co_return serve_session(x, shell->commands());
-    auto asked = read_command(x, shell->commands());
+      co_return serve_session(x);
+    auto asked = read_command(x);
     if (!asked)
       co_return asked.error();
     const auto pending = std::make_shared<pending_command>(x.gate->context());
-    shell->ask(*asked, reply_into(pending, x.gate));
+    options_.console.run(*asked, reply_into(pending, x.gate));
     ++commands_;
     boost::system::error_code ec;
     co_await pending->timer.async_wait(
@@ -202,14 +200,13 @@ private:
     co_return console_answer(200, *std::move(pending->table));
   }
 
-  http_answer serve_session(const http_request& x,
-                            const inspection::dispatcher& shell) {
+  http_answer serve_session(const http_request& x) {
     const auto is_known
       = x.method == "POST" || x.method == "GET" || x.method == "DELETE";
     if (x.path != "/console/api/session" || !is_known)
       return console_error(404, "not_found", "there is no such call");
     if (x.method == "POST")
-      return log_in(x, shell);
+      return log_in(x);
     const auto session = session_of(x);
     if (!session)
       return session.error();
@@ -235,9 +232,8 @@ private:
 
   /// A blocked client cannot use the right secret either. Otherwise it could
   /// go on guessing.
-  result<console_session, http_answer>
-  check_secret(const browser_request& x, std::string_view given,
-               const inspection::dispatcher& shell) {
+  result<console_session, http_answer> check_secret(const browser_request& x,
+                                                    std::string_view given) {
     const auto now = steady_ms();
     if (const auto wait = logins_.wait_ms(x.client, now); wait > 0) {
       const auto seconds = std::to_string((wait + 999) / 1'000);
@@ -249,9 +245,10 @@ private:
       return res;
     }
     std::string secret{given.substr(0, given.find_last_not_of("\r\n") + 1)};
-    if (const auto role = shell.role_of(secret))
+    const auto role = options_.console.role_of(secret);
+    if (role != console_role::none)
       return console_session{.secret = std::move(secret),
-                             .operates = role == inspection::role::operate};
+                             .operates = role == console_role::operate};
     logins_.note_failure(x.client, now);
     options_.counters->add(counter::console_logins_failed);
     if (const auto others = failure_lines_.admit(now))
@@ -262,14 +259,13 @@ private:
                          "this is neither look.secret nor operate.secret");
   }
 
-  http_answer log_in(const http_request& x,
-                     const inspection::dispatcher& shell) {
+  http_answer log_in(const http_request& x) {
     json_fields body{x.body};
     const auto secret = body.text("secret", x.body.size());
     const auto name = body.text("name", console_name_bytes_max);
     if (!body.good())
       return console_error(400, "bad_request", body.error().text);
-    auto session = check_secret(*x.browser, secret, shell);
+    auto session = check_secret(*x.browser, secret);
     if (!session)
       return session.error();
     session->id = random_console_id();
@@ -305,23 +301,21 @@ private:
     return console_answer(200, out.end());
   }
 
-  result<inspection::question, http_answer>
-  read_command(const http_request& x, const inspection::dispatcher& shell) {
+  result<console_command, http_answer> read_command(const http_request& x) {
     const auto bearer = bearer_secret(*x.browser);
-    const auto caller = bearer.empty()
-                          ? session_of(x)
-                          : check_secret(*x.browser, bearer, shell);
+    const auto caller
+      = bearer.empty() ? session_of(x) : check_secret(*x.browser, bearer);
     if (!caller)
       return caller.error();
     json_fields body{x.body};
-    inspection::question res;
+    console_command res;
     res.secret = caller->secret;
     res.who = console_caller(*x.browser, caller->name);
     res.line = body.text("line", console_line_bytes_max);
     const auto confirmed = body.json("confirm", x.body.size()) == "true";
     if (!body.good())
       return console_error(400, "bad_request", body.error().text);
-    if (caller->operates && !confirmed && shell.operates(res.line))
+    if (caller->operates && !confirmed && options_.console.operates(res.line))
       return console_error(428, "confirmation_needed",
                            R"(this command needs "confirm": true)");
     if (commands_ >= console_commands_max)

@@ -1,4 +1,4 @@
-#include "actors/http/console/console_sessions.hpp"
+#include "actors/http/api/console/console_sessions.hpp"
 
 #include <openssl/crypto.h>
 

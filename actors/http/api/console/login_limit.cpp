@@ -1,4 +1,4 @@
-#include "actors/http/console/login_limit.hpp"
+#include "actors/http/api/console/login_limit.hpp"
 
 #include "actors/net/address_list.hpp"
 
