@@ -68,6 +68,17 @@ void add_store_access(inspection::node_parts& to,
   };
 }
 
+void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
+  to.node = from.node();
+  to.cluster_id = from.first_handshake().cluster_id;
+  to.read_log = [applier = from.applier()](log_page_request_ptr what) {
+    caf::anon_send(applier, std::move(what));
+  };
+  to.quarantine = from.quarantine_orders();
+  to.slots = from.slots();
+  to.others = from.actors();
+}
+
 void add_cluster_parts(
   inspection::node_parts& to, const std::shared_ptr<cluster::host_port>& host,
   const std::shared_ptr<cluster::link::transport_port>& peers) {
@@ -102,8 +113,6 @@ result<inspection::secrets, start_error> node::impl::shell_secrets() const {
 inspection::node_parts node::impl::node_parts_of() {
   inspection::node_parts x;
   x.version = configs::version;
-  x.node = replicas_->node();
-  x.cluster_id = replicas_->first_handshake().cluster_id;
   x.started = started_;
   x.users = users_;
   x.channels = channels_;
@@ -116,9 +125,6 @@ inspection::node_parts node::impl::node_parts_of() {
   add_store_access(x, node_functions_of(), *system_);
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.receives_move = [this] { return move_->only_receives(); };
-  x.read_log = [to = replicas_->applier()](log_page_request_ptr what) {
-    caf::anon_send(to, std::move(what));
-  };
   x.scan_messages = message_scans(config_->node.data_dir);
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
@@ -130,12 +136,10 @@ inspection::node_parts node::impl::node_parts_of() {
   x.backups = [this] { return backup_scheduler_->describe(); };
   if (search_)
     x.search = [this] { return search_->status(); };
-  x.quarantine = replicas_->quarantine_orders();
   x.skipped = back_end_.skipped_commands();
   x.watching = watch_;
-  x.slots = replicas_->slots();
   x.ask_status = status_function(*system_);
-  x.others = replicas_->actors();
+  add_replica_parts(x, *replicas_);
   for (std::size_t i = 0; i < pushers_->workers(); ++i)
     x.others.emplace_back("pusher:" + std::to_string(i),
                           pushers_->find(i).handle);
