@@ -1,6 +1,7 @@
 #include "storage/sqlite.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "storage/sqlite_inner.hpp"
 #include "storage/sqlite_pages.hpp"
 
 #include <sqlite3.h>
@@ -95,16 +96,6 @@ error failure(sqlite3* db, int code, std::string context) {
 
 // -- connection ---------------------------------------------------------------
 
-struct connection::inner {
-  sqlite3* db = nullptr;
-  std::uint32_t wal_pages = 0;
-  std::chrono::milliseconds patience{0};
-
-  ~inner() {
-    sqlite3_close_v2(db); // statements that live on finish it
-  }
-};
-
 connection::connection() = default;
 connection::connection(connection&&) noexcept = default;
 connection& connection::operator=(connection&&) noexcept = default;
@@ -183,6 +174,7 @@ connection::checkpoint(checkpoint_mode mode,
                        std::chrono::milliseconds patience) {
   auto how = mode == checkpoint_mode::passive ? SQLITE_CHECKPOINT_PASSIVE
                                               : SQLITE_CHECKPOINT_TRUNCATE;
+  release_read_lock();
   checkpoint_state res;
   res.waited = mode == checkpoint_mode::truncate;
   sqlite3_busy_timeout(inner_->db, static_cast<int>(patience.count()));
@@ -198,6 +190,10 @@ connection::checkpoint(checkpoint_mode mode,
   if (res.log_frames == 0)
     inner_->wal_pages = 0;
   return res;
+}
+
+void connection::release_read_lock() {
+  sqlite3_reset(inner_->read_lock);
 }
 
 std::uint32_t connection::wal_pages() const {
@@ -306,31 +302,6 @@ byte_span statement::blob(int column) const {
   auto p = sqlite3_column_blob(stmt_, column);
   auto n = static_cast<std::size_t>(sqlite3_column_bytes(stmt_, column));
   return {static_cast<const std::byte*>(p), p == nullptr ? 0 : n};
-}
-
-// -- transaction --------------------------------------------------------------
-
-result<transaction> transaction::begin(connection& db, kind k) {
-  if (k == kind::read && db.in_transaction())
-    return transaction{nullptr};
-  auto done = db.run(k == kind::write ? "BEGIN IMMEDIATE" : "BEGIN");
-  if (!done)
-    return done.error();
-  return transaction{&db};
-}
-
-transaction::transaction(transaction&& x) noexcept
-    : db_(std::exchange(x.db_, nullptr)) {
-  // nop
-}
-
-transaction::~transaction() {
-  if (db_ != nullptr && db_->in_transaction())
-    std::ignore = static_cast<bool>(db_->run("ROLLBACK"));
-}
-
-result<void> transaction::commit() {
-  return db_ != nullptr ? db_->run("COMMIT") : result<void>{};
 }
 
 // -- page copy ----------------------------------------------------------------

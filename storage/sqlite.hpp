@@ -100,6 +100,11 @@ public:
   /// sync fail. Not within a transaction.
   result<void> write_log_again();
 
+  /// Releases the read lock that a `transaction::kind::flush` has kept. Other
+  /// write transactions and `checkpoint` do that themselves. A statement needs
+  /// it if it writes outside a transaction or drops a table.
+  void release_read_lock();
+
   /// Pages in the write-ahead log after the last commit.
   std::uint32_t wal_pages() const;
 
@@ -108,6 +113,8 @@ public:
   sqlite3* native() const;
 
 private:
+  friend class transaction;
+
   struct inner;
   std::unique_ptr<inner> inner_;
 };
@@ -190,7 +197,15 @@ private:
 /// Rolls back at the end of its scope unless it was committed.
 class transaction {
 public:
-  enum class kind { read, write };
+  enum class kind {
+    read,
+    write,
+    /// A write with few system calls, for a connection that commits often. It
+    /// joins its writes to the write-ahead log, and keeps its read lock for the
+    /// next one. That lock blocks only the checkpoints of other connections.
+    /// Shape: the connection is as `use_wal` has left it.
+    flush
+  };
 
   /// A read within another transaction is a part of that one.
   static result<transaction> begin(connection& db, kind k = kind::write);
@@ -202,11 +217,12 @@ public:
   result<void> commit();
 
 private:
-  explicit transaction(connection* db) : db_(db) {
+  transaction(connection* db, kind k) : db_(db), kind_(k) {
     // nop
   }
 
   connection* db_;
+  kind kind_;
 };
 
 /// Copies a database into a new file, some pages at a time, through the

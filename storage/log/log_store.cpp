@@ -133,7 +133,7 @@ result<void> log_store::close() {
 
 result<flush_report> log_store::flush(const write_batch& batch) {
   flush_report res;
-  auto tx = transaction::begin(inner_->db);
+  auto tx = transaction::begin(inner_->db, transaction::kind::flush);
   if (!tx)
     return tx.error();
   inner_->next_before = inner_->next;
@@ -149,7 +149,7 @@ result<flush_report> log_store::flush(const write_batch& batch) {
     return done.error();
   }
   inner_->committed(batch);
-  if (auto there = inner_->files.look(); !there)
+  if (auto there = inner_->files.look_if_due(clock::now()); !there)
     return there.error();
   return res;
 }
@@ -264,7 +264,10 @@ result<void> log_store::inner::write_event(const event_to_keep& x) {
 
 result<void> log_store::inner::upgrade() {
   upgrading = format < schema::version;
-  return upgrading ? schema::migrate_online(db) : result<void>{};
+  if (!upgrading)
+    return {};
+  db.release_read_lock();
+  return schema::migrate_online(db);
 }
 
 result<void> log_store::inner::keep_member_list(byte_span list) {
@@ -318,11 +321,13 @@ void log_store::inner::rolled_back() {
 // -- faults -------------------------------------------------------------------
 
 result<void> log_store::look_at_files() const {
+  inner_->db.release_read_lock();
   return inner_->files.look();
 }
 
 result<void> log_store::set_aside(group_id group) {
   auto& x = inner_->replica_of(group);
+  inner_->db.release_read_lock();
   auto done = inner_->rows.set_aside(x.rep, "found damaged while it was used");
   if (done) // or a start that knows nothing of it would miss covered rows
     x.aside = true;

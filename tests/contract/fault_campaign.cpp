@@ -59,7 +59,7 @@ void fault_campaign::live_until_cut() {
   {
     group_store store{options_};
     ASSERT_TRUE(store.open()) << store.fault.context;
-    disk_.cut_after(200 + random_() % 600); // behind the first flushes
+    disk_.cut_after(70 + random_() % 200); // behind the first flushes
     while (!disk_.off()) {
       after_ = life_;
       auto done = store.write_one(after_, random_, [this] { life_ = after_; });

@@ -28,7 +28,7 @@ void power_campaign::run(int cuts) {
 /// Opens the store and writes to it until the power goes, which may be at
 /// once.
 void power_campaign::live_until_cut() {
-  disk_.cut_after(1 + random_() % (random_() % 4 == 0 ? 100 : 1'600));
+  disk_.cut_after(1 + random_() % (random_() % 4 == 0 ? 60 : 500));
   group_store store{options_};
   if (!store.open()) {
     ASSERT_TRUE(disk_.off()) << store.fault.context;

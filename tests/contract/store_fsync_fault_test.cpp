@@ -60,7 +60,7 @@ TEST_F(store_fsync_fault_test, stops_when_a_sync_of_the_main_file_fails) {
 }
 
 TEST_F(store_fsync_fault_test, stops_when_a_write_of_the_log_fails) {
-  break_each(file_kind::wal, disk_op::write, 7, 20);
+  break_each(file_kind::wal, disk_op::write, 3, 20);
 }
 
 TEST_F(store_fsync_fault_test, stops_when_a_write_of_the_main_file_fails) {

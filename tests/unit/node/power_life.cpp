@@ -95,7 +95,7 @@ void power_life::send_again(small_node& node) {
 void power_life::send_until_cut(small_node& node) {
   {
     std::lock_guard held{disk_.mutex()};
-    disk_.cut_after(1 + random_() % 500);
+    disk_.cut_after(1 + random_() % 150);
   }
   for (int i = 0; i < 300 && !node.failed(); ++i) {
     send_new(node);

@@ -15,6 +15,8 @@ inline std::string restore_copy(const member_store& from,
                                 const storage::restore_target& to) {
   temp_folder backup;
   auto go_on = [](auto, auto) { return true; };
+  if (from.drv.store)
+    EXPECT_TRUE(from.drv.store->look_at_files()); // releases its read lock
   from.sql("PRAGMA wal_checkpoint(TRUNCATE)");
   std::filesystem::copy_file(from.tables.path,
                              storage::copy_store_path(backup.path()));

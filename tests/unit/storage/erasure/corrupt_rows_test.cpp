@@ -11,6 +11,7 @@ namespace {
 struct corrupt_rows_test : testing::Test, test::erasure_world {
   /// Closes the store, and makes the page that holds `text` unreadable.
   void corrupt_page(std::string_view text) {
+    ASSERT_TRUE(node.drv.store->look_at_files()); // releases its read lock
     ASSERT_TRUE(node.connect().checkpoint(checkpoint_mode::truncate)->emptied);
     node.close();
     auto at = file("store.db").find(text);
