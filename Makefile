@@ -22,7 +22,7 @@ bench: ## what has a floor or target, in 25 minutes; ARGS="--json pairs ..."
 bench-peers: ## 1:1 and fan-out beside mosquitto and nats-server
 	@scripts/bench-peers.sh $(ARGS)
 
-bench-webhooks: ## SENDs without a webhook receiver, with a good and a dead one
+bench-webhooks: ## SENDs without a webhook receiver, with good ones and a dead one
 	@scripts/bench-webhooks.sh
 
 bench-cluster: ## one node and three in turn; ARGS=sizing: what users cost; ARGS=replace: a lost disk

@@ -4,19 +4,19 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
-const kinds = ['without', 'good', 'dead'];
+const kinds = ['without', 'notify', 'good', 'dead'];
 const [verb, folder, rounds] = process.argv.slice(2);
 
 /**
- * Starts the webhook receiver and prints its port. It accepts requests for
- * /good and resets the connection for any other path.
+ * Starts the webhook receiver and prints its port. It resets the connection for
+ * /dead, and accepts the requests for any other path.
  */
 function receive() {
   const server = createServer((req, res) => {
-    if (req.url?.startsWith('/good'))
-      req.resume().on('end', () => res.end());
-    else
+    if (req.url?.startsWith('/dead'))
       req.socket.resetAndDestroy();
+    else
+      req.resume().on('end', () => res.end());
   }).listen(0, '127.0.0.1', () => {
     const at = /** @type {import('node:net').AddressInfo} */ (server.address());
     console.log(String(at.port));
@@ -32,10 +32,38 @@ const figure = (ending) => (file) => {
   return report.figures.find((x) => x.name.endsWith(ending))?.runs[0] ?? NaN;
 };
 
+/** @type {(name: string, path: string) => number} */
+const metricIn = (name, path) =>
+  Number(new RegExp(`^${name} (.*)`, 'm').exec(readFileSync(path, 'utf8'))?.[1]);
+
 /** @type {(name: string, unit?: number) => Reader} */
 const metric = (name, unit = 1) => (file) =>
-  Number(new RegExp(`^${name} (.*)`, 'm')
-    .exec(readFileSync(`${file}.metrics`, 'utf8'))?.[1]) / unit;
+  metricIn(name, `${file}.metrics`) / unit;
+
+/** @type {(name: string, unit: number) => Reader} */
+const perMessage = (name, unit) => (file) => {
+  /** @type {(x: string) => number} */
+  const growth = (x) => metric(x)(file) - metricIn(x, `${file}.before`);
+  return growth(name) / growth('jindou_messages_stored_total') / unit;
+};
+
+const processorTime = perMessage('process_cpu_seconds_total', 1e-6);
+
+/**
+ * Prints how much more processor time a message takes with a working receiver.
+ * It compares the runs of each round, because they are close in time.
+ * @param {string} kind
+ */
+function judgeProcessorTime(kind) {
+  const ratios = Array.from({ length: Number(rounds) }, (_, i) =>
+    processorTime(`${folder}/${kind}.flood.${i + 1}`)
+    / processorTime(`${folder}/without.flood.${i + 1}`)).sort((a, b) => a - b);
+  const median = ratios[ratios.length >> 1];
+  console.log(`flood, processor time per message, ${kind} / without:`,
+    `${median.toFixed(2)} (${ratios[0].toFixed(2)} to`,
+    `${ratios[ratios.length - 1].toFixed(2)}), target at most 1.25:`,
+    median <= 1.25 ? 'met' : 'MISSED');
+}
 
 /**
  * Prints the median and the spread (maximum minus minimum) for each receiver.
@@ -46,7 +74,7 @@ const metric = (name, unit = 1) => (file) =>
  *   one without a receiver by more than the spread
  */
 function row(load, title, read, judged) {
-  const digits = title.endsWith('ms') ? 2 : 0;
+  const digits = /ms$|message$/.test(title) ? 2 : 0;
   const cells = kinds.map((kind) => {
     const runs = Array.from({ length: Number(rounds) },
       (_, i) => read(`${folder}/${kind}.${load}.${i + 1}`))
@@ -70,9 +98,13 @@ function compare() {
   for (const load of ['paced', 'flood']) {
     row(load, 'messages/s', figure('.delivered'), true);
     row(load, 'ack P50, ms', figure('.ack.p50'), true);
-    row(load, 'reports taken', metric('jindou_webhook_reports_total'), false);
+    row(load, 'CPU µs per message', processorTime, false);
+    row(load, 'reports per message',
+      perMessage('jindou_webhook_reports_total', 1), false);
     row(load, 'memory, MB', metric('process_resident_memory_bytes', 1e6), false);
   }
+  judgeProcessorTime('notify');
+  judgeProcessorTime('good');
 }
 
 if (verb === 'receive')

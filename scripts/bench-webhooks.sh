@@ -1,7 +1,9 @@
 #!/bin/bash
-# Measures SENDs in three setups: without webhooks, with a working receiver and
-# with a failing receiver. The setups alternate, each on a new store, so that
-# changes in the machine's speed affect all of them equally.
+# Measures SENDs in four setups: without webhooks, with a working receiver of
+# msg.notify alone, with a working receiver and with a failing receiver. The
+# users have no master device, so in the last two setups each message also
+# causes one msg.offline request. The setups alternate, each on a new store, so
+# that changes in the machine's speed affect all of them equally.
 # usage: scripts/bench-webhooks.sh
 #        ROUNDS=5, SECONDS_LONG=5 (length of each run), RATE=1000 (messages/s
 #        of the fixed-rate load), EVENTS=msg.notify (sets
@@ -31,20 +33,37 @@ until [ -s "$work/port" ]; do
   sleep 0.05
 done
 
+save_metrics() {
+  curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" >"$1"
+}
+
+# Waits until msg.notify has caught up, so that all of its work is counted.
+await_notify() {
+  local end=$((SECONDS + 120))
+  until [ "$(metric jindou_webhook_reports_total)" -ge \
+    "$(metric jindou_messages_stored_total)" ] || [ $SECONDS -ge $end ]; do
+    sleep 0.2
+  done
+}
+
 # Runs the load $2 once with the receiver $1, and saves its report and metrics.
 measure() {
-  local file=$work/$1.$2.$round prefix=$2
+  local file=$work/$1.$2.$round receiver_kind=$1 prefix=$2
   shift 2
+  save_metrics "$file.before"
   build/bin/jindou-bench pairs --addr "127.0.0.1:$tcp" --prefix "$prefix" \
     --http "127.0.0.1:$http" --manager-token-file "$data/manager.token" \
     --runs 1 --duration "${SECONDS_LONG:-5}s" --json "$@" >"$file.json"
-  curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" >"$file.metrics"
+  [ "$receiver_kind" != notify ] || await_notify
+  save_metrics "$file.metrics"
 }
 
 for round in $(seq "${ROUNDS:-5}"); do
-  for kind in without good dead; do
+  for kind in without notify good dead; do
     hooks=(--webhook.http-addr="http://127.0.0.1:$(<"$work/port")/$kind")
-    [ -z "${EVENTS:-}" ] || hooks+=(--webhook.focus-events="$EVENTS")
+    events=${EVENTS:-}
+    [ "$kind" != notify ] || events=msg.notify
+    [ -z "$events" ] || hooks+=(--webhook.focus-events="$events")
     [ "$kind" != without ] || hooks=()
     start_node "${hooks[@]}"
     measure "$kind" paced --rate "${RATE:-1000}"
