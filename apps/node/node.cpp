@@ -150,6 +150,7 @@ result<void, start_error> node::impl::open_back_end() {
     of.cluster = [host = replicas_->host()] { return host->snapshot(); };
     of.presence = presence_->parts()->presence;
   }
+  of.health = replicas_->shared_health();
   auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);

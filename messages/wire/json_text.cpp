@@ -156,6 +156,8 @@ std::string json_string(std::string_view text) {
 
 void append_json_string(std::string& out, std::string_view text) {
   out += '"';
+  if (needs_no_escape(text))
+    out += std::exchange(text, {});
   while (!text.empty()) {
     auto size = utf8_size(text);
     if (size == 0) {

@@ -9,6 +9,8 @@
 #include "messages/options.hpp"
 #include "messages/pools/history.hpp"
 
+#include <algorithm>
+
 namespace jindou::actors::webhooks {
 
 /// The only interface through which feeds access the node, the clocks and the
@@ -27,6 +29,9 @@ struct feed_services {
   /// Returns true while this node copies the history of a Raft group, because
   /// it joins the cluster or rebuilds its replica.
   std::function<bool(group_id)> copies = [](group_id) { return false; };
+  /// Returns true if the last entry that this node has applied in a Raft group
+  /// has this index. Unlike a read, it wakes no other thread.
+  std::function<bool(group_id, record::log_index)> log_ends_at;
   std::function<void(log_page_request_ptr)> read_log;
   std::function<void(history_range, reply_ptr<history>)> read_history;
   std::function<void(fetch_revisions)> read_revisions;
@@ -55,6 +60,13 @@ struct feed_services {
   /// also run on that thread.
   executor run;
   post_fun post;
+
+  /// Returns true if a read after these cursors would find no entry.
+  bool logs_end_at(const std::vector<log_cursor>& all) const {
+    return std::ranges::all_of(all, [this](const log_cursor& x) {
+      return log_ends_at(x.group, x.passed);
+    });
+  }
 
   /// Returns a reply object that calls `f` with the result on the thread that
   /// sends the webhooks.

@@ -1,7 +1,6 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
 #include "actors/http/api/json/message_json.hpp"
-#include "actors/http/webhooks/offline_body.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
@@ -18,11 +17,6 @@ constexpr std::int64_t offline_sweep_ms = 1'000;
 /// The history is kept this much longer than `webhook.retry-time`, because the
 /// age of a message comes from the wall clock of another node.
 constexpr std::int64_t history_slack_ms = 60'000;
-
-/// Returns the channel whose subscribers receive the messages of `x`.
-channel_key list_owner_of(const channel_key& x) {
-  return {x.type, std::string{without_command_suffix(x.id)}};
-}
 
 /// Returns the memory that a pending `msg.offline` request needs for its
 /// receivers. A subscriber list is shared with its channel, so only its
@@ -133,6 +127,9 @@ void offline_feed::read() {
       in = std::make_shared<window>(window{one.group, one.passed, {}, false});
     one.passed = in->read;
   }
+  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
+  if (services_.logs_end_at(x->page.cursors))
+    return;
   x->messages_max = offline_page_size;
   x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
     reading_ = false;
@@ -140,7 +137,6 @@ void offline_feed::read() {
       on_page(*page);
   });
   reading_ = true;
-  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
   services_.read_log(std::move(x));
 }
 
@@ -149,10 +145,10 @@ void offline_feed::on_page(const log_page& page) {
   if (page.more)
     next_look_ms_ = 0;
   services_.stats->add(counter::webhook_offline_dropped, page.damaged);
-  for (auto& [group, index, channel, stored] : page.messages) {
-    if (channel.type == channel_type::agent
-        || (stored.body.flags & command::append_flags::no_fan_out) != 0)
+  for (const auto& one : page.messages) {
+    if (!may_need_report(one))
       continue;
+    const auto& [group, index, channel, stored] = one;
     auto x = report_of(channel, sent_id_of(channel, stored.body), stored);
     x->in = windows_.at(group);
     x->index = index;
@@ -167,6 +163,26 @@ void offline_feed::on_page(const log_page& page) {
     fresh_.pop_front();
 }
 
+bool offline_feed::was_online(std::string_view uid,
+                              delivery_history::moment when) const {
+  auto had = history_.had_master(uid, when);
+  return uid == well_known::system_uid
+         || (had ? *had : sessions_.has_master(uid));
+}
+
+/// A chat whose two users were online is left out before its JSON is built.
+bool offline_feed::may_need_report(const logged_message& x) const {
+  if (x.channel.type == channel_type::agent
+      || (x.stored.body.flags & command::append_flags::no_fan_out) != 0)
+    return false;
+  if (x.channel.type != channel_type::person)
+    return true;
+  auto when = history_.delivery_of(x.group, x.index);
+  auto ends = split_channel_id(without_command_suffix(x.channel.id));
+  return !when || !ends || !was_online(ends->first, *when)
+         || !was_online(ends->second, *when);
+}
+
 void offline_feed::keep(const report_ptr& x) {
   fresh_.push_back(x);
   times_.insert(x->sent_ms);
@@ -175,175 +191,6 @@ void offline_feed::keep(const report_ptr& x) {
     x->in->open.insert(x->index);
   else
     ++unlogged_;
-}
-
-// -- sending reports ----------------------------------------------------------
-
-/// Returns the next `msg.offline` request to send, or null. After a failure, a
-/// new request goes before the retries. Its result shows whether the back end
-/// is down or only rejects certain requests.
-offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
-  auto due = !failed_.empty() && failed_.begin()->first <= now_ms;
-  if (due && (fresh_.empty() || pause_.failures() == 0))
-    return failed_.extract(failed_.begin()).mapped();
-  if (fresh_.empty())
-    return nullptr;
-  auto res = std::move(fresh_.front());
-  fresh_.pop_front();
-  return res;
-}
-
-void offline_feed::begin(const report_ptr& x) {
-  if (!x->in) {
-    std::vector<std::string_view> uids;
-    for (auto& part : x->receivers)
-      uids.insert(uids.end(), part->begin(), part->end());
-    return prepare(x, std::move(uids), x->delivered);
-  }
-  if (x->channel.type == channel_type::person)
-    return on_subscribers(x, {});
-  ++in_flight_;
-  lists_.find(list_owner_of(x->channel), [this, x](const auto& found) {
-    --in_flight_;
-    if (!found)
-      on_failure(x, 0);
-    else if (!shed(*x))
-      on_subscribers(x, **found);
-  });
-}
-
-/// Derives the receivers of a message from a later list of subscribers, by
-/// undoing the changes since its delivery. If the history does not reach back
-/// that far, the stored time of joining still excludes later members.
-void offline_feed::on_subscribers(const report_ptr& x,
-                                  const std::vector<list_member>& members) {
-  auto owner = list_owner_of(x->channel);
-  auto known = history_.delivery_of(x->in->group, x->index);
-  auto when = known.value_or(0);
-  if (!known && x->pause.failures() == 0 && !x->split.active())
-    services_.stats->add(counter::webhook_offline_inexact);
-  auto changed = history_.changed_since(owner, when);
-  std::vector<std::string_view> uids;
-  for (auto& one : members)
-    if (!changed.contains(one.uid)
-        && (known || static_cast<std::int64_t>(one.since) <= x->sent_ms))
-      uids.emplace_back(one.uid);
-  for (auto [uid, subscribed] : changed)
-    if (subscribed && owner.type != channel_type::person)
-      uids.push_back(uid);
-  add_named_receivers(owner, uids);
-  prepare(x, std::move(uids), when);
-}
-
-/// Sends the `msg.offline` request if one of the receivers `uids` was offline
-/// and the message can still be read. As in v2, if only the sender was offline,
-/// the request is sent with an empty list.
-void offline_feed::prepare(const report_ptr& x,
-                           std::vector<std::string_view> uids,
-                           delivery_history::moment when) {
-  std::erase_if(uids, [&](std::string_view uid) {
-    auto had = history_.had_master(uid, when);
-    return uid == well_known::system_uid
-           || (had ? *had : sessions_.has_master(uid));
-  });
-  if (uids.empty())
-    return finish(*x);
-  std::erase(uids, x->from_uid);
-  x->split.select(uids);
-  auto body = offline_body(
-    x->json, uids, services_.config->channel.subscriber_compress_of_count,
-    services_.node);
-  if (x->seq == 0)
-    post(x, std::move(body));
-  else
-    check_and_post(x, std::move(body));
-}
-
-/// The check needs no read of the message, and nearly all messages pass it.
-void offline_feed::check_and_post(const report_ptr& x, std::string body) {
-  auto on_checked
-    = [this, x, text = std::make_shared<std::string>(std::move(body))](
-        const result<std::vector<bool>>& as_sent) {
-        --in_flight_;
-        if (!as_sent)
-          on_failure(x, 0);
-        else if (!as_sent->front())
-          post_latest(x, std::move(*text));
-        else if (!shed(*x))
-          post(x, std::move(*text));
-      };
-  ++in_flight_;
-  services_.check_readable(
-    {{{x->channel, x->seq}},
-     services_.reply_to<std::vector<bool>>(std::move(on_checked))});
-}
-
-/// Puts the edited message into `body`, which begins with the members of
-/// `x->json`. If the history no longer has the message, nothing is sent.
-void offline_feed::post_latest(const report_ptr& x, std::string body) {
-  auto on_read
-    = [this, x, text = std::make_shared<std::string>(std::move(body))](
-        const result<history>& found) {
-        --in_flight_;
-        if (!found)
-          return on_failure(x, 0);
-        if (found->messages.empty())
-          return finish(*x);
-        auto json = http::sent_message_json({x->channel.type, x->sent_id},
-                                            found->messages.front());
-        text->replace(0, x->json.size() - 1, json, 0, json.size() - 1);
-        auto& total = x->in ? logged_bytes_ : unlogged_bytes_;
-        total = total - x->json.size() + json.size();
-        x->bytes = x->bytes - x->json.size() + json.size();
-        x->json = std::move(json);
-        if (!shed(*x))
-          post(x, std::move(*text));
-      };
-  ++in_flight_;
-  services_.read_history({x->channel, x->seq, x->seq, 1},
-                         services_.reply_to<history>(std::move(on_read)));
-}
-
-void offline_feed::post(const report_ptr& x, std::string body) {
-  auto done = [this, x, bytes = body.size()](const response& answer) {
-    --in_flight_;
-    on_response(x, answer, bytes);
-  };
-  services_.post(hook::offline, std::move(body), std::move(done));
-  ++in_flight_;
-}
-
-void offline_feed::on_response(const report_ptr& x, const response& answer,
-                               std::size_t body_bytes) {
-  if (answer.too_large() && x->split.halve(body_bytes, x->json.size()))
-    return fresh_.push_front(x);
-  if (!answer.taken())
-    return on_failure(x, answer.status);
-  pause_ = {};
-  if (x->split.accept())
-    return fresh_.push_front(x);
-  services_.stats->add(counter::webhook_reports);
-  finish(*x);
-}
-
-/// Schedules a retry of a failed `msg.offline` request or drops it. Any client
-/// can send a message that the back end cannot parse (status 400, 413 or 422).
-/// Such a failure does not delay other requests, and the request is dropped if
-/// the memory limit is reached.
-void offline_feed::on_failure(const report_ptr& x, unsigned status) {
-  auto now = services_.steady_ms();
-  auto bad_body = status == 400 || status == 413 || status == 422;
-  // Requests that fail at the same time increase the backoff only once.
-  if (!bad_body && pause_.over(now))
-    pause_.fail(now, backoff::of_receiver_ms);
-  // A message that is not stored, such as a typing indicator, is useless later
-  // and is not retried.
-  if (x->seq == 0 || (bad_body && logged_bytes_ >= bytes_max)) {
-    services_.stats->add(counter::webhook_offline_dropped);
-    return finish(*x);
-  }
-  x->pause.fail(now, backoff::of_report_ms);
-  failed_.emplace(x->pause.until_ms(), x);
 }
 
 // -- finishing reports --------------------------------------------------------

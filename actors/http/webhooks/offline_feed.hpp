@@ -86,6 +86,8 @@ private:
                               const stored_message& x);
   void read();
   void on_page(const log_page& page);
+  bool was_online(std::string_view uid, delivery_history::moment when) const;
+  bool may_need_report(const logged_message& x) const;
   void keep(const report_ptr& x);
   bool shed(const report& x);
   report_ptr next(std::int64_t now_ms);

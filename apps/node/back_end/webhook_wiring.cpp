@@ -75,6 +75,9 @@ void connect_presence(const back_end::parts& of,
 }
 
 void add_store_calls(webhooks::feed_services& x, const back_end::parts& of) {
+  x.log_ends_at = [health = of.health](group_id group, auto index) {
+    return health->applied[group] == index;
+  };
   x.read_log = [to = of.applier](log_page_request_ptr what) {
     caf::anon_send(to, std::move(what));
   };

@@ -7,6 +7,7 @@
 #include "apps/node/start/start_error.hpp"
 #include "apps/node/wiring/proposer.hpp"
 #include "messages/raft/raft_snapshot.hpp"
+#include "storage/store_health.hpp"
 
 #include <chrono>
 #include <memory>
@@ -42,6 +43,7 @@ public:
     std::function<std::shared_ptr<const raft_snapshot>()> cluster;
     /// It is null on a single node.
     std::shared_ptr<actors::presence_service> presence = nullptr;
+    std::shared_ptr<const storage::store_health> health = nullptr;
   };
 
   back_end();

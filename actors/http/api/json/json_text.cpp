@@ -5,6 +5,7 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
 #include <chrono>
 
 namespace jindou::actors::http {
@@ -35,19 +36,34 @@ json_object& json_object::text(std::string_view name, std::string_view value) {
 }
 
 json_object& json_object::number(std::string_view name, std::uint64_t value) {
-  return json(name, std::to_string(value));
+  const fmt::format_int digits{value};
+  return json(name, {digits.data(), digits.size()});
 }
 
 json_object& json_object::base64(std::string_view name,
                                  std::string_view bytes) {
   json(name, "\"");
-  out_.append(wire::base64_encode(as_bytes(bytes))).append("\"");
+  auto at = out_.size();
+  out_.resize(at + wire::base64_size(bytes.size()) + 1, '"');
+  wire::base64_encode(as_bytes(bytes), &out_[at]);
   return *this;
 }
 
 json_object& json_object::json(std::string_view name, std::string_view value) {
-  out_ += out_.size() > 1 ? ",\"" : "\"";
-  out_.append(name).append("\":").append(value);
+  // Growing the string is most of the work, so it is done once for a member,
+  // and the first member makes space for those of a short message.
+  constexpr std::size_t first_capacity = 448;
+  auto at = out_.size();
+  if (at == 1)
+    out_.reserve(first_capacity);
+  const std::size_t comma = at > 1 ? 1 : 0;
+  out_.append(comma + name.size() + 3 + value.size(), '"');
+  auto* to = &out_[at];
+  if (comma != 0)
+    *to++ = ',';
+  to = std::ranges::copy(name, to + 1).out;
+  to[1] = ':';
+  std::ranges::copy(value, to + 2);
   return *this;
 }
 

@@ -112,6 +112,9 @@ void change_feed::read(group_id group) {
   x.next_read_ms
     = services_.steady_ms()
       + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
+  if (!x.blocked && x.oldest_ms == 0
+      && services_.log_ends_at(group, positions_.progress(group).passed))
+    return;
   auto on_read = [this, group](result<revision_page> page) {
     busy_ = false;
     if (page && !stopping_ && positions_.leads(group))

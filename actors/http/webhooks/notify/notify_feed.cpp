@@ -167,7 +167,8 @@ void notify_feed::poll(std::int64_t now_ms) {
       = now_ms
         + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
   next_look_ms_ = std::min(next_push_ms_, now_ms + poll_interval_ms);
-  read(purpose::poll, std::move(x));
+  if (!unreported_.empty() || !services_.logs_end_at(x->page.cursors))
+    read(purpose::poll, std::move(x));
 }
 
 /// Reads the blocking message whose retry has been due for the longest time.

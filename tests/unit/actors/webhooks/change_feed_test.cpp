@@ -34,6 +34,15 @@ TEST_F(change_feed_test, reports_each_new_edit_once_in_its_latest_state) {
   EXPECT_EQ(tested->backlog().waiting, 0U);
 }
 
+TEST_F(change_feed_test, does_not_read_a_log_without_new_entries) {
+  start();
+  store_edited(1, {"a"});
+  EXPECT_EQ(reads_while_idle(), 0U);
+  store_edited(2, {"b"});
+  pass(500);
+  EXPECT_EQ(delivered(), (texts{"a", "b"}));
+}
+
 TEST_F(change_feed_test, loses_no_deletion_of_an_entry_that_it_sent_in_part) {
   test::edit(services.config)->webhook.msg_notify_event_count_per_push = 2;
   start(hook::deleted);

@@ -6,7 +6,13 @@ feed_world::feed_world() {
   services.stats = std::make_shared<metrics>();
   services.now_ms = services.steady_ms = [this] { return now; };
   services.leads = [this](group_id g) { return logs[g].led; };
-  services.read_log = [this](const auto& x) { read_log(*x); };
+  services.log_ends_at = [this](group_id g, auto index) {
+    return logs[g].entries.size() == index;
+  };
+  services.read_log = [this](const auto& x) {
+    ++log_reads;
+    read_log(*x);
+  };
   services.put_value = [this](group_id g, const auto& name, const auto& value,
                               const auto& done) {
     if (store_full)
@@ -34,7 +40,10 @@ feed_world::feed_world() {
       res.messages.push_back(*found);
     answer->answer(std::move(res));
   };
-  services.read_revisions = [this](const auto& x) { read_revisions(x); };
+  services.read_revisions = [this](const auto& x) {
+    ++log_reads;
+    read_revisions(x);
+  };
   services.run = [this](auto f) { tasks_.push_back(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };

@@ -45,6 +45,14 @@ protected:
   /// Advances the clock by `ms` and runs all resulting work.
   void pass(std::int64_t ms);
 
+  /// Lets the feed finish its work, and returns its reads in the next minute.
+  std::size_t reads_while_idle() {
+    pass(5'000);
+    log_reads = 0;
+    pass(60'000);
+    return log_reads;
+  }
+
   /// Returns the `client_msg_no` or the status text of everything that the back
   /// end accepted, in order.
   texts delivered() const;
@@ -75,6 +83,7 @@ protected:
   std::map<std::string, std::set<std::string>> subscribers;
   std::uint64_t list_version = 0;
   std::size_t list_reads = 0;
+  std::size_t log_reads = 0;
   std::map<std::string, std::uint64_t> joined_ms;
   std::map<std::string, message_seq> hidden_to;
   /// The status that the back end returns. A body with a string that starts

@@ -13,6 +13,15 @@ TEST_F(notify_feed_test, begins_at_the_end_of_the_log_and_saves_that_at_once) {
   EXPECT_EQ(delivered(), texts{"new"});
 }
 
+TEST_F(notify_feed_test, does_not_read_a_log_without_new_entries) {
+  start();
+  store(1, "a");
+  EXPECT_EQ(reads_while_idle(), 0U);
+  store(2, "b");
+  pass(500);
+  EXPECT_EQ(delivered(), (texts{"a", "b"}));
+}
+
 TEST_F(notify_feed_test, gathers_for_its_interval_unless_a_batch_is_full) {
   start();
   store(1, "first");

@@ -99,6 +99,28 @@ TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   EXPECT_EQ(receivers_of({person, "ann@ben"}), texts{"no report"});
 }
 
+TEST_F(offline_feed_test, does_not_read_a_log_without_new_entries) {
+  deliver("a", {channel_type::person, "ann@ben"});
+  EXPECT_EQ(reads_while_idle(), 0U);
+  EXPECT_EQ(receivers_of({channel_type::person, "ann@ben"}), texts{"ben"});
+}
+
+TEST_F(offline_feed_test, passes_a_chat_by_who_was_online_at_its_delivery) {
+  const channel_key chat{channel_type::person, "ann@ben"};
+  phone("ann", true);
+  deliver("before", chat);
+  phone("ben", true);
+  deliver("during", chat);
+  pass(100);
+  deliver("last", chat);
+  phone("ben", false);
+  pass(5'000);
+  EXPECT_EQ(delivered(), texts{"before"});
+  start();
+  pass(5'000);
+  EXPECT_EQ(delivered(), texts{"before"});
+}
+
 TEST_F(offline_feed_test, divides_receivers_that_do_not_fit_into_a_request) {
   for (int i = 0; i < 1'000; ++i)
     subscribers["team"].insert(std::to_string(i));
