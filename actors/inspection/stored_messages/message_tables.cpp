@@ -66,6 +66,17 @@ std::size_t utf8_prefix_size(std::string_view text) {
   return res;
 }
 
+std::vector<column> history_columns() {
+  return {{"seq", kind::number},
+          {"message_id"},
+          {"time", kind::time},
+          {"from"},
+          {"number"},
+          {"size", kind::bytes},
+          {"state"},
+          {"updated", kind::time}};
+}
+
 std::vector<column> stage_columns() {
   return {{"node", kind::number},
           {"stage"},
@@ -106,14 +117,7 @@ table history_table(const history_range& range, const history& read) {
                {"hidden_to", std::to_string(read.hidden_to), kind::number},
                {"next", unless_zero(has_older ? oldest : 0)},
                {"previous", unless_zero(has_newer ? newest : 0)}};
-  res.columns = {{"seq", kind::number},
-                 {"message_id"},
-                 {"time", kind::time},
-                 {"from"},
-                 {"number"},
-                 {"size", kind::bytes},
-                 {"state"},
-                 {"updated", kind::time}};
+  res.columns = history_columns();
   for (auto i = rows.rbegin(); i != rows.rend(); ++i)
     res.rows.push_back(std::move(i->second));
   return res;
