@@ -38,11 +38,12 @@ save_metrics() {
 }
 
 # Waits until msg.notify has caught up, so that all of its work is counted.
+# It asks rarely, because reading the metrics costs processor time too.
 await_notify() {
-  local end=$((SECONDS + 120))
-  until [ "$(metric jindou_webhook_reports_total)" -ge \
-    "$(metric jindou_messages_stored_total)" ] || [ $SECONDS -ge $end ]; do
-    sleep 0.2
+  local end=$((SECONDS + 120)) stored
+  stored=$(metric jindou_messages_stored_total)
+  while sleep 1 && [ $SECONDS -lt $end ]; do
+    [ "$(metric jindou_webhook_reports_total)" -lt "$stored" ] || break
   done
 }
 
