@@ -85,8 +85,8 @@ function shell() {
   });
 
   test('runs local commands on other nodes', async () => {
-    assert.deepEqual(await cells('node --node all', 'node', 'sessions'),
-      ['1 1', '2 0', '3 1']);
+    assert.deepEqual(await cells('node --node all', 'node', 'process'),
+      [1, 2, 3].map((id) => `${id} ${c.node(id).child.pid}`));
     assert.equal((await rows('pools --node all')).length, 9);
     assert.deepEqual(await cells('config node.id --node 3', 'node', 'value'),
       ['3 3']);

@@ -11,6 +11,7 @@ import { after, describe, test } from 'node:test';
 import { makeCertificates } from './support/certificates.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { eventually, NodeProcess } from './support/node_process.mjs';
+import { ask } from './support/shell.mjs';
 import { damage, exported, say, verb } from './support/verbs.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-upkeep-'));
@@ -129,6 +130,13 @@ describe('a node', { concurrency: true }, () => {
       node.output.includes(`backup ${join(dir, day(3))} is corrupt`), 'the line');
     await metric(node, 'jindou_backups{state="corrupt"', (x) => x === 1);
     await metric(node, 'jindou_backup_missing', (x) => x === 1);
+    const [status] = (await ask(node, 'backups', 'look')).rows;
+    assert.deepEqual([status.state, status.last, status.corrupt],
+      ['problem', 'good', 1]);
+    const { rows } = await ask(node, 'backups list', 'look');
+    assert.deepEqual(rows.slice(0, 3).map((x) => x.state),
+      ['good', 'corrupt', 'good']);
+    assert.equal(rows[1].path, join(dir, day(3)));
     renameSync(dir, `${dir}.away`);
     await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);
     await metric(node, 'jindou_backup_missing', (x) => x === 1);

@@ -34,6 +34,10 @@ std::string rate_in(const tally& in, std::uint64_t events) {
   return with_one_decimal(in.per_second(events));
 }
 
+/// With more actors than this, `pools` shows the queues of the last sample. A
+/// scan of 100,000 actors took 19 ms, which is too much for a polling console.
+constexpr std::uint64_t scanned_actors_max = 20'000;
+
 table all_pools(const node_parts& of) {
   table res;
   res.columns = {{"pool"},
@@ -45,8 +49,11 @@ table all_pools(const node_parts& of) {
                  {"full", kind::number},
                  {"rate", kind::number}};
   add_times(res.columns);
-  auto loads = loads_of(*of.users, *of.channels, *of.pushers);
-  auto minute = of.watching->last()->minute;
+  auto last = of.watching->last();
+  auto loads = last->loads;
+  if (loads[0].actors + loads[1].actors <= scanned_actors_max)
+    loads = loads_of(*of.users, *of.channels, *of.pushers);
+  const auto& minute = last->minute;
   for (std::size_t i = 0; i < every_pool.size(); ++i) {
     auto& load = loads[i];
     auto all = minute.of(every_pool[i]);

@@ -74,9 +74,12 @@ TEST_F(member_alerts_test, reports_a_blocked_job_after_a_minute) {
 TEST_F(member_alerts_test, follows_the_steps_of_an_upgrade) {
   third.upgraded = false;
   EXPECT_TRUE(next_step_has("Upgrade node 3"));
+  EXPECT_EQ(upgrade_state_of(cluster).step, "upgrade_node");
+  EXPECT_EQ(upgrade_state_of(cluster).step_node, 3u);
   EXPECT_FALSE(upgrade_state_of(cluster).due);
   third.alive = false;
   EXPECT_TRUE(next_step_has("--without 3"));
+  EXPECT_EQ(upgrade_state_of(cluster).step, "start_node");
   EXPECT_TRUE(upgrade_state_of(cluster).due);
   third.alive = third.upgraded = true;
   EXPECT_TRUE(next_step_has("Run `upgrade finalize`"));

@@ -90,7 +90,7 @@ TEST(series_history_test, is_fed_by_the_watch_whatever_the_wall_clock_says) {
                                     {"http_errors", 1},
                                     {"cpu", 20},
                                     {"channel_queue", 9}})
-    EXPECT_FLOAT_EQ(value_in(got, name), value) << name;
+    EXPECT_FLOAT_EQ(value_in(got, name), static_cast<float>(value)) << name;
   EXPECT_TRUE(std::isnan(value_in(got, "ack_p99")));
 }
 
