@@ -1,0 +1,62 @@
+#pragma once
+
+#include <cstdint>
+
+namespace caf {
+class resumable;
+} // namespace caf
+
+/// The scheduler of a node. It runs CAF actors, and avoids thread wake-ups
+/// where it can. The README of this folder explains the design.
+namespace jindou::scheduling {
+
+class job_queue;
+
+/// The kinds of actor, in the order in which a thread runs them.
+enum class job_kind : std::uint8_t {
+  /// Never blocks, and every stored message waits for it.
+  raft_host,
+  /// May block on a read from the disk.
+  applier,
+  /// Blocks on fsync.
+  log_writer,
+  /// A user, a channel, a pusher or any other actor that never blocks.
+  ordinary,
+};
+
+enum class thread_kind : std::uint8_t {
+  /// Serves the sockets to other nodes.
+  peer_io,
+  /// Serves the sockets of clients.
+  client_io,
+  /// Runs ordinary actors.
+  worker,
+  /// Runs the Raft host, the applier and the log writer.
+  service,
+};
+
+/// Returns true if a thread may run an actor that it has just made ready.
+constexpr bool may_run(thread_kind thread, job_kind job) {
+  switch (job) {
+  case job_kind::raft_host:
+    return true;
+  case job_kind::applier:
+    return thread == thread_kind::service;
+  case job_kind::log_writer:
+    return false;
+  case job_kind::ordinary:
+    break;
+  }
+  return thread != thread_kind::peer_io;
+}
+
+/// An actor that has messages in its mailbox and waits for a thread.
+struct job {
+  /// Holds one reference. Null tells the thread that takes the job to exit.
+  caf::resumable* actor = nullptr;
+  job_kind kind = job_kind::ordinary;
+  /// The queue of the threads that run this kind of actor.
+  job_queue* home = nullptr;
+};
+
+} // namespace jindou::scheduling

@@ -1,0 +1,99 @@
+#include "messages/scheduling/scheduler.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
+#include <gtest/gtest.h>
+
+#include <functional>
+#include <future>
+#include <utility>
+#include <vector>
+
+namespace jindou::scheduling {
+
+namespace {
+
+class scheduler_test : public testing::Test {
+protected:
+  struct two_workers : caf::actor_system_config {
+    two_workers() {
+      use_scheduler(*this);
+      set("scheduler.max-threads", 2);
+      set("scheduler.max-throughput", 50);
+    }
+  };
+
+  /// Spawns an actor that passes each number that it gets to `f`.
+  caf::actor spawn(std::function<void(int)> f) {
+    return system.spawn<caf::lazy_init>(
+      [f] { return caf::behavior{[f](int x) { f(x); }}; });
+  }
+
+  /// The time limit only ends a test that fails.
+  static bool happens(const std::shared_future<void>& x) {
+    return x.wait_for(std::chrono::seconds{60}) == std::future_status::ready;
+  }
+
+  std::promise<void> signal;
+  const std::shared_future<void> signalled = signal.get_future();
+  two_workers config;
+  caf::actor_system system{config};
+};
+
+TEST_F(scheduler_test, a_handler_can_wait_for_the_actor_that_it_made_ready) {
+  std::promise<bool> result;
+  const auto second = spawn([&](int) { signal.set_value(); });
+  const auto first = spawn([&](int) {
+    caf::anon_send(second, 0);
+    result.set_value(happens(signalled));
+  });
+  caf::anon_send(first, 0);
+  EXPECT_TRUE(result.get_future().get());
+}
+
+TEST_F(scheduler_test, services_run_while_all_workers_are_blocked) {
+  std::array<std::promise<void>, 2> blocked;
+  std::array<std::promise<bool>, 2> results;
+  for (const int i : {0, 1}) {
+    caf::anon_send(spawn([&](int n) {
+                     blocked.at(n).set_value();
+                     results.at(n).set_value(happens(signalled));
+                   }),
+                   i);
+    blocked.at(i).get_future().wait();
+  }
+  const auto writer = spawn([&](int) { signal.set_value(); });
+  declare_service(caf::actor_cast<caf::strong_actor_ptr>(writer),
+                  job_kind::log_writer);
+  caf::anon_send(writer, 0);
+  for (auto& x : results)
+    EXPECT_TRUE(x.get_future().get());
+}
+
+TEST_F(scheduler_test, every_message_passes_a_chain_of_all_kinds_in_order) {
+  constexpr int count = 5'000;
+  int expected = 0;
+  auto next = spawn([&](int x) {
+    if (x == expected && ++expected == count)
+      signal.set_value();
+  });
+  for (const auto kind :
+       {job_kind::applier, job_kind::log_writer, job_kind::ordinary,
+        job_kind::raft_host, job_kind::ordinary}) {
+    next = spawn([next](int x) { caf::anon_send(next, x); });
+    if (kind != job_kind::ordinary)
+      declare_service(caf::actor_cast<caf::strong_actor_ptr>(next), kind);
+  }
+  local_queue io{client_io_options(system)};
+  for (int i = 0; i < count; ++i) {
+    caf::anon_send(next, i);
+    io.run();
+  }
+  EXPECT_TRUE(happens(signalled));
+}
+
+} // namespace
+
+} // namespace jindou::scheduling
