@@ -2,6 +2,7 @@
 
 #include "configs/resources.hpp"
 #include "messages/basics/errc_caf.hpp"
+#include "messages/scheduling/scheduler.hpp"
 
 #include <utility>
 
@@ -12,10 +13,9 @@ node_config::node_config(options chosen) : chosen_(std::move(chosen)) {
   set_scheduler();
 }
 
-/// CAF's defaults are not for servers: 'stealing' starves actors under load,
-/// and unlimited throughput lets one busy actor keep its thread.
+/// CAF's default, unlimited throughput, lets one busy actor keep its thread.
 void node_config::set_scheduler() {
-  set("scheduler.policy", caf::atom("sharing"));
+  scheduling::use_scheduler(*this);
   set("scheduler.max-threads", scheduler_threads(chosen_.scheduler));
   set("scheduler.max-throughput", std::size_t{50});
 }

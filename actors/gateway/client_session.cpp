@@ -6,19 +6,27 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <netinet/tcp.h>
 #include <utility>
 
 namespace asio = boost::asio;
 
 namespace jindou::actors {
 
+namespace {
+
+/// The I/O thread never runs the actors for a read of more than this.
+constexpr std::size_t local_read_bytes_max = 8 << 10;
+
+} // namespace
+
 client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
-                               io_loop::socket_type socket,
+                               descriptor socket,
                                const asio::ip::tcp::endpoint& peer,
                                listener_kind kind)
     : session_port(std::move(loop), id),
       socket_(std::move(socket)),
-      link_{byte_stream{socket_->native_handle()}, {}, {}, {}},
+      link_{byte_stream{socket_.get()}, {}, {}, {}},
       accepted_s_(static_cast<std::uint32_t>(steady_ms() / 1'000)) {
   handshake_ = std::make_unique<client_handshake>(*loop_, link_, peer, kind);
 }
@@ -34,8 +42,8 @@ session_load client_session::load() const {
 }
 
 void client_session::start() {
-  boost::system::error_code ec; // a socket that is gone shows at its first read
-  socket_->set_option(asio::ip::tcp::no_delay{true}, ec);
+  const int on = 1; // a socket that is gone shows at its first read
+  ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   if (loop_->options().memory->note(0) == memory_gate::level::critical)
     return shed();
   loop_->watch(self());
@@ -44,14 +52,29 @@ void client_session::start() {
 
 // -- reading ------------------------------------------------------------------
 
+void client_session::await(socket_poller::event what) {
+  // The callers go on using the session, so it is closed later.
+  if (!loop_->poller().await(socket_.get(), what, *this))
+    loop_->poller().post([x = self()] { x->shut(); });
+}
+
+void client_session::on_ready(socket_poller::event what) {
+  auto keep = self();
+  if (what == socket_poller::readable)
+    return is_securing() ? loop_->put_off(std::move(keep)) : read_now();
+  write_armed_ = false;
+  if (is_securing())
+    return follow(handshake_->take({}));
+  write();
+  if (std::exchange(read_blocked_, false))
+    arm_read();
+}
+
 /// Waits without a buffer.
 void client_session::arm_read() {
   if (heard_end_ || phase_ == phase::closed || std::exchange(read_armed_, true))
     return;
-  socket_->async_wait(asio::socket_base::wait_read, [x = self()](auto ec) {
-    if (!ec)
-      x->is_securing() ? x->loop_->put_off(x) : x->read_now();
-  });
+  await(socket_poller::readable);
 }
 
 void client_session::on_readable() {
@@ -75,6 +98,8 @@ void client_session::on_readable() {
     follow(handshake_->take(buffer.first(x.bytes)));
   else
     take_input(buffer.first(x.bytes));
+  if (x.bytes > local_read_bytes_max)
+    scheduling::hand_over_ready_actors();
   if (memory == memory_gate::level::critical && holds_large_input())
     shed();
 }
@@ -242,16 +267,8 @@ void client_session::write() {
 }
 
 void client_session::arm_write() {
-  if (std::exchange(write_armed_, true))
-    return;
-  socket_->async_wait(asio::socket_base::wait_write, [x = self()](auto) {
-    x->write_armed_ = false;
-    if (x->is_securing())
-      return x->follow(x->handshake_->take({}));
-    x->write();
-    if (std::exchange(x->read_blocked_, false))
-      x->arm_read();
-  });
+  if (phase_ != phase::closed && !std::exchange(write_armed_, true))
+    await(socket_poller::writable);
 }
 
 // -- the end ------------------------------------------------------------------
@@ -339,7 +356,7 @@ void client_session::shut() {
   handshake_ = nullptr;
   link_.stream = byte_stream{-1};
   link_.input = {};
-  socket_.reset();
+  loop_->poller().close(std::move(socket_));
   loop_->stats().add(counter::connections_closed);
   loop_->forget(*this);
   on_closed();

@@ -10,18 +10,16 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <span>
 #include <string_view>
 
 namespace jindou::actors {
 
 /// One client connection on its io thread: when it reads, writes and ends.
-class client_session final : public session_port {
+class client_session final : public session_port, socket_poller::handler {
 public:
   client_session(std::shared_ptr<io_loop> loop, connection_id id,
-                 io_loop::socket_type socket,
-                 const boost::asio::ip::tcp::endpoint& peer,
+                 descriptor socket, const boost::asio::ip::tcp::endpoint& peer,
                  listener_kind kind);
 
   const session_transport& transport() const override {
@@ -76,6 +74,8 @@ private:
     closed,
   };
 
+  void on_ready(socket_poller::event what) override;
+  void await(socket_poller::event what);
   void arm_read();
   void on_readable();
   void take_input(std::span<std::byte> bytes);
@@ -111,7 +111,7 @@ private:
     return std::static_pointer_cast<client_session>(shared_from_this());
   }
 
-  std::optional<io_loop::socket_type> socket_;
+  descriptor socket_;
   client_link link_;
   std::unique_ptr<client_handshake> handshake_; // in that phase only
   std::int64_t deadline_ms_ = 0; // of a later phase, if it has one

@@ -10,6 +10,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/user.hpp"
+#include "messages/scheduling/local_queue.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -37,6 +38,8 @@ struct gateway_options {
 
   /// Takes a batch to its user; must not block. Required.
   std::function<void(user_delivery_ptr)> deliver;
+  /// Lets an I/O thread run the actors that `deliver` makes ready.
+  scheduling::local_queue_options ready_actors;
   /// Makes the message ids of refused SENDs. Required.
   std::function<message_id()> next_message_id;
   /// Required.

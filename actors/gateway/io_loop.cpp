@@ -5,8 +5,7 @@
 #include "actors/log.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
-
-#include <boost/asio/post.hpp>
+#include "messages/scheduling/local_queue.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -34,6 +33,12 @@ constexpr std::size_t named_bytes = 64;
 /// Who sends now and then is protected for so long behind a SEND.
 constexpr std::int64_t others_stay_ms = 1'000;
 
+/// Another thread writes to at most this many sockets itself.
+constexpr std::size_t direct_writes_max = 8;
+
+/// How long the stand-in of the thread waits for events at a time.
+constexpr int stand_in_poll_ms = 5;
+
 } // namespace
 
 io_loop::io_loop(std::shared_ptr<gateway_state> state)
@@ -46,21 +51,30 @@ io_loop::io_loop(std::shared_ptr<gateway_state> state)
 io_loop::~io_loop() = default;
 
 void io_loop::start() {
-  work_.emplace(context_.get_executor());
-  arm_timer();
-  thread_ = std::thread{[this] {
-    pthread_setname_np(pthread_self(), "jindou-gateway");
-    context_.run();
-    bulk_.clear(); // its sessions keep this loop
-  }};
+  poller_.every(options().sweep_interval, [this] { sweep(); });
+  thread_ = std::thread{[this] { run(); }};
+}
+
+/// The actors run outside the lock of the poller. So another thread can serve
+/// the sockets if one of their handlers is slow.
+void io_loop::run() {
+  pthread_setname_np(pthread_self(), "jindou-gateway");
+  auto chosen = options().ready_actors;
+  chosen.stand_in = [this] { poller_.poll(stand_in_poll_ms, [] {}); };
+  scheduling::local_queue ready{std::move(chosen)};
+  const std::function between = [&ready] { ready.hand_over_if_due(); };
+  while (running_) {
+    poller_.poll(-1, between);
+    ready.run();
+  }
 }
 
 void io_loop::stop() {
   if (!thread_.joinable())
     return;
-  asio::post(context_, [this] {
+  poller_.post([this] {
     end_all();
-    work_.reset(); // what is left are handlers of closed sockets
+    running_ = false;
   });
   thread_.join();
   std::vector<session_ptr> dirty;
@@ -82,19 +96,38 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
   else
     dirty_.insert(dirty_.end(), std::make_move_iterator(dirty.begin()),
                   std::make_move_iterator(dirty.end()));
-  if (std::exchange(posted_, true))
+  if (posted_)
     return;
+  auto few = dirty_.size() <= direct_writes_max;
   guard.unlock();
-  asio::post(context_, [this] { flush(); });
+  if (!few || !scheduling::defer(shared_from_this()))
+    hand_over();
 }
 
-void io_loop::adopt(socket_type socket, const asio::ip::tcp::endpoint& peer,
+void io_loop::run_here() {
+  std::unique_lock guard{mx_};
+  if (posted_ || stopped_)
+    return;
+  guard.unlock();
+  if (!poller_.try_run([this] { flush(); }))
+    hand_over();
+}
+
+void io_loop::hand_over() {
+  std::unique_lock guard{mx_};
+  if (stopped_ || std::exchange(posted_, true))
+    return;
+  guard.unlock();
+  poller_.post([this] { flush(); });
+}
+
+void io_loop::adopt(descriptor socket, const asio::ip::tcp::endpoint& peer,
                     listener_kind kind) {
   auto id
     = connection_id_of(options().node, options().boot, ++state_->accepted);
   auto x = std::make_shared<client_session>(shared_from_this(), id,
                                             std::move(socket), peer, kind);
-  asio::post(context_, [this, x] {
+  poller_.post([this, x] {
     x->index = sessions_.size();
     sessions_.push_back(x);
     x->start();
@@ -104,11 +137,11 @@ void io_loop::adopt(socket_type socket, const asio::ip::tcp::endpoint& peer,
 }
 
 void io_loop::stop_reading() {
-  asio::post(context_, [this] { reading_ = false; });
+  poller_.post([this] { reading_ = false; });
 }
 
 void io_loop::close_wave(std::size_t waves_left) {
-  asio::post(context_, [this, waves_left] {
+  poller_.post([this, waves_left] {
     after_last_wave_ = waves_left == 1;
     auto wave = sessions_; // A copy, because closing a session removes it.
     std::erase_if(wave, [](const auto& x) { return x->is_ending(); });
@@ -120,7 +153,7 @@ void io_loop::close_wave(std::size_t waves_left) {
 
 void io_loop::close_all(wire::reason why, std::string text,
                         std::chrono::milliseconds linger) {
-  asio::post(context_, [this, why, text = std::move(text), linger] {
+  poller_.post([this, why, text = std::move(text), linger] {
     for (auto& x : sessions_)
       x->close(why, text, linger);
   });
@@ -144,18 +177,20 @@ void io_loop::report_later(std::shared_ptr<session_port> x) {
 void io_loop::put_off(client_session_ptr x) {
   stats().add(counter::turns_put_off);
   if (handshakes_.empty())
-    asio::post(context_, [this] { shake_hands(); });
+    poller_.post([this] { shake_hands(); });
   handshakes_.push_back(std::move(x));
 }
 
 void io_loop::shake_hands() {
   auto end_us = steady_us() + handshakes_us;
-  do {
+  while (!handshakes_.empty()) {
     handshakes_.front()->read_now();
     handshakes_.pop_front();
-  } while (!handshakes_.empty() && steady_us() < end_us);
+    if (steady_us() >= end_us)
+      break;
+  }
   if (!handshakes_.empty())
-    asio::post(context_, [this] { shake_hands(); });
+    poller_.post([this] { shake_hands(); });
 }
 
 void io_loop::complain(const std::string& remote_address, std::string_view what,
@@ -223,14 +258,8 @@ void io_loop::admit_bulk() {
     (*x)->go_on_in_bulk();
 }
 
-void io_loop::arm_timer() {
-  timer_.expires_after(options().sweep_interval);
-  timer_.async_wait([this](boost::system::error_code ec) {
-    if (ec || !work_) // `cancel` misses a timer that has just gone off
-      return;
-    sweep();
-    arm_timer();
-  });
+void io_loop::at_next_sweep(std::function<void()> f) {
+  at_next_sweep_.push_back(std::move(f));
 }
 
 void io_loop::sweep() {
@@ -241,6 +270,8 @@ void io_loop::sweep() {
   size_bulk_window();
   admit_bulk();
   report_again();
+  for (auto& f : std::exchange(at_next_sweep_, {}))
+    f();
 }
 
 /// Those that wait for a login or for their end: few, and with short limits.
@@ -279,10 +310,13 @@ void io_loop::report_again() {
 }
 
 void io_loop::end_all() {
-  timer_.cancel();
   while (!sessions_.empty())
     sessions_.back()->shut();
+  // These hold sessions and listeners, which keep this loop alive.
   watched_.clear();
+  handshakes_.clear();
+  at_next_sweep_.clear();
+  bulk_.clear();
 }
 
 } // namespace jindou::actors

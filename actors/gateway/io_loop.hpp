@@ -5,20 +5,20 @@
 #include "actors/gateway/gateway_options.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/net/address_list.hpp"
+#include "actors/net/socket_poller.hpp"
 #include "actors/net/tls_context.hpp"
 #include "actors/session/recv_memory.hpp"
 #include "messages/pools/session.hpp"
+#include "messages/scheduling/hand_over.hpp"
 
-#include <boost/asio/executor_work_guard.hpp>
-#include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <array>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -91,14 +91,14 @@ private:
   tls_context_ptr current_tls_;
 };
 
-/// One io thread: its context, its sessions and what they borrow while they
-/// work (an idle session holds no buffer).
-class io_loop : public io_port, public std::enable_shared_from_this<io_loop> {
+/// One io thread: its sockets, its sessions and what they borrow while they
+/// work (an idle session holds no buffer). In the gateway, "the io thread" is
+/// whichever thread holds the lock of the poller. A thread that has nothing
+/// else to do takes it to write a few responses, instead of waking the loop.
+class io_loop : public io_port,
+                public scheduling::follow_up,
+                public std::enable_shared_from_this<io_loop> {
 public:
-  using socket_type
-    = boost::asio::basic_stream_socket<boost::asio::ip::tcp,
-                                       boost::asio::io_context::executor_type>;
-
   explicit io_loop(std::shared_ptr<gateway_state> state);
   ~io_loop() override;
 
@@ -113,8 +113,8 @@ public:
 
   void wake(std::vector<session_ptr> dirty) override;
 
-  /// Takes over an accepted socket of this context. The gate has counted it.
-  void adopt(socket_type socket, const boost::asio::ip::tcp::endpoint& peer,
+  /// Takes over an accepted socket. The gate has counted it.
+  void adopt(descriptor socket, const boost::asio::ip::tcp::endpoint& peer,
              listener_kind kind);
 
   /// Reads no more.
@@ -135,8 +135,8 @@ public:
   /// is taken.
   void report_later(std::shared_ptr<session_port> x);
 
-  boost::asio::io_context& context() {
-    return context_;
+  socket_poller& poller() {
+    return poller_;
   }
 
   gateway_state& state() {
@@ -204,12 +204,17 @@ public:
   /// Has `x` go on with its TLS handshake behind the sockets that are ready.
   void put_off(client_session_ptr x);
 
+  /// Runs `f` once, at the next periodic check for timeouts.
+  void at_next_sweep(std::function<void()> f);
+
 private:
+  void run();
+  void run_here() override;
+  void hand_over() override;
   void shake_hands();
   void size_bulk_window();
   void admit_bulk();
   void flush();
-  void arm_timer();
   void sweep();
   void sweep_watched(std::int64_t now);
   void sweep_share(std::int64_t now);
@@ -217,11 +222,8 @@ private:
   void end_all();
 
   std::shared_ptr<gateway_state> state_;
-  boost::asio::io_context context_{1};
-  boost::asio::steady_timer timer_{context_};
-  std::optional<
-    boost::asio::executor_work_guard<boost::asio::io_context::executor_type>>
-    work_;
+  socket_poller poller_;
+  std::atomic<bool> running_{true};
   std::thread thread_;
 
   // io thread only
@@ -229,6 +231,7 @@ private:
   std::vector<client_session_ptr> sessions_;
   std::vector<client_session_ptr> watched_;
   std::deque<client_session_ptr> handshakes_;
+  std::vector<std::function<void()>> at_next_sweep_;
   bulk_line<client_session_ptr> bulk_;
   std::size_t cursor_ = 0; // next of `sessions_` to sweep
   log_limits<std::pair<std::string_view, errc>> complaints_{1'000};

@@ -3,12 +3,12 @@
 #include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
 
-#include <boost/asio/post.hpp>
-
+#include <cerrno>
 #include <charconv>
-#include <chrono>
 #include <cstdint>
 #include <future>
+#include <sys/socket.h>
+#include <system_error>
 #include <utility>
 
 namespace asio = boost::asio;
@@ -18,8 +18,8 @@ namespace jindou::actors {
 
 namespace {
 
-/// Waits that long when the process has no file descriptor left.
-constexpr std::chrono::milliseconds accept_pause{200};
+/// The number of connections accepted before the other sockets get a turn.
+constexpr int accepts_per_turn = 16;
 
 std::string sentence(std::string_view address, const std::string& why) {
   return "cannot listen on " + std::string{address} + ": " + why;
@@ -59,10 +59,7 @@ result<tcp::endpoint, std::string> parse_address(std::string_view text) {
 
 listener::listener(std::vector<std::shared_ptr<io_loop>> loops,
                    listener_kind kind)
-    : loops_(std::move(loops)),
-      kind_(kind),
-      acceptor_(loops_.front()->context()),
-      timer_(loops_.front()->context()) {
+    : loops_(std::move(loops)), kind_(kind) {
   // nop
 }
 
@@ -70,63 +67,66 @@ std::string listener::open(std::string_view address) {
   auto where = parse_address(address);
   if (!where)
     return where.error();
-  boost::system::error_code ec;
-  acceptor_.open(where->protocol(), ec);
-  if (!ec)
-    acceptor_.set_option(tcp::acceptor::reuse_address{true}, ec);
-  if (!ec)
-    acceptor_.bind(*where, ec);
-  if (!ec)
-    acceptor_.listen(asio::socket_base::max_listen_connections, ec);
-  return ec ? sentence(address, ec.message()) : std::string{};
+  bound_ = *where;
+  socket_ = descriptor{::socket(bound_.protocol().family(),
+                                SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
+  auto fd = socket_.get();
+  auto size = static_cast<socklen_t>(bound_.size());
+  const int on = 1;
+  if (fd < 0 || ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0
+      || ::bind(fd, bound_.data(), size) != 0 || ::listen(fd, SOMAXCONN) != 0
+      || ::getsockname(fd, bound_.data(), &size) != 0)
+    return sentence(address, std::generic_category().message(errno));
+  return {};
 }
 
 void listener::start() {
-  asio::post(acceptor_.get_executor(),
-             [x = shared_from_this()] { x->accept(); });
+  loops_.front()->poller().post([x = shared_from_this()] { x->accept(); });
 }
 
 void listener::stop() {
   std::promise<void> done;
-  asio::post(acceptor_.get_executor(), [this, &done] {
-    boost::system::error_code ec;
-    acceptor_.close(ec);
-    timer_.cancel();
+  auto& poller = loops_.front()->poller();
+  poller.post([this, &poller, &done] {
+    poller.close(std::move(socket_));
     done.set_value();
   });
   done.get_future().wait();
 }
 
 std::string listener::address() const {
-  boost::system::error_code ec;
-  return to_text(acceptor_.local_endpoint(ec));
+  return to_text(bound_);
 }
 
 void listener::accept() {
-  auto& to = *loops_[next_];
-  next_ = (next_ + 1) % loops_.size();
-  acceptor_.async_accept(to.context(), [x = shared_from_this(), &to](
-                                         const boost::system::error_code& ec,
-                                         io_loop::socket_type socket) {
-    x->on_accepted(ec, std::move(socket), to);
-  });
+  if (socket_.get() >= 0
+      && !loops_.front()->poller().await(socket_.get(), socket_poller::readable,
+                                         *this))
+    pause(errno);
 }
 
-void listener::on_accepted(const boost::system::error_code& ec,
-                           io_loop::socket_type socket, io_loop& to) {
-  if (!acceptor_.is_open())
-    return;
-  if (ec && ec != asio::error::connection_aborted)
-    return pause(ec);
+void listener::on_ready(socket_poller::event) {
+  for (int i = 0; i < accepts_per_turn; ++i) {
+    tcp::endpoint peer;
+    auto size = static_cast<socklen_t>(peer.capacity());
+    auto fd = ::accept4(socket_.get(), peer.data(), &size,
+                        SOCK_NONBLOCK | SOCK_CLOEXEC);
+    if (fd >= 0)
+      on_accepted(descriptor{fd}, peer);
+    else if (errno == EAGAIN)
+      break;
+    else if (errno != ECONNABORTED && errno != EPROTO && errno != EINTR)
+      return pause(errno);
+  }
+  accept();
+}
+
+void listener::on_accepted(descriptor socket, const tcp::endpoint& peer) {
   if (std::exchange(paused_, false))
     log().info(
       "[gateway-accepts] the gateway accepts client connections again");
-  boost::system::error_code gone;
-  auto peer = socket.remote_endpoint(gone);
-  if (ec || gone) {
-    accept();
-    return;
-  }
+  auto& to = *loops_[next_];
+  next_ = (next_ + 1) % loops_.size();
   if (to.state().gate.enter(to.state().origin_of(peer.address()))) {
     to.stats().add(counter::connections_accepted);
     to.adopt(std::move(socket), peer, kind_);
@@ -134,22 +134,16 @@ void listener::on_accepted(const boost::system::error_code& ec,
     to.stats().add(counter::connections_refused); // closes as it goes
     loops_.front()->complain(to_text(peer), "too many connections");
   }
-  accept();
 }
 
 /// The process has no descriptor or memory left: waits for some to be freed.
-void listener::pause(const boost::system::error_code& ec) {
+void listener::pause(int error) {
   if (!std::exchange(paused_, true))
     log().warn(
       "[gateway-no-accept] cannot accept client connections: {}. The node "
       "keeps retrying. Check the open file limit and the free memory.",
-      ec.message());
-  timer_.expires_after(accept_pause);
-  timer_.async_wait(
-    [x = shared_from_this()](boost::system::error_code stopped) {
-      if (!stopped && x->acceptor_.is_open())
-        x->accept();
-    });
+      std::generic_category().message(error));
+  loops_.front()->at_next_sweep([x = shared_from_this()] { x->accept(); });
 }
 
 } // namespace jindou::actors

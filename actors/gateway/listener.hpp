@@ -4,7 +4,6 @@
 #include "messages/basics/result.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <cstddef>
 #include <memory>
@@ -21,7 +20,8 @@ parse_address(std::string_view text);
 
 /// Accepts the connections of one address on the first io thread and deals
 /// them out to all.
-class listener : public std::enable_shared_from_this<listener> {
+class listener final : public std::enable_shared_from_this<listener>,
+                       socket_poller::handler {
 public:
   listener(std::vector<std::shared_ptr<io_loop>> loops, listener_kind kind);
 
@@ -44,16 +44,17 @@ public:
 
 private:
   void accept();
-  void on_accepted(const boost::system::error_code& ec,
-                   io_loop::socket_type socket, io_loop& to);
-  void pause(const boost::system::error_code& ec);
+  void on_ready(socket_poller::event) override;
+  void on_accepted(descriptor socket,
+                   const boost::asio::ip::tcp::endpoint& peer);
+  void pause(int error);
 
   std::vector<std::shared_ptr<io_loop>> loops_;
   std::size_t next_ = 0;
   const listener_kind kind_;
   bool paused_ = false; // the last try failed
-  boost::asio::ip::tcp::acceptor acceptor_;
-  boost::asio::steady_timer timer_;
+  descriptor socket_;
+  boost::asio::ip::tcp::endpoint bound_;
 };
 
 } // namespace jindou::actors

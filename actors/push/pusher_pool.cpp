@@ -2,6 +2,7 @@
 
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/scheduling/hand_over.hpp"
 
 #include <caf/actor_pool.hpp>
 #include <caf/send.hpp>
@@ -9,6 +10,9 @@
 namespace jindou::actors {
 
 namespace {
+
+/// A push to more receivers than this is worth the wake-up of a worker.
+constexpr std::size_t local_receivers_max = 256;
 
 /// Picks the worker by lane: everything of one lane stays in order.
 caf::actor_pool::policy by_lane() {
@@ -52,7 +56,11 @@ void pusher_pool::push(const push_delivery_ptr& x) {
     stats_->add(counter::pusher_queue_full);
     return x->answer(errc::busy);
   }
+  auto& receivers = x->content.receivers;
+  auto large = receivers && receivers->size() > local_receivers_max;
   caf::anon_send(pool_, x);
+  if (large)
+    scheduling::hand_over_ready_actors();
 }
 
 std::int64_t pusher_pool::depth() const {

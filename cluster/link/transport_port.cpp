@@ -61,6 +61,11 @@ void transport_port::post(std::vector<peer::batch> batches) {
   (*wake)();
 }
 
+void transport_port::expect_take() {
+  std::lock_guard guard{mutex_};
+  woken_ = true;
+}
+
 std::vector<peer::batch> transport_port::take() {
   std::lock_guard guard{mutex_};
   woken_ = false;

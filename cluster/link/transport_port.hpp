@@ -38,6 +38,8 @@ public:
   /// Queues `batches` and wakes the transport actor, even if `batches` is
   /// empty.
   void post(std::vector<peer::batch> batches);
+  /// Announces a call of `take`. Until then, `post` wakes nobody.
+  void expect_take();
   std::vector<peer::batch> take();
   void publish(peer::transport_status now);
 

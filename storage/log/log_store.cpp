@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
+#include "messages/scheduling/hand_over.hpp"
 #include "storage/log.hpp"
 #include "storage/log/log_store_inner.hpp"
 #include "storage/retention/orphan_scan.hpp"
@@ -386,6 +387,7 @@ result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {
   auto due = inner_->plan.take(inner_->db.wal_pages());
   if (!due)
     return std::optional<checkpoint_state>{};
+  scheduling::hand_over_ready_actors(); // The last commit is not yet reported.
   auto done = inner_->db.checkpoint(*due);
   JINDOU_MUTANT_POINT("fsync-retried",
                       if (!done) done = inner_->db.checkpoint(*due));

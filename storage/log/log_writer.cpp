@@ -2,6 +2,7 @@
 
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/scheduling/hand_over.hpp"
 #include "storage/log.hpp"
 
 #include <caf/exit_reason.hpp>
@@ -121,6 +122,8 @@ void log_writer_state::on_flush() {
   probe();
   set_aside();
   flush();
+  if (copy_order_ || delete_at_)
+    scheduling::hand_over_ready_actors();
   copy();
   delete_unused_rows();
 }

@@ -36,6 +36,7 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
+using scheduling::job_kind;
 
 /// How often the free space of the disk is measured.
 constexpr auto probe_interval = 500ms;
@@ -91,7 +92,8 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.probe = probe_interval;
   x->health_ = writer.health = health_of(*report);
   auto copies = writer.copies;
-  x->writer_ = spawn_detached(system, storage::log_writer, std::move(writer));
+  x->writer_ = spawn_service(system, job_kind::log_writer, storage::log_writer,
+                             std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
   x->condition_.emplace(*report, x->health_, x->damage_);
   x->backups_ = std::make_unique<backup_runner>(
@@ -183,7 +185,8 @@ void local_replicas::introduce(caf::actor_system& system,
   options.readers = readers_;
   options.state.damage = damage_;
   options.health = health_;
-  applier_ = spawn_detached(system, storage::applier, std::move(options));
+  applier_ = spawn_service(system, job_kind::applier, storage::applier,
+                           std::move(options));
   auto map = std::make_shared<slot_map>();
   map->group_of = *group_of_slot_;
   map->cache_validity = std::move(versions);
@@ -202,7 +205,8 @@ void local_replicas::introduce(caf::actor_system& system,
   condition_->follow(hosting, peers_ != nullptr);
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_, config);
-  host_ = spawn_detached(system, cluster::raft_host, std::move(hosting));
+  host_ = spawn_service(system, job_kind::raft_host, cluster::raft_host,
+                        std::move(hosting));
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);

@@ -4,6 +4,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "apps/node/start/told_address.hpp"
+#include "messages/scheduling/scheduler.hpp"
 #include "storage/store_health.hpp"
 
 #include <algorithm>
@@ -20,6 +21,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.boot = replicas_->boot();
   x.senders = senders_;
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
+  x.ready_actors = scheduling::client_io_options(*system_);
   x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };
   x.stats = stats_;
   x.memory = memory_;

@@ -3,6 +3,7 @@
 #include "cluster/link/basp/dialer.hpp"
 #include "cluster/link/frame.hpp"
 #include "messages/basics/free_descriptor.hpp"
+#include "messages/scheduling/local_queue.hpp"
 
 #include <caf/actor_registry.hpp>
 #include <caf/event_based_actor.hpp>
@@ -219,9 +220,13 @@ void transport_actor::on_dialled(node_id node, int fd,
 void transport_actor::on_bytes(const caf::io::new_data_msg& x) {
   auto& [on, socket] = *socket_of(x.handle);
   auto fault = socket.receive({x.buf.data(), x.buf.size()});
+  // The Raft host runs on this thread, and `end_turn` sends its responses.
+  options_.port->expect_take();
+  scheduling::local_queue ready{{}};
   for (auto& bytes : arrived_)
     transport_->received(on, share(std::move(bytes)));
   arrived_.clear();
+  ready.run();
   if (!fault.empty())
     transport_->rejected(on, fault);
   end_turn();

@@ -1,5 +1,6 @@
 #include "configs/node_config.hpp"
 #include "messages/basics/errc_caf.hpp"
+#include "messages/scheduling/scheduler.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/settings.hpp>
@@ -11,8 +12,8 @@ using namespace jindou::configs;
 TEST(node_config_test, sets_what_a_server_needs) {
   node_config cfg{options{}};
   auto& content = cfg.content;
-  EXPECT_EQ(caf::get<caf::atom_value>(content, "scheduler.policy"),
-            caf::atom("sharing"));
+  caf::actor_system sys{cfg};
+  EXPECT_NE(scheduling::client_io_options(sys).watcher, nullptr);
   EXPECT_EQ(caf::get<std::int64_t>(content, "scheduler.max-throughput"), 50);
 }
 
