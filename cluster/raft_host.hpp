@@ -131,7 +131,7 @@ private:
   std::optional<caf::error> stopping_;
 };
 
-/// Creates the behavior of one RAFT HOST. Spawn it detached.
+/// Creates the behavior of one RAFT HOST. Spawn it as a service.
 raft_host_actor::behavior_type
 raft_host(caf::stateful_actor<raft_host_state, raft_host_base>* self,
           raft_host_options options);

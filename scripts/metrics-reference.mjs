@@ -41,7 +41,7 @@ const subjects = [
   { title: 'Sending and delivery',
     names: /^(sends_(?!vetoed|unjudged)|bulk_|recv|pushes_|remote_pushes_|deliveries_)/ },
   { title: 'Actors and queues',
-    names: /^(actors$|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
+    names: /^(actors$|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
   { title: 'Events and handlers', names: /^(events?|handlers?|turns)_/,
     intro: '[Monitoring](../operate/monitoring.md#pools-events-and-handlers) explains pools, events and\nhandlers.' },
   { title: 'HTTP and the shell', names: /^(http_|shell_|receiving_move)/ },

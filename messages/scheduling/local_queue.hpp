@@ -47,7 +47,7 @@ public:
   static constexpr std::size_t jobs_max = 12;
   /// After a slow handler, the thread leaves ordinary actors to the workers for
   /// this long.
-  static constexpr std::chrono::seconds pause_after_stall{1};
+  static constexpr std::chrono::seconds pause_after_stall{2};
 
   explicit local_queue(local_queue_options options);
   local_queue(const local_queue&) = delete;

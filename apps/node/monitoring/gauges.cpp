@@ -5,6 +5,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/monitoring/cluster_gauges.hpp"
 #include "apps/node/node_impl.hpp"
+#include "messages/scheduling/scheduler.hpp"
 #include "storage/schema/schema.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
@@ -186,6 +187,11 @@ void node::impl::add_gauges() {
       "Number of open client connections on this node, including those that "
       "have not logged in.",
       "", [=, this] { return as_double(gateway_->connection_count()); });
+  add("jindou_scheduler_rescues_total",
+      "Times that the node moved waiting actors or sockets to another thread, "
+      "because their thread made no progress for 10 ms. The cause is a slow "
+      "handler or a machine without idle cores.",
+      "", [=, this] { return as_double(scheduling::rescues_of(*system_)); });
   add("jindou_memory_limit_bytes",
       "Bytes of memory that the node may use: the lowest of "
       "node.memory-bytes-max, the limit of its cgroup and the memory of the "
