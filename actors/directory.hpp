@@ -108,11 +108,20 @@ public:
   /// Calls `f(key, ref)` for every actor, shard by shard.
   template <class F>
   void for_each(F f) const {
+    for_each_if([](const lease&) { return true; }, std::move(f));
+  }
+
+  /// The same for the actors whose lease `pick` accepts. That runs under the
+  /// lock, so that the other actors cost no copy.
+  template <class Pick, class F>
+  void for_each_if(Pick pick, F f) const {
     for (auto& s : shards_) {
       std::vector<std::pair<std::string, ref>> copy;
       {
         std::lock_guard guard{s.mx};
-        copy.assign(s.refs.begin(), s.refs.end());
+        for (auto& [key, r] : s.refs)
+          if (pick(*r.lease))
+            copy.emplace_back(key, r);
       }
       for (auto& [key, r] : copy)
         f(key, r);

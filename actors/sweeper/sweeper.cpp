@@ -53,13 +53,18 @@ void sweeper_state::sweep(const Directory& dir, std::string_view pool,
                           std::chrono::nanoseconds idle_time, bool remind_all) {
   if (options_.memory->last() != memory_gate::level::normal)
     idle_time = passing_time;
-  dir.for_each([&](const std::string& key, const auto& ref) {
-    auto quiet = now_ns_ - ref.lease->last_active_ns.load();
+  auto is_idle = [&](const lease& x) {
+    auto stays = x.passing ? passing_time : idle_time;
+    return now_ns_ - x.last_active_ns.load() > stays.count();
+  };
+  auto needs_care = [&](const lease& x) {
+    return remind_all || x.depth() > 0 || is_idle(x) || x.running_since_ns != 0;
+  };
+  dir.for_each_if(needs_care, [&](const std::string& key, const auto& ref) {
     auto waits = ref.lease->depth() > 0;
     if (remind_all || waits)
       caf::anon_send(ref.handle, atom::tick::value);
-    auto stays = ref.lease->passing ? passing_time : idle_time;
-    if (!waits && quiet > stays.count())
+    if (!waits && is_idle(*ref.lease))
       caf::anon_send(ref.handle, atom::idle::value);
     watch(*ref.lease, pool, key);
   });

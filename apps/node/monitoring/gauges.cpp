@@ -44,6 +44,16 @@ private:
   inspection::pool_loads last_{};
 };
 
+void add_scheduler_gauge(metrics& to, caf::actor_system* system) {
+  to.gauge("jindou_scheduler_rescues_total",
+           "Times that the node moved waiting actors or sockets to another "
+           "thread, because their thread made no progress for 10 ms. The cause "
+           "is a slow handler or a machine without idle cores.",
+           "", [system] {
+             return static_cast<double>(scheduling::rescues_of(*system));
+           });
+}
+
 void add_version_gauge(metrics& to) {
   to.gauge("jindou_build_info",
            "Always 1. The label version is the version of jindou, and "
@@ -172,6 +182,7 @@ void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);
+  add_scheduler_gauge(*stats_, system_.get());
   backup_scheduler_->add_gauges(*stats_);
   certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
@@ -187,11 +198,6 @@ void node::impl::add_gauges() {
       "Number of open client connections on this node, including those that "
       "have not logged in.",
       "", [=, this] { return as_double(gateway_->connection_count()); });
-  add("jindou_scheduler_rescues_total",
-      "Times that the node moved waiting actors or sockets to another thread, "
-      "because their thread made no progress for 10 ms. The cause is a slow "
-      "handler or a machine without idle cores.",
-      "", [=, this] { return as_double(scheduling::rescues_of(*system_)); });
   add("jindou_memory_limit_bytes",
       "Bytes of memory that the node may use: the lowest of "
       "node.memory-bytes-max, the limit of its cgroup and the memory of the "
