@@ -25,8 +25,8 @@ enum class job_kind : std::uint8_t {
 };
 
 enum class thread_kind : std::uint8_t {
-  /// Serves the sockets to other nodes.
-  peer_io,
+  /// Serves the sockets to other nodes, or the timers.
+  raft_only,
   /// Serves the sockets of clients.
   client_io,
   /// Runs ordinary actors.
@@ -47,7 +47,7 @@ constexpr bool may_run(thread_kind thread, job_kind job) {
   case job_kind::ordinary:
     break;
   }
-  return thread != thread_kind::peer_io;
+  return thread != thread_kind::raft_only;
 }
 
 /// An actor that has messages in its mailbox and waits for a thread.

@@ -21,7 +21,7 @@ class watchdog;
 struct local_queue_options {
   using clock = std::chrono::steady_clock;
 
-  thread_kind thread = thread_kind::peer_io;
+  thread_kind thread = thread_kind::raft_only;
   /// The queue of the workers, or null. While it has a backlog, ordinary actors
   /// join it, so that they keep their order and collect larger batches.
   const job_queue* workers = nullptr;

@@ -1,10 +1,10 @@
 #include "messages/scheduling/scheduler.hpp"
 
 #include "messages/scheduling/job_queue.hpp"
+#include "messages/scheduling/timer_clock.hpp"
 #include "messages/scheduling/watchdog.hpp"
 
 #include <caf/actor_system_config.hpp>
-#include <caf/detail/thread_safe_actor_clock.hpp>
 #include <caf/execution_unit.hpp>
 #include <caf/resumable.hpp>
 #include <caf/scheduler/abstract_coordinator.hpp>
@@ -70,8 +70,7 @@ public:
       x = named_thread("jindou-service", [this] {
         serve(service_queue_, options_for(thread_kind::service));
       });
-    clock_thread_
-      = named_thread("jindou-clock", [this] { clock_.run_dispatch_loop(); });
+    clock_thread_ = named_thread("jindou-clock", [this] { clock_.run(); });
     watchdog_thread_
       = named_thread("jindou-watchdog", [this] { watcher.run(); });
     abstract_coordinator::start();
@@ -81,6 +80,8 @@ public:
     join(service_queue_, service_threads_);
     join(*worker_queue_, workers_);
     stop_actors();
+    clock_.stop();
+    clock_thread_.join();
     watcher.stop();
     watchdog_thread_.join();
     // Ending an actor can make other actors ready.
@@ -88,8 +89,6 @@ public:
       for (auto* queue : {&service_queue_, &*worker_queue_})
         for (const auto& x : queue->take_all())
           cleanup_and_release(x.actor);
-    clock_.cancel_dispatch_loop();
-    clock_thread_.join();
   }
 
   void declare(const caf::strong_actor_ptr& actor, job_kind kind) {
@@ -121,7 +120,7 @@ private:
       x.join();
   }
 
-  caf::detail::thread_safe_actor_clock clock_;
+  timer_clock clock_;
   std::optional<job_queue> worker_queue_;
   job_queue service_queue_{this, 1};
   std::array<std::atomic<caf::resumable*>, service_kinds> services_{};

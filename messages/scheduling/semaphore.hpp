@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cerrno>
+#include <chrono>
 #include <semaphore.h>
 
 namespace jindou::scheduling {
@@ -29,14 +30,15 @@ public:
     }
   }
 
-  /// Returns after a `post`, after a signal, or at the latest after `ms`.
-  void wait_for(long ms) {
-    timespec until{};
-    ::clock_gettime(CLOCK_MONOTONIC, &until);
-    until.tv_nsec += ms * 1'000'000;
-    until.tv_sec += until.tv_nsec / 1'000'000'000;
-    until.tv_nsec %= 1'000'000'000;
-    ::sem_clockwait(&raw_, CLOCK_MONOTONIC, &until);
+  /// Returns after a `post`, and at the latest at `time`.
+  void wait_until(std::chrono::steady_clock::time_point time) {
+    const std::chrono::nanoseconds since_boot = time.time_since_epoch();
+    const timespec until{since_boot.count() / 1'000'000'000,
+                         since_boot.count() % 1'000'000'000};
+    while (::sem_clockwait(&raw_, CLOCK_MONOTONIC, &until) != 0
+           && errno == EINTR) {
+      // A signal is no wake-up.
+    }
   }
 
 private:

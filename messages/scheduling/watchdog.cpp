@@ -24,7 +24,7 @@ void watchdog::wake() {
 /// inspection is seen by the next one, even if its `wake` changed nothing.
 void watchdog::run() {
   while (!stopped_) {
-    wake_up_.wait_for(tick_ms);
+    wake_up_.wait_until(std::chrono::steady_clock::now() + tick);
     if (inspect()) {
       activity_ = activity::recent;
       continue;

@@ -3,6 +3,7 @@
 #include "messages/scheduling/semaphore.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 #include <mutex>
 #include <vector>
@@ -17,7 +18,7 @@ class watchdog {
 public:
   /// A slow handler delays other work for one to two ticks. A shorter tick
   /// would add noticeable wake-ups at 1,000 messages per second.
-  static constexpr long tick_ms = 10;
+  static constexpr std::chrono::milliseconds tick{10};
 
   void watch(local_queue& x);
   void forget(local_queue& x);

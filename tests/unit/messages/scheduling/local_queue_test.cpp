@@ -138,7 +138,7 @@ TEST_F(local_queue_test, runs_services_first_and_follow_ups_last_and_once) {
 
 TEST_F(local_queue_test, only_service_threads_run_an_actor_that_may_block) {
   for (const auto thread :
-       {thread_kind::peer_io, thread_kind::client_io, thread_kind::worker}) {
+       {thread_kind::raft_only, thread_kind::client_io, thread_kind::worker}) {
     local_queue queue{on(thread)};
     ready('a', job_kind::applier);
     ready('w', job_kind::log_writer);

@@ -94,6 +94,34 @@ TEST_F(scheduler_test, every_message_passes_a_chain_of_all_kinds_in_order) {
   EXPECT_TRUE(happens(signalled));
 }
 
+TEST_F(scheduler_test, an_early_timer_does_not_wait_for_a_late_one) {
+  using namespace std::chrono_literals;
+  const auto target = spawn([&](int x) {
+    EXPECT_EQ(x, 1);
+    signal.set_value();
+  });
+  caf::delayed_anon_send(target, 1h, 0);
+  caf::delayed_anon_send(target, 1ms, 1);
+  EXPECT_TRUE(happens(signalled));
+  caf::anon_send_exit(target, caf::exit_reason::user_shutdown);
+}
+
+TEST_F(scheduler_test, a_request_without_a_response_times_out) {
+  using namespace std::chrono_literals;
+  std::promise<void> timed_out;
+  const auto slow = spawn([&](int) { signalled.wait(); });
+  system.spawn([&](caf::event_based_actor* self) {
+    self->request(slow, 1ms, 0)
+      .then([] {},
+            [&](const caf::error& x) {
+              if (x == caf::sec::request_timeout)
+                timed_out.set_value();
+            });
+  });
+  EXPECT_TRUE(happens(timed_out.get_future()));
+  signal.set_value();
+}
+
 } // namespace
 
 } // namespace jindou::scheduling
