@@ -31,9 +31,12 @@ peer::transport_status transport_port::status() const {
   return status_;
 }
 
-transport_port::receivers transport_port::open(std::function<void()> wake) {
+transport_port::receivers
+transport_port::open(std::function<void()> wake,
+                     std::function<bool()> send_here) {
   std::lock_guard guard{mutex_};
-  wake_ = std::make_shared<const std::function<void()>>(std::move(wake));
+  actor_ = std::make_shared<const callbacks>(
+    callbacks{std::move(wake), std::move(send_here)});
   return std::exchange(receivers_, {});
 }
 
@@ -41,24 +44,43 @@ void transport_port::close() {
   receivers unused; // The receivers are destroyed after the mutex is released.
   std::lock_guard guard{mutex_};
   unused.swap(receivers_);
-  wake_ = nullptr;
+  actor_ = nullptr;
 }
 
 void transport_port::post(std::vector<peer::batch> batches) {
   std::unique_lock guard{mutex_};
-  if (!wake_)
+  if (!actor_)
     return;
   if (waiting_.empty())
     waiting_.swap(batches);
   else
     std::ranges::move(batches, std::back_inserter(waiting_));
-  if (std::exchange(woken_, true))
+  if (woken_)
     return;
-  auto wake = wake_;
+  guard.unlock();
+  if (!scheduling::defer(shared_from_this()))
+    hand_over();
+}
+
+void transport_port::run_here() {
+  std::unique_lock guard{mutex_};
+  if (!actor_ || woken_)
+    return;
+  const auto actor = actor_;
+  guard.unlock();
+  if (!actor->send_here || !actor->send_here())
+    hand_over();
+}
+
+void transport_port::hand_over() {
+  std::unique_lock guard{mutex_};
+  if (!actor_ || std::exchange(woken_, true))
+    return;
+  const auto actor = actor_;
   // Unlock first. The woken thread may preempt this one, and it needs the
   // mutex.
   guard.unlock();
-  (*wake)();
+  actor->wake();
 }
 
 void transport_port::expect_take() {

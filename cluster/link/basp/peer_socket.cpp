@@ -52,7 +52,7 @@ std::string peer_socket::flush() {
   return backlog_ > backlog_bytes_max ? "it does not read" : "";
 }
 
-/// Writes directly to the socket and passes only the unwritten rest to CAF. CAF
+/// Writes directly to the socket and keeps only the unwritten rest for CAF. CAF
 /// would first wait until the socket is writable, which takes four system calls
 /// instead of one. Write errors are ignored here because the next read detects
 /// them.
@@ -60,9 +60,14 @@ void peer_socket::write(std::string_view bytes) {
   if (backlog_ == 0 && !bytes.empty())
     if (auto n = ::send(fd(), bytes.data(), bytes.size(), MSG_NOSIGNAL); n > 0)
       bytes.remove_prefix(static_cast<std::size_t>(n));
-  if (bytes.empty())
-    return;
   backlog_ += bytes.size();
+  unsent_ += bytes;
+}
+
+void peer_socket::pass_unsent_to_caf() {
+  if (unsent_.empty())
+    return;
+  const auto bytes = std::exchange(unsent_, {});
   owner_.write(handle, bytes.size(), bytes.data());
   owner_.flush(handle);
 }

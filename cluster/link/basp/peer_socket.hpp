@@ -29,9 +29,17 @@ public:
 
   void send(std::string frame);
 
+  /// True if `flush` has left bytes that the socket did not take.
+  bool has_unsent() const {
+    return !unsent_.empty();
+  }
+
+  /// Lets CAF write those bytes later. Only for the thread of the broker.
+  void pass_unsent_to_caf();
+
   /// Records that CAF still has `left` bytes to write to the socket.
   void on_written(std::size_t left) {
-    backlog_ = left;
+    backlog_ = left + unsent_.size();
   }
 
   /// Closes the connection gracefully. The peer gets one or two ticks to read
@@ -61,6 +69,7 @@ private:
   caf::io::abstract_broker& owner_;
   basp_session basp_;
   std::optional<tls_session> tls_;
+  std::string unsent_;
   std::size_t backlog_ = 0;
   bool ended_ = false;
   int ticks_since_end_ = 0;

@@ -70,6 +70,12 @@ transport_actor::transport_actor(caf::actor_config& config,
   // nop
 }
 
+caf::invoke_message_result
+transport_actor::consume(caf::mailbox_element& what) {
+  const std::lock_guard guard{mutex_};
+  return broker::consume(what);
+}
+
 caf::behavior transport_actor::make_behavior() {
   set_exception_handler([this](caf::scheduled_actor*, std::exception_ptr& x) {
     options_.fatal("the peer transport threw an exception: "
@@ -77,6 +83,7 @@ caf::behavior transport_actor::make_behavior() {
     return caf::make_error(caf::sec::runtime_error);
   });
   set_exit_handler([this](caf::exit_msg& x) { stop(x.reason); });
+  const std::lock_guard guard{mutex_};
   start();
   return {
     [this](const caf::io::new_data_msg& x) { on_bytes(x); },
@@ -109,9 +116,9 @@ void transport_actor::start() {
   x.close = [this](connection on) { sockets_.at(on).end(); };
   x.note = [this](const notice& what) { on_notice(what); };
   x.wake = [post = options_.port->sender()] { post({}); };
-  x.receivers = options_.port->open([self = caf::actor{this}] {
-    caf::anon_send(self, caf::flush_atom::value);
-  });
+  x.receivers = options_.port->open(
+    [self = caf::actor{this}] { caf::anon_send(self, caf::flush_atom::value); },
+    [this, alive = caf::actor{this}] { return send_here(); });
   transport_.emplace(std::move(x));
   system().registry().put(transport_name, caf::strong_actor_ptr{ctrl()});
   if (listener_ >= 0)
@@ -155,6 +162,7 @@ void transport_actor::on_listen_attempt() {
 }
 
 void transport_actor::on_exit() {
+  const std::lock_guard guard{mutex_};
   options_.port->close();
   system().registry().erase(transport_name);
   // Shut the sockets down. Otherwise CAF would wait forever to finish writing
@@ -276,7 +284,25 @@ void transport_actor::on_tick() {
   options_.port->publish(transport_->status());
 }
 
+/// Returns false if the actor must run, because it is busy or because a socket
+/// has not taken all bytes.
+bool transport_actor::send_here() {
+  const std::unique_lock guard{mutex_, std::try_to_lock};
+  if (!guard || !transport_)
+    return false;
+  send_batches();
+  return std::ranges::none_of(
+    sockets_, [](const auto& x) { return x.second.has_unsent(); });
+}
+
 void transport_actor::end_turn() {
+  send_batches();
+  for (auto& [on, socket] : sockets_)
+    socket.pass_unsent_to_caf();
+}
+
+/// Any thread may call this, so it must not use CAF's sockets.
+void transport_actor::send_batches() {
   transport_->send(options_.port->take());
   transport_->flush();
   for (auto& [on, socket] : sockets_)

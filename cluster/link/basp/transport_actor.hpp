@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,8 +19,8 @@ namespace jindou::cluster::link {
 
 /// Runs the `peer_transport` on real sockets. It is the only actor of a node
 /// that communicates with other nodes. As a CAF broker it runs on the socket
-/// thread, so a batch changes threads only once when it is sent and once when
-/// it is received.
+/// thread, and runs the Raft host there for the batches that it receives. Other
+/// threads can send batches themselves while it is idle (`send_here`).
 class transport_actor : public caf::io::broker {
 public:
   /// Takes ownership of the listening socket `listener`. If that is -1, the
@@ -33,6 +34,11 @@ public:
   /// they bypass the mailbox. A message in the mailbox would not show on which
   /// connection it arrived.
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* eu) override;
+
+  using broker::consume;
+
+  /// Runs each handler under the mutex.
+  caf::invoke_message_result consume(caf::mailbox_element& what) override;
 
   caf::behavior make_behavior() override;
   void on_exit() override;
@@ -58,8 +64,12 @@ private:
   void on_tick();
   connection adopt(caf::io::connection_handle handle, node_id dialled);
   socket_map::iterator socket_of(caf::io::connection_handle handle);
+  bool send_here();
+  void send_batches();
   void end_turn();
 
+  /// Protects all members against `send_here`.
+  std::mutex mutex_;
   network_options options_;
   int listener_;
   std::optional<peer_transport> transport_;
