@@ -6,10 +6,11 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          history idle storage actor
+#          chat history idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
+#        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -25,17 +26,16 @@ for word in "$@"; do
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | pools-user | pools-pusher | isolation | \
-    idle-transports | everyday) figures+=("$word") ;;
+    idle-transports | everyday | chat) figures+=("$word") ;;
     *)
-      sed -n '2,12s/^# //p' "$0" >&2
+      sed -n '2,13s/^# //p' "$0" >&2
       exit 2
       ;;
   esac
 done
 [ ${#figures[@]} -gt 0 ] || figures=("${all[@]}")
 
-[[ " ${figures[*]} " != *' idle-transports '* &&
-  " ${figures[*]} " != *' everyday '* ]] ||
+[[ ! ${figures[*]} =~ idle-transports|everyday|chat ]] ||
   scripts/install.sh test >&2 # Node.js
 [[ " ${figures[*]} " != *' everyday '* ]] || scripts/install.sh count >&2
 scripts/build.sh release jindou-node jindou-bench >&2
@@ -45,8 +45,10 @@ work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync cou
 
 . scripts/bench-node.sh
 
+receiver=
 finish() {
   stop_node
+  [ -z "$receiver" ] || kill "$receiver" 2>/dev/null || true
   [ -n "${KEEP:-}" ] && echo "reports: $work" >&2 || rm -rf "$work"
 }
 trap finish EXIT
@@ -80,6 +82,26 @@ measure() {
   rm -rf "$data"
 }
 
+# In production the webhook receiver runs on another machine. Here it gets the
+# lowest priority.
+measure_chat() {
+  local port
+  exec 8< <(exec nice -n 19 node scripts/bench-webhooks.mjs receive 9>&-)
+  receiver=$!
+  read -r port <&8
+  start_node --webhook.http-addr="http://127.0.0.1:$port/good"
+  report chat --users "${USERS:-10000}" --rate "${RATE:-1000}" \
+    --steps "${STEPS:-7}" "${length[@]}" --pid "$node" \
+    --addr "127.0.0.1:$tcp" --http "127.0.0.1:$http" \
+    --manager-token-file "$data/manager.token"
+  [ "$(metric jindou_webhook_reports_total)" -gt 0 ] ||
+    { echo "FAULT: chat: the receiver got no webhook" >&2 && sound=1; }
+  stop_node
+  kill "$receiver"
+  receiver=
+  rm -rf "$data"
+}
+
 reports=()
 node_options=()
 length=(--runs "$runs" --duration "$duration")
@@ -110,6 +132,7 @@ for figure in "${figures[@]}"; do
         done
       done
       ;;
+    chat) measure_chat ;;
     everyday)
       everyday=(env TMPDIR="$PWD/$work" node scripts/bench-everyday.mjs)
       if [ -n "$json" ]; then

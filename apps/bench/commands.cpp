@@ -1,6 +1,7 @@
 #include "apps/bench/commands.hpp"
 
 #include "apps/bench/brokers/broker_load.hpp"
+#include "apps/bench/network/chat.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/echo.hpp"
 #include "apps/bench/network/fanout.hpp"
@@ -192,6 +193,35 @@ void add_fanout(CLI::App& app, int& code) {
     [o](std::string& fault) { return run_fanout(*o, fault); });
 }
 
+void add_chat(CLI::App& app, int& code) {
+  auto w = std::make_shared<words>();
+  auto o = std::make_shared<chat_options>();
+  auto* cmd = app.add_subcommand(
+    "chat", "Measure the mixed load of a chat service, on an empty store");
+  add_server_options(*cmd, *w);
+  add_plan_options(*cmd, *w);
+  add_output_option(*cmd, *w);
+  cmd->option_defaults()->always_capture_default();
+  cmd->add_option("--users", o->users, "Users online, a multiple of 100")
+    ->check(CLI::Range(100, 1'000'000));
+  cmd->add_option("--rate", o->rate, "Stored messages per second")
+    ->check(CLI::Range(1, 1'000'000));
+  cmd->add_option("--steps", o->steps,
+                  "Maximum number of runs that search for the highest rate");
+  cmd->add_option("--seed", o->seed, "Random seed of the load");
+  cmd->add_option("--pid", o->pid, "Process id of the server")->required();
+  on_run(
+    *cmd, w, code,
+    [w, o] {
+      if (w->http.empty() || o->users % 100 != 0 || !resident_bytes(o->pid))
+        return std::string{"give --http, --users as a multiple of 100, and "
+                           "the --pid of a running server"};
+      return complete(*w, o->server) + complete(*w, o->http)
+             + complete(*w, o->when);
+    },
+    [o](std::string& fault) { return run_chat(*o, fault); });
+}
+
 void add_history_options(CLI::App& cmd, history_options& o) {
   cmd
     .add_option("--channels", o.channels,
@@ -344,6 +374,7 @@ void add_summary(CLI::App& app, int& code) {
 void add_commands(CLI::App& app, int& code) {
   add_pairs(app, code);
   add_fanout(app, code);
+  add_chat(app, code);
   add_idle(app, code);
   add_history(app, code);
   add_broker(app, code);

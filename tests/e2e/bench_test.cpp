@@ -1,4 +1,6 @@
-// The benchmarks that run inside jindou-bench, made short.
+// Short runs of the benchmarks of jindou-bench.
+
+#include "tests/e2e/node_process.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -119,6 +121,18 @@ TEST(bench_test, the_pool_of_pushers_delivers_to_every_receiver) {
     EXPECT_GT(median(r, "pools_pusher." + kind + "_1.rate"), 0);
     EXPECT_GT(median(r, "pools_pusher." + kind + "_1.half.p99"), 0);
   }
+}
+
+TEST(bench_test, the_chat_load_is_acknowledged_and_delivered) {
+  const jindou::test::node_process node{{"--log.level=warn"}};
+  auto x = bench("chat --users 100 --rate 300 --steps 1 --warmup 20ms --runs 2"
+                 " --duration 200ms --drain-max 30s --json 2>/dev/null"
+                 + node.bench_options());
+  ASSERT_EQ(x.code, 0) << x.text; // nothing was lost, and no read was empty
+  auto r = x.report();
+  for (const std::string name : {"sent", "server", "memory"})
+    EXPECT_GT(median(r, "chat." + name), 0) << name;
+  EXPECT_TRUE(r.at("options").contains("limited_by"));
 }
 
 TEST(bench_test, refuses_what_it_does_not_know) {

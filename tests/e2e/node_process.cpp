@@ -49,6 +49,12 @@ node_process::~node_process() {
   std::filesystem::remove_all(folder_);
 }
 
+std::string node_process::bench_options() const {
+  return " --addr 127.0.0.1:" + std::to_string(tcp_port_) + " --http " + http_
+         + " --manager-token-file " + folder_ + "/manager.token --pid "
+         + std::to_string(pid_);
+}
+
 bool node_process::alive() const {
   return waitpid(pid_, nullptr, WNOHANG) == 0;
 }
@@ -84,6 +90,10 @@ void node_process::read_banner() {
   auto at = text.find("tcp 127.0.0.1:");
   ASSERT_NE(at, std::string::npos) << text;
   tcp_port_ = static_cast<std::uint16_t>(std::atoi(text.c_str() + at + 14));
+  at = text.find("http 127.0.0.1:");
+  ASSERT_NE(at, std::string::npos) << text;
+  at += 5;
+  http_ = text.substr(at, text.find_first_of(" ,\n", at) - at);
 }
 
 raw_client::raw_client(std::uint16_t port)

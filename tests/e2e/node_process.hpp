@@ -19,6 +19,9 @@ public:
     return tcp_port_;
   }
 
+  /// The options with which jindou-bench finds this node.
+  std::string bench_options() const;
+
   bool alive() const;
 
 private:
@@ -29,6 +32,7 @@ private:
   pid_t pid_ = -1;
   int out_ = -1;
   std::uint16_t tcp_port_ = 0;
+  std::string http_;
 };
 
 /// A socket that speaks bytes.

@@ -23,8 +23,9 @@ struct crowd::member final : client::im_connection::listener {
     self.on_login(reason, link.who().uid);
   }
 
-  void on_sendack(const wire::sendack_frame&) override {
-    // sends nothing
+  void on_sendack(const wire::sendack_frame& f) override {
+    if (self.events_.on_sendack)
+      self.events_.on_sendack(f);
   }
 
   void on_recv(const wire::recv_frame& f) override {
@@ -57,6 +58,10 @@ void crowd::start() {
   members_.reserve(uids_.size());
   for (std::size_t i = 0; i < std::min(logins_at_once, uids_.size()); ++i)
     start_next();
+}
+
+client::im_connection& crowd::link(std::size_t i) {
+  return members_[i]->link;
 }
 
 void crowd::start_next() {

@@ -19,6 +19,7 @@ public:
     std::function<void(const std::string&)> on_fault;
     std::function<void(client::im_connection&, const wire::recv_frame&)>
       on_recv;
+    std::function<void(const wire::sendack_frame&)> on_sendack;
   };
 
   crowd(client::thread_kit& kit, const http_access& access,
@@ -27,6 +28,9 @@ public:
 
   /// Starts the logins; `on_ready` or `on_fault` follows.
   void start();
+
+  /// The connection of the i-th uid, after `on_ready`.
+  client::im_connection& link(std::size_t i);
 
 private:
   struct member;

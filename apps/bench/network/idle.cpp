@@ -23,15 +23,6 @@ std::vector<std::string> names(const std::string& prefix, std::size_t n) {
   return uids;
 }
 
-std::optional<double> resident_bytes(int pid) {
-  std::ifstream in{"/proc/" + std::to_string(pid) + "/status"};
-  std::string line;
-  while (std::getline(in, line))
-    if (line.starts_with("VmRSS:"))
-      return std::strtod(line.c_str() + 6, nullptr) * 1'024;
-  return std::nullopt;
-}
-
 class idle_load {
 public:
   explicit idle_load(const idle_options& options)
@@ -111,6 +102,15 @@ private:
 };
 
 } // namespace
+
+std::optional<double> resident_bytes(int pid) {
+  std::ifstream in{"/proc/" + std::to_string(pid) + "/status"};
+  std::string line;
+  while (std::getline(in, line))
+    if (line.starts_with("VmRSS:"))
+      return std::strtod(line.c_str() + 6, nullptr) * 1'024;
+  return std::nullopt;
+}
 
 std::optional<double> metric(const std::string& page, const std::string& name) {
   for (std::size_t at = 0; at < page.size();) {

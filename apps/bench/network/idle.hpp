@@ -27,6 +27,9 @@ struct idle_options {
 /// Errors: says in `fault` why there is no figure.
 report run_idle(const idle_options& options, std::string& fault);
 
+/// The resident memory of a process.
+std::optional<double> resident_bytes(int pid);
+
 /// Finds the value of `name` in a Prometheus page.
 std::optional<double> metric(const std::string& page, const std::string& name);
 

@@ -1,0 +1,378 @@
+#include "apps/bench/network/chat.hpp"
+
+#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/chat_reads.hpp"
+#include "apps/bench/network/crowd.hpp"
+#include "apps/bench/network/idle.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <ctime>
+#include <iostream>
+#include <numeric>
+#include <unordered_map>
+
+namespace jindou::bench {
+
+namespace {
+
+constexpr std::uint64_t chat_p99_max_ns = 50'000'000;
+constexpr std::int64_t heartbeat_ns = 60'000'000'000;
+constexpr std::size_t fill_window = 512;
+
+/// The processor time of all threads of a process. 0 means this process.
+double process_seconds(int pid) {
+  clockid_t id{};
+  timespec x{};
+  if (::clock_getcpuclockid(pid, &id) == 0)
+    ::clock_gettime(id, &x);
+  return static_cast<double>(x.tv_sec) + static_cast<double>(x.tv_nsec) / 1e9;
+}
+
+std::string chat_uid(std::uint32_t user) {
+  return "u" + std::to_string(user);
+}
+
+/// Reads the number behind the first letter.
+std::uint32_t number_in(std::string_view name) {
+  std::uint32_t x = 0;
+  if (!name.empty())
+    std::from_chars(name.data() + 1, name.data() + name.size(), x);
+  return x;
+}
+
+std::string channel_of(const chat_event& e) {
+  if (!e.room.group)
+    return chat_uid(e.peer());
+  return "g" + std::to_string(e.room.first) + "-" + std::to_string(e.room.last);
+}
+
+/// The start of a JSON object that names the channel.
+std::string channel_fields(const chat_event& e) {
+  return R"({"channel_id":")" + channel_of(e) + R"(","channel_type":)"
+         + (e.room.group ? "2" : "1");
+}
+
+class chat_load final : public conductor::player {
+public:
+  explicit chat_load(const chat_options& options)
+      : options_(options),
+        mix_(options.users, options.seed),
+        reads_(kit_, options, [this](const std::string& why) { fail(why); }),
+        pace_(kit_.io),
+        fill_(mix_.first_messages()) {
+    // nop
+  }
+
+  report run(std::string& fault) {
+    set_up();
+    report all;
+    if (fault_.empty())
+      all = measure(options_.rate, options_.when);
+    if (fault_.empty() && options_.steps > 0)
+      search(all);
+    fault = fault_;
+    all.benchmark = "chat";
+    all.options.emplace_back("users", std::to_string(options_.users));
+    all.options.emplace_back("rate", std::to_string(options_.rate));
+    all.options.emplace_back("seed", std::to_string(options_.seed));
+    all.faults = {{"unanswered_or_lost", flights_.size()},
+                  {"doubled_or_damaged", wrong_},
+                  {"refused", refused_},
+                  {"unanswered_reads", reads_.unanswered},
+                  {"empty_reads", reads_.empty}};
+    return all;
+  }
+
+  void begin_run() override {
+    for (auto* x : {&ack_, &recv_, &late_, &reads_.history, &reads_.login})
+      x->clear();
+    messages_ = 0;
+    server_began_ = process_seconds(options_.pid);
+    own_began_ = process_seconds(0);
+  }
+
+  std::string end_run(double seconds) override {
+    const auto keep = [this](const char* name, const char* unit, double x) {
+      phase_.at(std::string{"chat."} + name, unit).runs.push_back(x);
+    };
+    const auto server = process_seconds(options_.pid) - server_began_;
+    const auto own = (process_seconds(0) - own_began_) / seconds;
+    keep("sent", "messages/s", messages_ / seconds);
+    keep("delivered", "RECVs/s", static_cast<double>(recv_.count()) / seconds);
+    keep("server", "% of a core", 100 * server / seconds);
+    keep("server_per_message", "us", 1e6 * server / std::max(messages_, 1.0));
+    keep("memory", "MB", resident_bytes(options_.pid).value_or(0) / 1e6);
+    keep("generator", "% of a core", 100 * own);
+    std::uint64_t worst = 0;
+    for (const auto& [name, x] : {std::pair{"chat.ack", &ack_},
+                                  {"chat.recv", &recv_},
+                                  {"chat.history", &reads_.history},
+                                  {"chat.login", &reads_.login}}) {
+      phase_.add_quantiles(name, *x);
+      worst = std::max(worst, x->quantile(0.99));
+    }
+    phase_.add_quantiles("chat.generator_late", late_);
+    // A server that stalls through a whole run leaves no latency to count.
+    fast_runs_ += ack_.count() > 0 && worst < chat_p99_max_ns ? 1 : 0;
+    generator_behind_ = own > 0.9 || late_.quantile(0.99) > worst / 2;
+    return std::to_string(rate_) + " messages/s, highest P99 "
+           + std::to_string(worst / 1'000'000) + " ms";
+  }
+
+  void stop_sending() override {
+    rate_ = 0;
+  }
+
+  bool drained() const override {
+    return flights_.empty() && reads_.unanswered == 0;
+  }
+
+private:
+  /// A SEND that is not yet acknowledged and delivered to everybody.
+  struct flight {
+    std::int64_t planned_ns = 0;
+    std::size_t left = 0; // RECVs, and the SENDACK
+    /// The sum of the missing receivers. It shows if one got two RECVs and
+    /// another got none.
+    std::uint32_t missing = 0;
+  };
+
+  void fail(const std::string& why) {
+    fault_ = why;
+    kit_.io.stop();
+  }
+
+  // -- the phases -------------------------------------------------------------
+
+  std::string make_accounts(std::vector<std::string>& online) const {
+    std::vector<std::string> uids;
+    for (std::uint32_t i = 0; i < mix_.users(); ++i) {
+      uids.push_back(chat_uid(i));
+      if (chat_mix::is_online(i))
+        online.push_back(uids.back());
+    }
+    std::vector<http_call> groups;
+    for (const auto& e : fill_) {
+      if (!e.room.group)
+        continue;
+      auto body = channel_fields(e) + R"(,"subscribers":[)";
+      for (auto i = e.room.first; i <= e.room.last; ++i)
+        body += '"' + uids[i] + (i < e.room.last ? "\"," : "\"]}");
+      groups.push_back({"/channel", body});
+    }
+    auto fault = allow_sockets(uids.size() + 100);
+    if (fault.empty())
+      fault = make_users(options_.http, uids);
+    return fault.empty() ? make_calls(options_.http, groups) : fault;
+  }
+
+  /// Logs everybody in, and sends one message to every chat and group.
+  void set_up() {
+    std::vector<std::string> online;
+    if (fault_ = make_accounts(online); !fault_.empty())
+      return;
+    crowd::events events;
+    events.on_ready = [this] { fill(fill_.size(), now_ns()); };
+    events.on_fault = [this](const std::string& why) { fail(why); };
+    events.on_recv = [this](client::im_connection& link,
+                            const wire::recv_frame& f) { on_recv(link, f); };
+    events.on_sendack = [this](const wire::sendack_frame& f) { on_sendack(f); };
+    crowd_ = std::make_unique<crowd>(kit_, options_.http, options_.server,
+                                     std::move(online), std::move(events));
+    crowd_->start();
+    kit_.io.run();
+    reads_.connect();
+  }
+
+  /// `left` messages were incomplete at the time `progress_ns`.
+  void fill(std::size_t left, std::int64_t progress_ns) {
+    const auto now = now_ns();
+    for (; !fill_.empty() && flights_.size() < fill_window; fill_.pop_back())
+      send(fill_.back(), now);
+    const auto still = fill_.size() + flights_.size();
+    if (still == 0)
+      return kit_.io.stop();
+    if (now - progress_ns > 30'000'000'000)
+      return fail("the first messages were not acknowledged and delivered");
+    at_time(now + 5'000'000, [this, still, left, now, progress_ns] {
+      fill(still, still < left ? now : progress_ns);
+    });
+  }
+
+  report measure(std::uint64_t rate, const plan& when) {
+    phase_ = {};
+    fast_runs_ = 0;
+    rate_ = rate;
+    due_ns_ = ping_due_ns_ = now_ns();
+    conductor leader{kit_, when, *this};
+    leader.start();
+    keep_pace();
+    kit_.io.restart();
+    kit_.io.run();
+    return std::move(phase_);
+  }
+
+  void search(report& to) {
+    auto when = options_.when;
+    rate_search rates;
+    rates.note(options_.rate, 2 * fast_runs_ > when.runs && drained());
+    auto by_generator = generator_behind_;
+    when.runs = 1;
+    when.warmup /= 4;
+    when.drain_max *= 6; // an overload leaves a backlog
+    for (unsigned i = 0; i < options_.steps && fault_.empty(); ++i) {
+      const auto rate = rates.next();
+      if (rate == 0 || !drained())
+        break;
+      // Under overload, a server may refuse messages. That fails only the step.
+      const auto refused = refused_;
+      measure(rate, when);
+      rates.note(rate, fast_runs_ == 1 && drained() && refused_ == refused);
+      refused_ = refused;
+      if (rates.failed == rate)
+        by_generator = generator_behind_;
+    }
+    to.at("chat.highest_rate", "messages/s")
+      .runs.push_back(static_cast<double>(rates.passed));
+    const auto* const limit = by_generator ? "generator" : "server";
+    to.options = {{"too_high", std::to_string(rates.failed)},
+                  {"limited_by", rates.failed == 0 ? "steps" : limit}};
+  }
+
+  // -- sending ----------------------------------------------------------------
+
+  void at_time(std::int64_t ns, std::function<void()> then) {
+    pace_.expires_at(clock::time_point{std::chrono::nanoseconds{ns}});
+    pace_.async_wait([then = std::move(then)](boost::system::error_code ec) {
+      if (!ec)
+        then();
+    });
+  }
+
+  void keep_pace() {
+    if (rate_ == 0)
+      return;
+    const auto now = now_ns();
+    while (due_ns_ <= now) {
+      late_.add(static_cast<std::uint64_t>(now_ns() - due_ns_));
+      play(mix_.next(), due_ns_);
+      due_ns_ += static_cast<std::int64_t>(
+        1e9 * mix_.pause(static_cast<double>(rate_)));
+    }
+    for (; ping_due_ns_ <= now; ping_due_ns_ += heartbeat_ns / options_.users)
+      crowd_->link(pings_++ % options_.users).ping();
+    at_time(std::min(due_ns_, ping_due_ns_), [this] { keep_pace(); });
+  }
+
+  void play(const chat_event& e, std::int64_t planned_ns) {
+    if (e.what == chat_event::kind::login)
+      return reads_.visit(chat_uid(e.user), planned_ns);
+    if (e.what != chat_event::kind::history)
+      return send(e, planned_ns);
+    reads_.read_history({"/channel/messagesync",
+                         channel_fields(e) + R"(,"limit":20,"login_uid":")"
+                           + chat_uid(e.user) + "\"}"},
+                        planned_ns);
+  }
+
+  static std::string payload_of(std::string_view number, bool typing) {
+    if (typing)
+      return R"({"type":99,"cmd":"typing"})";
+    auto text = R"({"type":1,"content":")" + std::string{number};
+    text.resize(126, 'x');
+    return text + "\"}";
+  }
+
+  void send(const chat_event& e, std::int64_t planned_ns) {
+    const auto typing = e.what == chat_event::kind::typing;
+    const auto number = "m" + std::to_string(++last_);
+    const auto channel = channel_of(e);
+    const auto payload = payload_of(number, typing);
+    const auto to = chat_mix::receivers(e);
+    flights_[last_]
+      = {planned_ns, to.size() + 1, std::accumulate(to.begin(), to.end(), 0U)};
+    messages_ += typing ? 0 : 1;
+    wire::send_frame f;
+    f.flags.no_persist = typing;
+    f.flags.red_dot = !typing;
+    f.client_seq = last_;
+    f.client_msg_no = number;
+    f.channel_id = channel;
+    f.channel_type = e.room.group ? 2 : 1;
+    f.payload = payload;
+    auto& link = crowd_->link(chat_mix::seat_of(e.user));
+    link.send(f);
+    link.flush();
+  }
+
+  // -- receiving --------------------------------------------------------------
+
+  void on_sendack(const wire::sendack_frame& f) {
+    if (f.reason == 1)
+      return arrive(f.client_seq, 0, ack_);
+    ++refused_;
+    flights_.erase(f.client_seq);
+  }
+
+  void on_recv(client::im_connection& link, const wire::recv_frame& f) {
+    // Only a sample is decrypted, so that the generator stays cheap.
+    if (recv_.count() % 16 == 0) {
+      const auto plain = link.open(f);
+      if (!plain
+          || as_text(*plain) != payload_of(f.client_msg_no, f.flags.no_persist))
+        ++wrong_;
+    }
+    arrive(number_in(f.client_msg_no), number_in(link.who().uid), recv_);
+  }
+
+  void arrive(std::uint32_t number, std::uint32_t user, histogram& times) {
+    const auto i = flights_.find(number);
+    if (i == flights_.end()) {
+      ++wrong_;
+      return;
+    }
+    times.add(static_cast<std::uint64_t>(now_ns() - i->second.planned_ns));
+    i->second.missing -= user;
+    if (--i->second.left > 0)
+      return;
+    wrong_ += i->second.missing == 0 ? 0 : 1;
+    flights_.erase(i);
+  }
+
+  const chat_options& options_;
+  client::thread_kit kit_;
+  chat_mix mix_;
+  chat_reads reads_;
+  boost::asio::steady_timer pace_;
+  std::vector<chat_event> fill_;
+  std::unique_ptr<crowd> crowd_;
+  std::unordered_map<std::uint32_t, flight> flights_;
+  std::uint32_t last_ = 0;
+  std::uint32_t pings_ = 0;
+  std::uint64_t wrong_ = 0;
+  std::uint64_t refused_ = 0;
+  std::string fault_;
+  // of the current rate
+  report phase_;
+  std::uint64_t rate_ = 0;
+  std::int64_t due_ns_ = 0;
+  std::int64_t ping_due_ns_ = 0;
+  unsigned fast_runs_ = 0;
+  // of the current run
+  histogram ack_;
+  histogram recv_;
+  histogram late_;
+  double messages_ = 0;
+  double server_began_ = 0;
+  double own_began_ = 0;
+  bool generator_behind_ = false;
+};
+
+} // namespace
+
+report run_chat(const chat_options& options, std::string& fault) {
+  return chat_load{options}.run(fault);
+}
+
+} // namespace jindou::bench

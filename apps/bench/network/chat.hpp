@@ -1,0 +1,29 @@
+#pragma once
+
+#include "apps/bench/network/accounts.hpp"
+#include "apps/bench/network/conductor.hpp"
+#include "apps/bench/results/figure.hpp"
+
+#include <cstdint>
+#include <string>
+
+namespace jindou::bench {
+
+struct chat_options {
+  client::endpoint server;
+  http_access http;
+  plan when;
+  std::uint32_t users = 10'000; // online; a multiple of 100
+  std::uint64_t rate = 1'000;   // stored messages per second
+  unsigned steps = 7;           // of the search for the highest rate
+  std::uint64_t seed = 1;
+  int pid = 0; // of the server
+};
+
+/// Runs the load of a chat service at a fixed rate, and then searches for the
+/// highest rate at which every P99 is below 50 ms. Checks that each message is
+/// acknowledged and reaches every online receiver once.
+/// Errors: says in `fault` why there is no figure.
+report run_chat(const chat_options& options, std::string& fault);
+
+} // namespace jindou::bench
