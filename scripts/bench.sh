@@ -93,6 +93,7 @@ measure_chat() {
   report chat --users "${USERS:-10000}" --rate "${RATE:-1000}" \
     --steps "${STEPS:-7}" "${length[@]}" --pid "$node" \
     --addr "127.0.0.1:$tcp" --http "127.0.0.1:$http" \
+    --monitor "127.0.0.1:$monitor" \
     --manager-token-file "$data/manager.token"
   [ "$(metric jindou_webhook_reports_total)" -gt 0 ] ||
     { echo "FAULT: chat: the receiver got no webhook" >&2 && sound=1; }

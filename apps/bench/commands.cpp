@@ -210,12 +210,17 @@ void add_chat(CLI::App& app, int& code) {
                   "Maximum number of runs that search for the highest rate");
   cmd->add_option("--seed", o->seed, "Random seed of the load");
   cmd->add_option("--pid", o->pid, "Process id of the server")->required();
+  cmd->add_option("--monitor", w->monitor,
+                  "Address of the server's /metrics, to wait for its webhooks");
   on_run(
     *cmd, w, code,
     [w, o] {
       if (w->http.empty() || o->users % 100 != 0 || !resident_bytes(o->pid))
         return std::string{"give --http, --users as a multiple of 100, and "
                            "the --pid of a running server"};
+      if (o->monitor = client::parse_address(w->monitor);
+          !o->monitor && !w->monitor.empty())
+        return std::string{"--monitor must be an address"};
       return complete(*w, o->server) + complete(*w, o->http)
              + complete(*w, o->when);
     },

@@ -82,7 +82,7 @@ std::string token_of(const http_access& access, std::string_view uid) {
 }
 
 std::string make_users(const http_access& access,
-                       const std::vector<std::string>& uids) {
+                       const std::vector<std::string>& uids, bool master) {
   if (!access.given())
     return {};
   std::vector<http_call> calls;
@@ -90,7 +90,7 @@ std::string make_users(const http_access& access,
     json body{{"uid", uid},
               {"token", token_of(access, uid)},
               {"device_flag", 0},
-              {"device_level", 0}};
+              {"device_level", master ? 1 : 0}};
     calls.push_back({"/user/token", body.dump()});
   }
   return make_calls(access, calls);

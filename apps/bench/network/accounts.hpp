@@ -23,8 +23,10 @@ std::string make_calls(const http_access& access,
 std::string token_of(const http_access& access, std::string_view uid);
 
 /// Gives every uid its token. Returns what went wrong, or nothing.
+/// With `master`, the devices are master devices, as phones are.
 std::string make_users(const http_access& access,
-                       const std::vector<std::string>& uids);
+                       const std::vector<std::string>& uids,
+                       bool master = false);
 
 /// Makes a group of `uids`. Returns what went wrong, or nothing.
 std::string make_group(const http_access& access, const std::string& id,

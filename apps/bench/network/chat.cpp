@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <charconv>
 #include <ctime>
-#include <iostream>
 #include <numeric>
+#include <tuple>
 #include <unordered_map>
 
 namespace jindou::bench {
@@ -69,9 +69,9 @@ public:
     report all;
     if (fault_.empty())
       all = measure(options_.rate, options_.when);
+    fault = fault_; // a later one does not spoil the figures of the fixed rate
     if (fault_.empty() && options_.steps > 0)
       search(all);
-    fault = fault_;
     all.benchmark = "chat";
     all.options.emplace_back("users", std::to_string(options_.users));
     all.options.emplace_back("rate", std::to_string(options_.rate));
@@ -79,8 +79,11 @@ public:
     all.faults = {{"unanswered_or_lost", flights_.size()},
                   {"doubled_or_damaged", wrong_},
                   {"refused", refused_},
+                  {"failed_logins", reads_.closed},
                   {"unanswered_reads", reads_.unanswered},
                   {"empty_reads", reads_.empty}};
+    if (fault != fault_)
+      all.faults.emplace_back("search ended by " + fault_, 1);
     return all;
   }
 
@@ -163,7 +166,7 @@ private:
     }
     auto fault = allow_sockets(uids.size() + 100);
     if (fault.empty())
-      fault = make_users(options_.http, uids);
+      fault = make_users(options_.http, uids, true);
     return fault.empty() ? make_calls(options_.http, groups) : fault;
   }
 
@@ -182,7 +185,7 @@ private:
                                      std::move(online), std::move(events));
     crowd_->start();
     kit_.io.run();
-    reads_.connect();
+    ping_due_ns_ = now_ns();
   }
 
   /// `left` messages were incomplete at the time `progress_ns`.
@@ -201,15 +204,18 @@ private:
   }
 
   report measure(std::uint64_t rate, const plan& when) {
+    await_webhooks(options_);
+    reads_.connect();
     phase_ = {};
     fast_runs_ = 0;
     rate_ = rate;
-    due_ns_ = ping_due_ns_ = now_ns();
+    due_ns_ = now_ns();
     conductor leader{kit_, when, *this};
     leader.start();
     keep_pace();
     kit_.io.restart();
     kit_.io.run();
+    phase_.at("chat.webhook_lag", "s").runs.push_back(webhook_lag(options_));
     return std::move(phase_);
   }
 
@@ -225,11 +231,12 @@ private:
       const auto rate = rates.next();
       if (rate == 0 || !drained())
         break;
-      // Under overload, a server may refuse messages. That fails only the step.
-      const auto refused = refused_;
+      // Under overload, a server may refuse work. That fails only the step.
+      const auto refused = std::pair{refused_, reads_.closed};
       measure(rate, when);
-      rates.note(rate, fast_runs_ == 1 && drained() && refused_ == refused);
-      refused_ = refused;
+      rates.note(rate, fast_runs_ == 1 && drained()
+                         && refused == std::pair{refused_, reads_.closed});
+      std::tie(refused_, reads_.closed) = refused;
       if (rates.failed == rate)
         by_generator = generator_behind_;
     }

@@ -5,6 +5,7 @@
 #include "apps/bench/results/figure.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace jindou::bench {
@@ -12,6 +13,8 @@ namespace jindou::bench {
 struct chat_options {
   client::endpoint server;
   http_access http;
+  /// Where `/metrics` tells how far the webhooks are behind.
+  std::optional<client::endpoint> monitor;
   plan when;
   std::uint32_t users = 10'000; // online; a multiple of 100
   std::uint64_t rate = 1'000;   // stored messages per second

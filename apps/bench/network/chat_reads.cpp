@@ -1,10 +1,33 @@
 #include "apps/bench/network/chat_reads.hpp"
 
+#include "apps/bench/network/idle.hpp"
 #include "apps/client/connection/im_connection.hpp"
 
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+#include <thread>
 #include <utility>
 
 namespace jindou::bench {
+
+double webhook_lag(const chat_options& options) {
+  if (!options.monitor)
+    return 0;
+  const auto page = fetch_page(*options.monitor, "/metrics");
+  double lag = 0;
+  for (const std::string x : {"msg.notify", "msg.offline", "user.onlinestatus"})
+    lag = std::max(
+      lag, metric(page, "jindou_webhook_lag_seconds{event=\"" + x + "\"}")
+             .value_or(0));
+  return lag;
+}
+
+void await_webhooks(const chat_options& options) {
+  const auto until = clock::now() + std::chrono::seconds{60};
+  while (webhook_lag(options) > 0 && clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds{200});
+}
 
 struct chat_reads::lane final : http_lane::owner {
   explicit lane(chat_reads& reads)
@@ -39,7 +62,8 @@ struct chat_reads::visitor final : client::im_connection::listener {
 
   void on_login(std::uint8_t reason) override {
     if (reason != 1)
-      return on_closed("login refused");
+      return; // the server closes the connection
+    logged_in = true;
     const auto& uid = link.who().uid;
     auto body = R"({"msg_count":10,"uid":")" + uid + "\"}";
     self.waiting_.push_back(
@@ -55,13 +79,19 @@ struct chat_reads::visitor final : client::im_connection::listener {
     link.acknowledge(f);
   }
 
-  void on_closed(std::string_view why) override {
-    self.on_fault_(link.who().uid + ": " + std::string{why});
+  void on_closed(std::string_view) override {
+    ++self.closed;
+    if (logged_in)
+      return; // the response to the sync ends the visit
+    --self.unanswered;
+    boost::asio::post(self.kit_.io, [&all = self.visitors_,
+                                     uid = link.who().uid] { all.erase(uid); });
   }
 
   chat_reads& self;
   client::im_connection link;
   std::int64_t planned_ns;
+  bool logged_in = false;
 };
 
 chat_reads::chat_reads(client::thread_kit& kit, const chat_options& options,

@@ -11,6 +11,14 @@
 
 namespace jindou::bench {
 
+/// The age of the oldest event that a webhook has yet to report, in seconds.
+/// 0 without `options.monitor`.
+double webhook_lag(const chat_options& options);
+
+/// Waits a limited time for the webhooks to catch up, so that the backlog of
+/// one phase does not count in the next.
+void await_webhooks(const chat_options& options);
+
 /// The logins and the HTTP reads of the chat benchmark. A read that finds no
 /// free connection waits, and the wait is part of its latency.
 class chat_reads {
@@ -29,7 +37,8 @@ public:
   histogram history;
   histogram login; // until the conversations have arrived
   std::uint64_t unanswered = 0;
-  std::uint64_t empty = 0; // responses without a message
+  std::uint64_t closed = 0; // logins that the server refused or ended
+  std::uint64_t empty = 0;  // responses without a message
 
 private:
   struct job {
