@@ -118,7 +118,7 @@ public:
     phase_.add_quantiles("chat.generator_late", late_);
     // A server that stalls through a whole run leaves no latency to count.
     fast_runs_ += ack_.count() > 0 && worst < chat_p99_max_ns ? 1 : 0;
-    generator_behind_ = own > 0.9 || late_.quantile(0.99) > worst / 2;
+    generator_behind_ = own > 0.9 || late_.quantile(0.99) > chat_p99_max_ns / 2;
     return std::to_string(rate_) + " messages/s, highest P99 "
            + std::to_string(worst / 1'000'000) + " ms";
   }
