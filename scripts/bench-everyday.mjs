@@ -56,7 +56,8 @@ async function perfCalls(pids) {
     .map((x) => `syscalls:${x}`);
   const { stderr } = await run('perf', ['stat', '--no-big-num', '-p', pids,
     '-e', ['raw_syscalls:sys_enter', ...events].join(),
-    '--', 'sleep', `${countSeconds}`], { env: { ...process.env, LC_ALL: 'C' } });
+    '--', 'sleep', `${countSeconds}`],
+  { env: { ...process.env, LC_ALL: 'C' } });
   const seconds = Number(/(\S+) seconds time elapsed/.exec(stderr)[1]);
   return [...stderr.matchAll(/^ *(\d+) +\w+:sys_enter_?(\w*)/gm)]
     .map(([, n, name]) => [name || 'all', n / seconds]);
