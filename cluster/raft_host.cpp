@@ -147,16 +147,18 @@ void raft_host_state::on_tick() {
     publish();
   if (stopping_ && options_.drain_ticks-- == 0)
     return self_->quit(*stopping_);
-  skipped_tick_ = ticks_ % 2 == 0 && is_quiet_member();
+  skipped_tick_ = ticks_ % 2 == 0 && is_quiet();
   self_->delayed_send(static_cast<raft_host_actor>(self_),
                       options_.tick * (skipped_tick_ ? 2 : 1),
                       atom::tick::value);
 }
 
-/// Such a one wakes only for the ticks that send beats, every second one.
-bool raft_host_state::is_quiet_member() const {
-  if (!has_peers() || stopping_ || host_->unapplied_entries() != 0)
+/// A quiet node wakes only for every second tick, which sends the heartbeats.
+bool raft_host_state::is_quiet() const {
+  if (stopping_ || host_->unapplied_entries() != 0)
     return false;
+  if (!has_peers())
+    return !full_;
   auto last = options_.port->snapshot();
   return last->not_ready.empty() && last->missing.empty();
 }

@@ -106,7 +106,7 @@ private:
     return !options_.cluster.members.empty();
   }
 
-  bool is_quiet_member() const;
+  bool is_quiet() const;
   void plan_flush();
   void after_input();
   void take_inputs();
