@@ -237,18 +237,19 @@ private:
     const auto now = steady_ms();
     if (const auto wait = logins_.wait_ms(x.client, now); wait > 0) {
       const auto seconds = std::to_string((wait + 999) / 1'000);
-      auto res = reject(429, "too_many_logins",
-                        "too many wrong secrets from this address. Try again "
-                        "in "
-                          + seconds + " s");
+      auto res
+        = reject(429, "too_many_logins",
+                 "too many wrong secrets. Try again in " + seconds + " s");
       res.header_lines += "Retry-After: " + seconds + "\r\n";
       return res;
     }
     std::string secret{given.substr(0, given.find_last_not_of("\r\n") + 1)};
     const auto role = options_.console.role_of(secret);
-    if (role != console_role::none)
+    if (role != console_role::none) {
+      logins_.note_success(x.client);
       return console_session{.secret = std::move(secret),
                              .operates = role == console_role::operate};
+    }
     logins_.note_failure(x.client, now);
     options_.counters->add(counter::console_logins_failed);
     if (const auto others = failure_lines_.admit(now))

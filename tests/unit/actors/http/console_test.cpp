@@ -88,7 +88,22 @@ TEST(login_limit_test, keeps_a_blocked_client_when_the_table_is_full) {
   for (std::size_t i = 0; i < login_limit::clients_max + 5; ++i)
     limit.note_failure("client " + std::to_string(i), 0);
   EXPECT_EQ(limit.size(), login_limit::clients_max);
+  // This exempts it from the total limit.
+  limit.note_success("10.0.0.1");
   EXPECT_GT(limit.wait_ms("10.0.0.1", 0), 0);
+}
+
+TEST(login_limit_test, limits_all_clients_together_but_not_the_known_ones) {
+  login_limit limit;
+  limit.note_success("10.0.0.1");
+  for (std::int64_t i = 0; i < login_limit::total_burst; ++i)
+    fail_logins(limit, "client " + std::to_string(i), 1);
+  EXPECT_EQ(limit.wait_ms("10.0.0.2", 0), login_limit::total_interval_ms);
+  for (const auto* known : {"10.0.0.1", "127.0.0.1", "::1"}) {
+    fail_logins(limit, known, 10);
+    EXPECT_EQ(limit.wait_ms(known, 0), login_limit::interval_ms);
+  }
+  EXPECT_EQ(limit.wait_ms("10.0.0.2", login_limit::total_interval_ms), 0);
 }
 
 TEST(console_sessions_test, ends_a_session_at_its_time_or_its_logout) {
