@@ -137,6 +137,12 @@ test('a change needs the operate role and a confirmation', async () => {
   assert.equal(audits().length, 1);
   assert.match(audits()[0],
     /the console at 127\.0\.0\.1 as "Ann\\+n\[forged\]": kick user:nobody/);
+  const padded = await logIn('operate',
+    { body: { secret: secretOf('operate'), name: 'Eve: ban x' } });
+  await shell(padded.session, { line: ' '.repeat(600) + line, confirm: true });
+  const { json } = await shell(look.session, { line: 'recent actions' });
+  assert.deepEqual(json.rows[0].slice(-2),
+    ['the console at 127.0.0.1 as "Eve:_ban x"', 'kick "user:nobody"']);
   for (const secret of [secretOf('operate').trim(), session.cookie.slice(-48)])
     assert.ok(!node.output.includes(secret));
 });

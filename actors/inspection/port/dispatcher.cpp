@@ -75,13 +75,36 @@ double number_of(const std::string& text) {
   return text.empty() ? -1.0 : std::strtod(text.c_str(), nullptr);
 }
 
+/// Returns the caller's name without ": ", which ends it in an audit line.
+/// Otherwise a name could contain a forged command.
+std::string caller_for_log(const std::string& who) {
+  auto res = who.substr(0, 100);
+  for (auto at = res.find(": "); at != std::string::npos; at = res.find(": "))
+    res[at + 1] = '_';
+  return res;
+}
+
+/// A long line is rebuilt from its words before it is truncated. Otherwise
+/// leading blanks or options could push the command out of the log.
+std::string command_for_log(const request& x) {
+  constexpr std::size_t bytes_max = 500;
+  if (x.line.size() <= bytes_max)
+    return x.line;
+  auto res = x.command;
+  for (const auto& word : x.arguments)
+    res.append(" ").append(quoted_word(word));
+  for (const auto& [name, value] : x.options)
+    res.append(" --").append(name).append(" ").append(quoted_word(value));
+  return res.substr(0, bytes_max);
+}
+
 /// Writes an audit line for an admin command. The function uses its own copy of
 /// the logger, so that no log level setting can suppress the line.
 void audit(const request& x) {
   auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);
   to->info("[shell-operates] admin command from {}: {}", x.who,
-           x.line.substr(0, 500));
+           command_for_log(x));
 }
 
 } // namespace
@@ -161,7 +184,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
     asked->limit = found->limit;
   asked->as = as;
   asked->relayed = x.relayed;
-  asked->who = x.who.substr(0, 100);
+  asked->who = caller_for_log(x.who);
   asked->deadline = now.deadline;
   asked->later = now.later;
   if (operates)
