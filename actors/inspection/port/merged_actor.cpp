@@ -25,16 +25,6 @@ bool is_in_memory(const node_answer& x) {
   return queue_length(x) >= 0;
 }
 
-/// Returns the ids of the nodes that match, separated by commas.
-template <class F>
-std::string ids_where(const std::vector<node_answer>& all, F matches) {
-  std::string res;
-  for (auto& x : all)
-    if (matches(x))
-      res += (res.empty() ? "" : ",") + std::to_string(x.node);
-  return res;
-}
-
 std::string other_actor(const node_answer& x) {
   auto state = fact_in(x.said, "state");
   return fmt::format("Node {0} also has this actor in memory ({1}{2} queued "

@@ -92,12 +92,17 @@ bool has_failed(const node_answer& x) {
   return x.said.end != outcome::ok && x.said.end != outcome::unhealthy;
 }
 
-void add_silent_fact(table& to, const std::vector<node_answer>& all) {
-  std::string ids;
+std::string ids_where(const std::vector<node_answer>& all,
+                      bool (*matches)(const node_answer&)) {
+  std::string res;
   for (const auto& x : all)
-    if (has_failed(x))
-      ids += (ids.empty() ? "" : ",") + std::to_string(x.node);
-  if (!ids.empty())
+    if (matches(x))
+      res += (res.empty() ? "" : ",") + std::to_string(x.node);
+  return res;
+}
+
+void add_silent_fact(table& to, const std::vector<node_answer>& all) {
+  if (auto ids = ids_where(all, has_failed); !ids.empty())
     to.facts.push_back({"silent", std::move(ids)});
 }
 

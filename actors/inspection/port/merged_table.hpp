@@ -31,6 +31,10 @@ std::string cell_in(const table& x, const std::vector<std::string>& row,
 /// True if the node gave no result, for whatever reason.
 bool has_failed(const node_answer& x);
 
+/// Returns the ids of the nodes that match, separated by commas.
+std::string ids_where(const std::vector<node_answer>& all,
+                      bool (*matches)(const node_answer&));
+
 /// Adds the fact "silent" with the ids of the nodes that gave no result, if
 /// there are any.
 void add_silent_fact(table& to, const std::vector<node_answer>& all);

@@ -44,13 +44,10 @@ bool has_pages(browse::subject x) {
 table with_page_facts(table x, const browsed& found, bool paged, bool stale) {
   if (paged)
     x.facts.push_back({"next", found.next ? cursor_text(*found.next) : ""});
-  x.facts.push_back({"stale", yes_or_no(stale || found.partial)});
   if (found.next)
     x.notes.emplace_back(
       "More rows follow. Pass the value of `next` as --after to see them.");
-  if (stale)
-    x.notes.emplace_back("This node cannot confirm that it is up to date, so "
-                         "recent changes may be missing. See `raft`.");
+  add_stale_fact(x, stale || found.partial);
   if (found.partial)
     x.notes.emplace_back("The data of a corrupt group is missing. See `raft`.");
   // Dropping or moving a row would make the cursor wrong.
@@ -94,28 +91,43 @@ void catch_up(const node_parts& of, const request& asked,
   asked.later(catch_up_time_max, [once] { once(true); });
 }
 
+void add_stale_fact(table& to, bool stale) {
+  to.facts.push_back({"stale", yes_or_no(stale)});
+  if (stale)
+    to.notes.emplace_back("This node cannot confirm that it is up to date, so "
+                          "recent changes may be missing. See `raft`.");
+}
+
+table failed_read(errc why) {
+  if (why == errc::busy)
+    return ended(outcome::failed, "the node is busy. Try again later.");
+  return ended(outcome::failed,
+               "cannot read the store: " + std::string{to_string(why)});
+}
+
 void answer_browse(const node_parts& of, const request& asked, browse query,
                    browsed_view view, const reply_ptr<table>& answer) {
-  if (auto fault = read_page_options(asked, query); !fault.empty())
-    return answer->answer(ended(outcome::usage, std::move(fault)));
+  if (auto fault = read_page_options(asked, query); !fault.empty()) {
+    auto res = ended(outcome::usage, std::move(fault));
+    res.arranged = true; // Otherwise `--sort` fails with another message.
+    return answer->answer(std::move(res));
+  }
   auto respond = [view = std::move(view), paged = has_pages(query.what),
-                  answer](const result<browsed>& found, bool stale) {
-    if (found)
-      return answer->answer(
-        with_page_facts(view(*found), *found, paged, stale));
-    answer->answer(
-      ended(outcome::failed,
-            "cannot read the store: " + std::string{to_string(found.error())}));
+                  answer](const browsed& found, bool stale) {
+    answer->answer(with_page_facts(view(found), found, paged, stale));
   };
-  auto read
-    = [ask = of.look_up, run = of.in_background, query, respond](bool stale) {
-        auto x = query;
-        // The applier must not wait while the table is formatted and encoded.
-        x.answer = make_reply<browsed>([=](result<browsed> found) {
-          run([=, found = std::move(found)] { respond(found, stale); });
-        });
-        ask(std::make_shared<look_up>(look_up{std::move(x)}));
-      };
+  auto read = [ask = of.look_up, run = of.in_background, query, respond,
+               answer](bool stale) {
+    auto x = query;
+    x.answer = make_reply<browsed>([=](result<browsed> found) {
+      // At shutdown, an error can arrive after the scheduler has stopped.
+      if (!found)
+        return answer->answer(failed_read(found.error()));
+      // The applier must not wait while the table is formatted and encoded.
+      run([respond, stale, page = *std::move(found)] { respond(page, stale); });
+    });
+    ask(std::make_shared<look_up>(look_up{std::move(x)}));
+  };
   catch_up(of, asked, keys_browsed_by(query), std::move(read));
 }
 

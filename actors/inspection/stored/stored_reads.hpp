@@ -27,6 +27,12 @@ void catch_up(const node_parts& of, const request& asked,
               const std::vector<std::uint64_t>& keys,
               std::function<void(bool stale)> then);
 
+/// Adds the fact `stale`, and a note if it is true.
+void add_stale_fact(table& to, bool stale);
+
+/// Returns the response for a read of the store that has failed.
+table failed_read(errc why);
+
 using browsed_view = std::function<table(const browsed&)>;
 
 /// Catches up, reads what `query` asks for, and responds with the table of

@@ -4,7 +4,6 @@
 
 #include <charconv>
 #include <chrono>
-#include <string>
 
 namespace jindou::actors::inspection {
 
@@ -31,17 +30,12 @@ void message_call::poll(std::function<bool()> is_done) const {
 }
 
 void message_call::finish(table x) const {
-  x.facts.push_back({"stale", stale ? "yes" : "no"});
-  if (stale)
-    x.notes.emplace_back("This node could not confirm that it is up to date.");
+  add_stale_fact(x, stale);
   answer->answer(std::move(x));
 }
 
 void message_call::fail(errc why) const {
-  answer->answer(ended(outcome::failed, why == errc::busy
-                                          ? "the node is busy. Try again later."
-                                          : "cannot read the store: "
-                                              + std::string{to_string(why)}));
+  answer->answer(failed_read(why));
 }
 
 void after_barrier(const message_call_ptr& call,

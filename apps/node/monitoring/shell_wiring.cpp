@@ -60,7 +60,6 @@ void add_store_access(inspection::node_parts& to,
                       caf::actor_system& system) {
   to.fetch_channel = calls.fetch_channel;
   to.fetch_history = calls.fetch_history;
-  to.look_up = calls.look_up;
   to.deliver_user = calls.deliver_user;
   to.deliver_channel = calls.deliver_channel;
   to.in_background = [&system](std::function<void()> f) {
@@ -71,6 +70,10 @@ void add_store_access(inspection::node_parts& to,
 void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.node = from.node();
   to.cluster_id = from.first_handshake().cluster_id;
+  // A read barrier can fail at shutdown and start a read after `from` is gone.
+  to.look_up = [applier = from.applier()](look_up_ptr what) {
+    caf::anon_send(applier, std::move(what));
+  };
   to.read_log = [applier = from.applier()](log_page_request_ptr what) {
     caf::anon_send(applier, std::move(what));
   };
@@ -152,7 +155,8 @@ inspection::node_parts node::impl::node_parts_of() {
 /// Opens the inspection port. If that fails, the node logs a warning and keeps
 /// running, because messages do not depend on this port.
 void node::impl::open_shell_port() {
-  if (config_->inspection.addr.empty() && !member_ && !config_->console.on)
+  if (config_->inspection.addr.empty() && !member_
+      && !why_console_is_off().empty())
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] cannot open the inspection port {}, so "
