@@ -65,6 +65,9 @@ message_traces::message_traces(const trace_memory::view& from,
       begin(x, which);
   });
   each([&](const trace& x) { follow(x); });
+  // Several threads write to one connection, and each has its own records.
+  for (auto& [connection, times] : written_)
+    std::sort(times.begin(), times.end());
   each([&](const trace& x) {
     if (x.what != trace_event::late || !by_id_.contains(x.words[0]))
       return;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <thread>
 
 namespace jindou::test {
 namespace {
@@ -83,6 +84,17 @@ TEST_F(message_trace_test, waits_for_the_slowest_connection) {
   to.note(trace_event::written, 6);
   EXPECT_GT(only().end_of(stage::write), first);
   EXPECT_GT(only().took_us(stage::write), 0);
+}
+
+TEST_F(message_trace_test, takes_the_first_write_of_any_thread) {
+  accept(7, "n7", 2'001);
+  push(2'001, {{5}});
+  std::thread{[this] { to.note(trace_event::written, 5); }}.join();
+  const auto first = only().end_of(stage::write);
+  while (actors::steady_us() <= first + 1)
+    continue;
+  to.note(trace_event::written, 5);
+  EXPECT_EQ(only().end_of(stage::write), first);
 }
 
 TEST_F(message_trace_test, separates_messages_with_the_same_client_seq) {
