@@ -3,6 +3,7 @@
 #include "actors/steady_ms.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::actors {
 
@@ -29,6 +30,13 @@ void trace_memory::turn_over(cursor& x) {
   auto fresh = std::make_shared_for_overwrite<chunk>();
   chunk_ptr gone; // Declared before the lock, so it is freed after the unlock.
   std::lock_guard guard{mx_};
+  // Temporary threads of the gateway write traces, too. A chunk that no cursor
+  // holds any more counts as full. Otherwise it would never be dropped.
+  for (auto& open : open_)
+    if (open.use_count() == 1)
+      full_.push_back(std::exchange(open, nullptr));
+  std::erase(open_, nullptr);
+  std::atomic_thread_fence(std::memory_order_acquire); // For their `last_us`.
   if (x.owner == number_) {
     std::erase(open_, x.to);
     full_.push_back(std::move(x.to));

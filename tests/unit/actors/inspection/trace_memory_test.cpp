@@ -101,6 +101,13 @@ TEST(trace_memory_test, lets_threads_write_while_another_reads) {
   EXPECT_TRUE(in_order());
 }
 
+TEST(trace_memory_test, drops_the_chunks_of_threads_that_have_ended) {
+  trace_memory x{3 * chunk_bytes};
+  for (std::uint64_t i = 1; i <= 6; ++i)
+    std::thread{[&x, i] { put(x, 1, i); }}.join();
+  EXPECT_EQ(values_in(x.look()), (std::vector<std::uint64_t>{4, 5, 6}));
+}
+
 TEST(trace_memory_test, separates_two_memories_in_one_thread) {
   trace_memory a{4 * chunk_bytes};
   trace_memory b{4 * chunk_bytes};
