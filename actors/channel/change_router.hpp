@@ -91,8 +91,8 @@ private:
   std::vector<watcher> watchers_;
   std::vector<replacement_watcher> replacement_watchers_;
   /// For each slot, the `lists_mark_of` its version at the last replacement.
-  /// Lists with a lower mark were read from the old replica. Only the applier's
-  /// thread uses this field.
+  /// Lists with a lower mark were read from the old replica. Only the applier
+  /// uses this field.
   std::array<std::uint32_t, limits::slots> oldest_marks_{};
 };
 

@@ -88,7 +88,8 @@ struct link_state {
 using sender = std::function<void(std::vector<batch>)>;
 
 /// The callbacks through which one service gets link states and batches. They
-/// run on the transport's thread and must not block.
+/// run one at a time and must not block. `link` can run on any thread that
+/// sends batches.
 struct receiver {
   std::function<void(const link_state&)> link;
   std::function<void(batch)> take;

@@ -23,7 +23,7 @@ void respond_when(response_poll poll, const request& asked,
 response_poll change_members(const node_parts& of, member_request what,
                              response_poll committed) {
   using verdict = result<std::string>;
-  // The Raft host responds on its own thread.
+  // The Raft host responds on another thread.
   auto slot = std::make_shared<std::atomic<std::shared_ptr<const verdict>>>();
   of.change(std::move(what), make_reply<std::string>([slot](verdict x) {
               slot->store(std::make_shared<const verdict>(std::move(x)));

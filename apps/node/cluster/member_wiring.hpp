@@ -31,8 +31,8 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
 cluster::link::handshake handshake_of(const storage::start_report& found);
 
 /// Stores a row on this node only, without replication, by sending it to the
-/// log writer actor. `writer` is a weak address, because a strong handle would
-/// keep the writer's thread alive and block the shutdown of the node.
+/// log writer actor. `writer` is a weak address, because a strong handle could
+/// keep the writer alive longer than its actor system.
 void keep_note(const caf::actor_addr& writer, storage::row_put row);
 
 } // namespace jindou::app

@@ -66,8 +66,8 @@ storage::result<caf::actor> start_repairer(caf::actor_system& system,
     {.path = options.path, .read_only = true, .cache_kib = 512});
   if (!db)
     return db.error();
-  // Capture only the log writer's address. A strong handle would keep the
-  // writer's thread alive and block the shutdown of the node.
+  // Capture only the log writer's address. A strong handle could keep the
+  // writer alive longer than its actor system.
   auto write = [to = options.writer.address()](storage::state_change x) {
     caf::anon_send(caf::actor_cast<log_writer_actor>(to),
                    std::make_shared<const storage::cut_work>(
