@@ -24,8 +24,13 @@ const sum = (all) => all.reduce((a, b) => a + b, 0);
 // -- the kernel's counters ----------------------------------------------------
 
 const threadFiles = (nodes, name) => nodes.flatMap(({ child }) =>
-  readdirSync(`/proc/${child.pid}/task`).map((x) =>
-    readFileSync(`/proc/${child.pid}/task/${x}/${name}`, 'utf8')));
+  readdirSync(`/proc/${child.pid}/task`).flatMap((x) => {
+    try {
+      return [readFileSync(`/proc/${child.pid}/task/${x}/${name}`, 'utf8')];
+    } catch {
+      return []; // A temporary thread has just ended.
+    }
+  }));
 
 const usage = (nodes) => ({
   seconds: performance.now() / 1e3,
