@@ -61,10 +61,22 @@ int after_pending(sqlite3_file* file, Args... args) {
   return rc == SQLITE_OK ? (joining_of(file).real->*Method)(file, args...) : rc;
 }
 
+/// Without "powersafe overwrite", a build option of SQLite, a commit pads the
+/// log to the end of a sector. It writes a part of the padding after its sync.
+bool writes_after_sync(sqlite3* db) {
+  sqlite3_file* file = nullptr;
+  sqlite3_file_control(db, "main", SQLITE_FCNTL_FILE_POINTER,
+                       static_cast<void*>(&file));
+  auto traits = file->pMethods->xDeviceCharacteristics(file);
+  return (traits & SQLITE_IOCAP_POWERSAFE_OVERWRITE) == 0;
+}
+
 } // namespace
 
 int commit_with_joined_writes(sqlite3* db, sqlite3_stmt* commit,
                               std::vector<char>& buffer) {
+  if (writes_after_sync(db))
+    return sqlite3_step(commit);
   sqlite3_file* log = nullptr;
   sqlite3_file_control(db, "main", SQLITE_FCNTL_JOURNAL_POINTER,
                        static_cast<void*>(&log));

@@ -1,6 +1,5 @@
 #include "storage/log/file_watch.hpp"
 
-#include <algorithm>
 #include <cerrno>
 #include <sys/stat.h>
 
@@ -36,14 +35,6 @@ result<void> file_watch::look() const {
       return gone(x.path, 0);
   }
   return {};
-}
-
-result<void>
-file_watch::look_if_due(std::chrono::steady_clock::time_point now) {
-  if (spent_until_ > now + (burst - 1) * interval)
-    return {};
-  spent_until_ = std::max(spent_until_, now) + interval;
-  return look();
 }
 
 } // namespace jindou::storage

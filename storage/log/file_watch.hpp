@@ -2,7 +2,6 @@
 
 #include "storage/error.hpp"
 
-#include <chrono>
 #include <string>
 #include <sys/types.h>
 #include <vector>
@@ -24,13 +23,6 @@ public:
   /// file.
   result<void> look() const;
 
-  /// Calls `look`, but after `burst` calls in quick succession only once per
-  /// `interval`. Each look costs two system calls.
-  result<void> look_if_due(std::chrono::steady_clock::time_point now);
-
-  static constexpr int burst = 16;
-  static constexpr std::chrono::milliseconds interval{20};
-
 private:
   struct watched {
     std::string path;
@@ -39,8 +31,6 @@ private:
   };
 
   std::vector<watched> files_;
-  /// Each look moves this time by one interval.
-  std::chrono::steady_clock::time_point spent_until_;
 };
 
 } // namespace jindou::storage

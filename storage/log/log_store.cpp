@@ -150,7 +150,7 @@ result<flush_report> log_store::flush(const write_batch& batch) {
     return done.error();
   }
   inner_->committed(batch);
-  if (auto there = inner_->files.look_if_due(clock::now()); !there)
+  if (auto there = inner_->files.look(); !there)
     return there.error();
   return res;
 }

@@ -55,8 +55,8 @@ public:
   result<flush_report> flush(const write_batch& batch);
 
   /// Looks whether the files of the store are still in their place; a flush
-  /// does so before it says that it is done (`file_watch::look_if_due`). It
-  /// also releases the read lock that flushes keep, so an idle node has none.
+  /// does so before it says that it is done. This call also releases the read
+  /// lock that flushes keep, so an idle node has none.
   /// Errors: `fault::gone`.
   result<void> look_at_files() const;
 

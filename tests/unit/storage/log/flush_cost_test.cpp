@@ -1,12 +1,8 @@
-#include "storage/log/file_watch.hpp"
 #include "storage/sqlite.hpp"
 #include "tests/support/sim_vfs.hpp"
-#include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
-
-#include <filesystem>
-#include <fstream>
+#include <sqlite3.h>
 
 // Tests the means by which a flush saves system calls.
 
@@ -150,25 +146,20 @@ TEST_F(flush_cost_test, restarts_the_log_after_a_checkpoint) {
   EXPECT_EQ(rows_after_power_cut(), 3);
 }
 
-TEST(file_watch_test, limits_its_looks_only_during_a_burst) {
-  const test::temp_folder folder;
-  for (const auto* name : {"store.db", "store.db-wal"})
-    std::ofstream{folder / name}.close();
-  file_watch files;
-  ASSERT_TRUE(files.add(folder / "store.db"));
-  std::filesystem::remove(folder / "store.db");
-  std::chrono::steady_clock::time_point now{std::chrono::hours{1}};
-  auto looks = [&] {
-    int res = 0;
-    for (int i = 0; i < 100; ++i)
-      res += files.look_if_due(now) ? 0 : 1;
-    return res;
-  };
-  EXPECT_EQ(looks(), file_watch::burst);
-  now += file_watch::interval;
-  EXPECT_EQ(looks(), 1);
-  now += std::chrono::minutes{1};
-  EXPECT_EQ(looks(), file_watch::burst);
+TEST_F(flush_cost_test, commits_where_sqlite_pads_the_log_to_a_sector) {
+  db = *connection::open(
+    {.path = "/padded.db", .vfs = disk.vfs(), .create = true});
+  sqlite3_file* file = nullptr;
+  sqlite3_file_control(db.native(), "main", SQLITE_FCNTL_FILE_POINTER,
+                       static_cast<void*>(&file));
+  // It must live until the fixture closes the connection.
+  static auto not_powersafe = *file->pMethods;
+  not_powersafe.xDeviceCharacteristics = [](sqlite3_file*) { return 0; };
+  file->pMethods = &not_powersafe;
+  ASSERT_TRUE(db.use_wal());
+  ASSERT_TRUE(db.run("CREATE TABLE t(k INTEGER PRIMARY KEY, b BLOB)"));
+  ASSERT_TRUE(flush(100));
+  EXPECT_EQ(rows_in(std::move(db)), 1);
 }
 
 } // namespace jindou::storage
