@@ -12,14 +12,9 @@ namespace jindou::app {
 
 namespace {
 
-/// How often the jobs are read while there are some. While there are none, it
-/// is `retention.interval`, which an erasure waits for too, within these
-/// limits.
+/// How often the jobs are read while there are none, and while there are some.
+constexpr std::chrono::milliseconds idle_job_interval{250};
 constexpr std::chrono::milliseconds busy_job_interval{50};
-constexpr std::chrono::nanoseconds idle_job_interval_min
-  = std::chrono::milliseconds{250};
-constexpr std::chrono::nanoseconds idle_job_interval_max
-  = std::chrono::seconds{1};
 
 /// The interval of progress reports, and of retries after a failure.
 constexpr std::chrono::seconds job_report_interval{1};
@@ -52,10 +47,7 @@ user_eraser::clock::duration user_eraser::turn() {
     if (!pause || *pause)
       return pause ? **pause : clock::duration::zero();
   }
-  if (!jobs_.empty())
-    return busy_job_interval;
-  return std::clamp(ports_.config->retention.interval, idle_job_interval_min,
-                    idle_job_interval_max);
+  return jobs_.empty() ? idle_job_interval : busy_job_interval;
 }
 
 bool user_eraser::leads(group_id group) const {
