@@ -170,4 +170,13 @@ result<request, std::string> read_request(std::span<const std::string> words,
   return res;
 }
 
+std::optional<std::uint64_t> decimal_in(std::string_view text) {
+  std::uint64_t x = 0;
+  const auto* end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, x);
+  if (error != std::errc{} || stop != end)
+    return std::nullopt;
+  return x;
+}
+
 } // namespace jindou::actors::inspection

@@ -9,7 +9,6 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -23,13 +22,6 @@ constexpr std::uint32_t newest_max = 200;
 
 /// Parses `text` as a number, which may be a sequence number or a message id.
 /// Returns 0 if `text` is not a number.
-std::uint64_t number_in(std::string_view text) {
-  std::uint64_t x = 0;
-  auto end = text.data() + text.size();
-  auto [stop, fault] = std::from_chars(text.data(), end, x);
-  return fault == std::errc{} && stop == end ? x : 0;
-}
-
 double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
@@ -78,7 +70,7 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
       uid_(read_uid(asked.arguments.at(2))),
       answer_(std::move(answer)),
       traces_(of_.traces->look()),
-      number_(number_in(message_)) {
+      number_(decimal_in(message_).value_or(0)) {
   facts_.now_us = now_.steady_us;
   facts_.retry_interval
     = std::chrono::milliseconds{whole_ms(of_.config->message_retry.interval)};

@@ -2,7 +2,6 @@
 
 #include "actors/inspection/stored/stored_reads.hpp"
 
-#include <charconv>
 #include <chrono>
 
 namespace jindou::actors::inspection {
@@ -48,15 +47,6 @@ void after_barrier(const message_call_ptr& call,
       });
   catch_up(call->of, call->asked, keys,
            [passed](bool stale) { passed->answer(stale); });
-}
-
-std::optional<std::uint64_t> decimal_in(std::string_view text) {
-  std::uint64_t x = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, x);
-  if (error != std::errc{} || stop != end)
-    return std::nullopt;
-  return x;
 }
 
 } // namespace jindou::actors::inspection

@@ -63,7 +63,4 @@ void after_barrier(const message_call_ptr& call,
                    const std::vector<std::uint64_t>& keys,
                    std::function<void()> then);
 
-/// Returns nothing unless all of `text` is a decimal number.
-std::optional<std::uint64_t> decimal_in(std::string_view text);
-
 } // namespace jindou::actors::inspection
