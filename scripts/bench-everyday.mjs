@@ -6,7 +6,7 @@
 //        RUNS=5, DURATION=5s, and TMPDIR for the stores
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,6 +14,7 @@ import { promisify } from 'node:util';
 
 import { Cluster } from '../tests/e2e/support/cluster.mjs';
 import { binFolder, NodeProcess } from '../tests/e2e/support/node_process.mjs';
+import { processorNs, threadFiles } from '../tests/e2e/support/thread_files.mjs';
 
 const { OLD, LOADS, RUNS = 5, DURATION = '5s' } = process.env;
 const warmupMs = 500;
@@ -23,18 +24,9 @@ const sum = (all) => all.reduce((a, b) => a + b, 0);
 
 // -- the kernel's counters ----------------------------------------------------
 
-const threadFiles = (nodes, name) => nodes.flatMap(({ child }) =>
-  readdirSync(`/proc/${child.pid}/task`).flatMap((x) => {
-    try {
-      return [readFileSync(`/proc/${child.pid}/task/${x}/${name}`, 'utf8')];
-    } catch {
-      return []; // A temporary thread has just ended.
-    }
-  }));
-
 const usage = (nodes) => ({
   seconds: performance.now() / 1e3,
-  us: sum(threadFiles(nodes, 'schedstat').map((x) => parseInt(x, 10))) / 1e3,
+  us: processorNs(nodes) / 1e3,
   switches: sum(threadFiles(nodes, 'status').flatMap((x) =>
     [...x.matchAll(/ctxt_switches:\s*(\d+)/g)].map((y) => Number(y[1])))),
 });

@@ -4,13 +4,14 @@
 // the argument `sizing`, it measures the resources needed per user and per
 // message.
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { binFolder, NodeProcess } from '../e2e/support/node_process.mjs';
+import { processorNs } from '../e2e/support/thread_files.mjs';
 
 // Token authentication is off. Setting tokens would leave freed memory that the
 // users then reuse, which would hide part of their memory cost.
@@ -25,10 +26,6 @@ function note(name, nodes, value) {
 }
 
 const sum = (all) => all.reduce((a, b) => a + b);
-
-const processorNs = (nodes) => sum(nodes.flatMap(({ child }) =>
-  readdirSync(`/proc/${child.pid}/task`).map((x) =>
-    parseInt(readFileSync(`/proc/${child.pid}/task/${x}/schedstat`), 10))));
 
 async function stored(node) {
   const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
