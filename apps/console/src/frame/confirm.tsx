@@ -14,6 +14,8 @@ import { t } from '../text/language';
 import { route } from './routes';
 import { toast } from './toast';
 
+const unanswered = ['unreachable', 'unavailable'];
+
 function Report({ table }: { table: Table }) {
   return (
     <div class="report">
@@ -73,7 +75,9 @@ function Dialog({ change }: { change: Change }) {
           <p class="hint">{t('commandIs')}</p>
           <code class="command"><Text value={line} /></code>
         </div>
-        {failure && <p class="outcome bad" role="alert"><FailureText failure={failure} /></p>}
+        {failure && <p class="outcome bad" role="alert">
+          <FailureText failure={failure} /> {unanswered.includes(failure.code) && t('mayStillRun')}
+        </p>}
         {report && <Report table={report} />}
         <footer>
           <button type="button" disabled={busy} onClick={close}>

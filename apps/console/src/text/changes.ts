@@ -8,6 +8,7 @@ export const changes = {
   commandIs: ['Shell command', 'Shell 命令'],
   done: ['The command has succeeded.', '命令执行成功。'],
   partlyDone: ['The command has not fully succeeded.', '命令没有完全成功。'],
+  mayStillRun: ['The command may still take effect.', '该命令仍有可能生效。'],
   ran: ['Done: {0}', '已执行：{0}'],
   needsOperate: ['This needs a login with operate.secret.', '需要使用 operate.secret 登录。'],
 

@@ -26,7 +26,7 @@ export function ClusterPage() {
   return <>
     <Heading title={t('cluster')} about={t('clusterAbout')}><AddMember /></Heading>
     <NodeCards answer={nodes} />
-    <Members groups={groups.table?.total} />
+    <Members />
     <Leaders answer={groups} />
     <div class="columns"><Lag /><Upgrade /></div>
     <Links />

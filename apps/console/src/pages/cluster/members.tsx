@@ -39,12 +39,12 @@ function Changes({ node, state }: Row) {
 }
 
 /** A member that joins gains its votes group by group, and one that leaves loses them. */
-function Progress({ row, groups }: { row: Row; groups?: number }) {
+function Progress({ row, groups }: { row: Row; groups?: string }) {
   const tone = row.blocked ? 'warn' : row.state === 'active' ? 'good' : 'info';
   const left = [format(row.left, 'bytes'), format(row.rate, 'bytes')];
   return <>
     <span class="gauge">
-      <Meter part={numberIn(row.votes) / (groups ?? Infinity)} tone={tone}
+      <Meter part={numberIn(row.votes) / numberIn(groups)} tone={tone}
         label={say(names.votes)} />
       {row.votes} / {format(groups)}
     </span>
@@ -53,13 +53,13 @@ function Progress({ row, groups }: { row: Row; groups?: number }) {
   </>;
 }
 
-export function Members({ groups }: { groups?: number }) {
+export function Members() {
   const answer = useCommand('member list --limit 1000', every.live);
   return (
     <Panel id="members" title={t('members')} answer={answer} empty={t('singleNode')}>{(table) => (
       <List table={table} size={10} columns={[
         'node', 'address', 'state', 'alive',
-        { name: 'votes', wide: true, show: (x) => <Progress row={x} groups={groups} /> },
+        { name: 'votes', wide: true, show: (x) => <Progress row={x} groups={table.facts.groups} /> },
         { name: 'actions', show: (x) => <Changes {...x} /> },
       ]} />
     )}</Panel>

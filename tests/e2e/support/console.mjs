@@ -1,0 +1,31 @@
+// Opens the web console of a node in Chromium.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chromium } from 'playwright-core';
+
+export const launchBrowser = () => chromium.launch({
+  executablePath: process.env.JINDOU_CHROMIUM ?? '/usr/bin/chromium',
+  args: ['--no-sandbox', '--disable-gpu', '--disable-quic',
+    '--no-first-run', '--disable-background-networking',
+    '--disable-component-update', '--disable-sync'],
+});
+
+export const secretOf = (node, role) =>
+  readFileSync(join(node.dataFolder, `${role}.secret`), 'utf8').trim();
+
+/** Returns the address of a page, such as `user` with `{ uid: 'ann' }`. */
+export const pageOf = (node, name = '', params = {}) =>
+  `http://${node.monitor}/console/#/${name}?${new URLSearchParams(params)}`;
+
+/** Fills in the login form that `page` shows, and submits it. */
+export async function submitLogin(page, secret, name = '') {
+  await page.fill('[name=name]', name);
+  await page.fill('[name=secret]', secret);
+  await page.press('[name=secret]', 'Enter');
+}
+
+export async function logIn(page, node, role, name) {
+  await page.goto(pageOf(node));
+  await submitLogin(page, secretOf(node, role), name);
+  await page.waitForSelector('#logout');
+}
