@@ -11,7 +11,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { group } from '../tests/e2e/support/api.mjs';
-import { Cluster } from '../tests/e2e/support/cluster.mjs';
+import { Cluster, freeAddresses } from '../tests/e2e/support/cluster.mjs';
 import {
   launchBrowser, logIn, pageOf,
 } from '../tests/e2e/support/console.mjs';
@@ -42,7 +42,8 @@ const pick = (all) => all[Math.floor(Math.random() * all.length)];
 async function startBackEnd() {
   const server = createServer(async (req, res) => {
     const body = JSON.stringify(await json(req).catch(() => ''));
-    res.writeHead(body.includes('rejected-') ? 400 : 200).end();
+    const marked = req.url.includes('msg.notify') && body.includes('rejected-');
+    res.writeHead(marked ? 400 : 200).end();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return server;
@@ -83,7 +84,7 @@ class Traffic {
     const online = [...this.clients.keys()];
     const luck = Math.random();
     if (luck < 0.3)
-      return this.send(pick(online), pick(people), 1);
+      return this.send(pick(online), pick(people.slice(1)), 1);
     return this.send(pick(luck < 0.32 ? online
       : members.filter((x) => this.clients.has(x))), id, 2);
   }
@@ -151,7 +152,36 @@ const usualPages = (seq) => [
     .map((tab) => [tab, 'operations', { tab }]),
 ];
 
+/** Confirms the open dialog, and waits for the response. */
+const report = async (page) => {
+  await page.click('dialog .primary');
+  await page.waitForSelector('dialog .outcome');
+};
+
+const retry = async (page) => {
+  await page.click('#skipped tbody .action');
+  await report(page);
+};
+
+/** Starts two changes that do not end by themselves, and kills a node. */
+async function makeTrouble(page, cluster) {
+  const node = cluster.node(1);
+  await page.goto(pageOf(node, 'cluster'));
+  await page.click('.heading .action');
+  await page.fill('[name=id]', '4');
+  await page.fill('[name=address]', (await freeAddresses(1))[0]);
+  await report(page);
+  await page.goto(pageOf(node, 'actor', { name: 'channel:team/2', node: 1 }));
+  await page.click('.heading .danger');
+  await page.click('dialog .primary');
+  await page.waitForSelector('#queue tbody');
+  await cluster.kill(3);
+  await sleep(5_000);
+}
+
 const failurePages = [
+  ['actor-held', 'actor', { name: 'channel:team/2', node: 1 }],
+  ['retry', 'operations', { tab: 'webhooks' }, retry],
   ['overview-failure', 'overview', { since: '5m' }],
   ['cluster-failure', 'cluster'],
 ];
@@ -178,8 +208,7 @@ async function takeAll(browser, cluster, traffic) {
     const { messageSeq } = await traffic.send('alice', 'team', 2);
     await tour(page, look, node, usualPages(messageSeq));
   }
-  await cluster.kill(3);
-  await sleep(5_000);
+  await makeTrouble(pages['en-wide'], cluster);
   for (const [look, page] of Object.entries(pages))
     await tour(page, look, node, failurePages);
 }

@@ -145,6 +145,17 @@ test('a payload is read only on request, and the node logs it', async () => {
   await node.says(/\[payload-read\]/);
 });
 
+test('why also explains a message that was rejected', async () => {
+  await node.must('/channel', { ...group('closed'), subscribers: ['bob'] });
+  await assert.rejects(
+    clients[0].send('closed', 2, {}, { clientMsgNo: 'not-in' }));
+  await search('closed/2');
+  await page.fill('[name=seq]', 'not-in');
+  await button('Open message').click();
+  await button('bob').click();
+  await sees('#why [data-fact=reason]', 'Not a member');
+});
+
 test('a connection is kicked only after the confirmation', async () => {
   const cat = await connect('cat', 3);
   await search('cat');

@@ -8,7 +8,9 @@ import { format, formatClock, formatShort } from '../text/format';
 import { language, say } from '../text/language';
 import { type Name, names } from '../text/names';
 
-const height = 150;
+const height = 140;
+
+const timeSteps = [1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720].map((minutes) => 60 * minutes);
 
 /** Steps of an axis that give round numbers of KiB, MiB and so on. */
 const powersOfTwo = Array.from({ length: 50 }, (_, i) => 2 ** i);
@@ -20,6 +22,13 @@ function lonePoints(plot: uPlot, series: number) {
   return values.flatMap((_, i) => has(i) && !has(i - 1) && !has(i + 1) ? [i] : []);
 }
 
+function fading({ ctx }: uPlot, colour: string) {
+  const gradient = ctx.createLinearGradient(0, 0, 0, ctx.canvas.height);
+  gradient.addColorStop(0, `${colour}38`);
+  gradient.addColorStop(0.85, `${colour}00`);
+  return gradient;
+}
+
 function axesOf(kind: Kind, colour: (name: string) => string): uPlot.Axis[] {
   const common = {
     stroke: colour('muted'),
@@ -27,11 +36,11 @@ function axesOf(kind: Kind, colour: (name: string) => string): uPlot.Axis[] {
     ticks: { show: false },
   };
   return [{
-    ...common, size: 24, space: 64, grid: { show: false },
-    values: (_, ticks, _axis, _space, step) =>
-      ticks.map((x) => formatClock(x * 1_000, step < 60 ? 's' : 'min')),
+    ...common, size: 24, space: 46, incrs: timeSteps, grid: { show: false },
+    values: (_, ticks) => ticks.map((x) => formatClock(x * 1_000, 'min')),
   }, {
-    ...common, size: 58, space: 28, grid: { stroke: colour('line'), width: 1 },
+    ...common, size: kind === 'number' ? 46 : 62, space: 28,
+    grid: { stroke: colour('line'), width: 1 },
     ...kind === 'bytes' && { incrs: powersOfTwo },
     values: (_, ticks) => ticks.map((x) => kind === 'number' ? formatShort(x) : format(x, kind)),
   }];
@@ -42,7 +51,7 @@ function optionsOf(count: number, kind: Kind, point: (index?: number) => void): 
   const colour = (name: string) => style.getPropertyValue(`--${name}`).trim();
   const lines = Array.from({ length: count }, (_, i): uPlot.Series => ({
     stroke: colour(`series-${i}`),
-    fill: `${colour(`series-${i}`)}18`,
+    fill: (plot) => fading(plot, colour(`series-${i}`)),
     width: 1.75,
     points: { show: false, filter: lonePoints, size: 5, fill: colour(`series-${i}`) },
   }));

@@ -35,13 +35,24 @@ export function Select({ param, value, label, options }: Props) {
   );
 }
 
+interface FilterProps {
+  param: Param;
+  label: string;
+  submit: string;
+  /** Gets the text in place of the current page. */
+  onText?: (text: string) => void;
+}
+
 /** A text field that sets the parameter when it is submitted. */
-export function Filter({ param, label, submit }: { param: Param; label: string; submit: string }) {
+export function Filter({ param, label, submit, onText }: FilterProps) {
   const value = route.value.params[param] ?? '';
   const apply = (e: Event) => {
     e.preventDefault();
-    const text = new FormData(e.currentTarget as HTMLFormElement).get(param);
-    replace(hrefWith({ [param]: String(text) }));
+    const text = String(new FormData(e.currentTarget as HTMLFormElement).get(param));
+    if (onText)
+      onText(text);
+    else
+      replace(hrefWith({ [param]: text }));
   };
   return (
     <form class="filter" onSubmit={apply}>

@@ -13,7 +13,10 @@ const charts: [title: Label, series: Name[]][] = [
   ['chartLatency', ['ack_p50', 'ack_p99']],
   ['chartErrors', ['rejected', 'http_errors', 'dropped']],
   ['chartMemory', ['memory']],
-  ['chartDisk', ['store_size', 'disk_free']],
+  ['chartDisk', ['disk_free']],
+  ['chartStore', ['store_size']],
+  ['chartProcessor', ['cpu']],
+  ['chartQueues', ['user_queue', 'channel_queue', 'pusher_queue']],
 ];
 
 const allSeries = charts.flatMap(([, series]) => series).join(' ');

@@ -31,15 +31,21 @@ interface Props {
   size?: number;
 }
 
+function classOf(x: Custom, table: Table) {
+  const kind = table.columns[x.name];
+  if (x.wide || x.name === 'actions')
+    return x.wide ? 'wide' : 'actions';
+  if (isQuantity(x.name, kind))
+    return 'quantity';
+  return kind === 'time' && !x.show ? 'time' : undefined;
+}
+
 export function List({ table, columns, common, size = pageRows }: Props) {
   const [rows, pages] = useSlice(table.rows, size);
   const shown = (columns?.map(customOf) ?? Object.keys(table.columns).map((name) => ({ name })))
     .filter((x: Custom) => x.show || table.columns[x.name]);
-  const classOf = (x: Custom) => x.wide ? 'wide'
-    : x.name === 'actions' ? 'actions'
-      : isQuantity(x.name, table.columns[x.name]) ? 'quantity' : undefined;
   const cell = (x: Custom, row: Row) => (
-    <td key={x.name} class={classOf(x)} data-title={titleOf(x)}>
+    <td key={x.name} class={classOf(x, table)} data-title={titleOf(x)}>
       {x.show ? x.show(row) : <Value name={x.name} row={row} kind={table.columns[x.name]} />}
     </td>
   );
@@ -48,7 +54,9 @@ export function List({ table, columns, common, size = pageRows }: Props) {
     <div class="scroll">
       <table>
         <thead>
-          <tr>{shown.map((x) => <th key={x.name} class={classOf(x)}>{titleOf(x)}</th>)}</tr>
+          <tr>
+            {shown.map((x) => <th key={x.name} class={classOf(x, table)}>{titleOf(x)}</th>)}
+          </tr>
         </thead>
         <tbody>
           {rows.map((row, i) =>

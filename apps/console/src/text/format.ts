@@ -5,10 +5,11 @@ import { t } from './language';
 export const none = '–';
 
 const grouped = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
+const twoDigits = new Intl.NumberFormat('en', { maximumSignificantDigits: 2 });
 const threeDigits = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
 
-export const formatNumber = (x: number) => (x < 1 ? threeDigits : grouped).format(x);
+const formatNumber = (x: number) => (x < 1 ? twoDigits : grouped).format(x);
 
 /** For the axis of a chart. */
 export const formatShort = (x: number) => compact.format(x);

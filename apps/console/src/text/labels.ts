@@ -82,7 +82,10 @@ export const labels = {
   chartLatency: ['Latency from SEND to SENDACK', '从 SEND 到 SENDACK 的延迟'],
   chartErrors: ['Errors per second', '每秒错误数'],
   chartMemory: ['Memory per node, highest', '单节点内存（最高）'],
-  chartDisk: ['Disk per node, fullest', '单节点磁盘（最满）'],
+  chartDisk: ['Disk per node, lowest', '单节点磁盘（最低）'],
+  chartStore: ['Store per node, largest', '单节点存储（最大）'],
+  chartProcessor: ['CPU per node, highest', '单节点 CPU（最高）'],
+  chartQueues: ['Queued events', '排队中的事件'],
 
   // Pools
   poolsAbout: [
@@ -141,6 +144,8 @@ export const labels = {
   members: ['Members', '成员'],
   deny: ['Deny list', '黑名单'],
   allow: ['Allow list', '白名单'],
+  seqOrNumber: ['Seq, id or number', '序号、ID 或客户端编号'],
+  openMessage: ['Open message', '查看消息'],
   noMessages: ['The channel has no messages.', '该频道没有消息。'],
 
   // Messages

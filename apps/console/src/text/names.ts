@@ -36,8 +36,13 @@ export const names = {
   rejected: ['Rejected', '发送被拒'],
   http_errors: ['HTTP', 'HTTP'],
   dropped: ['Dropped', '推送丢弃'],
-  memory: ['Memory', '内存'],
-  store_size: ['Store', '存储'],
+  memory: ['In use, without file cache', '已用（不含文件缓存）'],
+  resident: ['Resident memory', '常驻内存'],
+  cpu: ['Of one core', '占单核比例'],
+  user_queue: ['User', '用户'],
+  channel_queue: ['Channel', '频道'],
+  pusher_queue: ['Pusher', '推送'],
+  store_size: ['Size', '大小'],
   disk_free: ['Free disk', '磁盘可用'],
 
   // Pools and actors

@@ -85,11 +85,12 @@ export const tapEvents = {
   silent: ['Node is silent', '节点无响应'],
 } satisfies Record<string, Phrase>;
 
+/** The fact `step` of `upgrade status`. */
 export const upgradeSteps = {
-  done: ['No upgrade is in progress.', '当前没有进行中的升级。'],
-  joining: ['Wait until this node has joined the Raft groups.', '请等待该节点加入各 Raft 组。'],
+  nothing: ['No upgrade is in progress.', '当前没有进行中的升级。'],
+  join: ['Wait until this node has joined the Raft groups.', '请等待该节点加入各 Raft 组。'],
   finalizing: ['The upgrade is being finalized.', '正在完成升级。'],
-  upgrade_nodes: ['Upgrade the remaining nodes, one at a time.', '请逐个升级其余节点。'],
-  start_nodes: ['Start the stopped nodes with the new release.', '请用新版本启动已停止的节点。'],
+  upgrade_node: ['Upgrade this node next, when it is safe to stop:', '可以安全停止时，请升级该节点：'],
+  start_node: ['Start this node with the new release:', '请用新版本启动该节点：'],
   finalize: ['All nodes are upgraded. You can finalize now.', '所有节点均已升级，可以完成升级。'],
 } satisfies Record<string, Phrase>;

@@ -2,9 +2,9 @@ import { usePages } from '../../api/paging';
 import { every, useCommand } from '../../api/polling';
 import type { Kind } from '../../api/table';
 import { channelWord } from '../../api/words';
-import { href, type Params } from '../../frame/routes';
+import { go, href, type Params } from '../../frame/routes';
 import { Badge, State } from '../../parts/badge';
-import { Choice, chosen } from '../../parts/choice';
+import { Choice, chosen, Filter } from '../../parts/choice';
 import { Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
 import { UserLink } from '../../parts/links';
@@ -46,7 +46,10 @@ export function ChannelPage({ name = '' }: Params) {
     <a href={href('actor', { name: `channel:${facts?.channel ?? name}` })}>{t('actorAndQueue')}</a>
   </>;
   return <>
-    <Heading icon="channels" title={<Text value={name} />} about={about} />
+    <Heading icon="channels" title={<Text value={name} />} about={about}>
+      <Filter param="seq" label={t('seqOrNumber')} submit={t('openMessage')}
+        onText={(seq) => seq && go(href('message', { channel: facts?.channel ?? name, seq }))} />
+    </Heading>
     <Panel id="channel" answer={answer}>{(table) => <>
       {table.facts.exists === 'no' && <p class="notice">{t('noChannelRecord')}</p>}
       <Facts figures table={table} items={['messages', 'members', 'deny', 'allow']} />

@@ -29,7 +29,9 @@ export function NodePage({ id = '' }: Params) {
       <a class="button" href={href('operations', { tab: 'options', node: id })}>{t('options')}</a>
     </Heading>
     <Panel id="node" answer={answer}>{(table) => <>
-      <Facts figures table={table} items={['sessions', 'users', 'memory', 'disk_free']} />
+      <Facts figures table={table} items={[
+        'sessions', 'users', { name: 'memory', title: 'resident' }, 'disk_free',
+      ]} />
       <Facts table={table} items={['version', 'uptime', 'process', 'backup_age']} />
     </>}</Panel>
     <History node={id} />

@@ -5,6 +5,7 @@ import { option } from '../../api/words';
 import { Action } from '../../parts/action';
 import { Badge } from '../../parts/badge';
 import { Facts } from '../../parts/facts';
+import { NodeLink } from '../../parts/links';
 import { List } from '../../parts/list';
 import { Meter } from '../../parts/meter';
 import { Panel } from '../../parts/panel';
@@ -14,10 +15,11 @@ import { upgradeSteps } from '../../text/terms';
 function Status({ table }: { table: Table }) {
   const upgraded = table.rows.filter((x) => x.upgraded === 'yes').length;
   const all = table.rows.length;
+  const { step, step_node: node } = table.facts;
   const done = table.facts.finalized === 'yes';
   return <>
     <div class="padded">
-      <p>{translate(upgradeSteps, table.facts.step)}</p>
+      <p>{translate(upgradeSteps, step)} {node && <NodeLink id={node} />}</p>
       {all > 0 && <span class="gauge">
         <Meter part={upgraded / all} label={t('upgrade')} tone={done ? 'good' : 'info'} />
         {t('upgradedOf', upgraded, all)}

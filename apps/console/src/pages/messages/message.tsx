@@ -13,7 +13,7 @@ import { Payload } from './payload';
 import { Timeline } from './timeline';
 import { Why } from './why';
 
-export function MessagePage({ channel = '', seq = '', to }: Params) {
+function Stored({ channel = '', seq = '', to }: Params) {
   const message = `${channelWord(channel)} ${word(seq)}`;
   // The command reads the traces of all nodes, so it is repeated only on request.
   const answer = useCommand(`message ${message} --limit 1000`, every.once);
@@ -38,3 +38,13 @@ export function MessagePage({ channel = '', seq = '', to }: Params) {
     {(state === 'stored' || state === 'edited') && <Payload message={message} />}
   </>;
 }
+
+/** A message that was rejected or still waits has no sequence number. Only `why` knows it. */
+const Traced = ({ channel = '', seq = '', to }: Params) => <>
+  <Heading icon="messages" title={<Text value={seq} />} about={<ChannelLink name={channel} />} />
+  <Why channel={channel} seq={seq} to={to} linked />
+</>;
+
+/** The parameter `seq` can also be a message id, which is longer, or a client message number. */
+export const MessagePage = (params: Params) =>
+  /^\d{1,15}$/.test(params.seq ?? '') ? <Stored {...params} /> : <Traced {...params} />;

@@ -3,8 +3,10 @@ import { every, refresh, useCommand } from '../../api/polling';
 import { numberIn, type Row } from '../../api/table';
 import { Choice, chosen } from '../../parts/choice';
 import { Heading } from '../../parts/heading';
+import { MessageLink } from '../../parts/links';
 import { List } from '../../parts/list';
 import { Panel } from '../../parts/panel';
+import { Value } from '../../parts/value';
 import { format, formatClock } from '../../text/format';
 import { say, t } from '../../text/language';
 import { stages } from '../../text/terms';
@@ -25,6 +27,11 @@ function Bar({ row, longest }: { row: Row; longest: number }) {
   );
 }
 
+/** A search would not find a message that was rejected. */
+const link = (x: Row) => x.message_id && x.state !== 'done'
+  ? <MessageLink channel={x.channel} seq={x.message_id}>{x.message_id}</MessageLink>
+  : <Value name="message_id" row={x} />;
+
 export function MessagesPage() {
   const since = chosen('since', ['1m', '10m']);
   const answer = useCommand(`slow --since ${since} --limit 100`, every.once);
@@ -43,8 +50,9 @@ export function MessagesPage() {
           {timed.map((x) => <li key={x} class={`stage-${x}`}>{say(stages[x])}</li>)}
         </ul>
         <List table={table} columns={[
-          'message_id', { name: 'at', show: (x) => formatClock(numberIn(x.at)) }, 'channel', 'from',
-          'node', 'state', 'total',
+          { name: 'message_id', show: link },
+          { name: 'at', show: (x) => formatClock(numberIn(x.at)) }, 'channel', 'from', 'node',
+          'state', 'total',
           { name: 'stages', wide: true, show: (x) => <Bar row={x} longest={longest} /> },
         ]} />
       </>}

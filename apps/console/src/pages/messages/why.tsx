@@ -19,7 +19,7 @@ const verdictOf = ({ answer = '' }: Row): Verdict =>
 
 const badge = (x: Row) => <Badge tone={verdictOf(x).tone}>{say(verdictOf(x).title)}</Badge>;
 
-function Result({ table }: { table: Table }) {
+function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
   return <>
     <div class={`verdict ${tone}`} role="status" data-answer={table.facts.answer}>
@@ -31,6 +31,7 @@ function Result({ table }: { table: Table }) {
       <button type="button" class="small" onClick={refresh}>{t('refresh')}</button>
     </div>
     <Facts table={table} items={['reason', 'rejected_by', 'waits_because']} />
+    {linked && <Facts table={table} items={['seq', 'from', { name: 'sent', title: 'time' }]} />}
     {table.rows.length > 0 && <List table={table} size={10} columns={[
       'connection', 'node', { name: 'answer', show: badge }, 'at', 'open', 'tries',
     ]} />}
@@ -52,14 +53,23 @@ function Suggestions({ channel, to }: { channel: string; to?: string }) {
   );
 }
 
-export function Why({ channel, seq, to }: { channel: string; seq: string; to?: string }) {
+interface Props {
+  channel: string;
+  /** A sequence number, a message id or a client message number. */
+  seq: string;
+  to?: string;
+  /** If true, the result also names the message, with a link to it. */
+  linked?: boolean;
+}
+
+export function Why({ channel, seq, to, linked }: Props) {
   const line = to && `why ${channelWord(channel)} ${word(seq)} ${userWord(to)} --limit 200`;
   const answer = useCommand(line || undefined, every.once);
   return (
     <Card id="why" title={t('why')} hint={t('whyHint')}
       tools={<Filter param="to" label={t('receiverUid')} submit={t('explain')} />}>
       <Suggestions channel={channel} to={to} />
-      {to && <Loaded answer={answer}>{(table) => <Result table={table} />}</Loaded>}
+      {to && <Loaded answer={answer}>{(table) => <Result table={table} linked={linked} />}</Loaded>}
     </Card>
   );
 }

@@ -11,6 +11,7 @@ import { Text } from '../../parts/text';
 import { alerts } from '../../text/alerts';
 import { format } from '../../text/format';
 import { t, translate } from '../../text/language';
+import { names } from '../../text/names';
 import { terms } from '../../text/terms';
 
 function causeOf({ subject, target, node }: Row) {
@@ -27,7 +28,9 @@ function causeOf({ subject, target, node }: Row) {
 
 function Problem({ row }: { row: Row }) {
   const tone = row.level === 'critical' ? 'bad' : 'warn';
-  const target = row.subject === 'node' ? t('nodeN', row.target) : translate(terms, row.target);
+  const target = row.subject === 'node' ? t('nodeN', row.target)
+    : translate(row.subject === 'webhook' ? names : terms, row.target);
+  const detail = row.subject === 'pool' ? `${row.what}: ${row.why}` : row.why;
   const reportsItself = row.subject === 'node' && row.target === row.node;
   return (
     <li class={tone} data-alert={row.alert}>
@@ -36,10 +39,11 @@ function Problem({ row }: { row: Row }) {
         <a class="cause" href={causeOf(row)}>
           {translate(alerts, row.alert)}{target && ` · ${target}`}
         </a>
-        <p class="hint" lang="en"><Text value={row.why} /></p>
+        <p class="hint" lang="en"><Text value={detail} /></p>
       </div>
-      <span class="hint">
-        {!reportsItself && <NodeLink id={row.node} />} {row.since && format(row.since, 'time')}
+      <span class="hint origin">
+        {!reportsItself && <NodeLink id={row.node} />}
+        {row.since && <span>{format(row.since, 'time')}</span>}
       </span>
     </li>
   );
