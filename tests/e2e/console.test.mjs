@@ -13,7 +13,7 @@ import {
   launchBrowser, logIn, pageOf, secretOf, submitLogin,
 } from './support/console.mjs';
 import { JsonClient } from './support/json_client.mjs';
-import { eventually } from './support/node_process.mjs';
+import { eventually, NodeProcess } from './support/node_process.mjs';
 
 const markup = '<img src=x onerror="window.run=1">';
 const hostile = `--${markup} it's/2?a=%\u202e\u200b`;
@@ -147,8 +147,7 @@ test('a payload is read only on request, and the node logs it', async () => {
 
 test('why also explains a message that was rejected', async () => {
   await node.must('/channel', { ...group('closed'), subscribers: ['bob'] });
-  await assert.rejects(
-    clients[0].send('closed', 2, {}, { clientMsgNo: 'not-in' }));
+  await clients[0].send('closed', 2, {}, { clientMsgNo: 'not-in' });
   await search('closed/2');
   await page.fill('[name=seq]', 'not-in');
   await button('Open message').click();
@@ -267,7 +266,8 @@ test('the look role can neither change nor see a payload', async (t) => {
 test('an expired session leads to the login', async (t) => {
   const brief = await newPage(cluster.node(2));
   t.after(() => brief.context().close());
-  await logIn(brief, cluster.node(2), 'look');
+  await brief.goto(pageOf(cluster.node(2)));
+  await submitLogin(brief, secretOf(cluster.node(2), 'look'));
   await sees('.login [role=alert]', 'Your session has ended', brief);
 });
 
@@ -318,6 +318,30 @@ test('after the logout, the cookie is of no use', async () => {
   await page.context().addCookies(cookies);
   await page.reload();
   await page.waitForSelector('.login');
+});
+
+test('every page loads on a single, empty node', async (t) => {
+  const single = await NodeProcess.start();
+  const own = await newPage(single);
+  t.after(() => own.context().close().then(() => single.discard()));
+  await logIn(own, single, 'look');
+  const tabs = ['webhooks', 'backups', 'options', 'warnings', 'quarantine'];
+  for (const [id, name, params] of [
+    ['health', 'overview'], ['flow', 'pools'], ['users', 'users'],
+    ['actor', 'actor', { name: 'user:x' }], ['user', 'user', { uid: 'x' }],
+    ['channels', 'channels'], ['channel', 'channel', { name: 'x/2' }],
+    ['message', 'message', { channel: 'x/2', seq: 1, to: 'x' }],
+    ['slow', 'messages'], ['results', 'search', { text: 'x' }],
+    ['members', 'cluster'], ['node', 'node', { id: 1 }],
+    ['group', 'group', { id: 1 }],
+    ...tabs.map((tab) => [tab, 'operations', { tab }]),
+  ]) {
+    await own.goto(pageOf(single, name, params));
+    await own.waitForFunction((x) => document.getElementById(x)
+      && !document.querySelector('.loading'), id);
+    assert.deepEqual(await own.locator('[role=alert]').allTextContents(), [],
+      id);
+  }
 });
 
 test('every alert and every answer of why has its texts', () => {

@@ -23,7 +23,9 @@ function Report({ table }: { table: Table }) {
         {t(table.failed ? 'partlyDone' : 'done')}
       </p>
       <SilentNotice nodes={table.silent} />
-      {table.rows.length > 0 && <List table={table} size={5} />}
+      {table.rows.length > 0 && <List table={table} size={5} columns={[
+        'message_id', 'channel', 'node', 'address', 'upgraded', 'result',
+      ]} />}
       {table.notes.map((note) => <p key={note} lang="en"><Text value={note} /></p>)}
     </div>
   );

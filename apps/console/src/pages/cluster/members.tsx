@@ -48,18 +48,20 @@ function Progress({ row, groups }: { row: Row; groups?: string }) {
         label={say(names.votes)} />
       {row.votes} / {format(groups)}
     </span>
-    {row.groups_left && <span class="detail">{t('jobLeft', row.groups_left, ...left)}</span>}
+    {numberIn(row.groups_left) > 0
+      && <span class="detail">{t('jobLeft', row.groups_left, ...left)}</span>}
     {row.blocked && <span class="detail">{t('blocked')} <Text value={row.blocked} /></span>}
   </>;
 }
 
 export function Members() {
   const answer = useCommand('member list --limit 1000', every.live);
+  const groups = answer.table?.facts.groups;
   return (
     <Panel id="members" title={t('members')} answer={answer} empty={t('singleNode')}>{(table) => (
       <List table={table} size={10} columns={[
         'node', 'address', 'state', 'alive',
-        { name: 'votes', wide: true, show: (x) => <Progress row={x} groups={table.facts.groups} /> },
+        { name: 'votes', wide: true, show: (x) => <Progress row={x} groups={groups} /> },
         { name: 'actions', show: (x) => <Changes {...x} /> },
       ]} />
     )}</Panel>

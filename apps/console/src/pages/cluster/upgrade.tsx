@@ -20,8 +20,8 @@ function Status({ table }: { table: Table }) {
   return <>
     <div class="padded">
       <p>{translate(upgradeSteps, step)} {node && <NodeLink id={node} />}</p>
-      {all > 0 && <span class="gauge">
-        <Meter part={upgraded / all} label={t('upgrade')} tone={done ? 'good' : 'info'} />
+      {!done && all > 0 && <span class="gauge">
+        <Meter part={upgraded / all} label={t('upgrade')} />
         {t('upgradedOf', upgraded, all)}
       </span>}
     </div>
