@@ -360,6 +360,7 @@ read_trace::read_trace(const trace& x)
 answers_trace::answers_trace(const trace& x) {
   if (x.words[0] != 0)
     committed_us = x.at_us - static_cast<std::int64_t>(x.words[0] - 1);
+  items.reserve(x.words.size() / 3);
   for (std::size_t i = 1; i + 2 < x.words.size(); i += 3) {
     auto rest = x.words[i + 2];
     items.push_back({x.words[i], x.words[i + 1], rest >> 16,
@@ -371,6 +372,7 @@ answers_trace::answers_trace(const trace& x) {
 push_trace::push_trace(const trace& x)
     : since_us(x.at_us - static_cast<std::int64_t>(x.words[0] >> 32)),
       ids(x.words.subspan(1, x.words[0] & 0xffff)) {
+  to.reserve(x.words.size() - 1 - ids.size());
   auto first_byte = x.words[0] >> 16 << 56;
   for (auto one : x.words.subspan(1 + ids.size()))
     to.push_back({first_byte | (one & below_first_byte),

@@ -181,17 +181,12 @@ void inquiry::take(const stored_message& x) {
 /// Searches the traces for the message, and returns true if it is found. If
 /// several traces match, the newest one is used.
 bool inquiry::find_way() {
-  message_traces all{traces_, 0, [this](const read_trace& x) {
-                       return x.channel_type == channel_.type
-                              && channel_of(x) == channel_;
-                     }};
+  message_traces all{traces_, channel_};
   auto number = std::string_view{message_}.substr(0, traced_name_bytes);
-  for (auto& x : all.all()) {
-    auto same = facts_.kept
-                  ? x.id == facts_.kept->id
-                  : x.client_msg_no == number
-                      || (number_ != 0
-                          && (x.id == number_ || x.reported_id == number_));
+  for (auto& x : facts_.kept ? all.with_id(facts_.kept->id) : all.all()) {
+    auto same
+      = facts_.kept || x.client_msg_no == number
+        || (number_ != 0 && (x.id == number_ || x.reported_id == number_));
     if (same && (!facts_.way || x.began_us > facts_.way->began_us))
       facts_.way = x;
   }

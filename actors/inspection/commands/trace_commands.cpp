@@ -64,7 +64,8 @@ void answer_slow(const node_parts& of, const request& x,
   auto since = std::max(seen.exact_since_us,
                         now.steady_us - x.time("since", slow_time) / 1us);
   message_traces all{seen, since, [](auto&) { return true; }};
-  auto res = slowest(all.all(), *rows, now);
+  auto res = slowest(all.slowest(*rows, now.steady_us), *rows, now);
+  res.total = all.size();
   res.notes.push_back(since_in_words(seen, now, since));
   answer->answer(std::move(res));
 }

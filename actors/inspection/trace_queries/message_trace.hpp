@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/trace_queries/key_index.hpp"
 #include "actors/recording/traces.hpp"
 #include "messages/basics/ids.hpp"
 
@@ -9,6 +10,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <unordered_map>
 #include <vector>
 
@@ -35,12 +37,7 @@ std::string_view to_string(stage x);
 
 /// The progress of one message, as far as the trace records show it. Times are
 /// on the steady clock. A time of 0 means that the step has not happened.
-struct message_trace {
-  std::string from_uid;
-  // The channel, with the id under which its messages are stored.
-  channel_key channel;
-  std::string client_msg_no;
-  bool over_http = false;
+struct message_progress {
   trip_id trip = 0;
   /// `began_us` is the start of the first stage. `ended_us` holds the end of
   /// each stage.
@@ -78,9 +75,26 @@ struct message_trace {
 
   /// Returns the total duration of all stages that have ended.
   std::int64_t total_us() const;
+
+  /// Returns `total_us()`, or the time until `now_us` if the sender has no
+  /// response yet.
+  std::int64_t total_until_us(std::int64_t now_us) const {
+    return is_answered() ? total_us() : now_us - began_us;
+  }
 };
 
-/// Joins the trace records into one `message_trace` for each message. Pure.
+/// The progress of one message, with its names.
+struct message_trace : message_progress {
+  std::string from_uid;
+  // The channel, with the id under which its messages are stored.
+  channel_key channel;
+  std::string client_msg_no;
+  bool over_http = false;
+};
+
+/// Joins the trace records into one `message_trace` for each message. The
+/// traces can hold half a million messages, so it copies the names only of the
+/// messages that it returns. Pure.
 class message_traces {
 public:
   using wanted = std::function<bool(const read_trace&)>;
@@ -90,27 +104,44 @@ public:
   message_traces(const trace_memory::view& from, std::int64_t since_us,
                  const wanted& which);
 
-  const std::vector<message_trace>& all() const {
-    return all_;
+  /// Builds the traces of all messages of one channel.
+  message_traces(const trace_memory::view& from, const channel_key& channel);
+
+  std::size_t size() const {
+    return all_.size();
   }
 
+  std::vector<message_trace> all() const;
+
+  /// Returns the SENDs whose response had this id. A retry gets the same id as
+  /// the original.
+  std::vector<message_trace> with_id(message_id id) const;
+
+  /// Returns the `limit` slowest messages. A message whose sender has no
+  /// response yet is measured until `now_us`.
+  std::vector<message_trace> slowest(std::size_t limit,
+                                     std::int64_t now_us) const;
+
 private:
-  void begin(const trace& x, const wanted& which);
+  void begin();
   void follow(const trace& x);
   void answer(const trace& x);
+  void rename(message_id reported, message_id stored);
   void push(const trace& x);
-  message_trace* find(trip_id trip, std::int64_t at_us);
-  void end(std::span<const std::uint64_t> trips, stage which,
-           std::int64_t at_us);
+  std::int64_t written_us(const push_trace& x) const;
+  message_progress* find(trip_id trip, std::int64_t at_us);
+  message_trace with_names(std::size_t i) const;
 
-  std::vector<message_trace> all_;
-  /// Finds messages by their temporary trace id, which need not be unique.
-  /// `by_trip_` holds the index in `all_` of the last message with each id.
-  /// `earlier_[i]` is the index of the previous message with the same id as
-  /// message `i`.
-  std::unordered_map<trip_id, std::size_t> by_trip_;
-  std::vector<std::size_t> earlier_;
-  std::unordered_map<message_id, std::size_t> by_id_;
+  /// Keeps the records of `reads_` alive.
+  trace_memory::view from_;
+  /// The `read` record of each message in `all_`.
+  std::vector<trace> reads_;
+  std::vector<message_progress> all_;
+  /// Finds a message by its temporary trace id, unless several messages have
+  /// that id. These are in `reused_`, sorted by id, time of the read and index.
+  key_index by_trip_;
+  std::vector<std::tuple<trip_id, std::int64_t, std::size_t>> reused_;
+  key_index by_id_;
   /// For each connection, the times when it finished writing or was closed, in
   /// ascending order.
   std::unordered_map<connection_id, std::vector<std::int64_t>> written_;
@@ -120,5 +151,8 @@ private:
 /// result has the channel id under which messages are stored, which can differ
 /// from the id that the sender wrote.
 channel_key channel_of(const read_trace& x);
+
+/// True if `channel_of(x)` is `channel`. It is much faster for other channels.
+bool is_sent_to(const read_trace& x, const channel_key& channel);
 
 } // namespace jindou::actors::inspection

@@ -65,8 +65,7 @@ table slowest(const std::vector<message_trace>& of, std::size_t limit,
   std::vector<std::pair<std::int64_t, const message_trace*>> order;
   order.reserve(of.size());
   for (auto& x : of)
-    order.emplace_back(
-      x.is_answered() ? x.total_us() : now.steady_us - x.began_us, &x);
+    order.emplace_back(x.total_until_us(now.steady_us), &x);
   auto end = order.begin()
              + static_cast<std::ptrdiff_t>(std::min(limit, order.size()));
   std::partial_sort(order.begin(), end, order.end(),

@@ -47,13 +47,11 @@ tapped::tapped(const trace_memory::view& from, const tap_question& what)
       links_(what.open.begin(), what.open.end()) {
   auto since = what.after_us - journey_us;
   from.for_each([this](const trace& x) { know(x); }, since);
-  from.for_each([this](const trace& x) { know_ids(x); }, since);
-  from.for_each(
-    [this](const trace& x) {
-      if (x.what == trace_event::late && ids_.contains(x.words[0]))
-        ids_.insert(x.words[1]);
-    },
-    since);
+  if (!trips_.empty())
+    from.for_each([this](const trace& x) { know_ids(x); }, since);
+  for (const auto& x : late_)
+    if (ids_.contains(x.first))
+      ids_.insert(x.second);
   from.for_each(
     [this](const trace& x) {
       if (x.at_us > what_.after_us && x.at_us <= what_.until_us)
@@ -67,8 +65,7 @@ tapped::tapped(const trace_memory::view& from, const tap_question& what)
 bool tapped::is_mine(const read_trace& x) const {
   if (auto* user = std::get_if<user_name>(&what_.of))
     return x.from_uid == user->uid;
-  auto& key = std::get<channel_key>(what_.of);
-  return x.channel_type == key.type && channel_of(x) == key;
+  return is_sent_to(x, std::get<channel_key>(what_.of));
 }
 
 /// Collects the messages and connections that belong to the watched user or
@@ -81,6 +78,8 @@ void tapped::know(const trace& x) {
     auto* user = std::get_if<user_name>(&what_.of);
     if (session_trace in{x}; user && in.uid == user->uid)
       links_.insert(in.who);
+  } else if (x.what == trace_event::late) {
+    late_.emplace_back(x.words[0], x.words[1]);
   }
 }
 
@@ -157,10 +156,9 @@ void tapped::read_push(const trace& x) {
 
 void tapped::read_link(const trace& x) {
   auto mine = links_.contains(x.words[0]);
-  auto who = connection(x.words[0]);
   auto of_message = [&](const char* what, message_id id) {
     if (mine || ids_.contains(id))
-      note(x, what, id, who);
+      note(x, what, id, connection(x.words[0]));
   };
   if (x.what == trace_event::acked) {
     for (auto id : x.words.subspan(1))
@@ -172,7 +170,7 @@ void tapped::read_link(const trace& x) {
          x.what == trace_event::opened   ? "logged in"
          : x.what == trace_event::closed ? "connection ended"
                                          : "reads too slowly",
-         0, who);
+         0, connection(x.words[0]));
   }
 }
 

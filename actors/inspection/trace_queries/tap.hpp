@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors::inspection {
@@ -68,6 +69,8 @@ private:
   std::set<trip_id> trips_;
   std::set<message_id> ids_;
   std::set<connection_id> links_;
+  /// The two ids of each `late` record.
+  std::vector<std::pair<message_id, message_id>> late_;
   std::vector<event> all_;
 };
 

@@ -61,14 +61,11 @@ void add_step(std::vector<timeline_step>& to, std::string_view name,
 std::vector<timeline_step> steps_of_send(const trace_memory::view& from,
                                          const channel_key& channel,
                                          message_id id) {
-  const message_traces sends{from, 0, [&](const read_trace& x) {
-                               return x.channel_type == channel.type
-                                      && channel_of(x) == channel;
-                             }};
+  const auto sends = message_traces{from, channel}.with_id(id);
   // A retry of the SEND gets the same id as the original.
   const message_trace* first = nullptr;
-  for (const auto& x : sends.all())
-    if (x.id == id && (first == nullptr || x.began_us < first->began_us))
+  for (const auto& x : sends)
+    if (first == nullptr || x.began_us < first->began_us)
       first = &x;
   std::vector<timeline_step> res;
   for (auto x : {stage::read, stage::user_queue, stage::permission,

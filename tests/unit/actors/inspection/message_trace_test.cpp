@@ -108,6 +108,44 @@ TEST_F(message_trace_test, separates_messages_with_the_same_client_seq) {
   EXPECT_EQ(found[1].id, 2'002u);
 }
 
+TEST_F(message_trace_test, joins_many_messages_of_which_some_reuse_a_seq) {
+  for (std::uint32_t i = 0; i < 3'000; ++i) {
+    const auto before = actors::steady_us();
+    while (actors::steady_us() == before)
+      continue;
+    accept(i % 2 == 0 ? i : i % 6, std::to_string(i), 5'000 + i);
+    push(5'000 + i, {});
+  }
+  const auto found = all();
+  ASSERT_EQ(found.size(), 3'000u);
+  for (const auto& x : found) {
+    ASSERT_EQ(x.client_msg_no, std::to_string(x.id - 5'000));
+    ASSERT_EQ(x.reached(), stage::count);
+  }
+}
+
+TEST_F(message_trace_test, selects_by_channel_and_by_id) {
+  read(1, "a", "u2", channel_type::person);
+  read(2, "b", "2", channel_type::person);
+  read(3, "c", "u2", channel_type::person);
+  answer(3, 2'003);
+  const message_traces chat{
+    to.look(), {channel_type::person, person_channel_id("u1", "u2")}};
+  EXPECT_EQ(chat.size(), 2u);
+  ASSERT_EQ(chat.with_id(2'003).size(), 1u);
+  EXPECT_EQ(chat.with_id(2'003).front().client_msg_no, "c");
+}
+
+TEST_F(message_trace_test, ranks_a_waiting_message_by_its_age) {
+  accept(1, "before", 2'001);
+  read(2, "waiting");
+  accept(3, "after", 2'003);
+  const auto found = message_traces{to.look(), {2, "g1"}}.slowest(
+    1, actors::steady_us() + 3'600'000'000);
+  ASSERT_EQ(found.size(), 1u);
+  EXPECT_EQ(found.front().client_msg_no, "waiting");
+}
+
 TEST_F(message_trace_test, follows_a_message_over_http) {
   auto x = batch(0);
   x.from = nullptr;
