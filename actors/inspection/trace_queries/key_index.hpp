@@ -33,6 +33,12 @@ public:
     return x.index;
   }
 
+  /// Starts to load the memory for `key`, so that the cache misses of several
+  /// keys overlap.
+  void prefetch(std::uint64_t key) const {
+    __builtin_prefetch(&slots_[first_slot_of(key)]);
+  }
+
 private:
   struct slot {
     std::uint64_t key = 0;
@@ -41,13 +47,16 @@ private:
 
   /// The messages of a batch have consecutive keys. The hash keeps four of them
   /// together, which saves cache misses.
-  std::size_t slot_of(std::uint64_t key) const {
+  std::size_t first_slot_of(std::uint64_t key) const {
     auto x = ((key >> 2) ^ seed_) * 0xbf58476d1ce4e5b9ULL;
     x = (x ^ (x >> 32)) * 0x94d049bb133111ebULL;
-    const auto mask = slots_.size() - 1;
-    auto i = ((x >> 32 << 2) | (key & 3)) & mask;
+    return ((x >> 32 << 2) | (key & 3)) & (slots_.size() - 1);
+  }
+
+  std::size_t slot_of(std::uint64_t key) const {
+    auto i = first_slot_of(key);
     while (slots_[i].index != none && slots_[i].key != key)
-      i = (i + 1) & mask;
+      i = (i + 1) & (slots_.size() - 1);
     return i;
   }
 

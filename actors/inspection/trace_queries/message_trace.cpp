@@ -115,6 +115,8 @@ void message_traces::begin() {
     p.end_of(stage::read) = x.at_us;
   }
   for (std::uint32_t i = 0; i < all_.size(); ++i) {
+    if (i + 32 < all_.size())
+      by_trip_.prefetch(all_[i + 32].trip);
     const auto trip = all_[i].trip;
     auto& known = by_trip_[trip];
     if (known == key_index::none) {
@@ -151,6 +153,8 @@ void message_traces::follow(const trace& x) {
   switch (x.what) {
   case trace_event::submitted: {
     const auto taken_us = x.at_us - static_cast<std::int64_t>(x.words[0]);
+    for (auto trip : x.words.subspan(1))
+      by_trip_.prefetch(trip);
     for (auto trip : x.words.subspan(1)) {
       if (auto* p = find(trip, taken_us))
         p->end_of(stage::user_queue) = taken_us;
@@ -160,6 +164,8 @@ void message_traces::follow(const trace& x) {
     break;
   }
   case trace_event::proposed:
+    for (auto trip : x.words)
+      by_trip_.prefetch(trip);
     for (auto trip : x.words)
       if (auto* p = find(trip, x.at_us))
         p->end_of(stage::channel_queue) = x.at_us;
@@ -179,6 +185,10 @@ void message_traces::follow(const trace& x) {
 
 void message_traces::answer(const trace& x) {
   answers_trace all{x};
+  for (const auto& one : all.items) {
+    by_trip_.prefetch(one.trip);
+    by_id_.prefetch(one.id);
+  }
   for (auto& one : all.items) {
     auto* p = find(one.trip, x.at_us);
     if (p == nullptr || p->is_answered())
@@ -212,6 +222,8 @@ void message_traces::rename(message_id reported, message_id stored) {
 /// `push_queue` and `write` end.
 void message_traces::push(const trace& x) {
   const push_trace in{x};
+  for (auto id : in.ids)
+    by_id_.prefetch(id);
   std::int64_t last = 0;
   for (auto id : in.ids) {
     const auto i = by_id_.find(id);
