@@ -60,6 +60,7 @@ jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
 jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)
 jindou_link_hot_first(jindou-node messages storage cluster actors)
+jindou_link_hot_first(jindou-move messages app_move)
 jindou_link_hot_first(jindou-bench messages storage cluster actors app_client app_bench)
 
 include(package) # make deb

@@ -71,13 +71,14 @@ function(jindou_test_support name folder)
   jindou_reads_ahead(jindou_test_${name} hot_headers)
 endfunction()
 
-# Tests define many names of their own: at most ten of one folder are compiled as
-# one, so that a new file meets no names of other folders.
-function(jindou_test_batches)
+# Tests define many names of their own, so only those of one folder are compiled as
+# one unit. Each further unit would instantiate the same templates again. The
+# optimised simulations keep units of ten files, because they repeat names.
+function(jindou_test_batches size)
   foreach(source IN LISTS ARGN)
     file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}/tests" "${source}/..")
     string(MAKE_C_IDENTIFIER "${folder}" folder)
-    math(EXPR batch "0${files_of_${folder}} / 10")
+    math(EXPR batch "0${files_of_${folder}} / ${size}")
     math(EXPR files_of_${folder} "0${files_of_${folder}} + 1")
     set_source_files_properties("${source}" PROPERTIES UNITY_GROUP
                                                        "${folder}_${batch}")
@@ -109,7 +110,11 @@ function(jindou_test name folder)
   target_compile_definitions(
     test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                          JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
-  jindou_test_batches(${sources})
+  if(TEST_OPTIMISED)
+    jindou_test_batches(10 ${sources})
+  else()
+    jindou_test_batches(50 ${sources})
+  endif()
   set_target_properties(
     test_${name}
     PROPERTIES UNITY_BUILD "${unity}" UNITY_BUILD_MODE GROUP

@@ -21,6 +21,11 @@ jindou_test(tidy tidy LABELS tidy)
 jindou_test(e2e e2e MAY_USE jindou_messages LABELS e2e)
 jindou_test(crash crash MAY_USE jindou_test_stores jindou_asio LABELS e2e)
 
+# These spend their time in the store, which must not call their slow copies of templates.
+foreach(name storage contract)
+  jindou_link_hot_first(test_${name} messages storage)
+endforeach()
+
 # Preloaded into nodes by tests/e2e and tests/cluster.
 add_library(bad_names MODULE e2e/preload/bad_names.cpp)
 add_library(failing_disk MODULE e2e/preload/failing_disk.cpp)

@@ -8,7 +8,7 @@ using namespace jindou::bench;
 
 namespace {
 
-report sample() {
+report sample_report() {
   report r;
   r.benchmark = "pairs.window_1";
   r.options = {{"pairs", "100"}};
@@ -37,14 +37,14 @@ TEST(figure_test, the_median_is_the_middle_run) {
 
 TEST(figure_test, a_report_survives_its_json) {
   report back;
-  ASSERT_TRUE(from_json(to_json(sample()), back));
-  EXPECT_EQ(to_json(back), to_json(sample()));
+  ASSERT_TRUE(from_json(to_json(sample_report()), back));
+  EXPECT_EQ(to_json(back), to_json(sample_report()));
   EXPECT_FALSE(from_json(nlohmann::json::parse("[]"), back));
   EXPECT_FALSE(from_json(nlohmann::json::object(), back));
 }
 
 TEST(figure_test, any_fault_makes_a_report_unsound) {
-  auto r = sample();
+  auto r = sample_report();
   EXPECT_TRUE(r.sound());
   r.faults.emplace_back("doubled", 2);
   EXPECT_FALSE(r.sound());
@@ -54,11 +54,11 @@ TEST(figure_test, any_fault_makes_a_report_unsound) {
 }
 
 TEST(figure_test, the_summary_compares_with_floor_target_and_ceiling) {
-  auto x = summary_json({sample(), ceiling()}).at("marks").at(0);
+  auto x = summary_json({sample_report(), ceiling()}).at("marks").at(0);
   EXPECT_EQ(x.at("median"), 13'000.0);
   EXPECT_EQ(x.at("reached"), "floor");
   EXPECT_DOUBLE_EQ(x.at("of_echo"), 0.25);
-  auto text = summary_table({sample(), ceiling()});
+  auto text = summary_table({sample_report(), ceiling()});
   EXPECT_NE(text.find("13,000"), std::string::npos);
   EXPECT_NE(text.find("12,500 .. 14,000"), std::string::npos);
   EXPECT_NE(text.find("25 %"), std::string::npos);
@@ -108,8 +108,8 @@ TEST(figure_test, a_figure_without_a_floor_is_never_below_it) {
 }
 
 TEST(figure_test, runs_of_two_reports_add_up) {
-  auto r = sample();
-  auto more = sample();
+  auto r = sample_report();
+  auto more = sample_report();
   more.faults = {{"lost", 2}, {"refused", 1}};
   append_runs(r, more);
   EXPECT_EQ(r.figures.front().runs.size(), 6u);

@@ -30,7 +30,7 @@ protected:
   }
 
   client::thread_kit kit;
-  test::fake_server server;
+  bench::test::fake_server server;
   pairs_options options;
 };
 
@@ -74,26 +74,26 @@ TEST_F(pairs_test, half_is_an_open_loop_at_half_of_the_rate_reached) {
 TEST_F(pairs_test, sees_lost_messages) {
   server.planted.lose_every = 5;
   auto r = run();
-  EXPECT_GT(test::faults_of(r, "lost"), 0u);
-  EXPECT_GT(test::faults_of(r, "seq_gaps"), 0u);
+  EXPECT_GT(bench::test::faults_of(r, "lost"), 0u);
+  EXPECT_GT(bench::test::faults_of(r, "seq_gaps"), 0u);
 }
 
 TEST_F(pairs_test, sees_doubled_messages) {
   server.planted.double_every = 5;
   auto r = run();
-  EXPECT_GT(test::faults_of(r, "late_or_doubled"), 0u);
-  EXPECT_EQ(test::faults_of(r, "lost"), 0u);
+  EXPECT_GT(bench::test::faults_of(r, "late_or_doubled"), 0u);
+  EXPECT_EQ(bench::test::faults_of(r, "lost"), 0u);
 }
 
 TEST_F(pairs_test, sees_damaged_messages) {
   server.planted.damage_every = 5;
-  EXPECT_GT(test::faults_of(run(), "damaged"), 0u);
+  EXPECT_GT(bench::test::faults_of(run(), "damaged"), 0u);
 }
 
 TEST_F(pairs_test, counts_refused_messages_as_refused_and_not_as_lost) {
   server.planted.refuse_every = 5;
   auto r = run();
-  EXPECT_GT(test::faults_of(r, "refused"), 0u);
-  EXPECT_EQ(test::faults_of(r, "lost"), 0u);
-  EXPECT_EQ(test::faults_of(r, "late_or_doubled"), 0u);
+  EXPECT_GT(bench::test::faults_of(r, "refused"), 0u);
+  EXPECT_EQ(bench::test::faults_of(r, "lost"), 0u);
+  EXPECT_EQ(bench::test::faults_of(r, "late_or_doubled"), 0u);
 }

@@ -19,9 +19,9 @@ constexpr group_id group_count = 4;
 
 /// A whole node in small: the host, a disk that is full at times, an applier,
 /// proposers, and a process that dies between any two steps.
-class world {
+class host_world {
 public:
-  explicit world(std::uint64_t seed) : rng_(seed) {
+  explicit host_world(std::uint64_t seed) : rng_(seed) {
     for (group_id g = 0; g < group_count; ++g)
       disks_.emplace_back(test::first_mark(g));
     places_.resize(group_count);
@@ -229,7 +229,7 @@ TEST(host_random_test, answers_once_and_loses_nothing_whatever_fails) {
   std::size_t applied = 0, refused = 0, deaths = 0, full_disks = 0;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    world w{seed};
+    host_world w{seed};
     for (int i = 0; i < 2000 && !HasFatalFailure(); ++i)
       w.step();
     w.heal();

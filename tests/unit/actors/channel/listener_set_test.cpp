@@ -12,7 +12,7 @@ using namespace jindou::actors;
 
 namespace {
 
-std::string name(connection_id i) {
+std::string listener_name(connection_id i) {
   return "u" + std::to_string(i);
 }
 
@@ -81,7 +81,7 @@ TEST(listener_set_test, keeps_parts_short_and_uids_in_their_part) {
   listener_set x;
   subscriber_set nobody;
   for (connection_id i = 1; i <= 1'000; ++i)
-    x.add(i, name(i));
+    x.add(i, listener_name(i));
   auto before = x.parts(nobody, true);
   EXPECT_EQ(before.size(), 10u);
   EXPECT_EQ(sessions_of(before).size(), 1'000u);
@@ -91,7 +91,7 @@ TEST(listener_set_test, keeps_parts_short_and_uids_in_their_part) {
   }
   auto places = places_of(before);
   for (connection_id i = 1'001; i <= 2'000; ++i)
-    x.add(i, name(i));
+    x.add(i, listener_name(i));
   for (auto& [uid, place] : places_of(x.parts(nobody, false))) {
     auto was = places.find(uid);
     EXPECT_TRUE(was == places.end() || was->second == place)

@@ -125,9 +125,11 @@ TEST_F(message_tables_test, says_what_the_traces_lack) {
   answer(1, 8);
   const node_answer origin{2, stages_on(2, 8)};
   EXPECT_EQ(merged({pusher, origin}), "2;2;2;1; complete;2;;");
-  EXPECT_EQ(merged({pusher, {2, ended(outcome::failed, ""), true}}),
-            "1;2; partial;;2;");
-  EXPECT_EQ(merged({{1, stages_on(1, 9)}, {3, ended(outcome::usage, "")}}),
+  EXPECT_EQ(
+    merged({pusher, {2, ended(actors::inspection::outcome::failed, ""), true}}),
+    "1;2; partial;;2;");
+  EXPECT_EQ(merged({{1, stages_on(1, 9)},
+                    {3, ended(actors::inspection::outcome::usage, "")}}),
             "3; gone;;3;");
 }
 
