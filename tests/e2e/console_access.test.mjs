@@ -90,7 +90,7 @@ test('pages and data have a strict policy and are not cached', async () => {
 
 test('there is no data without a login', async () => {
   assertError(await shell({}), 401, 'no_session');
-  assertError(await call('GET', `${api}/session`), 401, 'no_session');
+  assert.equal((await call('GET', `${api}/session`)).status, 204);
   for (const secret of ['', '\n', 'guest', node.token])
     assertError(await tryLogin(secret), 401, 'wrong_secret');
 });

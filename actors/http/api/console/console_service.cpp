@@ -208,10 +208,12 @@ private:
     if (x.method == "POST")
       return log_in(x);
     const auto session = session_of(x);
+    // Every page load asks for the session. An error status before the login
+    // would count as an HTTP error of the node.
+    if (x.method == "GET")
+      return session ? describe(*session) : console_answer(204);
     if (!session)
       return session.error();
-    if (x.method == "GET")
-      return describe(*session);
     sessions_.remove(session->id);
     auto res = console_answer(204);
     res.header_lines += cookie_line(*x.browser, "", 0);

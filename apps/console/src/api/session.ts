@@ -20,7 +20,10 @@ export const login = new Store<Login>({ state: 'checking' });
 export const currentSession = () => login.value.state === 'in' ? login.value.session : undefined;
 
 async function open(method: string, body?: object) {
-  login.set({ state: 'in', session: await request(method, 'session', body) as Session });
+  const session = await request(method, 'session', body) as Session | undefined;
+  if (!session)
+    throw new Failure('no_session');
+  login.set({ state: 'in', session });
 }
 
 /** Continues the session of the cookie, if there is one. */
