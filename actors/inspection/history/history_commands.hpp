@@ -23,7 +23,9 @@ void add_recent_command(registry& to, const node_parts& of);
 void add_backups_command(registry& to, const node_parts& of);
 
 /// Builds the response of `overview` from the responses to `health`.
-table overview_of(const std::vector<node_answer>& all);
+/// `newcomers` are the added members that vote in no Raft group yet.
+table overview_of(const std::vector<node_answer>& all,
+                  const std::vector<node_id>& newcomers = {});
 
 /// Builds the response of `chart` for the series `names`.
 /// Shape: each response has one fact per series. It holds the values for the

@@ -4,6 +4,7 @@
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/port/node_scope.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -65,6 +66,17 @@ bool check_readiness(table& to, const node_answer& x) {
   return false;
 }
 
+/// Returns the members that were added, but vote in no Raft group yet.
+std::vector<node_id> newcomers_in(const raft_snapshot& cluster) {
+  std::vector<node_id> res;
+  for (const auto& x : cluster.members)
+    if ((x.listed.state == member_state::awaited
+         || x.listed.state == member_state::joining)
+        && !x.listed.replacing && x.votes_in == 0)
+      res.push_back(x.listed.node());
+  return res;
+}
+
 void add_warnings(table& to, const node_answer& x) {
   const auto node = std::to_string(x.node);
   for (const auto& row : x.said.rows) {
@@ -78,19 +90,30 @@ void add_warnings(table& to, const node_answer& x) {
 
 } // namespace
 
-table overview_of(const std::vector<node_answer>& all) {
+table overview_of(const std::vector<node_answer>& all,
+                  const std::vector<node_id>& newcomers) {
   table res;
   res.columns
     = {{"node", kind::number}, {"level"}, {"alert"}, {"subject"}, {"target"},
        {"since", kind::time},  {"what"},  {"why"}};
   std::size_t ready = 0;
-  for (const auto& x : all)
-    ready += check_readiness(res, x) ? 1 : 0;
+  std::vector<std::string> joining;
+  for (const auto& x : all) {
+    // The cluster does not depend on a newcomer yet.
+    if (std::ranges::find(newcomers, x.node) != newcomers.end())
+      joining.push_back(std::to_string(x.node));
+    else if (check_readiness(res, x))
+      ++ready;
+  }
+  const auto critical = !res.rows.empty();
+  for (const auto& node : joining)
+    res.rows.push_back({node, "warning", "NodeJoining", "node", node, "", "",
+                        "it has not started yet, or is still catching up"});
   for (const auto& x : all)
     add_warnings(res, x);
   const auto* state = res.rows.empty() ? "ok" : "warning";
   res.end = res.rows.empty() ? outcome::ok : outcome::unhealthy;
-  res.facts = {{"state", ready < all.size() ? "critical" : state},
+  res.facts = {{"state", critical ? "critical" : state},
                {"nodes", std::to_string(all.size()), kind::number},
                {"ready", std::to_string(ready), kind::number},
                {"problems", std::to_string(res.rows.size()), kind::number}};
@@ -108,7 +131,11 @@ void add_overview_command(registry& to, const node_parts& of) {
     auto part = asked;
     part.command = "health";
     part.options = {{"limit", std::to_string(rows_max)}};
-    gather(of, std::move(part), health, overview_of, answer);
+    const auto merge = [newcomers = newcomers_in(*of.raft())](
+                         const std::vector<node_answer>& all) {
+      return overview_of(all, newcomers);
+    };
+    gather(of, std::move(part), health, merge, answer);
   };
   to.add(std::move(x));
 }

@@ -4,6 +4,7 @@ import type { Phrase } from './language';
 export const alerts = {
   NodeSilent: ['A node does not respond', '节点没有响应'],
   NodeNotReady: ['A node is not ready', '节点未就绪'],
+  NodeJoining: ['A new member has not joined yet', '新成员尚未加入'],
   DiskFull: ['The disk is full', '磁盘已满'],
   GroupsDamaged: ['Raft groups are corrupt', 'Raft 组已损坏'],
   JindouEventsSlow: ['Events are slow', '事件处理缓慢'],

@@ -14,7 +14,10 @@ import { t, translate } from '../../text/language';
 import { names } from '../../text/names';
 import { terms } from '../../text/terms';
 
-function causeOf({ subject, target, node }: Row) {
+function causeOf({ alert, subject, target, node }: Row) {
+  // Only the member list shows the progress of a member change.
+  if (alert === 'NodeJoining' || alert === 'JindouMemberJobStuck')
+    return href('cluster');
   switch (subject) {
     case 'pool': return href('pools', { pool: target, node });
     case 'node': return href('node', { id: target });

@@ -72,6 +72,15 @@ TEST(overview_test, is_critical_if_a_node_is_silent_or_not_ready) {
                                            "3 critical NodeSilent node 3"}));
 }
 
+TEST(overview_test, only_warns_of_a_new_member_that_has_not_started) {
+  const auto x = overview_of({health_at(1, "ready"), unlinked(4)}, {4});
+  EXPECT_EQ(fact_in(x, "state"), "warning");
+  EXPECT_EQ(fact_in(x, "ready"), "1");
+  EXPECT_EQ(joined_cells(x, 5), (row_texts{"4 warning NodeJoining node 4"}));
+  EXPECT_EQ(fact_in(overview_of({unlinked(3), unlinked(4)}, {4}), "state"),
+            "critical");
+}
+
 TEST(merged_nodes_test, matches_columns_by_name_and_adds_up_counts) {
   std::vector<node_answer> all{{1, {}}, {2, {}}, unlinked(3)};
   all[0].said.facts = all[1].said.facts = {{"lost", "2", kind::number}};
