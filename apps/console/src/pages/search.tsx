@@ -46,7 +46,8 @@ function useSearch(text: string, from?: string): Answer & { busy?: boolean } {
           setAnswer({ table, busy, at: Date.now() });
         return busy ? 0 : Infinity;
       } catch (e) {
-        setAnswer({ failure: asFailure(e) });
+        if (current)
+          setAnswer({ failure: asFailure(e) });
         return Infinity;
       }
     });

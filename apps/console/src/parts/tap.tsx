@@ -52,7 +52,8 @@ function useTap(actor: string, on: boolean, onEnd: () => void): Answer | undefin
         if (current)
           setAnswer({ table: { ...table, rows, total: 0 }, at: Date.now() });
       } catch (e) {
-        setAnswer((last) => ({ ...last, failure: asFailure(e) }));
+        if (current)
+          setAnswer((last) => ({ ...last, failure: asFailure(e) }));
       }
       if (!line && current)
         onEnd();

@@ -41,7 +41,9 @@ export const labels = {
     'The node could not confirm that its copy of the data is current.',
     '节点无法确认它的数据副本是最新的。'],
   silent: ['Silent', '无响应'],
-  silentHint: ['No response, so the data here is incomplete.', '未收到响应，此处的数据不完整。'],
+  silentHint: [
+    'The data here is incomplete. A silent node does not respond, or runs an older release.',
+    '此处的数据不完整：节点没有响应，或仍在运行旧版本。'],
   silentNode: ['This node does not respond.', '该节点没有响应。'],
   emptyList: ['The list is empty.', '列表为空。'],
   previous: ['Previous page', '上一页'],

@@ -63,7 +63,8 @@ interface Props {
 }
 
 export function Why({ channel, seq, to, linked }: Props) {
-  const line = to && `why ${channelWord(channel)} ${word(seq)} ${userWord(to)} --limit 200`;
+  // A client message number can begin with `--`.
+  const line = to && `why --limit 200 -- ${channelWord(channel)} ${word(seq)} ${userWord(to)}`;
   const answer = useCommand(line || undefined, every.once);
   return (
     <Card id="why" title={t('why')} hint={t('whyHint')}

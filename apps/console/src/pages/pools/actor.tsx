@@ -41,7 +41,7 @@ function Queue({ target }: { target: string }) {
 export function ActorPage({ name = '', node }: Params) {
   const [kind = ''] = name.split(':');
   const target = word(name) + option('node', node);
-  const answer = useCommand(`show ${target}`, every.live);
+  const answer = useCommand(`show ${target} --limit 1000`, every.live);
   const { state, node: answering } = answer.table?.facts ?? {};
   // Each node has its own actor of this name. The page stays with the first one that it shows.
   useEffect(() => {
