@@ -74,7 +74,7 @@ using read_port = caf::typed_actor<
   // Resolves seqs to positions and lets a READER fetch the rows.
   caf::reacts_to<history_request_ptr>>;
 
-/// Carries out what the raft cores of its groups want. Detached.
+/// Carries out what the raft cores of its groups want. A service.
 using raft_host_actor = caf::typed_actor<
   // Hears from the log writer what is durable.
   caf::reacts_to<flush_result_ptr>,
@@ -94,7 +94,7 @@ struct log_order {
 };
 using log_order_ptr = std::shared_ptr<const log_order>;
 
-/// The one writer of the store: many entries per fsync. Detached.
+/// The one writer of the store: many entries per fsync. A service.
 using log_writer_actor = caf::typed_actor<
   // Makes entries durable; answered by `flush_result_ptr`.
   caf::reacts_to<log_order_ptr>,
@@ -112,7 +112,7 @@ using log_writer_actor = caf::typed_actor<
   ::extend_with<status_actor>;
 
 /// Applies committed commands in memory, answers reads of the applied state,
-/// seals cuts and folds. Detached.
+/// seals cuts and folds. A service.
 using applier_actor = caf::typed_actor<
   // Applies; answers every origin by `applied_ptr`, the host by `applied_to`.
   caf::reacts_to<apply_order_ptr>,

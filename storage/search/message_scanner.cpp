@@ -46,12 +46,7 @@ public:
          more = has_time_())
       if (auto done = at_.below == 0 ? read_revisions() : read_log(); !done)
         return done.error();
-    if (!is_complete())
-      page_.next = at_;
-    if (at_.below != 0)
-      page_.progress = is_complete() ? 1
-                                     : static_cast<double>(end_ - at_.below)
-                                         / static_cast<double>(end_ - first_);
+    note_progress();
     return std::move(page_);
   }
 
@@ -69,6 +64,15 @@ private:
     /// The first position that was not read.
     position end = 0;
   };
+
+  void note_progress() {
+    if (!is_complete())
+      page_.next = at_;
+    if (at_.below != 0)
+      page_.progress = is_complete() ? 1
+                                     : static_cast<double>(end_ - at_.below)
+                                         / static_cast<double>(end_ - first_);
+  }
 
   bool is_complete() const {
     return at_.below != 0 && at_.below <= first_;

@@ -118,8 +118,9 @@ table history_table(const history_range& range, const history& read) {
                {"next", unless_zero(has_older ? oldest : 0)},
                {"previous", unless_zero(has_newer ? newest : 0)}};
   res.columns = history_columns();
-  for (auto i = rows.rbegin(); i != rows.rend(); ++i)
-    res.rows.push_back(std::move(i->second));
+  for (auto& [seq, row] : rows)
+    res.rows.push_back(std::move(row));
+  std::ranges::reverse(res.rows);
   return res;
 }
 
@@ -178,11 +179,13 @@ void add_stages(table& to, const std::vector<node_answer>& all) {
       const auto took_send
         = origin.empty() && rows[0][1] == to_string(stage::read);
       origin = took_send ? node : origin;
-      trace = origin.empty() ? "partial" : "complete";
+      trace = "partial";
       to.rows.insert(took_send ? to.rows.begin() : to.rows.end(), rows.begin(),
                      rows.end());
     }
   }
+  if (!origin.empty())
+    trace = "complete";
   to.facts.insert(
     to.facts.end(),
     {{"trace", trace}, {"origin", origin, kind::number}, {"silent", silent}});

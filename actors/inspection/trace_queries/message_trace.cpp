@@ -151,18 +151,9 @@ message_progress* message_traces::find(trip_id trip, std::int64_t at_us) {
 
 void message_traces::follow(const trace& x) {
   switch (x.what) {
-  case trace_event::submitted: {
-    const auto taken_us = x.at_us - static_cast<std::int64_t>(x.words[0]);
-    for (auto trip : x.words.subspan(1))
-      by_trip_.prefetch(trip);
-    for (auto trip : x.words.subspan(1)) {
-      if (auto* p = find(trip, taken_us))
-        p->end_of(stage::user_queue) = taken_us;
-      if (auto* p = find(trip, x.at_us))
-        p->end_of(stage::permission) = x.at_us;
-    }
+  case trace_event::submitted:
+    follow_submitted(x);
     break;
-  }
   case trace_event::proposed:
     for (auto trip : x.words)
       by_trip_.prefetch(trip);
@@ -180,6 +171,18 @@ void message_traces::follow(const trace& x) {
     break;
   default:
     break;
+  }
+}
+
+void message_traces::follow_submitted(const trace& x) {
+  const auto taken_us = x.at_us - static_cast<std::int64_t>(x.words[0]);
+  for (auto trip : x.words.subspan(1))
+    by_trip_.prefetch(trip);
+  for (auto trip : x.words.subspan(1)) {
+    if (auto* p = find(trip, taken_us))
+      p->end_of(stage::user_queue) = taken_us;
+    if (auto* p = find(trip, x.at_us))
+      p->end_of(stage::permission) = x.at_us;
   }
 }
 

@@ -125,6 +125,7 @@ public:
 private:
   void begin();
   void follow(const trace& x);
+  void follow_submitted(const trace& x);
   void answer(const trace& x);
   void rename(message_id reported, message_id stored);
   void push(const trace& x);

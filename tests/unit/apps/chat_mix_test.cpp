@@ -31,8 +31,10 @@ TEST(chat_mix_test, has_the_documented_shares_and_rate) {
   chat_mix mix{10'000, 1};
   std::map<chat_event::kind, double> events;
   std::map<std::uint32_t, double> sizes;
-  for (double time = 0; time < 100; time += mix.pause(1'000)) {
+  double time = 0;
+  while (time < 100) {
     const auto e = mix.next();
+    time += mix.pause(1'000);
     ++events[e.what];
     if (e.what == message)
       ++sizes[e.room.group ? e.room.last - e.room.first + 1 : 2];

@@ -54,10 +54,11 @@ struct message_tables_test : testing::Test, message_story {
 };
 
 TEST_F(message_tables_test, pages_in_both_directions) {
-  auto page = [&](history_range x, const std::vector<message_seq>& seqs) {
-    const auto res = history_table(x, with_seqs(seqs));
-    return cells(res, 0) + " " + facts(res, {"next", "previous"});
-  };
+  auto page
+    = [&](const history_range& x, const std::vector<message_seq>& seqs) {
+        const auto res = history_table(x, with_seqs(seqs));
+        return cells(res, 0) + " " + facts(res, {"next", "previous"});
+      };
   EXPECT_EQ(page({channel, 1, 0, 3}, {7, 8, 9}), "9;8; 8;;");
   EXPECT_EQ(page({channel, 1, 4, 3}, {3, 4}), "4;3; ;4;");
   EXPECT_EQ(page({channel, 5, 0, 3, order::oldest}, {5, 6, 7}), "6;5; 5;6;");

@@ -21,16 +21,7 @@ feed_world::feed_world() {
     logs[g].values[name] = value;
     done->answer({});
   };
-  services.read_subscribers = [this](const auto& key, const auto& after,
-                                     std::size_t limit, const auto& answer) {
-    ++list_reads;
-    std::vector<list_member> page;
-    for (auto& uid : subscribers[key.id])
-      if (uid > after && page.size() < limit)
-        page.push_back({uid, joined_ms[uid]});
-    answer->answer(std::move(page));
-  };
-  services.version_of = [this](auto&) { return list_version; };
+  serve_lists();
   services.check_readable = [this](const auto& x) { check_readable(x); };
   services.read_history = [this](const auto& x, const auto& answer) {
     history res;
@@ -47,6 +38,19 @@ feed_world::feed_world() {
   services.run = [this](auto f) { tasks_.push_back(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };
+}
+
+void feed_world::serve_lists() {
+  services.read_subscribers = [this](const auto& key, const auto& after,
+                                     std::size_t limit, const auto& answer) {
+    ++list_reads;
+    std::vector<list_member> page;
+    for (auto& uid : subscribers[key.id])
+      if (uid > after && page.size() < limit)
+        page.push_back({uid, joined_ms[uid]});
+    answer->answer(std::move(page));
+  };
+  services.version_of = [this](auto&) { return list_version; };
 }
 
 logged_message& feed_world::store(group_id group, std::string number,

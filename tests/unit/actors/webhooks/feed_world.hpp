@@ -98,6 +98,7 @@ protected:
   std::vector<response_fun> hanging;
 
 private:
+  void serve_lists();
   void read_log(const log_page_request& x);
   const stored_message* find(const channel_key& in, message_seq seq);
   void check_readable(const fetch_readable& x);

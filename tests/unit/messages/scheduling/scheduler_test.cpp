@@ -26,7 +26,7 @@ protected:
   };
 
   /// Spawns an actor that passes each number that it gets to `f`.
-  caf::actor spawn(std::function<void(int)> f) {
+  caf::actor spawn(const std::function<void(int)>& f) {
     return system.spawn<caf::lazy_init>(
       [f] { return caf::behavior{[f](int x) { f(x); }}; });
   }

@@ -48,7 +48,8 @@ protected:
   }
 
   void checkpoint() {
-    const start_checkpoint x{group, make_reply<std::uint64_t>([](auto) {})};
+    const start_checkpoint x{group,
+                             make_reply<std::uint64_t>([](const auto&) {})};
     caf::anon_send(aut, std::make_shared<look_up>(look_up{x}));
     settle();
   }
