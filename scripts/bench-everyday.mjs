@@ -44,7 +44,8 @@ function meter(nodes) {
 // Each tracepoint takes a while to remove, so perf counts only these by name.
 const namedCalls = ['futex', 'epoll_wait', 'epoll_pwait', 'epoll_ctl', 'fcntl',
   'read', 'write', 'recvfrom', 'sendto', 'recvmsg', 'sendmsg', 'pread64',
-  'pwrite64', 'fdatasync', 'newfstatat', 'timerfd_settime', 'sched_yield'];
+  'pwrite64', 'fdatasync', 'newfstatat', 'statx',
+  'timerfd_settime', 'sched_yield'];
 
 /** Returns [name, calls per second] of the processes. `all` is the total. */
 async function perfCalls(pids) {
