@@ -134,10 +134,9 @@ void raft_host_state::on_tick() {
   self_->let_in();
   take_inputs(); // first: after a pause, peers are heard before they are missed
   host_->tick();
-  if (skipped_tick_) { // its time has passed, too: no promise ends early
+  // The time of skipped ticks has passed, too: no promise ends early.
+  for (std::uint64_t i = 0; i < skipped_ticks_; ++i, ++ticks_)
     host_->tick();
-    ++ticks_;
-  }
   if (has_peers())
     flush();
   else
@@ -147,13 +146,14 @@ void raft_host_state::on_tick() {
     publish();
   if (stopping_ && options_.drain_ticks-- == 0)
     return self_->quit(*stopping_);
-  skipped_tick_ = ticks_ % 2 == 0 && is_quiet();
+  // A quiet member wakes only for every second tick, which sends heartbeats. A
+  // quiet single node wakes only to publish its state.
+  auto period = has_peers() ? 2 : snapshot_ticks;
+  skipped_ticks_ = ticks_ % period == 0 && is_quiet() ? period - 1 : 0;
   self_->delayed_send(static_cast<raft_host_actor>(self_),
-                      options_.tick * (skipped_tick_ ? 2 : 1),
-                      atom::tick::value);
+                      options_.tick * (skipped_ticks_ + 1), atom::tick::value);
 }
 
-/// A quiet node wakes only for every second tick, which sends the heartbeats.
 bool raft_host_state::is_quiet() const {
   if (stopping_ || host_->unapplied_entries() != 0)
     return false;

@@ -127,7 +127,7 @@ private:
   std::uint64_t ticks_ = 0;
   bool flush_sent_ = false;
   bool full_ = false;
-  bool skipped_tick_ = false;
+  std::uint64_t skipped_ticks_ = 0;
   std::optional<caf::error> stopping_;
 };
 

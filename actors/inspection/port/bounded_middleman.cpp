@@ -235,9 +235,11 @@ public:
 
 private:
   void sweep() {
-    delayed_send(this, sweep_interval, caf::flush_atom::value);
     auto& network = abstract_broker::backend();
     const auto& port = *static_cast<bounded_multiplexer&>(network).port;
+    // An idle node should wake rarely.
+    delayed_send(this, sweep_interval * (port.open.empty() ? 4 : 1),
+                 caf::flush_atom::value);
     // A connection removes itself from the list when it closes.
     for (auto* x : std::vector{port.open})
       x->sweep();

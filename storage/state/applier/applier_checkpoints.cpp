@@ -165,8 +165,11 @@ void applier_checkpoints::load_next() {
 void applier_checkpoints::plan_tick() {
   auto now = self_->clock().now();
   // A journal compaction may be waiting for a state checkpoint to finish. It is
-  // enough to check for that at this interval.
-  auto soon = now + options_.config->storage.cut_age / 64;
+  // enough to check for that at this interval. A tick starts at most one state
+  // checkpoint, so more replicas need more ticks.
+  auto ticks
+    = static_cast<int>(std::clamp<std::size_t>(replicas_.size(), 32, 64));
+  auto soon = now + options_.config->storage.cut_age / ticks;
   std::optional<clock_type::time_point> at;
   if (next_to_load_ < replicas_.size())
     at = now;
