@@ -36,6 +36,10 @@ constexpr std::int64_t others_stay_ms = 1'000;
 /// Another thread writes to at most this many sockets itself.
 constexpr std::size_t direct_writes_max = 8;
 
+/// A push to more sessions than this is written in slices of this size. Reads
+/// and the responses to other clients come between the slices.
+constexpr std::size_t slice_sessions = 32;
+
 /// How long the stand-in of the thread waits for events at a time.
 constexpr int stand_in_poll_ms = 5;
 
@@ -78,10 +82,12 @@ void io_loop::stop() {
   });
   thread_.join();
   std::vector<session_ptr> dirty;
+  std::deque<session_ptr> fanned_out;
   std::vector<std::shared_ptr<session_port>> unreported;
   std::lock_guard guard{mx_};
   stopped_ = true;
   dirty.swap(dirty_);
+  fanned_out.swap(fanned_out_);
   unreported.swap(unreported_);
 }
 
@@ -91,14 +97,16 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
   std::unique_lock guard{mx_};
   if (stopped_)
     return;
-  if (dirty_.empty())
+  if (dirty.size() > slice_sessions)
+    std::ranges::move(dirty, std::back_inserter(fanned_out_));
+  else if (dirty_.empty())
     dirty_.swap(dirty);
   else
     dirty_.insert(dirty_.end(), std::make_move_iterator(dirty.begin()),
                   std::make_move_iterator(dirty.end()));
   if (posted_)
     return;
-  auto few = dirty_.size() <= direct_writes_max;
+  auto few = dirty_.size() + fanned_out_.size() <= direct_writes_max;
   guard.unlock();
   if (!few || !scheduling::defer(shared_from_this()))
     hand_over();
@@ -230,8 +238,15 @@ void io_loop::forget(client_session& x) {
 void io_loop::flush() {
   std::unique_lock guard{mx_};
   auto dirty = std::exchange(dirty_, {});
+  for (auto n = std::min(fanned_out_.size(), slice_sessions); n > 0; --n) {
+    dirty.push_back(std::move(fanned_out_.front()));
+    fanned_out_.pop_front();
+  }
   posted_ = false;
+  auto more = !fanned_out_.empty();
   guard.unlock();
+  if (more)
+    hand_over();
   admit_bulk();         // in front of those who have just been answered
   for (auto& x : dirty) // only our own sessions name this port
     static_cast<client_session&>(*x).flush();

@@ -240,6 +240,7 @@ private:
 
   std::mutex mx_;
   std::vector<session_ptr> dirty_;
+  std::deque<session_ptr> fanned_out_; // The receivers of large pushes.
   std::vector<std::shared_ptr<session_port>> unreported_;
   bool posted_ = false;
   bool stopped_ = false;

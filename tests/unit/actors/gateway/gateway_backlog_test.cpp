@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <deque>
 #include <string>
 #include <thread>
 
@@ -187,4 +188,20 @@ TEST_F(gateway_backlog_test, resumes_writing_when_the_client_reads_on) {
     ASSERT_TRUE(f);
     EXPECT_EQ(std::get<wire::recv_frame>(*f).message_seq, i);
   }
+}
+
+TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
+  start();
+  std::deque<test_client> clients;
+  std::vector<session_ptr> receivers;
+  for (int i = 0; i < 100; ++i) {
+    auto uid = "u" + std::to_string(i);
+    clients.emplace_back(server->tcp_address()).login(uid);
+    receivers.push_back(session_of(uid));
+  }
+  for (auto& x : receivers)
+    x->append(actors::encoded_frame(5, false, wire::recv_frame{}), {});
+  receivers.front()->io().wake(receivers);
+  for (auto& x : clients)
+    ASSERT_TRUE(x.read());
 }
