@@ -3,7 +3,6 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
 #include "messages/limits.hpp"
-#include "messages/scheduling/hand_over.hpp"
 #include "storage/log.hpp"
 #include "storage/log/log_store_inner.hpp"
 #include "storage/retention/orphan_scan.hpp"
@@ -41,10 +40,6 @@ private:
 /// How long a flush waits for another program that writes the store. Whoever
 /// sends meanwhile waits for two of them at most.
 constexpr std::chrono::milliseconds flush_patience{40};
-
-/// How long the WAL checkpoint after an erasure waits for readers. The reads of
-/// this node are shorter. A longer read delays the erasure instead of SENDs.
-constexpr std::chrono::milliseconds erasure_patience{3};
 
 /// True if `x` is a repair of a log row that is released for erasure. The
 /// eraser may have passed that row, so nothing would erase it again. The check
@@ -357,45 +352,6 @@ std::uint64_t log_store::reserved() const {
 
 std::uint64_t log_store::use_reserve() {
   return inner_->folder.use_reserve();
-}
-
-// -- checkpoints --------------------------------------------------------------
-
-std::uint32_t log_store::wal_pages() const {
-  return inner_->db.wal_pages();
-}
-
-result<checkpoint_state> log_store::checkpoint() {
-  return inner_->db.checkpoint(checkpoint_mode::passive);
-}
-
-result<bool> log_store::checkpoint_erased() {
-  if (!inner_->erased_in_wal)
-    return true;
-  auto done
-    = inner_->db.checkpoint(checkpoint_mode::truncate, erasure_patience);
-  if (!done)
-    return done.error();
-  inner_->erased_in_wal = !done->emptied;
-  return done->emptied;
-}
-
-result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {
-  JINDOU_MUTANT_POINT("ack-before-commit", linger();
-                      static_cast<void>(kept<transaction>()->commit());
-                      kept<transaction>().reset());
-  auto due = inner_->plan.take(inner_->db.wal_pages());
-  if (!due)
-    return std::optional<checkpoint_state>{};
-  scheduling::hand_over_ready_actors(); // The last commit is not yet reported.
-  auto done = inner_->db.checkpoint(*due);
-  JINDOU_MUTANT_POINT("fsync-retried",
-                      if (!done) done = inner_->db.checkpoint(*due));
-  JINDOU_MUTANT_POINT("checkpoint-ignored",
-                      return std::optional<checkpoint_state>{});
-  if (!done)
-    return done.error();
-  return std::optional{*done};
 }
 
 } // namespace jindou::storage

@@ -1,0 +1,58 @@
+// The WAL checkpoints of `log_store`.
+
+#include "messages/basics/mutant.hpp"
+#include "messages/scheduling/hand_over.hpp"
+#include "storage/log/log_store.hpp"
+#include "storage/log/log_store_inner.hpp"
+
+#include <chrono>
+#include <optional>
+
+namespace jindou::storage {
+
+namespace {
+
+/// How long the WAL checkpoint after an erasure waits for readers. The reads of
+/// this node are shorter. A longer read delays the erasure instead of SENDs.
+constexpr std::chrono::milliseconds erasure_patience{3};
+
+} // namespace
+
+std::uint32_t log_store::wal_pages() const {
+  return inner_->db.wal_pages();
+}
+
+result<checkpoint_state> log_store::checkpoint() {
+  return inner_->db.checkpoint(checkpoint_mode::passive);
+}
+
+result<bool> log_store::checkpoint_erased() {
+  if (!inner_->erased_in_wal)
+    return true;
+  auto done
+    = inner_->db.checkpoint(checkpoint_mode::truncate, erasure_patience);
+  if (!done)
+    return done.error();
+  inner_->erased_in_wal = !done->emptied;
+  return done->emptied;
+}
+
+result<std::optional<checkpoint_state>> log_store::checkpoint_if_due() {
+  JINDOU_MUTANT_POINT("ack-before-commit", linger();
+                      static_cast<void>(kept<transaction>()->commit());
+                      kept<transaction>().reset());
+  auto due = inner_->plan.take(inner_->db.wal_pages());
+  if (!due)
+    return std::optional<checkpoint_state>{};
+  scheduling::hand_over_ready_actors(); // The last commit is not yet reported.
+  auto done = inner_->db.checkpoint(*due);
+  JINDOU_MUTANT_POINT("fsync-retried",
+                      if (!done) done = inner_->db.checkpoint(*due));
+  JINDOU_MUTANT_POINT("checkpoint-ignored",
+                      return std::optional<checkpoint_state>{});
+  if (!done)
+    return done.error();
+  return std::optional{*done};
+}
+
+} // namespace jindou::storage
