@@ -176,12 +176,13 @@ void add_stages(table& to, const std::vector<node_answer>& all) {
       to.rows.push_back({node, "", "", "", "", state});
       add_to_comma_list(silent, node);
     } else if (!rows.empty()) {
-      const auto took_send
-        = origin.empty() && rows[0][1] == to_string(stage::read);
-      origin = took_send ? node : origin;
+      auto at = to.rows.end();
+      if (origin.empty() && rows[0][1] == to_string(stage::read)) {
+        origin = node;
+        at = to.rows.begin();
+      }
       trace = "partial";
-      to.rows.insert(took_send ? to.rows.begin() : to.rows.end(), rows.begin(),
-                     rows.end());
+      to.rows.insert(at, rows.begin(), rows.end());
     }
   }
   if (!origin.empty())
