@@ -36,8 +36,9 @@ constexpr std::int64_t others_stay_ms = 1'000;
 /// Another thread writes to at most this many sockets itself.
 constexpr std::size_t direct_writes_max = 8;
 
-/// A push to more sessions than this is written in slices of this size. Reads
-/// and the responses to other clients come between the slices.
+/// While low-rate senders are active, a push to more sessions than this is
+/// written in slices of this size. Their reads and responses come between the
+/// slices. This costs about 15 % of the highest fan-out throughput.
 constexpr std::size_t slice_sessions = 32;
 
 /// How long the stand-in of the thread waits for events at a time.
@@ -94,10 +95,11 @@ void io_loop::stop() {
 // -- any thread ---------------------------------------------------------------
 
 void io_loop::wake(std::vector<session_ptr> dirty) {
+  auto in_slices = dirty.size() > slice_sessions && others_send(steady_ms());
   std::unique_lock guard{mx_};
   if (stopped_)
     return;
-  if (dirty.size() > slice_sessions)
+  if (in_slices)
     std::ranges::move(dirty, std::back_inserter(fanned_out_));
   else if (dirty_.empty())
     dirty_.swap(dirty);
@@ -263,6 +265,10 @@ void io_loop::protect_others() {
   bulk_.protect_others(true);
 }
 
+bool io_loop::others_send(std::int64_t now_ms) const {
+  return now_ms - options().senders->last_ms() <= others_stay_ms;
+}
+
 void io_loop::size_bulk_window() {
   bulk_.change(bulk_line<client_session_ptr>::bounds_of(
     config().node_window, config().bulk_window, config().io_threads));
@@ -281,7 +287,7 @@ void io_loop::sweep() {
   auto now = steady_ms();
   sweep_watched(now);
   sweep_share(now);
-  bulk_.protect_others(now - options().senders->last_ms() <= others_stay_ms);
+  bulk_.protect_others(others_send(now));
   size_bulk_window();
   admit_bulk();
   report_again();

@@ -212,6 +212,7 @@ private:
   void run_here() override;
   void hand_over() override;
   void shake_hands();
+  bool others_send(std::int64_t now_ms) const;
   void size_bulk_window();
   void admit_bulk();
   void flush();

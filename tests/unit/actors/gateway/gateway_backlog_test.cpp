@@ -1,4 +1,5 @@
 #include "actors/session/recv_memory.hpp"
+#include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/support/edit_options.hpp"
@@ -201,6 +202,7 @@ TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
   }
   for (auto& x : receivers)
     x->append(actors::encoded_frame(5, false, wire::recv_frame{}), {});
+  options.senders->here_ms = actors::steady_ms();
   receivers.front()->io().wake(receivers);
   for (auto& x : clients)
     ASSERT_TRUE(x.read());
