@@ -33,7 +33,8 @@ test('the metrics reference lists every metric that the sources name', () => {
   const code = modules.flatMap((x) => sourcesIn(join(root, x)))
     .map((x) => readFileSync(x, 'utf8')).join('\n');
   const page = readFileSync(join(root, 'docs/reference/metrics.md'), 'utf8');
-  const inCode = namesIn(code, /(?<=")(jindou|app|process)_\w+(?=")/g);
+  const inCode = namesIn(code, /(?<=")(jindou|app|process)_\w+(?=")/g)
+    .filter((x) => x !== 'jindou_session'); // the cookie of the web console
   const onPage = namesIn(page, /(?<=^\| `)\w+(?=` \|)/gm);
   const missing = inCode.filter((x) => !onPage.includes(x));
   assert.deepEqual(missing, [], `The page lacks ${missing.join(', ')}. Run `
