@@ -8,7 +8,7 @@ import { createServer } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 
 import { base64, group } from './support/api.mjs';
-import { Cluster } from './support/cluster.mjs';
+import { Cluster, freeAddresses } from './support/cluster.mjs';
 import {
   launchBrowser, logIn, pageOf, secretOf, submitLogin,
 } from './support/console.mjs';
@@ -176,6 +176,8 @@ test('an actor of another node can be held and released', async () => {
   await button('Hold').click();
   assert.equal(await confirm(), 'hold user:bob --node=2 --for 60s');
   await sees('.heading .badge', 'Held');
+  await button('Step').click();
+  assert.equal(await confirm(), 'step user:bob --node=2');
   await button('Release').click();
   await confirm();
   await sees('.heading .badge', 'Idle');
@@ -295,6 +297,27 @@ test('a node dies and returns', async (t) => {
   await sees('[data-node="3"]', 'Silent');
   await cluster.restart(3);
   await sees('[data-node="3"]', 'Ready');
+});
+
+test('a member is added, and the change is cancelled', async () => {
+  const [address] = await freeAddresses(1);
+  const confirmReport = async () => {
+    await button('Confirm').click();
+    await page.waitForSelector('dialog .outcome.good');
+    await button('Close').click();
+  };
+  await cluster.node(1).ready(true);
+  await button('Add member').click();
+  await page.fill('dialog [name=id]', '4');
+  await page.fill('dialog [name=address]', address);
+  await confirmReport();
+  const row = page.locator('#members tr', { hasText: address });
+  await row.getByText('Awaited').waitFor();
+  await button('Cancel change', row).click();
+  await confirmReport();
+  await row.waitFor({ state: 'detached' });
+  assert.deepEqual(lines.filter((x) => /^member (add|cancel)/.test(x)),
+    [`member add 4 ${address}`, 'member cancel 4']);
 });
 
 test('a hidden tab sends no commands until it is visible', async () => {
