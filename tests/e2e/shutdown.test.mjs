@@ -16,13 +16,15 @@ const pairs = 8;
 async function load(node, i, ledger) {
   const c = new Client(`s${i}`, '');
   await c.login(node.tcp);
+  let wake = () => {};
+  c.socket.on('data', () => wake()).on('close', () => wake());
   for (let n = 0; !c.closed; ++n) {
     const text = `${i}-${n}`;
     const bytes = c.sendFrame(text, `r${i}`);
     const seq = c.lastSeq;
     c.socket.write(bytes);
     while (!c.closed && !c.acks.some((x) => x.clientSeq === seq))
-      await new Promise((done) => setImmediate(done));
+      await new Promise((done) => { wake = done; });
     assert.ok(c.acks.every((x) => x.clientSeq === seq), 'no answer twice');
     const ack = c.acks[0];
     c.acks = [];
