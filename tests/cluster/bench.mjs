@@ -28,7 +28,7 @@ function note(name, nodes, value) {
 const sum = (all) => all.reduce((a, b) => a + b);
 
 async function stored(node) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(/^jindou_messages_stored_total (\S+)/m.exec(page)[1]);
 }
 

@@ -21,7 +21,7 @@ const talk = (node, ...words) => call('jindou-bench', 'pairs', '--runs=1',
   '--warmup=0s', '--duration=5s', `--addr=${node.tcp}`, ...words);
 
 async function metric(node, name) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(new RegExp(`^${name} (\\S+)`, 'm').exec(page)[1]);
 }
 

@@ -46,7 +46,7 @@ async function get(node, path) {
 }
 
 async function metric(node, name) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(page.match(new RegExp(`^jindou_${name}\\S* (\\S+)`, 'm'))[1]);
 }
 

@@ -104,7 +104,7 @@ describe('stores of a cluster', { concurrency: true }, () => {
       await said(two);
       await logs(two, /\[message-repaired\]/);
       assert.deepEqual(await said(two), texts);
-      const shown = await (await fetch(`http://${two.monitor}/metrics`)).text();
+      const shown = await two.metrics();
       assert.match(shown, /^jindou_messages_repaired_total 1$/m);
       assert.match(shown, /^jindou_groups_damaged 0$/m);
       assert.doesNotMatch(shown, /^jindou_messages_damaged 1$/m);

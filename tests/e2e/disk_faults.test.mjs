@@ -230,7 +230,7 @@ test('a damaged message costs itself, now and after a start', () =>
       assert.equal((await c.send('more', 'c')).seq, 4 + round);
       c.close();
       assert.equal((await readiness(node)).status, 200);
-      const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+      const text = await node.metrics();
       assert.match(text, /^jindou_messages_damaged 1$/m);
       assert.match(text, /^jindou_groups_damaged 0$/m);
       assert.match(node.output, /message 2 of channel 1\/\S+/);

@@ -96,7 +96,7 @@ class Sender {
 }
 
 async function metric(node, name) {
-  const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const text = await node.metrics();
   return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
 }
 

@@ -19,7 +19,7 @@ async function login(uid, changes = {}) {
 
 /** The value of a counter of the node. */
 async function metric(name) {
-  const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const text = await node.metrics();
   return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
 }
 

@@ -26,7 +26,7 @@ const repeated = (text, n) => Buffer.alloc(text.length * n, text);
 
 /** The value of a counter of the node. */
 async function metric(name) {
-  const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const text = await node.metrics();
   return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
 }
 

@@ -44,7 +44,7 @@ test('health, readiness, metrics and route are open', async () => {
     { status: 'ok' });
   for (const path of ['healthz', 'readyz', 'metrics'])
     assert.equal((await fetch(`http://${node.monitor}/${path}`)).status, 200);
-  const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const text = await node.metrics();
   assert.match(text, /^jindou_logins_total \d+$/m);
   assert.match(text, /jindou_handler_duration_seconds_bucket\{.*Distribute/);
   for (const known of ['conn', 'online_user', 'online_device']) // v2's panels
@@ -58,7 +58,7 @@ test('who is on line has an element per connection, and gauges', async () => {
   const status = async () => (await node.post('/user/onlinestatus',
     ['o1', 'o2', 'o1'])).body;
   const gauge = async (name) => {
-    const text = await (await fetch(`http://${node.monitor}/metrics`)).text();
+    const text = await node.metrics();
     return Number(text.match(new RegExp(`^app_${name}_count (\\d+)$`, 'm'))[1]);
   };
   assert.deepEqual(await status(), []);

@@ -16,7 +16,7 @@ test('a node follows its affinity and its memory limit', async (t) => {
   await eventually(() => node.output.includes('[node-resources]'), 'the line');
   assert.match(node.output, /on 1 threads and may use 1024 MiB/);
   await eventually(async () => /^jindou_memory_used_bytes [1-9]/m.test(
-    await (await fetch(`http://${node.monitor}/metrics`)).text()), 'the use');
+    await node.metrics()), 'the use');
   node.child.kill('SIGHUP');
   await eventually(() => node.output.includes('[node-reloaded]'), 'a reload');
   assert.doesNotMatch(node.output, /\[option-/);

@@ -32,7 +32,7 @@ const removed = async (node, id) =>
   (await node.must('/retention/get', group(id))).removed_to_seq;
 
 async function metric(node, name) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(new RegExp(`^jindou_${name} (\\d+)`, 'm').exec(page)[1]);
 }
 

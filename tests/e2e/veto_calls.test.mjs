@@ -54,7 +54,7 @@ async function callWhileDeciding(t, { waiting }, nodes) {
   }
   const metric = async (name) => Number(
     new RegExp(`^jindou_sends_${name}_total (\\S+)`, 'm').exec(
-      await (await fetch(`http://${nodes[0].monitor}/metrics`)).text())[1]);
+      await nodes[0].metrics())[1]);
   assert.equal(await metric('unjudged'), 0);
   await eventually(async () => await metric('vetoed') === count, 'all vetoes');
 }

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Client } from '../../e2e/support/client5.mjs';
+import { httpCall } from '../../e2e/support/http_call.mjs';
 import { eventually } from '../../e2e/support/node_process.mjs';
 import { Dice } from '../rig.mjs';
 
@@ -47,10 +48,8 @@ export class Driver {
   async post(node, path, body) {
     let status, text;
     try {
-      const res = await fetch(`http://${node.http}${path}`, { method: 'POST',
-        headers: { token: node.token }, body: JSON.stringify(body),
-        signal: AbortSignal.timeout(patienceMs) });
-      [status, text] = [res.status, await res.text()];
+      ({ status, text } = await httpCall(node.http, path, { token: node.token,
+        body: JSON.stringify(body), signal: AbortSignal.timeout(patienceMs) }));
     } catch (e) {
       text = e.message;
     }

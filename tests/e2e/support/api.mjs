@@ -4,6 +4,7 @@ import Ajv from 'ajv';
 import assert from 'node:assert/strict';
 
 import { description } from '../../../scripts/api-reference.mjs';
+import { httpCall } from './http_call.mjs';
 
 export const base64 = (text) => Buffer.from(text).toString('base64');
 export const plain = (coded) => Buffer.from(coded, 'base64').toString();
@@ -41,15 +42,14 @@ export class Api {
    * `body`, which may be an object or JSON text.
    */
   async unchecked(target, body) {
-    const res = await fetch(`http://${this.node.http}${target}`, {
-      method: body ? 'POST' : 'GET',
-      headers: { token: this.node.token },
+    const res = await httpCall(this.node.http, target, {
+      token: this.node.token,
       body: typeof body === 'object' ? stringify(body) : body,
     });
-    const type = res.headers.get('content-type').split(';')[0];
+    const type = res.headers['content-type'].split(';')[0];
     return { status: res.status, type,
-      epoch: res.headers.get('x-wk-content-epoch'),
-      body: await (type === 'application/json' ? res.json() : res.text()) };
+      epoch: res.headers['x-wk-content-epoch'] ?? null,
+      body: type === 'application/json' ? JSON.parse(res.text) : res.text };
   }
 
   async call(target, body) {

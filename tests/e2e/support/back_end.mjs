@@ -124,7 +124,7 @@ export const say = (node, text, to = 'ben', type = 1, header = {}) =>
     channel_type: type, payload: btoa(text), header });
 
 export async function metricOf(node, name) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(page.split('\n').find((x) => x.startsWith(`${name} `))
     ?.slice(name.length));
 }

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 
+import { httpCall } from './http_call.mjs';
 import { eventually, NodeProcess } from './node_process.mjs';
 
 /**
@@ -77,8 +78,8 @@ export class Member extends NodeProcess {
 
   /** Returns { status, text } of /readyz. */
   async readiness() {
-    const res = await fetch(`http://${this.monitor}/readyz`);
-    return { status: res.status, text: await res.text() };
+    const { status, text } = await httpCall(this.monitor, '/readyz');
+    return { status, text };
   }
 
   /**

@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { httpCall } from './http_call.mjs';
+
 const here = dirname(fileURLToPath(import.meta.url));
 export const binFolder = resolve(process.env.JINDOU_BIN_DIR
   ?? join(here, '../../../build/bin'));
@@ -72,7 +74,7 @@ export class NodeProcess {
     if (this.readyStatus === undefined)
       return;
     await eventually(async () =>
-      (await fetch(`http://${this.monitor}/readyz`)).status
+      (await httpCall(this.monitor, '/readyz')).status
         === this.readyStatus, 'readyz');
   }
 
@@ -145,19 +147,20 @@ export class NodeProcess {
     }
   }
 
+  /** Returns the text of the metrics page. */
+  async metrics() {
+    return (await httpCall(this.monitor, '/metrics')).text;
+  }
+
   /** POSTs to the API. Returns { status, body }. */
   async post(path, body) {
-    const res = await fetch(`http://${this.http}${path}`, {
-      method: 'POST',
-      headers: { token: this.token },
-      body: JSON.stringify(body),
-    });
-    const text = await res.text();
+    const { status, text } = await httpCall(this.http, path,
+      { token: this.token, body: JSON.stringify(body) ?? '' });
     let parsed = text;
     try {
       parsed = JSON.parse(text);
     } catch { /* kept as text */ }
-    return { status: res.status, body: parsed };
+    return { status, body: parsed };
   }
 
   /** POSTs and insists on {"status":200}. */

@@ -35,7 +35,7 @@ export async function exported(...args) {
 export async function erased(node) {
   const now = Date.now() / 1000;
   await eventually(async () => {
-    const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+    const page = await node.metrics();
     return /^jindou_erased_timestamp_seconds (\S+)/m.exec(page)[1] > now;
   }, 'a sweep', 60_000);
 }
