@@ -33,6 +33,7 @@ if(jindou_has_cold_code)
   jindou_precompile(cold_headers USES jindou_asio OPTIONS -O0
                     HEADERS cmake/precompiled_cold.hpp)
 endif()
-# Tests spend their time in the rooms, which are optimised.
-jindou_precompile(test_headers USES GTest::gtest jindou_asio OPTIONS -O0
+# Tests spend their time in the rooms, which are optimised. The mutants of the rooms
+# use these headers too. A mutant point does nothing unless a test selects it.
+jindou_precompile(test_headers USES GTest::gtest jindou_asio OPTIONS -O0 -DJINDOU_MUTANTS
                   HEADERS cmake/precompiled_tests.hpp)

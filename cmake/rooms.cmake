@@ -45,10 +45,10 @@ endfunction()
 function(jindou_mutant_room name)
   jindou_sources_of(${name})
   add_library(jindou_${name}_mutant OBJECT EXCLUDE_FROM_ALL ${sources})
-  target_compile_definitions(jindou_${name}_mutant PRIVATE JINDOU_MUTANTS)
   target_link_libraries(jindou_${name}_mutant PRIVATE jindou_${name})
-  target_compile_options(jindou_${name}_mutant PRIVATE -O0)
-  set_target_properties(jindou_${name}_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
+  jindou_reads_ahead(jindou_${name}_mutant test_headers)
+  set_target_properties(jindou_${name}_mutant PROPERTIES EXPORT_COMPILE_COMMANDS OFF
+                                                         UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
 # A program again, with the mutant of a room.
@@ -71,9 +71,8 @@ function(jindou_test_support name folder)
   jindou_reads_ahead(jindou_test_${name} hot_headers)
 endfunction()
 
-# Tests define many names of their own, so only those of one folder are compiled as
-# one unit. Each further unit would instantiate the same templates again. The
-# optimised simulations keep units of ten files, because they repeat names.
+# Puts the sources of each folder into units of `size` files. The optimised
+# simulations need this, because they repeat names.
 function(jindou_test_batches size)
   foreach(source IN LISTS ARGN)
     file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}/tests" "${source}/..")
@@ -92,13 +91,13 @@ if(JINDOU_SANITIZE)
 endif()
 
 # tests/<folder> becomes the program test_<name> and one ctest.
-# `set(unity OFF)` is for files that all define the same names. SANITIZED:
+# It is compiled as one unit, because each further unit would instantiate the same
+# templates again. APART names a subfolder that needs a unit of its own. SANITIZED:
 # the gate runs it with the sanitizers, so that other presets compile it only
 # when its name is asked for. OPTIMISED: it spends its time in its own code. LONG:
 # it runs in two halves, side by side.
 function(jindou_test name folder)
-  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED;LONG" "" "MAY_USE;LABELS" ${ARGN})
-  set(unity ${CMAKE_UNITY_BUILD})
+  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED;LONG" "APART" "MAY_USE;LABELS" ${ARGN})
   jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
@@ -113,12 +112,15 @@ function(jindou_test name folder)
   if(TEST_OPTIMISED)
     jindou_test_batches(10 ${sources})
   else()
-    jindou_test_batches(50 ${sources})
+    set_source_files_properties(${sources} PROPERTIES UNITY_GROUP all)
+  endif()
+  if(TEST_APART)
+    jindou_sources_of(tests/${folder}/${TEST_APART})
+    set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${TEST_APART})
   endif()
   set_target_properties(
-    test_${name}
-    PROPERTIES UNITY_BUILD "${unity}" UNITY_BUILD_MODE GROUP
-               RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+    test_${name} PROPERTIES UNITY_BUILD_MODE GROUP
+                            RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
   if(TEST_SANITIZED AND NOT JINDOU_SANITIZE)
     set_target_properties(test_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
     return()

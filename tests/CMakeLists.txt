@@ -5,13 +5,14 @@ jindou_test_support(stores support MAY_USE jindou_storage)
 jindou_test(storage unit/storage MAY_USE jindou_test_stores LABELS unit)
 jindou_test(contract contract LONG MAY_USE jindou_test_stores LABELS unit)
 jindou_test(cluster unit/cluster MAY_USE jindou_cluster LABELS unit)
-jindou_test(actors unit/actors SANITIZED LONG MAY_USE jindou_actors LABELS unit)
+# The HTTP tests have a namespace `test` of their own, which the others must not see.
+jindou_test(actors unit/actors SANITIZED LONG APART http MAY_USE jindou_actors LABELS unit)
 jindou_test(configs unit/configs MAY_USE jindou_configs LABELS unit)
 jindou_test(node unit/node MAY_USE jindou_test_stores jindou_storage jindou_cluster jindou_actors
             jindou_configs jindou_app_node LABELS unit)
 jindou_test(apps unit/apps MAY_USE jindou_app_bench jindou_app_client jindou_app_node
             jindou_app_move jindou_app_shell jindou_messages jindou_asio LABELS unit)
-jindou_test(whole_cluster whole_cluster OPTIMISED MAY_USE jindou_app_node LABELS unit)
+jindou_test(whole_cluster whole_cluster MAY_USE jindou_app_node LABELS unit)
 jindou_test(
   fuzz fuzz
   MAY_USE jindou_actors jindou_app_move jindou_cluster jindou_configs jindou_test_stores
@@ -21,9 +22,12 @@ jindou_test(tidy tidy LABELS tidy)
 jindou_test(e2e e2e MAY_USE jindou_messages LABELS e2e)
 jindou_test(crash crash MAY_USE jindou_test_stores jindou_asio LABELS e2e)
 
-# These spend their time in the store, which must not call their slow copies of templates.
-foreach(name storage contract)
+# These spend their time in the rooms, which must not call their slow copies of templates.
+foreach(name storage contract crash)
   jindou_link_hot_first(test_${name} messages storage)
+endforeach()
+foreach(name fuzz node whole_cluster)
+  jindou_link_hot_first(test_${name} messages storage cluster actors)
 endforeach()
 
 # Preloaded into nodes by tests/e2e and tests/cluster.
@@ -46,9 +50,6 @@ set_tests_properties(vectors PROPERTIES LABELS unit)
 
 # Broken on purpose: the campaigns of tests/contract must notice.
 jindou_mutant_room(storage)
-target_compile_definitions(test_mutants PRIVATE JINDOU_MUTANTS)
-# The precompiled header has read messages/basics/mutant.hpp without that macro.
-set_target_properties(test_mutants PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 target_sources(test_mutants PRIVATE $<TARGET_OBJECTS:jindou_storage_mutant>
                                     ../actors/channel/view_reader.cpp)
 
@@ -72,7 +73,7 @@ list(FILTER pure EXCLUDE REGEX "/(basp/.*|raft_host|host_log|[a-z]+_port)[.]cpp$
 list(REMOVE_ITEM sources ${pure})
 jindou_mutant_objects(cluster_pure messages ${pure})
 jindou_mutant_objects(cluster_actors cluster ${sources})
-target_compile_options(jindou_cluster_actors_mutant PRIVATE -O0)
+jindou_reads_ahead(jindou_cluster_actors_mutant test_headers)
 target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_mutant>
                                           $<TARGET_OBJECTS:jindou_cluster_actors_mutant>)
 

@@ -6,6 +6,7 @@
 
 namespace jindou::fuzz {
 
+namespace addresses_target {
 namespace {
 
 void run(byte_span input) {
@@ -32,7 +33,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace addresses_target
 
-const target addresses{"addresses", run, seeds};
+const target addresses{"addresses", addresses_target::run,
+                       addresses_target::seeds};
 
 } // namespace jindou::fuzz

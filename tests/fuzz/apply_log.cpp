@@ -11,6 +11,7 @@
 
 namespace jindou::fuzz {
 
+namespace apply_log_target {
 namespace {
 
 constexpr std::size_t entries_max = 64;
@@ -102,7 +103,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace apply_log_target
 
-const target apply_log{"apply_log", run, seeds};
+const target apply_log{"apply_log", apply_log_target::run,
+                       apply_log_target::seeds};
 
 } // namespace jindou::fuzz

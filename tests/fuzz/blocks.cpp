@@ -13,6 +13,7 @@
 
 namespace jindou::fuzz {
 
+namespace blocks_target {
 namespace {
 
 using storage::position_block;
@@ -109,7 +110,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace blocks_target
 
-const target blocks{"blocks", run, seeds};
+const target blocks{"blocks", blocks_target::run, blocks_target::seeds};
 
 } // namespace jindou::fuzz

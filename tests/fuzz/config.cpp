@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace config_target {
 namespace {
 
 void run(byte_span input) {
@@ -49,7 +50,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace config_target
 
-const target config{"config", run, seeds};
+const target config{"config", config_target::run, config_target::seeds};
 
 } // namespace jindou::fuzz

@@ -9,6 +9,7 @@
 
 namespace jindou::fuzz {
 
+namespace crypto_target {
 namespace {
 
 wire::session_keys some_keys() {
@@ -93,7 +94,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace crypto_target
 
-const target crypto{"crypto", run, seeds};
+const target crypto{"crypto", crypto_target::run, crypto_target::seeds};
 
 } // namespace jindou::fuzz

@@ -7,6 +7,7 @@
 
 namespace jindou::fuzz {
 
+namespace forwarded_target {
 namespace {
 
 using verdict = actors::forwarded_client::verdict;
@@ -38,7 +39,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace forwarded_target
 
-const target forwarded{"forwarded", run, seeds};
+const target forwarded{"forwarded", forwarded_target::run,
+                       forwarded_target::seeds};
 
 } // namespace jindou::fuzz

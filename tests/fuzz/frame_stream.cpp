@@ -9,6 +9,7 @@
 
 namespace jindou::fuzz {
 
+namespace frame_stream_target {
 namespace {
 
 constexpr std::size_t sends_max = 3;
@@ -97,7 +98,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace frame_stream_target
 
-const target frame_stream{"frame_stream", run, seeds};
+const target frame_stream{"frame_stream", frame_stream_target::run,
+                          frame_stream_target::seeds};
 
 } // namespace jindou::fuzz

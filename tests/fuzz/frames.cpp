@@ -6,6 +6,7 @@
 
 namespace jindou::fuzz {
 
+namespace frames_target {
 namespace {
 
 void check_part(byte_span part, std::uint8_t version) {
@@ -47,7 +48,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace frames_target
 
-const target frames{"frames", run, seeds};
+const target frames{"frames", frames_target::run, frames_target::seeds};
 
 } // namespace jindou::fuzz

@@ -7,6 +7,7 @@
 
 namespace jindou::fuzz {
 
+namespace grpc_responses_target {
 namespace {
 
 namespace webhooks = actors::webhooks;
@@ -49,7 +50,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace grpc_responses_target
 
-const target grpc_responses{"grpc_responses", run, seeds};
+const target grpc_responses{"grpc_responses", grpc_responses_target::run,
+                            grpc_responses_target::seeds};
 
 } // namespace jindou::fuzz

@@ -24,6 +24,7 @@
 
 namespace jindou::fuzz {
 
+namespace http_body_target {
 namespace {
 
 using namespace actors::http;
@@ -294,7 +295,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace http_body_target
 
-const target http_body{"http_body", run, seeds};
+const target http_body{"http_body", http_body_target::run,
+                       http_body_target::seeds};
 
 } // namespace jindou::fuzz

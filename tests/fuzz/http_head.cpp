@@ -17,6 +17,7 @@
 
 namespace jindou::fuzz {
 
+namespace http_head_target {
 namespace {
 
 namespace http = boost::beast::http;
@@ -127,7 +128,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace http_head_target
 
-const target http_head{"http_head", run, seeds};
+const target http_head{"http_head", http_head_target::run,
+                       http_head_target::seeds};
 
 } // namespace jindou::fuzz

@@ -10,6 +10,7 @@
 
 namespace jindou::fuzz {
 
+namespace http_query_target {
 namespace {
 
 using namespace actors::http;
@@ -50,7 +51,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace http_query_target
 
-const target http_query{"http_query", run, seeds};
+const target http_query{"http_query", http_query_target::run,
+                        http_query_target::seeds};
 
 } // namespace jindou::fuzz

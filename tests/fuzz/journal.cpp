@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace journal_target {
 namespace {
 
 void run(byte_span input) {
@@ -38,7 +39,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace journal_target
 
-const target journal{"journal", run, seeds};
+const target journal{"journal", journal_target::run, journal_target::seeds};
 
 } // namespace jindou::fuzz

@@ -10,6 +10,7 @@
 
 namespace jindou::fuzz {
 
+namespace json_frames_target {
 namespace {
 
 void check_json(byte_span text) {
@@ -43,7 +44,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace json_frames_target
 
-const target json_frames{"json_frames", run, seeds};
+const target json_frames{"json_frames", json_frames_target::run,
+                         json_frames_target::seeds};
 
 } // namespace jindou::fuzz

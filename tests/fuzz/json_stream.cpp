@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace json_stream_target {
 namespace {
 
 constexpr std::size_t sends_max = 3;
@@ -98,7 +99,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace json_stream_target
 
-const target json_stream{"json_stream", run, seeds};
+const target json_stream{"json_stream", json_stream_target::run,
+                         json_stream_target::seeds};
 
 } // namespace jindou::fuzz

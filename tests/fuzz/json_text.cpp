@@ -7,6 +7,7 @@
 
 namespace jindou::fuzz {
 
+namespace json_text_target {
 namespace {
 
 std::string fixed_number() {
@@ -38,7 +39,8 @@ void run(byte_span input) {
 }
 
 } // namespace
+} // namespace json_text_target
 
-const target json_text{"json_text", run, golden_texts};
+const target json_text{"json_text", json_text_target::run, golden_texts};
 
 } // namespace jindou::fuzz

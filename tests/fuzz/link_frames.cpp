@@ -12,6 +12,7 @@
 
 namespace jindou::fuzz {
 
+namespace link_frames_target {
 namespace {
 
 using namespace cluster::link;
@@ -97,7 +98,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace link_frames_target
 
-const target link_frames{"link_frames", run, seeds};
+const target link_frames{"link_frames", link_frames_target::run,
+                         link_frames_target::seeds};
 
 } // namespace jindou::fuzz

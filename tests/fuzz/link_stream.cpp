@@ -12,6 +12,7 @@
 
 namespace jindou::fuzz {
 
+namespace link_stream_target {
 namespace {
 
 using caf::io::basp::message_type;
@@ -74,7 +75,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace link_stream_target
 
-const target link_stream{"link_stream", run, seeds};
+const target link_stream{"link_stream", link_stream_target::run,
+                         link_stream_target::seeds};
 
 } // namespace jindou::fuzz

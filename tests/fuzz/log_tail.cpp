@@ -9,6 +9,7 @@
 
 namespace jindou::fuzz {
 
+namespace log_tail_target {
 namespace {
 
 using storage::replica_start;
@@ -84,7 +85,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace log_tail_target
 
-const target log_tail{"log_tail", run, seeds};
+const target log_tail{"log_tail", log_tail_target::run, log_tail_target::seeds};
 
 } // namespace jindou::fuzz

@@ -11,6 +11,7 @@
 
 namespace jindou::fuzz {
 
+namespace move_inputs_target {
 namespace {
 
 moving::old_state state_of_log(const std::string& text) {
@@ -71,7 +72,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace move_inputs_target
 
-const target move_inputs{"move_inputs", run, seeds};
+const target move_inputs{"move_inputs", move_inputs_target::run,
+                         move_inputs_target::seeds};
 
 } // namespace jindou::fuzz

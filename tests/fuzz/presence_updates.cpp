@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace presence_updates_target {
 namespace {
 
 using namespace actors;
@@ -45,7 +46,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace presence_updates_target
 
-const target presence_updates{"presence_updates", run, seeds};
+const target presence_updates{"presence_updates", presence_updates_target::run,
+                              presence_updates_target::seeds};
 
 } // namespace jindou::fuzz

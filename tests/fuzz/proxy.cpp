@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace proxy_target {
 namespace {
 
 using verdict = actors::proxy_header::verdict;
@@ -63,7 +64,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace proxy_target
 
-const target proxy{"proxy", run, seeds};
+const target proxy{"proxy", proxy_target::run, proxy_target::seeds};
 
 } // namespace jindou::fuzz

@@ -14,6 +14,7 @@
 
 namespace jindou::fuzz {
 
+namespace raft_records_target {
 namespace {
 
 using cluster::raft_record;
@@ -192,7 +193,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace raft_records_target
 
-const target raft_records{"raft_records", run, seeds};
+const target raft_records{"raft_records", raft_records_target::run,
+                          raft_records_target::seeds};
 
 } // namespace jindou::fuzz

@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace records_target {
 namespace {
 
 constexpr unsigned ops = command::op_count;
@@ -67,7 +68,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace records_target
 
-const target records{"records", run, seeds};
+const target records{"records", records_target::run, records_target::seeds};
 
 } // namespace jindou::fuzz

@@ -9,6 +9,7 @@
 
 namespace jindou::fuzz {
 
+namespace remote_pushes_target {
 namespace {
 
 void run(byte_span input) {
@@ -40,7 +41,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace remote_pushes_target
 
-const target remote_pushes{"remote_pushes", run, seeds};
+const target remote_pushes{"remote_pushes", remote_pushes_target::run,
+                           remote_pushes_target::seeds};
 
 } // namespace jindou::fuzz

@@ -14,6 +14,7 @@
 
 namespace jindou::fuzz {
 
+namespace rows_target {
 namespace {
 
 void duplicates(byte_span bytes) {
@@ -96,7 +97,7 @@ inputs seeds() {
   raft::membership one{3, {{1, 1, raft::member_role::voter}}};
   std::vector<raft::term_run> runs{{1, 1}, {7, 2}};
   auto former = storage::encode_dedupe(some, storage::hash_cover::number);
-  auto set = record_of({});
+  auto set = record_of(duplicate_window{});
   record::stamp(set, {});
   auto found
     = storage::encode_repair({storage::repair_record::kind::found, {}, set});
@@ -112,7 +113,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace rows_target
 
-const target rows{"rows", run, seeds};
+const target rows{"rows", rows_target::run, rows_target::seeds};
 
 } // namespace jindou::fuzz

@@ -19,6 +19,7 @@
 
 namespace jindou::fuzz {
 
+namespace search_and_users_target {
 namespace {
 
 using namespace actors::http;
@@ -117,7 +118,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace search_and_users_target
 
-const target search_and_users{"search_and_users", run, seeds};
+const target search_and_users{"search_and_users", search_and_users_target::run,
+                              search_and_users_target::seeds};
 
 } // namespace jindou::fuzz

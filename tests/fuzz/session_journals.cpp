@@ -6,6 +6,7 @@
 
 namespace jindou::fuzz {
 
+namespace session_journals_target {
 namespace {
 
 using namespace actors::webhooks;
@@ -36,7 +37,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace session_journals_target
 
-const target session_journals{"session_journals", run, seeds};
+const target session_journals{"session_journals", session_journals_target::run,
+                              session_journals_target::seeds};
 
 } // namespace jindou::fuzz

@@ -6,6 +6,7 @@
 
 namespace jindou::fuzz {
 
+namespace shell_tables_target {
 namespace {
 
 namespace inspection = actors::inspection;
@@ -29,7 +30,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace shell_tables_target
 
-const target shell_tables{"shell_tables", run, seeds};
+const target shell_tables{"shell_tables", shell_tables_target::run,
+                          shell_tables_target::seeds};
 
 } // namespace jindou::fuzz

@@ -106,4 +106,3 @@ list(APPEND decoders
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)
 endif()
-set(unity OFF)

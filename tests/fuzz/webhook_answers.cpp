@@ -7,6 +7,7 @@
 
 namespace jindou::fuzz {
 
+namespace webhook_answers_target {
 namespace {
 
 namespace webhooks = actors::webhooks;
@@ -45,7 +46,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace webhook_answers_target
 
-const target webhook_answers{"webhook_answers", run, seeds};
+const target webhook_answers{"webhook_answers", webhook_answers_target::run,
+                             webhook_answers_target::seeds};
 
 } // namespace jindou::fuzz

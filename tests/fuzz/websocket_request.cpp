@@ -5,6 +5,7 @@
 
 namespace jindou::fuzz {
 
+namespace websocket_request_target {
 namespace {
 
 namespace websocket = actors::websocket;
@@ -46,7 +47,10 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace websocket_request_target
 
-const target websocket_request{"websocket_request", run, seeds};
+const target websocket_request{"websocket_request",
+                               websocket_request_target::run,
+                               websocket_request_target::seeds};
 
 } // namespace jindou::fuzz

@@ -8,6 +8,7 @@
 
 namespace jindou::fuzz {
 
+namespace websocket_stream_target {
 namespace {
 
 namespace websocket = actors::websocket;
@@ -115,7 +116,9 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace websocket_stream_target
 
-const target websocket_stream{"websocket_stream", run, seeds};
+const target websocket_stream{"websocket_stream", websocket_stream_target::run,
+                              websocket_stream_target::seeds};
 
 } // namespace jindou::fuzz

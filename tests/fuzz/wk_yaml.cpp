@@ -11,6 +11,7 @@
 
 namespace jindou::fuzz {
 
+namespace wk_yaml_target {
 namespace {
 
 void run(byte_span input) {
@@ -46,7 +47,8 @@ inputs seeds() {
 }
 
 } // namespace
+} // namespace wk_yaml_target
 
-const target wk_yaml{"wk_yaml", run, seeds};
+const target wk_yaml{"wk_yaml", wk_yaml_target::run, wk_yaml_target::seeds};
 
 } // namespace jindou::fuzz

@@ -33,7 +33,7 @@ bool exists(const std::string& document, const std::string& name) {
          || fs::exists((root / document).parent_path() / name);
 }
 
-findings name_faults(const source& x) {
+findings link_faults(const source& x) {
   findings found;
   auto lines = lines_of(x.text);
   for (std::size_t i = 0; i < lines.size(); ++i)
@@ -77,7 +77,7 @@ findings in_all_documents(findings (*faults)(const source&)) {
 }
 
 TEST(documents_test, names_only_files_that_exist) {
-  auto all = in_all_documents(name_faults);
+  auto all = in_all_documents(link_faults);
   EXPECT_TRUE(all.empty()) << joined(all);
 }
 
@@ -93,11 +93,11 @@ TEST(documents_test, finds_a_member_that_is_gone) {
 }
 
 TEST(documents_test, finds_a_file_that_is_gone) {
-  EXPECT_FALSE(name_faults({"README.md", "see [it](docs/gone.md)"}).empty());
-  EXPECT_FALSE(name_faults({"README.md", "in `storage/gone.cpp`"}).empty());
-  EXPECT_TRUE(name_faults({"README.md", "[x](https://example.org)"}).empty());
-  EXPECT_TRUE(name_faults({"README.md", "[x](Makefile)"}).empty());
-  EXPECT_TRUE(name_faults({"configs/README.md", "[x](single.conf)"}).empty());
+  EXPECT_FALSE(link_faults({"README.md", "see [it](docs/gone.md)"}).empty());
+  EXPECT_FALSE(link_faults({"README.md", "in `storage/gone.cpp`"}).empty());
+  EXPECT_TRUE(link_faults({"README.md", "[x](https://example.org)"}).empty());
+  EXPECT_TRUE(link_faults({"README.md", "[x](Makefile)"}).empty());
+  EXPECT_TRUE(link_faults({"configs/README.md", "[x](single.conf)"}).empty());
 }
 
 TEST(documents_test, has_a_readme_in_every_room) {

@@ -17,22 +17,22 @@ constexpr std::size_t function_lines_max = 40;
 constexpr std::size_t columns_max = 80;
 
 /// One file that may be longer, with its reason; an unused one fails the test.
-struct exception {
+struct size_exception {
   std::string path;
   std::string why;
 };
 
-const std::vector<exception> exceptions{};
+const std::vector<size_exception> file_exceptions{};
 
 /// Files with a function that may be longer; an unused one fails the test.
-const std::vector<exception> function_exceptions{
+const std::vector<size_exception> function_exceptions{
   {"messages/basics/errc.cpp",
    "one switch names all errors; -Wswitch completes it"},
   {"messages/pools/event.cpp",
    "one switch names all events; -Wswitch completes it"},
 };
 
-bool is_among(const std::vector<exception>& all, const std::string& path) {
+bool is_among(const std::vector<size_exception>& all, const std::string& path) {
   return std::any_of(all.begin(), all.end(),
                      [&path](auto& x) { return x.path == path; });
 }
@@ -229,7 +229,7 @@ findings all_faults(Check check, bool with_tests) {
 TEST(size_test, keeps_files_short) {
   auto all = all_faults(
     [](auto& x) {
-      return is_among(exceptions, x.path) ? findings{} : file_faults(x);
+      return is_among(file_exceptions, x.path) ? findings{} : file_faults(x);
     },
     true);
   EXPECT_TRUE(all.empty()) << joined(all);
@@ -243,7 +243,7 @@ TEST(size_test, finds_a_file_that_is_too_long) {
 }
 
 template <class Check>
-void expect_all_used(const std::vector<exception>& all, Check is_fault) {
+void expect_all_used(const std::vector<size_exception>& all, Check is_fault) {
   for (auto& x : all) {
     EXPECT_FALSE(x.why.empty()) << x.path;
     auto is_used
@@ -254,7 +254,7 @@ void expect_all_used(const std::vector<exception>& all, Check is_fault) {
 }
 
 TEST(size_test, needs_every_exception) {
-  expect_all_used(exceptions, is_too_long);
+  expect_all_used(file_exceptions, is_too_long);
   expect_all_used(function_exceptions,
                   [](auto& x) { return !function_faults(x).empty(); });
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -131,7 +132,9 @@ bool ends_with(std::string_view text, std::string_view end) {
 }
 
 bool contains(std::string_view text, std::string_view part) {
-  return text.find(part) != text.npos;
+  // Tests are not optimised, so `text.find` would be many times slower.
+  return ::memmem(text.data(), text.size(), part.data(), part.size())
+         != nullptr;
 }
 
 std::string joined(const findings& xs) {

@@ -216,7 +216,7 @@ findings word_faults(const source& x, bool with_exceptions = true) {
   findings found;
   auto lines = lines_of(x.text);
   for (auto& rule : rules) {
-    if (may_say(rule, x.path)
+    if (!contains(x.text, rule.word) || may_say(rule, x.path)
         || (with_exceptions && is_excepted(x.path, rule.word)))
       continue;
     for (std::size_t i = 0; i < lines.size(); ++i)

@@ -30,7 +30,7 @@ protected:
 
   table run(const std::string& name, std::vector<std::string> arguments,
             std::string sort = {}, std::size_t limit = 20) {
-    request x;
+    inspection::request x;
     x.command = name;
     x.arguments = std::move(arguments);
     x.sort = std::move(sort);
@@ -116,8 +116,8 @@ TEST_F(pool_commands_test, shows_the_devices_of_a_user) {
 
 TEST_F(pool_commands_test, says_how_an_actor_is_named) {
   for (auto* name : {"a", "user:", "channel:g1", "session:x", "pusher:"}) {
-    EXPECT_EQ(run("show", {name}).end, outcome::usage) << name;
-    EXPECT_EQ(run("queue", {name}).end, outcome::usage) << name;
+    EXPECT_EQ(run("show", {name}).end, inspection::outcome::usage) << name;
+    EXPECT_EQ(run("queue", {name}).end, inspection::outcome::usage) << name;
   }
-  EXPECT_EQ(run("top", {"cat"}).end, outcome::usage);
+  EXPECT_EQ(run("top", {"cat"}).end, inspection::outcome::usage);
 }

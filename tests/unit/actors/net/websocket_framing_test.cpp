@@ -36,15 +36,15 @@ byte_vector frame(unsigned first, std::string_view payload) {
   return res;
 }
 
-struct seen {
+struct seen_events {
   std::string stream;
   std::string events; // one letter each, with the payload behind it
 };
 
 /// Reads `input` in pieces of at most `step` bytes, in place.
-seen read_all(byte_vector input, std::size_t step) {
+seen_events read_all(byte_vector input, std::size_t step) {
   ws::reader aut;
-  seen res;
+  seen_events res;
   for (std::size_t at = 0; at < input.size();) {
     auto n = std::min(step, input.size() - at);
     std::size_t done = 0;
