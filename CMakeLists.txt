@@ -56,6 +56,9 @@ jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_act
                                         jindou_configs ${JINDOU_SYSTEMD})
 jindou_program(jindou-client client MAY_USE jindou_messages jindou_asio)
 jindou_program(jindou-shell shell MAY_USE jindou_actors jindou_configs ${JINDOU_EDIT})
+# The shell uses a small part of `actors`. Without these flags, each start would load
+# libcurl and the 30 libraries that it needs.
+target_link_options(jindou-shell PRIVATE LINKER:--gc-sections,--as-needed)
 jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog)
 jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
 jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)

@@ -1,9 +1,10 @@
 # Compiler flags, ccache, sanitizers and the allocator.
 
 add_library(jindou_flags INTERFACE)
+# With a section for each function and variable, a linker can drop the unused ones.
 target_compile_options(
   jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
-                         -fno-omit-frame-pointer)
+                         -fno-omit-frame-pointer -ffunction-sections -fdata-sections)
 if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
   target_compile_options(jindou_flags INTERFACE -Wshadow)
 endif()
