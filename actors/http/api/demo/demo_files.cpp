@@ -2,8 +2,8 @@
 
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <system_error>
+#include <utility>
 
 namespace jindou::actors::http {
 
@@ -38,7 +38,10 @@ demo_files::demo_files(const std::string& folder) {
         || !i->is_regular_file(unreadable))
       continue;
     std::ifstream in{i->path(), std::ios::binary};
-    files_[name] = {std::string{std::istreambuf_iterator<char>{in}, {}}, type};
+    std::string text(size, '\0');
+    in.read(text.data(), static_cast<std::streamsize>(size));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    files_[name] = {std::move(text), type};
   }
 }
 
