@@ -75,6 +75,9 @@ constexpr std::size_t key_bytes_max = 100; // longer ones are no typing error
 
 /// Levenshtein distance, one row at a time.
 std::size_t edits(std::string_view a, std::string_view b) {
+  // The caller needs the exact number only up to `edits_max`.
+  if (a.size() > b.size() + edits_max || b.size() > a.size() + edits_max)
+    return edits_max + 1;
   std::vector<std::size_t> row(b.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
   for (auto c : a) {
