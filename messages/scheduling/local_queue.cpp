@@ -107,10 +107,12 @@ void local_queue::run() {
   const auto deadline = options_.now() + budget;
   const auto in_budget = [&] { return options_.now() < deadline; };
   do {
-    while (const auto x = take_job())
-      if (!in_budget() || !run_borrowed(*x, deadline))
+    while (const auto x = in_budget() ? take_job() : std::nullopt)
+      if (!run_borrowed(*x, deadline))
         x->home->submit(*x);
-  } while (run_follow_ups(in_budget() && !workers_have_backlog()));
+    if (!in_budget())
+      hand_over();
+  } while (run_follow_ups(!workers_have_backlog()));
   used_ = false;
   in_run_ = false;
   ++step_;
@@ -189,6 +191,8 @@ void local_queue::hand_over_if_due() {
 }
 
 void local_queue::hand_over_services() {
+  if (!used_)
+    return;
   std::unique_lock guard{mutex_};
   const auto end = std::ranges::find(jobs_, job_kind::ordinary, &job::kind);
   const std::vector<job> services{jobs_.begin(), end};
