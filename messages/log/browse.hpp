@@ -5,6 +5,7 @@
 #include "messages/log/command_parts.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/users/user_export.hpp"
 
 #include <array>
 #include <cstddef>
@@ -39,13 +40,6 @@ struct browsed_user {
   std::optional<std::uint32_t> flags = {};
 };
 
-struct browsed_device {
-  std::uint8_t flag = 0;
-  device_level level = device_level::slave;
-  bool has_token = false;
-  std::uint64_t updated = 0;
-};
-
 struct browsed_conversation {
   conversation_view view;
   std::uint8_t kind = 0;
@@ -71,7 +65,7 @@ struct browsed_channel {
 
 struct browsed {
   std::vector<browsed_user> users;
-  std::vector<browsed_device> devices;
+  std::vector<exported_device> devices;
   std::vector<browsed_conversation> conversations;
   std::vector<browsed_channel> channels;
   std::vector<list_member> members;
