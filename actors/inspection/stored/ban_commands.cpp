@@ -44,9 +44,10 @@ private:
   }
 
   void fail(errc why) {
-    answer_->answer(ended(outcome::failed, "the change may not be in force ("
-                                             + std::string{to_string(why)}
-                                             + "). Run the command again."));
+    answer_->answer(
+      ended(outcome::failed, "the change may not have taken effect ("
+                               + std::string{to_string(why)}
+                               + "). Run the command again."));
   }
 
   /// Returns a reply that continues with `step`, or fails the command.
