@@ -2,8 +2,8 @@
 
 // Places at which a program can be broken on purpose, so that the tests of
 // crashes can show that they would notice. Empty in everything that is shipped:
-// only the mutant build of the tests defines JINDOU_MUTANTS, and there the
-// environment variable JINDOU_MUTANT names the one fault to have.
+// only the builds of the tests define JINDOU_MUTANTS, and there the environment
+// variable JINDOU_MUTANT names the one fault to have.
 
 #ifdef JINDOU_MUTANTS
 
