@@ -24,11 +24,6 @@ struct message_form {
   bool numbers_as_text = false;
 };
 
-std::string_view shown_sender(const stored_message& x) {
-  return x.body.from_uid == well_known::system_uid ? std::string_view{}
-                                                   : x.body.from_uid;
-}
-
 void add_revision_fields(const stored_message& x, json_object& to) {
   to.text("version", std::to_string(x.version));
   if (x.deleted)
@@ -65,6 +60,11 @@ std::string message_object(const stored_message& x, const message_form& form,
 }
 
 } // namespace
+
+std::string_view shown_sender(const stored_message& x) {
+  return x.body.from_uid == well_known::system_uid ? std::string_view{}
+                                                   : x.body.from_uid;
+}
 
 std::string_view shown_channel_id(const channel_key& channel,
                                   std::string_view from_uid) {

@@ -27,6 +27,9 @@ std::string message_json(const channel_key& channel, const stored_message& x,
 /// the sequence number as strings.
 std::string feed_row_json(const channel_key& named, const stored_message& x);
 
+/// Returns the sender as v2 shows it: empty for the system account.
+std::string_view shown_sender(const stored_message& x);
+
 /// The channel_id of that text. For a person channel the other end than
 /// `from_uid`; of a command message the second part, its suffix included.
 std::string_view shown_channel_id(const channel_key& channel,

@@ -26,8 +26,7 @@ record::log_index entries_passed_by(change_number x) {
 /// Names the sender and the channel in the same way as `msg.notify`.
 std::string change_json(const message_change& x) {
   const auto& body = x.message.body;
-  auto from = body.from_uid == well_known::system_uid ? std::string_view{}
-                                                      : body.from_uid;
+  auto from = http::shown_sender(x.message);
   http::json_object out;
   out.number("message_id", body.message_id)
     .text("message_idstr", std::to_string(body.message_id))
