@@ -262,6 +262,7 @@ void accept(const connect_request& request, session& from) {
 } // namespace
 
 void gateway_fixture::answer(const user_delivery_ptr& x) {
+  const std::lock_guard guard{answering_};
   auto& from = x->content.from;
   auto say = [&from](const wire::frame& f, std::uint32_t seq) {
     from->send(actors::encoded_frame(*from->identity(),

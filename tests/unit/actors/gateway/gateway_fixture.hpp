@@ -120,6 +120,10 @@ protected:
 
 private:
   void deliver(user_delivery_ptr x);
+
+  /// A user finishes one batch before the next. Without this lock, the I/O
+  /// thread could overtake a test that responds to a batch it has held.
+  std::mutex answering_;
 };
 
 } // namespace jindou::test
