@@ -1,10 +1,9 @@
 # Compiler flags, ccache, sanitizers and the allocator.
 
 add_library(jindou_flags INTERFACE)
-# With a section for each function and variable, a linker can drop the unused ones.
 target_compile_options(
   jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
-                         -fno-omit-frame-pointer -ffunction-sections -fdata-sections)
+                         -fno-omit-frame-pointer)
 if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
   target_compile_options(jindou_flags INTERFACE -Wshadow)
 endif()
@@ -32,6 +31,8 @@ if(JINDOU_SANITIZE)
   add_link_options(-fsanitize=address,undefined)
 else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate
+  # With a section for each function and variable, a linker can drop the unused ones.
+  target_compile_options(jindou_flags INTERFACE -ffunction-sections -fdata-sections)
 endif()
 
 # The compiler takes 5 to 10 % less time with jemalloc and huge pages.

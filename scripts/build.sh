@@ -12,4 +12,5 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
 [ "$preset" = release ] && folder=build || folder=build/$preset
 scripts/clean-if-headers-changed.sh "$folder"
-cmake --build --preset "$preset" -j "$(scripts/jobs.sh)" ${1:+--target "$@"}
+[ "$preset" = asan ] && megabytes=3200 || megabytes= # for its largest units
+cmake --build --preset "$preset" -j "$(scripts/jobs.sh "$megabytes")" ${1:+--target "$@"}
