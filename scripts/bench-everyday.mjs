@@ -136,8 +136,8 @@ async function timed(nodes, words) {
     'ack P50, ms': figure(/ack.p50$/), 'ack P99, ms': figure(/ack.p99$/) };
 }
 
-async function stored({ monitor }) {
-  const page = await (await fetch(`http://${monitor}/metrics`)).text();
+async function stored(node) {
+  const page = await node.metrics();
   return [Number(/^jindou_messages_stored_total (\S+)/m.exec(page)[1]),
     performance.now() / 1e3];
 }

@@ -93,7 +93,7 @@ function* imports() {
 const indexFiles = ['search.db', 'search.db-wal'].map((x) => join(data, x));
 
 async function metric(name) {
-  const page = await (await fetch(`http://${node.monitor}/metrics`)).text();
+  const page = await node.metrics();
   return Number(new RegExp(`^jindou_${name} (.*)`, 'm').exec(page)[1]);
 }
 

@@ -17,9 +17,6 @@ const file = (path) => new URL(path, import.meta.url).pathname;
 let node;
 const clients = [];
 
-const page = async (of = node) =>
-  (await fetch(`http://${of.monitor}/metrics`)).text();
-
 // Returns the value of the first sample of `name` that has all of `labels`.
 function value(text, name, labels = []) {
   const line = text.split('\n').find((x) => x.match(`^${name}[{ ]`)
@@ -45,7 +42,7 @@ after(async () => {
 });
 
 test('metrics are clean for promtool', async () => {
-  const text = await page();
+  const text = await node.metrics();
   const tool = spawn(promtool, ['check', 'metrics']);
   let said = '';
   for (const out of [tool.stdout, tool.stderr])
@@ -75,7 +72,7 @@ test('rules and dashboard ask for metrics that exist', async (t) => {
   const cluster = await Cluster.start();
   t.after(() => cluster.discard());
   const text = await eventually(async () => {
-    const now = await page(cluster.node(1));
+    const now = await cluster.node(1).metrics();
     return now.includes('jindou_member_outages_total') && now;
   }, 'the first sample of the members');
   const known = new Set(text.match(/^[a-z]\w*/gm));
@@ -93,7 +90,7 @@ test('event durations cover the time from queue to response', async () => {
   assert.equal((await a.send('hi', 'b')).reason, 1);
   await eventually(() => b.recvs.length === 1, 'the RECV');
   const times = async (event) => {
-    const text = await page();
+    const text = await node.metrics();
     const labels = [`event="${event}"`];
     return [value(text, 'jindou_event_duration_seconds_count', labels),
       value(text, 'jindou_event_duration_seconds_sum', labels)];

@@ -1,8 +1,5 @@
-// An HTTP client for both servers. It uses less processor time than fetch,
-// which matters when the campaign makes 100,000 users.
-import { Agent, request } from 'node:http';
-
-const agent = new Agent({ keepAlive: true, timeout: 5_000 });
+// An HTTP client for both servers.
+import { httpCall } from '../e2e/support/http_call.mjs';
 
 export const sleep = (ms) => new Promise((done) => { setTimeout(done, ms); });
 export const range = (count) => Array.from({ length: count }, (_, i) => i);
@@ -16,20 +13,13 @@ function parsed(text) {
 }
 
 /** Sends a GET, or a POST if there is a `body`. Returns { status, body }. */
-export function call(server, path, body) {
-  return new Promise((done, fail) => {
-    const req = request(`http://${server.http}${path}`, {
-      agent, method: body ? 'POST' : 'GET', timeout: 120_000,
-      headers: { token: server.token, 'content-type': 'application/json' },
-    }, (res) => {
-      const parts = [];
-      res.on('data', (x) => parts.push(x)).on('error', fail);
-      res.on('end', () => done({ status: res.statusCode,
-        body: parsed(Buffer.concat(parts).toString()) }));
-    });
-    req.on('timeout', () => req.destroy(new Error(`${path} timed out`)));
-    req.on('error', fail).end(body && JSON.stringify(body));
+export async function call(server, path, body) {
+  const { status, text } = await httpCall(server.http, path, {
+    headers: { token: server.token, 'content-type': 'application/json' },
+    body: body ? JSON.stringify(body) : undefined,
+    signal: AbortSignal.timeout(120_000),
   });
+  return { status, body: parsed(text) };
 }
 
 /**

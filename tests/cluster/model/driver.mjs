@@ -48,8 +48,9 @@ export class Driver {
   async post(node, path, body) {
     let status, text;
     try {
-      ({ status, text } = await httpCall(node.http, path, { token: node.token,
-        body: JSON.stringify(body), signal: AbortSignal.timeout(patienceMs) }));
+      ({ status, text } = await httpCall(node.http, path, {
+        headers: { token: node.token }, body: JSON.stringify(body),
+        signal: AbortSignal.timeout(patienceMs) }));
     } catch (e) {
       text = e.message;
     }

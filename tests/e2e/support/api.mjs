@@ -43,7 +43,7 @@ export class Api {
    */
   async unchecked(target, body) {
     const res = await httpCall(this.node.http, target, {
-      token: this.node.token,
+      headers: { token: String(this.node.token) },
       body: typeof body === 'object' ? stringify(body) : body,
     });
     const type = res.headers['content-type'].split(';')[0];

@@ -10,10 +10,10 @@ const agent = new Agent({ keepAlive: true, timeout: 4_000 });
  * Sends a GET, or a POST if there is a `body`. Resolves to
  * { status, headers, text }, and rejects if the response is not complete.
  */
-export const httpCall = (address, target, { token, body, signal } = {}) =>
+export const httpCall = (address, target, { headers, body, signal } = {}) =>
   new Promise((resolve, reject) => {
-    const options = { agent, signal, method: body === undefined ? 'GET' : 'POST',
-      headers: token === undefined ? {} : { token } };
+    const options = { agent, headers, signal,
+      method: body === undefined ? 'GET' : 'POST' };
     request(`http://${address}${target}`, options, (res) => {
       let text = '';
       res.setEncoding('utf8').on('data', (more) => { text += more; })

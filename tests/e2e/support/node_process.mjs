@@ -155,7 +155,7 @@ export class NodeProcess {
   /** POSTs to the API. Returns { status, body }. */
   async post(path, body) {
     const { status, text } = await httpCall(this.http, path,
-      { token: this.token, body: JSON.stringify(body) ?? '' });
+      { headers: { token: String(this.token) }, body: JSON.stringify(body) ?? '' });
     let parsed = text;
     try {
       parsed = JSON.parse(text);
