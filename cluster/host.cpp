@@ -6,6 +6,7 @@
 #include "cluster/snapshot.hpp"
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/log/command_traits.hpp"
 #include "messages/log/log_time.hpp"
 #include "messages/log/record.hpp"
 
@@ -32,6 +33,19 @@ errc shape_of(const propose& what, const flush_limits& max) {
     start = end;
   }
   return errc::none;
+}
+
+/// Returns the feature level that the commands of a proposal need.
+/// Shape: `shape_of` has accepted it.
+feature_level level_needed_by(const propose& what) {
+  auto res = first_feature_level;
+  std::size_t start = 0;
+  for (auto end : what.ends) {
+    auto head = record::peek(byte_span{*what.block}.subspan(start));
+    res = std::max(res, command::traits_of(command::op{head.op}).level);
+    start = end;
+  }
+  return res;
 }
 
 errc code_of(raft::refused why) {
@@ -123,8 +137,30 @@ void host::flush(std::uint64_t wall, std::int64_t steady) {
   pump_alone();
 }
 
+/// The upgrade gate, which every proposal passes. It keeps a command out of the
+/// log until the entry that raises the group to the command's level is in front
+/// of it.
+errc host::check_level(const propose& what) const {
+  const auto* to = replicas_->find(what.group);
+  if (to == nullptr || to->quarantined || to->level == newest_feature_level)
+    return errc::none;
+  auto needed = level_needed_by(what);
+  JINDOU_MUTANT_POINT("command-before-finalize",
+                      needed = std::min(needed, second_feature_level));
+  if (needed <= to->level)
+    return errc::none;
+  if (needed > (member_ ? member_->target_level() : replicas_->limits().level))
+    return errc::needs_upgrade;
+  // The level entry is on its way. Only on a single node, no other leader can
+  // drop it from the log.
+  return !member_ && to->raised.first == to->core.term() ? errc::none
+                                                         : errc::unavailable;
+}
+
 errc host::admit(const propose_ptr& what, std::uint64_t wall) {
   if (auto why = shape_of(*what, replicas_->limits().flush); why != errc::none)
+    return why;
+  if (auto why = check_level(*what); why != errc::none)
     return why;
   if (member_)
     return member_->proposals().add(what);

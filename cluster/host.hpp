@@ -148,6 +148,7 @@ public:
   std::string describe() const;
 
 private:
+  errc check_level(const propose& what) const;
   errc admit(const propose_ptr& what, std::uint64_t wall);
   void refuse(const propose& what, errc why);
   void pump_alone();

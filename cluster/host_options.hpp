@@ -58,7 +58,7 @@ struct host_limits {
   /// one to the log.
   std::optional<duplicate_window> window;
   /// The feature level to which a single node raises its groups. A cluster
-  /// member follows its member list instead.
+  /// member follows the target level of its cluster instead.
   feature_level level = first_feature_level;
   /// A new replica replays a log of at most this many entries. It receives a
   /// longer one as a snapshot, which takes less time per entry.
@@ -91,6 +91,8 @@ struct member_options {
   std::string data_uuid = {};
   /// The newest member list in the store. It has priority over `members`.
   member_list_ptr list = {};
+  /// The target level in the store.
+  feature_level target_level = first_feature_level;
 };
 
 /// The wall clock and the monotonic clock of a node, read at the same moment.

@@ -108,8 +108,11 @@ struct host_output {
   std::vector<verdict> verdicts;
   // If it is not 0, the node must restart with a boot number above this one.
   std::uint64_t restart_above = 0;
-  // True if the node has learned of a newer member list.
+  // True if the node has learned of a newer member list or target level.
   bool list_changed = false;
+  // If it is not 0, the cluster uses this feature level, which this program
+  // does not know. The node must stop.
+  feature_level unknown_level = 0;
   // True once, when the node learns that it is no longer a member.
   bool removed = false;
   std::vector<answer> answers;

@@ -10,6 +10,7 @@
 #include <deque>
 #include <memory>
 #include <span>
+#include <utility>
 #include <vector>
 
 namespace jindou::cluster {
@@ -73,8 +74,9 @@ public:
   duplicate_window window;
   /// The group's feature level, as of the same entries.
   feature_level level;
-  /// The term in which this replica has appended an entry that raises `level`.
-  raft::term_t raised_in = 0;
+  /// The term and the level of the last entry that this replica has appended to
+  /// raise `level`.
+  std::pair<raft::term_t, feature_level> raised = {};
   bool quarantined = false;
   /// True while the replica takes no input, because a snapshot is about to
   /// replace it.

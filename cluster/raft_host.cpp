@@ -204,6 +204,8 @@ void raft_host_state::flush() {
 
 void raft_host_state::dispatch() {
   auto out = host_->take();
+  if (out.unknown_level != 0)
+    return options_.fatal(unknown_level_text(out.unknown_level));
   for (auto& batch : out.write) { // first: the disk is what everybody waits for
     auto order = std::make_shared<log_order>();
     order->from = static_cast<raft_host_actor>(self_);

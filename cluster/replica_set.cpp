@@ -175,8 +175,14 @@ void replica_set::begin_lead(hosted_replica& x) {
     ++led_;
   if (limits_.window && *limits_.window != x.window)
     append_own(x, record_of(*limits_.window));
-  if (x.level < limits_.level)
-    append_own(x, level_record(limits_.level));
+  raise_level(x, limits_.level);
+}
+
+void replica_set::raise_level(hosted_replica& x, feature_level level) {
+  std::pair raise{x.core.term(), level};
+  if (x.level < level && x.raised != raise
+      && append_own(x, level_record(level)))
+    x.raised = raise;
 }
 
 bool replica_set::append_own(hosted_replica& x, byte_vector record) {

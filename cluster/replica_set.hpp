@@ -54,6 +54,10 @@ public:
   /// even if the disk is nearly full. Returns false if `x` accepts no entries.
   bool append_own(hosted_replica& x, byte_vector record);
 
+  /// Appends the entry that raises the group of the leader `x` to `level`,
+  /// unless the group has that level or this leader has appended the entry.
+  void raise_level(hosted_replica& x, feature_level level);
+
   /// Marks a replica whose Raft core has received input, so that the next
   /// `pump` collects its output.
   void touch(hosted_replica& x);

@@ -95,11 +95,12 @@ raft_snapshot::member status_of(const roster& all, listed_member x,
     x.data_uuid = own ? all.options.data_uuid : p->data_uuid;
   auto votes_in = all.votes_in(x.node());
   if (own)
-    return {std::move(x), true, true, votes_in, own_copy, {}, all.hears()};
+    return {std::move(x), true, newest_feature_level, votes_in,
+            own_copy,     {},   all.hears()};
   // A member that is being removed also declines to lead, but it keeps voting.
   auto unfit = p->last.unfit && x.state != member_state::leaving;
   return {
-    std::move(x), p->heartbeats.alive(), p->upgraded, votes_in, p->status.copy,
+    std::move(x), p->heartbeats.alive(), p->level, votes_in, p->status.copy,
     {},           p->last.hears,         unfit};
 }
 
@@ -146,6 +147,7 @@ raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy) {
   auto res = snapshot_of(all.replicas);
   res.group_count = all.options.groups;
   res.list = all.list;
+  res.target_level = all.target_level;
   res.total = all.total;
   res.clock_ahead = all.clock_error() != 0;
   for (auto& to : res.groups) {

@@ -72,7 +72,7 @@ push_relay::update_link(const peer::link_state& x) {
   auto& to = links_[x.node];
   to.epoch = x.epoch;
   to.open = x.open[static_cast<std::size_t>(peer::lane::request)];
-  to.upgraded = x.upgraded;
+  to.upgraded = x.level >= second_feature_level;
   auto down = down_since_ms_.extract(x.node);
   if (!down)
     return {};

@@ -30,14 +30,13 @@ std::string member_ids_text(const handshake& x) {
 std::string protocol_mismatch(const handshake& a, const handshake& b) {
   if (have_common_protocol(a, b))
     return {};
-  const auto& older = a.protocol_max < b.protocol_max ? a : b;
-  const auto& newer = a.protocol_max < b.protocol_max ? b : a;
+  const auto& older = a.level_max < b.level_max ? a : b;
+  const auto& newer = a.level_max < b.level_max ? b : a;
   auto text = "the protocol differs: " + name_of(older.node) + " has "
-              + std::to_string(older.protocol_max) + ", and "
-              + name_of(newer.node) + " needs "
-              + std::to_string(newer.protocol_min) + ". Upgrade jindou on "
-              + name_of(older.node);
-  if (older.upgraded() || newer.list)
+              + std::to_string(older.level_max) + ", and " + name_of(newer.node)
+              + " needs " + std::to_string(newer.level_min)
+              + ". Upgrade jindou on " + name_of(older.node);
+  if (older.knows_member_lists() || newer.list)
     return text;
   return text + ". If " + name_of(newer.node)
          + " is on a new disk, upgrade all other members, then run `upgrade "
@@ -124,10 +123,10 @@ std::string objection_without_list(const handshake& x,
            + (witness.blank ? ". If the cluster has never served, start all "
                               "nodes on empty directories"
                             : how_to_replace(x.node, false));
-  // A bootstrap node that needs the newest protocol is about to create a member
+  // A bootstrap node that needs a later protocol is about to create a member
   // list, and then sends snapshots.
   if (x.blank && is_bootstrap_node(witness) && witness.hands_out_copies
-      && witness.protocol_min == first_protocol)
+      && witness.level_min == first_feature_level)
     return "give " + name + " a copy first (--backup-to, --restore-from): the "
            + "log of " + name_of(witness.node) + " cannot be replayed";
   return {};
@@ -290,7 +289,7 @@ bool is_rolled_back(const handshake& own, const handshake& other) {
   if (!share_history(own, other))
     return false;
   // Release 0.2.0 does not report the index of its membership.
-  if (!other.upgraded())
+  if (!other.knows_member_lists())
     return own.list && awaits_first_join(*own.list, other.node)
            && in_any_group(own, other, has_grown);
   // The number of voters proves nothing here. A cluster can shrink to one node,

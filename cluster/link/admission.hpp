@@ -14,7 +14,7 @@ namespace jindou::cluster::link {
 std::string objection(const handshake& a, const handshake& b);
 
 /// Returns the reason to close an existing link after the member list or the
-/// protocol range in `own` has changed, or "". `other` is the handshake that
+/// range of levels in `own` has changed, or "". `other` is the handshake that
 /// was accepted for the link, so its log positions are out of date.
 std::string objection_to_link(const handshake& own, const handshake& other);
 

@@ -57,7 +57,7 @@ void take_membership_fields(le_reader& in, handshake& x) {
 } // namespace
 
 bool have_common_protocol(const handshake& a, const handshake& b) {
-  return a.protocol_min <= b.protocol_max && b.protocol_min <= a.protocol_max;
+  return a.level_min <= b.level_max && b.level_min <= a.level_max;
 }
 
 member_list_ptr newer_list(const member_list_ptr& known,
@@ -67,10 +67,8 @@ member_list_ptr newer_list(const member_list_ptr& known,
 
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
   x.list = newer_list(now.list, x.list);
+  x.level_min = std::max(x.level_min, now.target_level);
   for (auto& group : now.groups) {
-    // The store gets format 8 with the first entry that raises a level.
-    if (group.level > first_feature_level)
-      x.protocol_min = newest_protocol;
     if (group.id >= x.groups.size() || group.role == "aside")
       continue;
     auto& said = x.groups[group.id];
@@ -88,8 +86,8 @@ handshake up_to_date(handshake x, const raft_snapshot& now, node_id to) {
 
 byte_vector encode(const handshake& x) {
   byte_vector out;
-  append_le(out, x.protocol_min);
-  append_le(out, x.protocol_max);
+  append_le(out, static_cast<std::uint16_t>(x.level_min));
+  append_le(out, static_cast<std::uint16_t>(x.level_max));
   append_le(out, x.node);
   append_le(out, x.to);
   append_le(out, x.boot);
@@ -110,7 +108,7 @@ byte_vector encode(const handshake& x) {
     for (auto n : {group.replica, group.yours, group.last, group.your_applied})
       append_le(out, n);
   }
-  if (x.upgraded())
+  if (x.knows_member_lists())
     put_membership_fields(out, x);
   return out;
 }
@@ -118,8 +116,8 @@ byte_vector encode(const handshake& x) {
 std::optional<handshake> decode_handshake(byte_span bytes) {
   le_reader in{bytes};
   handshake x;
-  x.protocol_min = in.number<std::uint16_t>();
-  x.protocol_max = in.number<std::uint16_t>();
+  x.level_min = in.number<std::uint16_t>();
+  x.level_max = in.number<std::uint16_t>();
   x.node = in.number<node_id>();
   if (in.good() && !have_common_protocol(x, {}))
     return x;
@@ -142,7 +140,7 @@ std::optional<handshake> decode_handshake(byte_span bytes) {
     for (auto* n : {&g.replica, &g.yours, &g.last, &g.your_applied})
       *n = in.number<std::uint64_t>();
   }
-  if (x.upgraded())
+  if (x.knows_member_lists())
     take_membership_fields(in, x);
   // Trailing bytes are ignored, because a later protocol version may add
   // fields.

@@ -12,11 +12,6 @@
 
 namespace jindou::cluster::link {
 
-/// The versions of the protocol between nodes. They cover the messages of all
-/// services. Release 0.2.0 has only the first one.
-constexpr std::uint16_t first_protocol = 1;
-constexpr std::uint16_t newest_protocol = 2;
-
 /// The first message on every connection. It describes the sending node, so
 /// that the peer can decide whether to accept the link.
 struct handshake {
@@ -42,9 +37,13 @@ struct handshake {
     std::uint64_t members_at = 0, applied_members_at = 0;
   };
 
-  /// A node stops offering the first protocol when it has data that release
-  /// 0.2.0 would misread: a member list, or a store of format 8.
-  std::uint16_t protocol_min = first_protocol, protocol_max = newest_protocol;
+  /// The feature levels at which the sender can work. The level is also the
+  /// version of the protocol between nodes. `level_max` is the highest level
+  /// that the sender's program knows. `level_min` rises when the sender has
+  /// data that a program without that level would misread. Shape: each takes 16
+  /// bits on the wire.
+  feature_level level_min = first_feature_level;
+  feature_level level_max = newest_feature_level;
   node_id node = 0;
   /// The id of the node that the sender expects at the other end.
   node_id to = 0;
@@ -74,8 +73,8 @@ struct handshake {
   member_list_ptr list;
 
   /// True if the sender's program is newer than release 0.2.0.
-  bool upgraded() const {
-    return protocol_max >= newest_protocol;
+  bool knows_member_lists() const {
+    return level_max >= second_feature_level;
   }
 };
 
@@ -86,8 +85,8 @@ member_list_ptr newer_list(const member_list_ptr& known,
                            const member_list_ptr& other);
 
 /// Returns the handshake to send to node `to`: a copy of `x` with the current
-/// member list and the state of each Raft group, taken from `now`. The states
-/// of quarantined groups are not updated.
+/// member list, the target level and the state of each Raft group, taken from
+/// `now`. The states of quarantined groups are not updated.
 handshake up_to_date(handshake x, const raft_snapshot& now, node_id to);
 
 byte_vector encode(const handshake& x);

@@ -14,17 +14,18 @@ namespace jindou::cluster::link {
 
 // -- the member list ----------------------------------------------------------
 
-/// Takes over the member list and the protocol range that this node has now.
+/// Takes over the member list and the lowest feature level that this node has
+/// now.
 void peer_transport::refresh() {
   const auto own = options_.make_handshake(0);
   auto list = newer_list(own.list, list_);
-  const auto protocol_min
-    = list ? std::max(own.protocol_min, newest_protocol) : own.protocol_min;
+  const auto level_min
+    = list ? std::max(own.level_min, second_feature_level) : own.level_min;
   const auto same_list = list == list_ || (list && list_ && *list == *list_);
-  if (same_list && protocol_min == protocol_min_)
+  if (same_list && level_min == level_min_)
     return;
   list_ = std::move(list);
-  protocol_min_ = protocol_min;
+  level_min_ = level_min;
   apply_list();
 }
 
@@ -32,7 +33,7 @@ void peer_transport::learn(const member_list_ptr& list) {
   if (!supersedes(list, list_))
     return;
   list_ = list;
-  protocol_min_ = std::max(protocol_min_, newest_protocol);
+  level_min_ = std::max(level_min_, second_feature_level);
   options_.on_list(list_);
   apply_list();
 }
@@ -64,7 +65,7 @@ void peer_transport::apply_list() {
 void peer_transport::dismiss(member& x, const std::string& why) {
   if (!x.out->ready().empty())
     write_records(x);
-  if (list_ && x.last_handshake->upgraded())
+  if (list_ && x.last_handshake->knows_member_lists())
     options_.write(x.on, encode_frame(frame_kind::list, encode(*list_)));
   refuse(x.on, why);
 }
@@ -77,7 +78,7 @@ handshake peer_transport::handshake_for(node_id node) const {
   x.to = node;
   x.members = options_.members;
   x.list = list_;
-  x.protocol_min = protocol_min_;
+  x.level_min = level_min_;
   return x;
 }
 

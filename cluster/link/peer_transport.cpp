@@ -110,7 +110,7 @@ void peer_transport::come_up(member& x) {
   std::ranges::transform(x.last_handshake->groups, x.state.replicas.begin(),
                          &handshake::group::replica);
   x.state.data_uuid = x.last_handshake->data_uuid;
-  x.state.upgraded = x.last_handshake->upgraded();
+  x.state.level = x.last_handshake->level_max;
   x.shown.why.clear();
   ++x.shown.links;
   options_.note({notice::kind::up, x.state.node, x.on});

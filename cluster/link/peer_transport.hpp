@@ -116,7 +116,7 @@ public:
   /// True if this node may dial higher ids. Release 0.2.0 would take such a
   /// probe for a link, so this is false while this node accepts that release.
   bool may_probe() const {
-    return protocol_min_ > first_protocol;
+    return level_min_ > first_feature_level;
   }
 
 private:
@@ -160,7 +160,7 @@ private:
   std::map<connection, stream> streams_;
   std::vector<std::unique_ptr<member>> members_;
   member_list_ptr list_;
-  std::uint16_t protocol_min_ = 0;
+  feature_level level_min_ = 0;
   std::uint64_t epochs_ = 0;
   std::uint64_t refused_ = 0;
   bool sent_ = false;

@@ -26,6 +26,11 @@ member::member(replica_set& replicas, const member_options& options,
   replicas.observe(*this);
   for (auto& x : groups)
     add_replica(std::move(x));
+  learn_target(std::max(options.target_level, options.list
+                                                ? second_feature_level
+                                                : first_feature_level));
+  for (const auto* x : replicas.all())
+    learn_target(x->level);
   if (const auto& own = roster_.entry_of(options.self);
       own.runs_on(options.data_uuid))
     proposals_.require_boot_above(own.boot_above);
@@ -106,7 +111,7 @@ void member::begin_flush(moment now) {
     return;
   proposals_.expire(now.steady);
   views_.expire(now.steady, errc::unavailable);
-  bootstrap_groups(roster_);
+  learn_target(bootstrap_groups(roster_));
   receiver_.tick();
 }
 

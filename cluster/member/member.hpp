@@ -86,6 +86,10 @@ public:
     return readiness_.ready_groups();
   }
 
+  feature_level target_level() const {
+    return roster_.target_level;
+  }
+
 private:
   struct of_group {
     digest_table digests;
@@ -106,6 +110,7 @@ private:
   void accept_replicas(peer_node& p);
   void forget(group_id group, member_place who);
   void reseat();
+  void learn_target(feature_level level);
   void send_status(peer_node& to);
   bool on_status(peer_node& from, byte_span bytes);
   bool on_record(peer_node& from, const peer::record& x);

@@ -1,5 +1,5 @@
 // The part of `member` that tracks who the peers are: their links, the member
-// list and the ids of their replicas.
+// list, the target level and the ids of their replicas.
 
 #include "cluster/member/lead_choice.hpp"
 #include "cluster/member/member.hpp"
@@ -77,7 +77,7 @@ void member::on_link(peer_node& p, const peer::link_state& state) {
   if (!state.up)
     return;
   p.data_uuid = state.data_uuid;
-  p.upgraded = state.upgraded;
+  p.level = state.level;
   p.highest_boot = std::max(p.highest_boot, state.boot);
   p.status = {.rows = std::vector<member_status::row>(groups_.size())};
   for (std::size_t g = 0; g < std::min(groups_.size(), state.replicas.size());
@@ -118,6 +118,7 @@ void member::learn(const member_list_ptr& list) {
   const auto& own = roster_.options;
   auto was_member = roster_.list && has_place_for(*roster_.list, own);
   roster_.list = list;
+  roster_.target_level = std::max(roster_.target_level, second_feature_level);
   // A peer that the list has dropped learns that from this last status.
   for (auto& p : roster_.peers) {
     send_status(p);
@@ -164,14 +165,37 @@ void member::reseat() {
   }
 }
 
+// -- the target level ---------------------------------------------------------
+
+/// Raises the target level. From here on, a peer without that level takes no
+/// part in the groups. The other peers get the status at once, so each of them
+/// knows the level before it has a log entry or a snapshot that needs it.
+void member::learn_target(feature_level level) {
+  if (level <= roster_.target_level)
+    return;
+  auto& out = roster_.replicas.out();
+  if (level > newest_feature_level) {
+    out.unknown_level = level;
+    return;
+  }
+  roster_.target_level = level;
+  out.list_changed = true;
+  for (auto& p : roster_.peers) {
+    send_status(p);
+    p.stream.seal(out.send);
+    accept_replicas(p);
+  }
+}
+
 // -- the status ---------------------------------------------------------------
 
 void member::send_status(peer_node& to) {
-  if (!to.stream.link().up || !to.upgraded)
+  if (!to.stream.link().up || to.level < second_feature_level)
     return;
   member_status status{roster_.list, false, roster_.majority_rtt_ms,
                        receiver_.progress()};
   status.rows.resize(groups_.size());
+  status.target_level = roster_.target_level;
   for (auto x : roster_.replicas.all()) {
     status.votes = status.votes || !is_learner(*x);
     status.rows[x->group()] = {.replica = x->core.shared().id(),
@@ -193,6 +217,7 @@ bool member::on_status(peer_node& from, byte_span bytes) {
   from.status = *std::move(status);
   from.has_status = true;
   accept_replicas(from);
+  learn_target(from.status.target_level);
   learn(member_list_ptr{from.status.list});
   return true;
 }

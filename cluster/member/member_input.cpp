@@ -114,6 +114,8 @@ void member::applied(const applied_to& what) {
   if (what.digest_index != 0)
     groups_[what.group].digested = what;
   compare(roster_.place, what);
+  learn_target(
+    std::max(what.target_level, roster_.replicas.find(what.group)->level));
   learn(what.members);
 }
 

@@ -33,6 +33,7 @@ byte_vector encode(const member_status& x) {
     append_le(out, static_cast<std::uint8_t>(row.blank));
     append_le(out, static_cast<std::uint8_t>(row.leads));
   }
+  append_le(out, x.target_level);
   return out;
 }
 
@@ -62,6 +63,8 @@ std::optional<member_status> decode_status(byte_span bytes) {
     row.blank = in.number<std::uint8_t>() != 0;
     row.leads = in.number<std::uint8_t>() != 0;
   }
+  if (in.left() > 0)
+    x.target_level = in.number<feature_level>();
   if (!in.good())
     return std::nullopt;
   return x;

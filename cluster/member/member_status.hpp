@@ -37,6 +37,8 @@ struct member_status {
   raft_snapshot::copy copy = {};
   /// One row for each group, indexed by group id.
   std::vector<row> rows = {};
+  /// See `roster::target_level`. Release 0.3.0 does not send it.
+  feature_level target_level = first_feature_level;
 };
 
 byte_vector encode(const member_status& x);

@@ -51,10 +51,9 @@ const listed_member& roster::entry_of(node_id node) const {
 }
 
 bool roster::admits(const peer_node& p) const {
-  JINDOU_MUTANT_POINT(
-    "old-version-admitted",
-    if (!p.upgraded && list) return entry_of(p.node).runs_on(p.data_uuid));
-  return !list || (p.upgraded && entry_of(p.node).runs_on(p.data_uuid));
+  auto knows_level = p.level >= target_level;
+  JINDOU_MUTANT_POINT("old-version-admitted", knows_level = true);
+  return knows_level && (!list || entry_of(p.node).runs_on(p.data_uuid));
 }
 
 std::uint32_t roster::votes_in(node_id node) const {

@@ -37,7 +37,7 @@ struct peer_node {
   std::vector<raft::replica_id> replicas = {};
   /// The values of the last link that was up.
   std::string data_uuid = {};
-  bool upgraded = false;
+  feature_level level = first_feature_level;
   /// The highest boot number of all links to a node with this id.
   std::uint64_t highest_boot = 0;
   /// True if the peer has sent an invalid record on the current connection.
@@ -56,8 +56,9 @@ struct roster {
   /// Returns the entry of this node or of a peer in `members`.
   const listed_member& entry_of(node_id node) const;
 
-  /// True if the node of `p` may take part in the Raft groups. Without a member
-  /// list, the handshake alone has decided that.
+  /// True if the node of `p` may take part in the Raft groups. Its program must
+  /// know the target level. Without a member list, the handshake alone has
+  /// decided the rest.
   bool admits(const peer_node& p) const;
 
   /// Returns the number of groups in which the current replica of the member
@@ -110,6 +111,10 @@ struct roster {
   member_options options;
   /// The newest committed member list that this node knows, or null.
   member_list_ptr list;
+  /// The level to which the leaders raise their groups. It is the highest one
+  /// that this node has seen in group 0, in a peer's status or in a replica.
+  /// With a member list, it is at least the second level.
+  feature_level target_level = first_feature_level;
   /// The current members, including this node, sorted by place.
   std::vector<listed_member> members;
   member_place place = 0;

@@ -61,6 +61,8 @@ std::string_view to_string(errc e) {
     return "corrupt";
   case errc::disk_failed:
     return "disk_failed";
+  case errc::needs_upgrade:
+    return "needs_upgrade";
   }
   return "undefined";
 }

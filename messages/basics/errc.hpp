@@ -74,6 +74,8 @@ enum class errc : std::uint8_t {
   corrupt,
   /// The disk failed; the process ends.
   disk_failed,
+  /// The command needs a feature level that `upgrade finalize` enables.
+  needs_upgrade = 65,
 };
 
 /// Returns the name of `e` as it is written above.

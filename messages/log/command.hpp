@@ -21,6 +21,7 @@
 namespace jindou::command {
 
 /// Command codes; byte 13 of a record. Written to disk, never renumber.
+/// Each one has a row in command_traits.hpp.
 enum class op : std::uint8_t {
   append_message = 1,
   channel_put = 2,
@@ -290,9 +291,6 @@ struct any
 
 /// The codes are 1 to this.
 constexpr unsigned op_count = std::variant_size_v<any::variant>;
-
-/// The last code that release 0.2.0 knows. Later ones need feature level 2.
-constexpr op last_op_of_first_level = op::log_trim;
 
 op op_of(const any& x);
 

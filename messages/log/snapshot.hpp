@@ -45,6 +45,9 @@ struct snapshot_write {
   /// True for the first chunk. It discards all earlier chunks of the group.
   bool first = false;
   shared_bytes bytes = {};
+  /// The highest feature level that the snapshot can have. The first chunk
+  /// migrates the store to the format of this level.
+  feature_level level = newest_feature_level;
 };
 
 /// Asks the receiver's store to replace the group's replica with the complete

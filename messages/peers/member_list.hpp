@@ -76,7 +76,7 @@ struct listed_member {
 /// is committed. A cluster at the first feature level has no list.
 struct member_list {
   /// The key under which a `control_put` command stores the list in group 0.
-  /// From the newest feature level on, such a command is rejected unless it has
+  /// From the second feature level on, such a command is rejected unless it has
   /// the next `version`, so that concurrent changes cannot overwrite each
   /// other.
   static constexpr std::string_view name = "member-list";

@@ -10,9 +10,9 @@ namespace jindou {
 
 struct raft_snapshot;
 
-/// An operator's request to change the member list. The response is a text: it
-/// is empty if the changed list is committed, and otherwise says why the
-/// request was rejected and what to do.
+/// An operator's request to change the member list or the target level. The
+/// response is a text: it is empty if the change is committed, and otherwise
+/// says why the request was rejected and what to do.
 struct member_request {
   enum class what : std::uint8_t {
     add,
@@ -22,7 +22,8 @@ struct member_request {
     set_address,
     /// Cancels the `add`, `remove` or `replace` of a member.
     cancel,
-    /// Creates the first member list, which raises the feature level.
+    /// Raises the target level of the cluster, and creates its first member
+    /// list if it has none.
     finalize,
   };
 

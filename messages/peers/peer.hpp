@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/raft/feature_level.hpp"
 
 #include <array>
 #include <cstddef>
@@ -78,9 +79,9 @@ struct link_state {
   std::array<bool, lane_count> open = {};
   /// The UUID of the peer's data directory.
   std::string data_uuid = {};
-  /// True if the peer's program supports the newest feature level. It is false
-  /// for release 0.2.0.
-  bool upgraded = false;
+  /// The highest feature level that the peer's program knows. A service sends a
+  /// record type only to peers that have the level which added it.
+  feature_level level = first_feature_level;
 };
 
 /// Passes batches to the peer transport. It can be called from any thread and

@@ -5,6 +5,13 @@
 
 namespace jindou {
 
+std::string unknown_level_text(feature_level level) {
+  return "feature level " + std::to_string(level)
+         + " is in use, but this version supports up to "
+         + std::to_string(newest_feature_level)
+         + ". Upgrade jindou on this node";
+}
+
 byte_vector level_record(feature_level level) {
   byte_vector res(record::head_bytes);
   append_le(res, level);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 namespace jindou {
 
@@ -17,9 +18,20 @@ using feature_level = std::uint32_t;
 /// The level of a new log, and the only level of release 0.2.0.
 constexpr feature_level first_feature_level = 1;
 
-/// The level that adds member changes, snapshots, edits and store format 8. All
-/// work until the next release shares it.
-constexpr feature_level newest_feature_level = 2;
+/// The level of release 0.3.0. It adds the member list, snapshots, edits,
+/// deletions and the erasure of users.
+constexpr feature_level second_feature_level = 2;
+
+/// The level that all work after release 0.3.0 shares, until the next release.
+constexpr feature_level third_feature_level = 3;
+
+/// The highest level that this program knows. A feature asks for its own level
+/// and never for this one, which rises after each release.
+constexpr feature_level newest_feature_level = third_feature_level;
+
+/// Returns the sentences that tell an operator why the node stops at `level`,
+/// which is above `newest_feature_level`. There is no final full stop.
+std::string unknown_level_text(feature_level level);
 
 /// Returns the log record that raises a group to `level`. The Raft host fills
 /// in the record's header.

@@ -87,6 +87,8 @@ struct applied_to {
   std::uint64_t digest = 0;
   /// The last member list that these entries have stored, or null.
   std::shared_ptr<const member_list> members = {};
+  /// The highest target level that these entries have stored, or 0.
+  feature_level target_level = 0;
 };
 
 /// Replicas compare their digests once in so many entries.

@@ -20,4 +20,14 @@ bool raft_snapshot::group::is_current(node_id node) const {
          && std::ranges::count(members, raft::member{replica, node}) > 0;
 }
 
+bool raft_snapshot::has_level(feature_level level) const {
+  return std::ranges::all_of(groups, [level](const group& x) {
+    return x.level >= level || x.role == "aside";
+  });
+}
+
+bool raft_snapshot::awaits_finalize() const {
+  return list ? target_level < newest_feature_level : members.size() > 1;
+}
+
 } // namespace jindou

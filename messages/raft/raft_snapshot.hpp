@@ -82,9 +82,9 @@ struct raft_snapshot {
     listed_member listed;
     /// True for this node, and for a peer that responds to heartbeats.
     bool alive = false;
-    /// True if its program supports the newest feature level. For a peer that
-    /// is not linked, the value is that of the last link.
-    bool upgraded = false;
+    /// The highest feature level that its program knows. For a peer that is not
+    /// linked, the value is that of the last link.
+    feature_level level = first_feature_level;
     /// The number of groups in which its current data directory is a voter.
     std::uint32_t votes_in = 0;
     raft_snapshot::copy copy = {};
@@ -96,6 +96,13 @@ struct raft_snapshot {
     /// True for a peer that declines to lead, because it is stopping or has a
     /// problem with its disk or its clock.
     bool unfit = false;
+
+    /// True if `upgrade finalize` waits for the member while it is down. The
+    /// cluster does not expect members in other states to run.
+    bool is_expected() const {
+      return listed.state == member_state::active
+             || listed.state == member_state::joining;
+    }
   };
 
   /// Counters for all groups together, since the start of the node.
@@ -122,8 +129,11 @@ struct raft_snapshot {
   /// The number of Raft groups, including those that `groups` leaves out.
   std::size_t group_count = 0;
   /// The committed member list. It is null on a single node, and in a cluster
-  /// whose upgrade is not finalized.
+  /// at the first feature level.
   member_list_ptr list;
+  /// The level to which the leaders raise their groups. A single node does not
+  /// set it.
+  feature_level target_level = first_feature_level;
   /// All members, including this node. It is empty on a single node.
   std::vector<member> members;
   totals total;
@@ -136,6 +146,13 @@ struct raft_snapshot {
   /// A text that names the configured members that do not respond, are not yet
   /// voters or have a quarantined replica. It is empty if there are none.
   std::string missing;
+
+  /// True if all replicas of this node have reached `level`. A quarantined
+  /// replica applies nothing, so it does not count.
+  bool has_level(feature_level level) const;
+
+  /// True if the groups reach the newest level only after `upgrade finalize`.
+  bool awaits_finalize() const;
 };
 
 } // namespace jindou

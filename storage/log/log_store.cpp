@@ -97,6 +97,7 @@ result<log_store> log_store::open(const store_options& options,
 void log_store::inner::take_over(const start_report& report) {
   next = report.next_position;
   format = report.format;
+  created = report.created;
   erased_in_wal = !report.wal_emptied;
   for (auto& x : report.replicas) {
     if (!x.healthy())
@@ -234,7 +235,7 @@ result<void> log_store::inner::append(writable_replica& to,
   JINDOU_ASSERT(x.index == to.runs.last() + 1);
   JINDOU_ASSERT(record::peek(record).index == x.index);
   if (x.kind == record::kind::feature_level)
-    if (auto done = upgrade(); !done)
+    if (auto done = upgrade(level_in(record).value_or(0)); !done)
       return done;
   // The rep is ours alone, the shared record is everybody's: a copy gets it.
   scratch.assign(record.begin(), record.end());
@@ -258,16 +259,28 @@ result<void> log_store::inner::write_event(const event_to_keep& x) {
   return db.overwriting([&] { return forget.bind(oldest).run(); });
 }
 
-result<void> log_store::inner::upgrade() {
-  upgrading = format < schema::version;
-  if (!upgrading)
+result<void> log_store::inner::upgrade(feature_level level) {
+  if (level <= schema::level_of_format(format))
     return {};
+  upgrading_to = std::max(upgrading_to, level);
   db.release_read_lock();
-  return schema::migrate_online(db);
+  return schema::migrate_online(db, level);
+}
+
+void log_store::inner::upgraded(feature_level level) {
+  if (level <= schema::level_of_format(format))
+    return;
+  auto before = std::exchange(format, schema::format_of_level(level));
+  // No earlier version has used a new store, so there is nothing to go back to.
+  if (!created)
+    log().warn("[store-upgraded] upgraded the store to format {} from format "
+               "{}. Earlier versions cannot read the new format, so a "
+               "downgrade needs a backup from before the upgrade.",
+               format, before);
 }
 
 result<void> log_store::inner::keep_member_list(byte_span list) {
-  auto done = upgrade();
+  auto done = upgrade(second_feature_level);
   return done ? rows.put(member_list_row(list)) : done;
 }
 
@@ -300,18 +313,14 @@ void log_store::inner::committed(const write_batch& batch) {
     replica_of(batch.cut->group).runs.forget_to(batch.cut->applied);
   for (const auto* x : {batch.cut, batch.fold})
     erased_in_wal = erased_in_wal || (x != nullptr && x->erases);
-  if (std::exchange(upgrading, false))
-    log().warn("[store-upgraded] upgraded the store to format {} from format "
-               "{}. Earlier versions cannot read the new format, so a "
-               "downgrade needs a backup from before the upgrade.",
-               schema::version, std::exchange(format, schema::version));
+  upgraded(upgrading_to);
 }
 
 void log_store::inner::rolled_back() {
   for (auto& [group, x] : replicas)
     x.runs.rollback();
   next = next_before;
-  upgrading = false;
+  upgrading_to = first_feature_level;
 }
 
 // -- faults -------------------------------------------------------------------

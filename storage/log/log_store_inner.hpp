@@ -48,8 +48,10 @@ struct log_store::inner {
   result<void> drop_suffix(writable_replica& to, raft::log_index from);
   result<void> append(writable_replica& to, const raft::entry& x);
   result<void> write_event(const event_to_keep& x);
-  /// Migrates the store to the newest format in the open transaction.
-  result<void> upgrade();
+  /// Migrates the store to the format of `level` in the open transaction.
+  result<void> upgrade(feature_level level);
+  /// Notes that a committed transaction has migrated the store for `level`.
+  void upgraded(feature_level level);
   result<void> keep_member_list(byte_span list);
 
   /// True if `x` is work for a replica that a snapshot has replaced.
@@ -74,9 +76,12 @@ struct log_store::inner {
   position next_before = 1;
   std::int64_t next_event = 1;
   byte_vector scratch;
-  /// The committed store format, and whether the open transaction raises it.
+  /// The committed store format.
   std::int64_t format = schema::version;
-  bool upgrading = false;
+  /// The highest level for which the open transaction has migrated the store.
+  feature_level upgrading_to = first_feature_level;
+  /// True if this start has created the store.
+  bool created = false;
   /// True if rows were erased since the write-ahead log was last emptied.
   bool erased_in_wal = false;
 };

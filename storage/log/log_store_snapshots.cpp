@@ -6,11 +6,8 @@ namespace jindou::storage {
 
 result<void> log_store::write_snapshot(const snapshot_write& x) {
   auto done = inner_->snapshots.write(x, inner_->next);
-  if (done && inner_->format < schema::version) {
-    // The first chunk has migrated the store.
-    inner_->upgrading = true;
-    inner_->committed({});
-  }
+  if (done && x.first)
+    inner_->upgraded(x.level);
   return done;
 }
 

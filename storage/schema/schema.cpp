@@ -1,7 +1,6 @@
 #include "storage/schema/schema.hpp"
 
 #include "messages/basics/assert.hpp"
-#include "messages/log/command.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
@@ -13,34 +12,32 @@ namespace jindou::storage::schema {
 namespace {
 
 constexpr std::array all_migrations{
-  migration{0, 11},
+  migration{0},
   // Rows of duplicates know the sender, which earlier programs would take for
   // damage. Both formats are read.
-  migration{1, 11},
+  migration{1},
   // Commands alone.
-  migration{2, 13},
+  migration{2},
   // Records of format 2; who sent last to a channel. Who sent what is there
   // already is looked up when somebody asks: a start does not read it all.
-  migration{3, 14,
-            "INSERT INTO store_meta(name, value) "
-            "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
+  migration{3, "INSERT INTO store_meta(name, value) "
+               "SELECT 'unnoted_to', coalesce(max(pos), 0) FROM log;"},
   // Numbers of proposals, the duplicate window and resets of lists as state.
   // Events of messages; messages of another server; retention.
-  migration{4, 19},
+  migration{4},
   // Which messages have expired; `count_tombstones` fills that in.
   // Rows of the log that wait to be erased.
-  migration{5, 19},
+  migration{5},
   // Feature level 2: member lists and snapshots. This step runs while the node
   // serves requests, so it must be quick.
-  migration{6, 19},
+  migration{6},
   // Edits, deletions and the erasure of users. It belongs to feature level 2.
-  migration{7, 24},
+  migration{7},
+  // Feature level 3. This step also runs while the node serves requests.
+  migration{8},
 };
 
 static_assert(std::ssize(all_migrations) == version);
-static_assert(all_migrations.back().last_op == command::op_count,
-              "a new command needs a store version that no release has: "
-              "earlier programs would pass over it");
 
 /// In the order of `value`.
 constexpr std::array sql_types{"INTEGER", "TEXT", "BLOB"};
@@ -170,11 +167,21 @@ result<void> migrate(connection& db, std::int64_t from, std::int64_t to) {
                 + ";PRAGMA user_version=" + std::to_string(to));
 }
 
-result<void> migrate_online(connection& db) {
+result<void> migrate_online(connection& db, feature_level level) {
+  if (auto known = check_level(level); !known)
+    return known;
   auto found = db.number("PRAGMA user_version");
   if (!found)
     return found.error();
-  return *found < version ? migrate(db, *found) : result<void>{};
+  return level > level_of_format(*found)
+           ? migrate(db, *found, format_of_level(level))
+           : result<void>{};
+}
+
+result<void> check_level(feature_level level) {
+  if (level <= newest_feature_level)
+    return {};
+  return error{fault::newer_schema, 0, 0, unknown_level_text(level)};
 }
 
 const shape& shape_of(table t) {

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "messages/raft/feature_level.hpp"
 #include "storage/sqlite.hpp"
 
+#include <array>
 #include <span>
 #include <string>
 #include <string_view>
@@ -13,28 +15,40 @@ namespace jindou::storage::schema {
 /// "jdou": says that a file is ours. Written to disk, never change.
 constexpr std::int64_t application_id = 0x6a646f75;
 
-/// The newest store format, which new stores have. Earlier releases must not
-/// open such a store.
-constexpr std::int64_t version = 8;
+/// The store format of each feature level, from the first level on. A store
+/// gets a format only when its level is in use, so that a downgrade is possible
+/// until then. Therefore a group must not use a table or a column of a later
+/// format than that of its level.
+constexpr auto level_formats = std::to_array<std::int64_t>({6, 8, 9});
 
-/// The format of release 0.2.0. A start migrates an old store only this far, so
-/// that a downgrade is possible until the feature level is raised. Therefore a
-/// table, column or command of a later format must not be used by a group at
-/// the first feature level.
-constexpr std::int64_t first_level_version = 6;
+static_assert(level_formats.size() == newest_feature_level,
+              "each feature level needs a format that earlier releases reject");
 
-/// Returns the format to which a start migrates a store of the format `found`.
-/// Only a store that release 0.2.0 can still open stays below the newest one.
-constexpr std::int64_t format_after_start(std::int64_t found) {
-  return found != 0 && found <= first_level_version ? first_level_version
-                                                    : version;
+/// Returns the store format that a feature level needs.
+/// Shape: this program knows `level`.
+constexpr std::int64_t format_of_level(feature_level level) {
+  return level_formats.at(level - first_feature_level);
 }
+
+/// Returns the lowest feature level that a program must know to open a store of
+/// this format. A start migrates the store only to the format of that level.
+/// Shape: `format` is at most `version`.
+constexpr feature_level level_of_format(std::int64_t format) {
+  auto res = first_feature_level;
+  while (format_of_level(res) < format)
+    ++res;
+  return res;
+}
+
+/// The newest store format. Earlier releases must not open such a store.
+constexpr std::int64_t version = level_formats.back();
+
+/// The format of release 0.2.0.
+constexpr std::int64_t first_level_version = level_formats.front();
 
 /// Turns a store of version `from` into one of `from` + 1.
 struct migration {
   std::int64_t from;
-  /// The log may have the commands up to this code from then on.
-  unsigned last_op;
   /// Runs when the new tables and columns are there.
   std::string_view sql = {};
 };
@@ -50,10 +64,15 @@ result<std::int64_t> check(connection& db);
 result<void> migrate(connection& db, std::int64_t from,
                      std::int64_t to = version);
 
-/// Migrates the store of a running node to the newest format, inside the
-/// caller's transaction. Does nothing if it has that format. The format is read
-/// from the store, so the call can be repeated after a rollback.
-result<void> migrate_online(connection& db);
+/// Migrates the store of a running node to the format of `level`, inside the
+/// caller's transaction. Does nothing if it has that format or a later one. The
+/// format is read from the store, so the call can be repeated after a rollback.
+/// Errors: as for `check_level`.
+result<void> migrate_online(connection& db, feature_level level);
+
+/// Checks that this program knows a feature level.
+/// Errors: `fault::newer_schema`, which ends the process.
+result<void> check_level(feature_level level);
 
 /// A column as SQL declares it; `since` as in `column`.
 struct typed_column {

@@ -53,6 +53,8 @@ result<replica_start> received_replica(connection& db,
       || res.cut.applied != from.identity.index
       || res.cut.keep_from > res.cut.applied)
     return damaged("the state checkpoint of the snapshot is invalid");
+  if (auto known = schema::check_level(res.cut.feature_level); !known)
+    return known.error();
   res.row.rep = from.rep;
   res.row.group = x.group;
   res.row.replica_id = x.self;
@@ -157,7 +159,7 @@ result<void> snapshot_receiver::write_chunk(const snapshot_write& x,
   auto tx = transaction::begin(*db_);
   if (!tx)
     return tx.error();
-  auto done = x.first ? begin(header->of, next) : result<void>{};
+  auto done = x.first ? begin(header->of, x.level, next) : result<void>{};
   // The rows are inserted between others, so SQLite moves rows between pages.
   if (done)
     done = db_->overwriting([&] {
@@ -168,10 +170,10 @@ result<void> snapshot_receiver::write_chunk(const snapshot_write& x,
 }
 
 result<void> snapshot_receiver::begin(const snapshot_identity& of,
-                                      position& next) {
+                                      feature_level level, position& next) {
   if (next > reserved_position_max)
     return error{fault::full, 0, 0, "no positions are left"};
-  if (auto done = schema::migrate_online(*db_); !done)
+  if (auto done = schema::migrate_online(*db_, level); !done)
     return done;
   auto rep = free_rep();
   if (!rep)

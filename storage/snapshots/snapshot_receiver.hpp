@@ -42,7 +42,8 @@ public:
 
 private:
   result<void> write_chunk(const snapshot_write& x, position& next);
-  result<void> begin(const snapshot_identity& of, position& next);
+  result<void> begin(const snapshot_identity& of, feature_level level,
+                     position& next);
   result<rep_t> free_rep();
   result<installed_replica> replace(const incoming_snapshot& from,
                                     const snapshot_install& x,

@@ -73,6 +73,8 @@ struct start_report {
   std::int64_t format = 0;
   /// The newest member list in the store, or null.
   member_list_ptr members;
+  /// The target level in the state checkpoint of group 0.
+  feature_level target_level = first_feature_level;
   /// The reserve of disk space exists.
   bool reserved = false;
   std::uint64_t boot_id = 0;

@@ -1,5 +1,6 @@
 #include "storage/start/start_rows.hpp"
 
+#include "messages/raft/target_level.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/first_rows.hpp"
@@ -155,6 +156,9 @@ result<void> read_cuts(connection& db, start_report& report) {
     else
       x.quarantine_reason = "no cut row";
     row.reset();
+    if (auto known = schema::check_level(x.cut.feature_level);
+        !known && x.healthy())
+      return known;
   }
   return {};
 }
@@ -168,6 +172,15 @@ result<void> read_member_list(connection& db, start_report& report) {
     if (auto x = decode_member_list(rows.blob(0));
         supersedes(x, report.members))
       report.members = std::move(x);
+  });
+}
+
+result<void> read_target_level(connection& db, start_report& report) {
+  statement rows{db, "SELECT value FROM control WHERE name = ? AND rep IN "
+                     "(SELECT rep FROM replica WHERE grp = 0)"};
+  return rows.bind(target_level_name).each([&] {
+    if (auto x = decode_target_level(rows.blob(0)))
+      report.target_level = std::max(report.target_level, *x);
   });
 }
 

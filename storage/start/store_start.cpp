@@ -52,6 +52,21 @@ result<std::vector<row_put>> identity_rows(const store_options& x,
 
 // -- the first replicas -------------------------------------------------------
 
+bool starts_blank(const store_options& x) {
+  return peer::configured_members(*x.config).size() > 1;
+}
+
+/// Returns the format to which a start migrates a store of the format `found`.
+/// A new member can join a cluster whose upgrade is not finalized, and must
+/// then be able to go back like the others. So it gets the first format in
+/// which members can join.
+std::int64_t format_after_start(std::int64_t found, const store_options& x) {
+  if (found != 0)
+    return schema::format_of_level(schema::level_of_format(found));
+  return starts_blank(x) ? schema::format_of_level(second_feature_level)
+                         : schema::version;
+}
+
 result<void> make_store(connection& db, const store_options& x) {
   auto uuid = x.data_uuid.empty() ? random_name() : x.data_uuid;
   if (!uuid)
@@ -62,7 +77,7 @@ result<void> make_store(connection& db, const store_options& x) {
   replica_origin as{x.config->node.id};
   // The first node starts blank too. If it were the sole voter, it would start
   // a second cluster after it has lost its data directory.
-  if (peer::configured_members(*x.config).size() > 1)
+  if (starts_blank(x))
     as = {as.node, true, replica_offset_of(*uuid)};
   for (group_id group = 0; group <= x.config->cluster.groups; ++group) {
     auto first = first_replica(group, as);
@@ -84,7 +99,7 @@ result<void> bring_up_to_date(connection& db, std::int64_t found,
   auto tx = transaction::begin(db);
   if (!tx)
     return tx.error();
-  auto to = schema::format_after_start(found);
+  auto to = format_after_start(found, x);
   if (auto done = schema::migrate(db, found, to); !done)
     return done;
   start_report owner; // the store of another node keeps its format
@@ -246,7 +261,7 @@ result<connection> open_store(const std::string& path, const store_options& x,
   if (auto done = empty_log(*db, report); !done)
     return done.error();
   report.created = *found == 0;
-  if (*found < schema::format_after_start(*found))
+  if (*found < format_after_start(*found, x))
     if (auto done = bring_up_to_date(*db, *found, x); !done)
       return done.error();
   return db;
@@ -261,6 +276,8 @@ result<void> read_store(connection& db, const store_options& x,
   if (auto done = check_identity(db, x, report); !done)
     return done;
   if (auto done = read_member_list(db, report); !done)
+    return done;
+  if (auto done = read_target_level(db, report); !done)
     return done;
   if (auto done = read_replicas(db, report); !done)
     return done;

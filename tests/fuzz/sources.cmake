@@ -101,7 +101,7 @@ list(APPEND decoders
      cluster/replica_set.cpp cluster/slot_table.cpp cluster/snapshot.cpp
      messages/peers/member_list.cpp messages/peers/member_request.cpp
      messages/raft/cache_validity.cpp messages/raft/feature_level.cpp
-     messages/raft/raft_snapshot.cpp)
+     messages/raft/raft_snapshot.cpp messages/raft/target_level.cpp)
 
 if(NOT JINDOU_FUZZ)
   list(APPEND sources seeds_test.cpp)

@@ -109,6 +109,7 @@ constexpr mutant mutants[]{
   {"rebuilt-keeps-id", {by_tier_a}},
   {"snapshot-forgets-vote", {by_tier_a}},
   {"level-from-program", {by_tier_a}},
+  {"command-before-finalize", {by_tier_a}},
   {"duplicates-in-memory", {by_tier_b}},
   {"fsync-retried", {by_tier_b}},
   {"bad-crc-ends-log", {by_tier_b}},

@@ -19,12 +19,16 @@ feature_level lowest_level(const raft_snapshot& x) {
 }
 
 bool runs_old_program(const member& x) {
-  return x.alive && !x.upgraded;
+  return x.alive && x.level < newest_feature_level;
 }
 
-/// Sets the next step for a cluster that has no member list.
+bool is_missing(const member& x) {
+  return !x.alive && x.is_expected();
+}
+
+/// Sets the next step for a cluster that waits for `upgrade finalize`.
 void choose_upgrade_step(upgrade_state& to, const std::vector<member>& all) {
-  auto down = std::ranges::find(all, false, &member::alive);
+  auto down = std::ranges::find_if(all, is_missing);
   if (auto old = std::ranges::find_if(all, runs_old_program);
       old != all.end()) {
     to.step = "upgrade_node";
@@ -39,7 +43,7 @@ void choose_upgrade_step(upgrade_state& to, const std::vector<member>& all) {
     to.step = "start_node";
     to.step_node = down->listed.node();
     to.next = fmt::format("Start node {} with the new program", to.step_node);
-    if (std::ranges::count(all, false, &member::alive) == 1 && all.size() > 2)
+    if (std::ranges::count_if(all, is_missing) == 1 && all.size() > 2)
       to.next += fmt::format(" and run `upgrade finalize`, or run `upgrade "
                              "finalize --without {}` if its data is lost",
                              to.step_node);
@@ -50,20 +54,19 @@ void choose_upgrade_step(upgrade_state& to, const std::vector<member>& all) {
 
 upgrade_state upgrade_state_of(const raft_snapshot& x) {
   upgrade_state res{lowest_level(x)};
-  auto needs_list = x.members.size() > 1 && !x.list;
-  res.finalized = res.level >= newest_feature_level && !needs_list;
+  res.finalized = res.level >= newest_feature_level && !x.awaits_finalize();
   if (res.finalized) {
     res.next = "There is nothing to do";
   } else if (res.level == 0) {
     res.step = "join";
     res.next = "Wait until this node has joined the Raft groups";
-  } else if (!needs_list) {
+  } else if (!x.awaits_finalize()) {
     res.step = "finalizing";
     res.next = "Wait, because finalizing is in progress";
   } else {
     choose_upgrade_step(res, x.members);
     auto alive = std::ranges::count(x.members, true, &member::alive);
-    res.due = 2 * alive > std::ssize(x.members)
+    res.due = alive > std::ranges::count_if(x.members, is_missing)
               && std::ranges::none_of(x.members, runs_old_program);
   }
   return res;

@@ -23,7 +23,8 @@ table status_table(const raft_snapshot& cluster) {
   res.columns = {{"node", kind::number}, {"upgraded"}, {"alive"}};
   res.rows.reserve(cluster.members.size());
   for (const auto& x : cluster.members)
-    res.rows.push_back({std::to_string(x.listed.node()), yes_or_no(x.upgraded),
+    res.rows.push_back({std::to_string(x.listed.node()),
+                        yes_or_no(x.level >= newest_feature_level),
                         yes_or_no(x.alive)});
   return res;
 }
@@ -50,7 +51,7 @@ response_poll wait_for_level(const node_parts& of, std::string note) {
 response_poll finalize(const node_parts& of, node_id without) {
   auto cluster = of.raft();
   std::string note = "The upgrade is finalized.";
-  if (cluster->list || cluster->members.size() < 2) {
+  if (!cluster->awaits_finalize()) {
     if (without != 0)
       note += " --without had no effect, because finalizing had already "
               "started.";

@@ -51,8 +51,8 @@ void shell_relay::on_link(const peer::link_state& x) {
   std::lock_guard guard{mutex_};
   auto open = x.open[static_cast<std::size_t>(peer::lane::bulk)];
   if (x.up)
-    links_[x.node]
-      = {x.epoch, open, open ? 0 : links_[x.node].queued, x.upgraded};
+    links_[x.node] = {x.epoch, open, open ? 0 : links_[x.node].queued,
+                      x.level >= second_feature_level};
   else
     links_.erase(x.node);
 }

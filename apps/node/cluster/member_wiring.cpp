@@ -20,9 +20,10 @@ void join_cluster(cluster::raft_host_options& host, slot_map& slots,
   host.cluster.members = peer::configured_members(*config);
   host.cluster.data_uuid = found.data_uuid;
   host.cluster.list = found.members;
+  host.cluster.target_level = found.target_level;
   host.cluster.groups = static_cast<std::uint32_t>(found.replicas.size());
   host.cluster.cache_validity = slots.cache_validity;
-  // A member raises the level only when the cluster has a member list.
+  // A member raises the level only to the target level of its cluster.
   host.limits.level = first_feature_level;
   host.snapshot_rate = [config] { return config->cluster.snapshot_rate; };
   host.send = peers.sender();
@@ -48,8 +49,7 @@ handshake handshake_of(const storage::start_report& found) {
   res.founder_uuid = found.founder_uuid;
   res.boot = found.boot_id;
   res.list = found.members;
-  if (found.format > storage::schema::first_level_version)
-    res.protocol_min = cluster::link::newest_protocol;
+  res.level_min = storage::schema::level_of_format(found.format);
   res.groups.resize(found.replicas.size());
   for (auto& x : found.replicas) {
     // Start with the maximum value as the last log index. A replica that is

@@ -54,7 +54,7 @@ bool secret_transfer::is_listed_as(member_state state,
 
 void secret_transfer::on_link(const peer::link_state& x,
                               const member_list* list) {
-  if (!x.up || !x.upgraded) {
+  if (!x.up || x.level < second_feature_level) {
     links_.erase(x.node);
     return;
   }

@@ -165,11 +165,9 @@ ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
   };
 }
 
-/// A quarantined replica applies nothing, so its level says nothing.
+/// Edits, deletions and the erasure of users need the second level.
 bool has_newest_level(const raft_snapshot& status) {
-  return std::ranges::all_of(status.groups, [](const auto& x) {
-    return x.level >= newest_feature_level || x.role == "aside";
-  });
+  return status.has_level(second_feature_level);
 }
 
 void add_reads(const local_replicas& replicas,

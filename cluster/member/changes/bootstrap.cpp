@@ -13,12 +13,22 @@ namespace jindou::cluster {
 
 namespace {
 
+/// A new cluster starts at the highest level that all its members know.
+feature_level first_level_of(const roster& all) {
+  if (all.list)
+    return all.target_level;
+  auto res = newest_feature_level;
+  for (const auto& p : all.peers)
+    res = std::min(res, p.level);
+  return res;
+}
+
 /// Returns the first records of the group of `x`, after its membership. They
 /// must fit into one append together with it. Otherwise a member that has only
 /// the membership could be elected, and would drop them.
 std::vector<byte_vector> first_records(const roster& all,
                                        const hosted_replica& x) {
-  std::vector<byte_vector> res{level_record(newest_feature_level)};
+  std::vector<byte_vector> res{level_record(first_level_of(all))};
   if (x.group() != 0)
     return res;
   member_list list{1, all.options.data_uuid, all.members};
@@ -35,7 +45,8 @@ std::vector<byte_vector> first_records(const roster& all,
   return res;
 }
 
-void bootstrap_group(roster& all, hosted_replica& x) {
+/// Returns false if a member is missing.
+bool bootstrap_group(roster& all, hosted_replica& x) {
   std::vector<raft::member> voters{{x.core.shared().id(), all.options.self}};
   for (const auto& p : all.peers) {
     auto is_new = p.heartbeats.alive() && p.has_status
@@ -47,24 +58,28 @@ void bootstrap_group(roster& all, hosted_replica& x) {
   auto complete = voters.size() == all.size();
   JINDOU_MUTANT_POINT("bootstrap-without-all", complete = true);
   if (!complete)
-    return;
+    return false;
   std::ranges::sort(voters, {}, &raft::member::id);
   x.core.bootstrap(std::move(voters), first_records(all, x));
   all.replicas.touch(x);
+  return true;
 }
 
 } // namespace
 
-void bootstrap_groups(roster& all) {
+feature_level bootstrap_groups(roster& all) {
   // A crash can interrupt the bootstrap after group 0 has stored the list.
   auto is_first = all.list ? all.list->origin == all.options.data_uuid
                                && all.list->version == 1
                            : all.place == 0;
   if (!is_first || all.peers.empty())
-    return;
+    return 0;
+  feature_level res = 0;
   for (auto x : all.replicas.all())
-    if (is_blank(*x) && !x->quarantined && x->core.term() == 1)
-      bootstrap_group(all, *x);
+    if (is_blank(*x) && !x->quarantined && x->core.term() == 1
+        && bootstrap_group(all, *x))
+      res = first_level_of(all);
+  return res;
 }
 
 std::string bootstrap_obstacle(const roster& all) {

@@ -2,7 +2,6 @@
 
 #include "cluster/member/changes/next_change.hpp"
 #include "messages/limits.hpp"
-#include "messages/raft/feature_level.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -50,12 +49,8 @@ bool is_in_line(const roster& all, const hosted_replica& x) {
 }
 
 void keep_group(roster& all, view_guard& views, hosted_replica& x) {
-  if (x.level < newest_feature_level) {
-    if (x.raised_in != x.core.term()
-        && all.replicas.append_own(x, level_record(newest_feature_level)))
-      x.raised_in = x.core.term();
-    return;
-  }
+  if (x.level < all.target_level)
+    return all.replicas.raise_level(x, all.target_level);
   // Without a read lease for group 0, the list can be outdated. The leader
   // would then undo the changes of its predecessor.
   if (!views.has_read_lease(0) || is_in_line(all, x))

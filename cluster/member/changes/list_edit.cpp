@@ -59,31 +59,48 @@ std::string danger_of(const raft_snapshot& cluster, const member_list& before,
   return why.empty() && loses_voter ? lack_of_majority(cluster, gone) : why;
 }
 
-/// Returns the first list of a cluster that has run without one.
-list_or_reason first_list(const raft_snapshot& cluster, node_id without) {
-  member_list res{1, {}, {}};
+/// Returns why the upgrade cannot be finalized now, or "".
+std::string objection_to_finalizing(const raft_snapshot& cluster,
+                                    node_id without) {
+  auto found = without == 0;
   for (const auto& x : cluster.members) {
-    auto& to = res.all.emplace_back(x.listed);
-    auto name = name_of(to.node());
-    if (to.node() == without && x.alive)
+    auto node = x.listed.node();
+    auto name = name_of(node);
+    found = found || node == without;
+    if (node == without && x.alive)
       return name + " is running. Use --without only for a member that is lost";
-    if (to.node() == without)
-      to = {to.address, to.place, member_state::lost};
-    else if (!x.alive)
+    if (node != without && !x.alive && x.is_expected())
       return name
              + " does not respond. Start it, or if its disk is lost, run "
                "`upgrade finalize --without "
-             + std::to_string(to.node()) + "`";
-    else if (!x.upgraded)
+             + std::to_string(node) + "`";
+    if (x.alive && x.level < newest_feature_level)
       return name + " still runs an older version. Upgrade it first";
+  }
+  return found ? lack_of_majority(cluster, {})
+               : name_of(without) + " is not a member";
+}
+
+/// Returns the first list of a cluster that has run without one. The data
+/// directory of the member `without` is not known, so that member is lost.
+member_list first_list(const raft_snapshot& cluster, node_id without) {
+  member_list res{1, {}, {}};
+  for (const auto& x : cluster.members) {
+    auto& to = res.all.emplace_back(x.listed);
+    if (to.node() == without)
+      to = {to.address, to.place, member_state::lost};
     else if (res.origin.empty())
       res.origin = to.data_uuid;
   }
-  if (without != 0 && res.find(without) == nullptr)
-    return name_of(without) + " is not a member";
-  if (auto why = lack_of_majority(cluster, {}); !why.empty())
-    return why;
   return res;
+}
+
+list_or_reason finalized_list(const raft_snapshot& cluster, node_id without) {
+  if (cluster.list && !cluster.awaits_finalize())
+    return *cluster.list;
+  if (auto why = objection_to_finalizing(cluster, without); !why.empty())
+    return why;
+  return cluster.list ? *cluster.list : first_list(cluster, without);
 }
 
 std::string set_address(member_list& list, listed_member& x,
@@ -183,7 +200,7 @@ std::string edit_member(const raft_snapshot& cluster, member_list& list,
 result<member_list, std::string> edited_list(const raft_snapshot& cluster,
                                              const member_request& request) {
   if (request.kind == member_request::what::finalize)
-    return cluster.list ? *cluster.list : first_list(cluster, request.node);
+    return finalized_list(cluster, request.node);
   if (!cluster.list)
     return std::string{
       "members can change only after the upgrade is finalized. Upgrade all "

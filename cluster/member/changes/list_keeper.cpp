@@ -1,7 +1,9 @@
 #include "cluster/member/changes/list_keeper.hpp"
 
 #include "cluster/member/changes/list_edit.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/raft/target_level.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -24,7 +26,7 @@ void list_keeper::request(const member_request& what,
 
 void list_keeper::on_new_list() {
   next_advance_ = long_ago;
-  if (!request_ || !request_->proposed)
+  if (!request_ || !request_->proposed || finalizes())
     return;
   const auto& list = *roster_.list;
   if (list == *request_->proposed)
@@ -38,6 +40,9 @@ void list_keeper::on_new_list() {
 
 void list_keeper::carry_out(const std::function<raft_snapshot()>& status) {
   auto now = roster_.now.steady;
+  if (finalizes() && roster_.list
+      && roster_.target_level == newest_feature_level)
+    return respond(std::string{});
   if (!request_->deadline)
     request_->deadline = now + request_deadline_ms;
   if (now >= *request_->deadline)
@@ -47,10 +52,14 @@ void list_keeper::carry_out(const std::function<raft_snapshot()>& status) {
   auto next = edited_list(status(), request_->what);
   if (!next)
     respond(next.error());
-  else if (roster_.list && next->version == roster_.list->version)
+  else if (!finalizes() && next->version == roster_.list->version)
     respond(std::string{});
-  else if (propose(*next))
+  else if (propose(*next, finalizes()))
     request_->proposed = *std::move(next);
+}
+
+bool list_keeper::finalizes() const {
+  return request_->what.kind == member_request::what::finalize;
 }
 
 void list_keeper::respond(result<std::string> text) {
@@ -64,11 +73,20 @@ void list_keeper::abandon() {
     respond(errc::stopping);
 }
 
-bool list_keeper::propose(const member_list& x) {
+/// Proposes the list `x` if it is new, and then the newest level as the target
+/// level if `raises_target` is true.
+bool list_keeper::propose(const member_list& x, bool raises_target) {
   auto what = std::make_shared<jindou::propose>();
   what->request = own_request;
-  what->block = std::make_shared<byte_vector>(record_of(x));
-  what->ends = {static_cast<std::uint32_t>(what->block->size())};
+  what->block = std::make_shared<byte_vector>();
+  auto add = [&what](const byte_vector& record) {
+    append_text(*what->block, as_text(record));
+    what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
+  };
+  if (!roster_.list || x.version != roster_.list->version)
+    add(record_of(x));
+  if (raises_target)
+    add(target_level_record(newest_feature_level));
   return proposals_.add(what) == errc::none;
 }
 
@@ -82,10 +100,11 @@ void list_keeper::settle(const std::function<raft_snapshot()>& status) {
       || control->quarantined || !control->core.read_index())
     return;
   // At the first level, group 0 does not reject a list with an old version.
-  if (roster_.list && control->level < newest_feature_level)
+  if (roster_.list && control->level < second_feature_level)
     return;
   auto next = roster_.list ? advanced_list() : list_of_sole_voter();
-  if (next && propose(*next))
+  // Like any single node, a sole voter takes the newest level at its start.
+  if (next && propose(*next, !roster_.list))
     next_advance_ = roster_.now.steady + request_deadline_ms;
 }
 

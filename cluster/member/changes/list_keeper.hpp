@@ -12,9 +12,10 @@
 
 namespace jindou::cluster {
 
-/// Proposes changes of the member list to Raft group 0. Any node proposes the
-/// changes that an operator requests. The leader of group 0 also records the
-/// progress of each member: it has connected, it is a voter, or it is removed.
+/// Proposes changes of the member list and the target level to Raft group 0.
+/// Any node proposes the changes that an operator requests. The leader of group
+/// 0 also records the progress of each member: it has connected, it is a voter,
+/// or it is removed.
 class list_keeper {
 public:
   list_keeper(roster& all, proposal_router& proposals, const view_guard& views)
@@ -46,7 +47,8 @@ private:
 
   void carry_out(const std::function<raft_snapshot()>& status);
   void respond(result<std::string> text);
-  bool propose(const member_list& x);
+  bool finalizes() const;
+  bool propose(const member_list& x, bool raises_target);
   std::optional<member_list> list_of_sole_voter() const;
   std::optional<member_list> advanced_list();
   bool advance(listed_member& x);

@@ -192,8 +192,8 @@ void snapshot_receiver::on_response(const peer_node& from, chunk_response x) {
     ++sized_;
     sized_bytes_ += size + x.chunk.bytes_left;
   }
-  roster_.replicas.out().snapshots.emplace_back(
-    snapshot_write{group, !of.last, std::exchange(x.chunk.bytes, {})});
+  roster_.replicas.out().snapshots.emplace_back(snapshot_write{
+    group, !of.last, std::exchange(x.chunk.bytes, {}), roster_.target_level});
   of.last = std::move(x);
   of.stage = stage::writing;
 }

@@ -3,7 +3,9 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/log/record.hpp"
 #include "messages/peers/member_list.hpp"
+#include "messages/raft/target_level.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -11,9 +13,15 @@ namespace jindou::storage {
 
 namespace {
 
-member_list_ptr list_in(const apply_item& x) {
+/// Notes the values that the Raft host needs, if the entry `x` of group 0 has
+/// stored one.
+void note_cluster_values(const apply_item& x, applied_to& to) {
   auto rec = x.record.span();
-  return record::has_head(rec) ? member_list_in(rec) : nullptr;
+  if (!record::has_head(rec))
+    return;
+  if (auto list = member_list_in(rec))
+    to.members = std::move(list);
+  to.target_level = std::max(to.target_level, target_level_in(rec).value_or(0));
 }
 
 } // namespace
@@ -27,8 +35,7 @@ apply_progress::apply_progress(apply_order_ptr order, std::int64_t committed_us)
 
 void apply_progress::note(const command::applied& x, std::uint64_t digest) {
   if (order_->group == 0 && x.error == errc::none)
-    if (auto list = list_in(order_->items[next()]))
-      reached_.members = std::move(list);
+    note_cluster_values(order_->items[next()], reached_);
   results_.push_back(x);
   if (++reached_.index % digest_interval != 0)
     return;

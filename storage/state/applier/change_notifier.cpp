@@ -1,6 +1,6 @@
 #include "storage/state/applier/change_notifier.hpp"
 
-#include "messages/log/command.hpp"
+#include "messages/log/command_traits.hpp"
 #include "messages/log/record.hpp"
 
 #include <algorithm>
@@ -31,51 +31,14 @@ command::op op_in(const apply_item& x) {
                                                                      : 0);
 }
 
-/// The kind of cached or pushed data that a command changes.
-enum class effect : std::uint8_t { none, stream, revision, channel, user };
+using command::notifies;
 
-/// Classifies an op code. The switch has no default, so a new op code does not
-/// compile until it is listed here.
-effect effect_of(command::op x) {
-  using command::op;
-  switch (x) {
-  case op::event_put:
-    return effect::stream;
-  case op::message_edit:
-  case op::messages_delete:
-    return effect::revision;
-  case op::channel_put:
-  case op::channel_disband:
-  case op::members_add:
-  case op::members_remove:
-  case op::members_clear:
-    return effect::channel;
-  case op::user_put:
-  case op::device_put:
-  case op::user_drop:
-  case op::conversation_drop:
-    return effect::user;
-  // The effect of a new message depends on its flags, so callers handle
-  // messages before they call this function.
-  case op::append_message:
-  case op::conversation_put:
-  case op::control_put:
-  case op::conversations_open:
-  case op::conversation_read:
-  case op::conversations_drop:
-  case op::messages_hide:
-  case op::messages_remove:
-  case op::message_expire:
-  case op::log_trim:
-  case op::sender_drop:
-  case op::control_drop:
-    break;
-  }
-  return effect::none;
+notifies notified_by(command::op x) {
+  return command::traits_of(x).notifies;
 }
 
 bool changes_channel(command::op x) {
-  return effect_of(x) == effect::channel;
+  return notified_by(x) == notifies::channel;
 }
 
 notification_kind notification_kind_of(const apply_item& x) {
@@ -84,9 +47,9 @@ notification_kind notification_kind_of(const apply_item& x) {
     return {.notified = true,
             .pushed = (message->flags & (imported | no_fan_out)) == 0,
             .by_channel = (message->flags & imported) == 0};
-  if (effect_of(op_in(x)) == effect::stream)
+  if (notified_by(op_in(x)) == notifies::stream)
     return {.notified = true, .pushed = true};
-  if (effect_of(op_in(x)) == effect::revision)
+  if (notified_by(op_in(x)) == notifies::revision)
     return {.notified = true, .pushed = true, .revises = true};
   if (changes_channel(op_in(x)))
     return {.notified = true, .changes = true, .by_channel = true};
@@ -128,7 +91,7 @@ void change_notifier::note(const apply_progress& x) const {
   auto& item = x.order()->items[x.next() - 1];
   auto op = op_in(item);
   if (x.order()->group != 0 && !changes_channel(op)
-      && effect_of(op) != effect::user)
+      && notified_by(op) != notifies::user)
     return;
   if (auto what = command::decode(item.record.span()))
     options_.listener->on_command(*what, item.pos < options_.first_fresh);

@@ -3,9 +3,11 @@
 #include "messages/basics/assert.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/log/command_traits.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/schema/schema.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -33,6 +35,13 @@ std::uint64_t hash_in_channel(const command::append_message& x,
 bool is_checked(const command::append_message& x) {
   return !x.client_msg_no.empty()
          && (x.flags & command::append_flags::no_duplicate_check) == 0;
+}
+
+/// True if the command exists at the level of the group. Rows of earlier
+/// versions can contain level 0.
+bool has_command(const cut_row& mark, const record::head& head) {
+  return command::traits_of(command::op{head.op}).level
+         <= std::max(mark.feature_level, first_feature_level);
 }
 
 } // namespace
@@ -63,9 +72,8 @@ result<applied> applying::run(byte_span rec) {
     auto x = command::decode_append(rec);
     return finish(x ? on(*x) : refuse(x.error()));
   }
-  // Release 0.2.0 cannot decode later commands, and all replicas must agree.
-  if (static_cast<command::op>(head_.op) > command::last_op_of_first_level
-      && state_.mark().feature_level <= first_feature_level)
+  // Earlier releases cannot decode later commands, and all replicas must agree.
+  if (!has_command(state_.mark(), head_))
     return finish(refuse(errc::corrupt));
   auto x = command::decode(rec);
   if (!x)
@@ -281,22 +289,22 @@ void note(cut_row& mark, const record::head& head, applied x) {
 }
 
 /// Entries that are no commands: of the consensus itself.
-void apply_other(cut_row& mark, const record::head& head, byte_span rec) {
+result<void> apply_other(cut_row& mark, const record::head& head,
+                         byte_span rec) {
   auto body = record::body_of(rec);
   if (head.kind == record::kind::membership) {
     if (auto members = raft::decode_membership(body))
       mark.members = std::move(*members);
   } else if (auto level = level_in(rec)) {
+    if (auto known = schema::check_level(*level); !known)
+      return known;
     mark.feature_level = std::max(mark.feature_level, *level);
   }
+  return {};
 }
 
-/// A rejected entry can be a late copy of a removed message, or a late event of
-/// its stream. A group without removals keeps it until its first one.
+/// A group without removals keeps a rejected entry until its first one.
 result<void> release_rejected(state& s, const record::head& head) {
-  auto op = static_cast<command::op>(head.op);
-  if (op != command::op::append_message && op != command::op::event_put)
-    return {};
   auto deleted = s.control(deletion_mark_name);
   if (!deleted)
     return deleted.error();
@@ -305,17 +313,18 @@ result<void> release_rejected(state& s, const record::head& head) {
   return {};
 }
 
-/// Asks for a trim of the log if an applied entry must not stay in it. Whatever
-/// its result is, an edit holds a payload that can be replaced, and a deletion
-/// or a drop names the data that it removes.
+/// Asks for a trim of the log if an applied entry must not stay in it.
 result<void> release_entry(state& s, const record::head& head, errc outcome) {
   if (head.kind != record::kind::command
-      || s.mark().feature_level <= first_feature_level)
+      || s.mark().feature_level < second_feature_level
+      || !has_command(s.mark(), head))
     return {};
-  auto op = static_cast<command::op>(head.op);
-  if (op >= command::op::message_edit && op <= command::op::control_drop)
+  auto erased = command::traits_of(command::op{head.op}).erased;
+  if (erased == command::erased::always)
     mark_deletion(s, head.index);
-  return outcome == errc::none ? result<void>{} : release_rejected(s, head);
+  if (erased == command::erased::if_rejected && outcome != errc::none)
+    return release_rejected(s, head);
+  return {};
 }
 
 } // namespace
@@ -343,7 +352,8 @@ result<applied> apply(state& s, byte_span record, position pos,
     res = *done;
     stored = step.stored_seq();
   } else {
-    apply_other(s.mark(), head, record);
+    if (auto done = apply_other(s.mark(), head, record); !done)
+      return done.error();
     res.time = head.time;
   }
   if (auto done = release_entry(s, head, res.error); !done)

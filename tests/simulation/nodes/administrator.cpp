@@ -1,5 +1,6 @@
 #include "tests/simulation/nodes/administrator.hpp"
 
+#include "messages/basics/little_endian.hpp"
 #include "messages/log/record.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/start/first_rows.hpp"
@@ -14,26 +15,41 @@ namespace {
 
 using request_kind = member_request::what;
 
-/// Returns the first log entry of a group at the first feature level. It makes
-/// all configured nodes voters.
-raft::entry first_entry(std::deque<machine>& machines, const plan& of,
-                        group_id group) {
+/// Returns the first log entries of a group of the old release. They make all
+/// configured nodes voters.
+std::vector<raft::entry> first_entries(std::deque<machine>& machines,
+                                       const plan& of, group_id group) {
+  std::vector<raft::entry> res;
+  auto add = [&](byte_vector bytes, record::kind kind) {
+    auto head = record::peek(bytes);
+    head.kind = kind;
+    head.group = group;
+    head.index = res.size() + 2;
+    head.term = 1;
+    record::stamp(bytes, head);
+    res.push_back({head.index, 1, kind, shared_bytes{std::move(bytes)}});
+  };
   raft::membership members{2, {}};
-  for (node_id id = 1; id <= of.nodes; ++id) {
-    auto offset = storage::replica_offset_of(machines[id - 1].threads().uuid());
+  member_list list{1, machines[0].threads().uuid(), {}};
+  for (const auto& x : configured_at(1, of)) {
+    const auto& uuid = machines[x.node - 1].threads().uuid();
+    storage::replica_origin as{x.node, true, storage::replica_offset_of(uuid)};
     members.all.push_back(
-      {storage::first_replica(group, {id, true, offset}).row.replica_id, id});
+      {storage::first_replica(group, as).row.replica_id, x.node});
+    list.all.push_back(
+      {x, static_cast<member_place>(x.node - 1), member_state::active, uuid});
   }
   std::ranges::sort(members.all, {}, &raft::member::id);
-  auto bytes = encode(members);
-  bytes.insert(bytes.begin(), record::head_bytes, std::byte{});
-  record::head head;
-  head.kind = record::kind::membership;
-  head.group = group;
-  head.index = members.at;
-  head.term = 1;
-  record::stamp(bytes, head);
-  return {head.index, head.term, head.kind, shared_bytes{std::move(bytes)}};
+  byte_vector bytes(record::head_bytes);
+  record::stamp(bytes, {});
+  append_text(bytes, as_text(encode(members)));
+  add(std::move(bytes), record::kind::membership);
+  if (of.old_level == first_feature_level)
+    return res;
+  add(level_record(of.old_level), record::kind::feature_level);
+  if (group == 0)
+    add(record_of(list), record::kind::command);
+  return res;
 }
 
 } // namespace
@@ -59,7 +75,7 @@ void administrator::begin() {
     auto& job = batch.jobs.emplace_back();
     job.group = g;
     job.job = 1;
-    job.append = {first_entry(machines_, plan, g)};
+    job.append = first_entries(machines_, plan, g);
   }
   for (node_id id = 1; id <= plan.nodes; ++id)
     machines_[id - 1].threads().preset(batch);
@@ -221,8 +237,7 @@ void administrator::upgrade() {
   if (env_.time.chance.percent(75))
     return finalize(x);
   then([&x] { x.switch_off(); });
-  then_ask({request_kind::finalize, x.id()},
-           [this] { return env_.list != nullptr; });
+  then_ask({request_kind::finalize, x.id()}, [this] { return env_.finalized; });
   replace(x);
   then([this] { env_.time.mark("upgrade finalized without a node"); });
 }
@@ -231,7 +246,7 @@ void administrator::upgrade() {
 /// may return to the old release.
 void administrator::finalize(machine& x) {
   steps_.emplace_back([this, &x] {
-    if (env_.list)
+    if (env_.finalized)
       return true;
     if (x.threads().old_program && env_.time.chance.percent(80))
       return false;
@@ -257,6 +272,8 @@ void administrator::finalize(machine& x) {
     if (std::exchange(x.old_release, false))
       x.kill(env_.time.now(), false);
     env_.time.mark("upgrade finalized");
+    env_.time.mark("upgrade from level 2 finalized",
+                   env_.time.plan.old_level == second_feature_level);
   });
 }
 

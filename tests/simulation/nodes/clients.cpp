@@ -59,6 +59,8 @@ void clients::act() {
     return;
   if (plan.revises && env_.ledgers[group].can_revise() && chance.percent(35))
     return revise(at, group);
+  if (plan.upgrades() && chance.percent(10))
+    return try_newest_command(at, group);
   if (chance.percent(25))
     return change(at, group);
   if (chance.percent(20))
@@ -105,6 +107,17 @@ void clients::revise(machine& at, group_id group) {
   auto attempt = env_.ledgers[group].revise(at.id(), *what->block);
   what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
   propose({&at, group, env_.time.now(), {attempt}}, what);
+}
+
+/// Proposes the command at any time, as a caller does that knows nothing of
+/// feature levels.
+void clients::try_newest_command(machine& at, group_id group) {
+  auto what = empty_proposal(group);
+  call x{&at, group, env_.time.now()};
+  x.attempts = {env_.ledgers[group].newest_command(at.id(), *what->block)};
+  x.needs_level = true;
+  what->ends.push_back(static_cast<std::uint32_t>(what->block->size()));
+  propose(std::move(x), what);
 }
 
 void clients::propose(call x, const propose_ptr& what) {
@@ -165,12 +178,13 @@ clients::call clients::finish(std::uint64_t request, errc error) {
                  {request, static_cast<std::uint64_t>(error)});
   env_.time.mark("outcome unknown", error == errc::unknown);
   env_.time.mark("line full", error == errc::busy);
+  env_.time.mark("command waits for its level", error == errc::needs_upgrade);
   auto since = std::max(
     {x.since, x.at->frozen_until, x.at->threads().applier_hangs_until});
   // The Raft host of a single node has no deadlines. Its callers enforce them.
   require(env_.time.now() <= since + patience || env_.time.plan.nodes == 1,
           "L2: a call is answered by its deadline");
-  require(error == errc::none || !strict || x.at->broken,
+  require(error == errc::none || !strict || x.at->broken || x.needs_level,
           "L2: calls succeed while a majority is well");
   return std::move(x);
 }

@@ -57,6 +57,8 @@ private:
     /// this request's proposed records and its messages. A channel change has
     /// one record and no message. A read has neither.
     std::vector<std::size_t> attempts{}, messages{};
+    /// True if the request may fail because its group lacks the newest level.
+    bool needs_level = false;
   };
 
   struct cached_view {
@@ -66,6 +68,7 @@ private:
 
   void act();
   void revise(machine& at, group_id group);
+  void try_newest_command(machine& at, group_id group);
   void submit(machine& at, group_id group, std::vector<std::size_t> messages);
   void propose(call x, const propose_ptr& what);
   void await(machine& at, group_id group, bool visible,

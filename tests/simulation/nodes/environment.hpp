@@ -22,6 +22,8 @@ struct environment {
   std::vector<ledger> ledgers{};
   /// The newest member list that any node has applied, or null.
   member_list_ptr list{};
+  /// True once any node has applied the entry of `upgrade finalize`.
+  bool finalized = false;
 
   /// Callbacks to the clients. `answered` delivers the response to a proposal.
   /// `turned` reports that a Raft host has run and may have a new read lease.

@@ -1,9 +1,12 @@
 #include "tests/simulation/nodes/ledger.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/basics/little_endian.hpp"
 #include "messages/log/command.hpp"
+#include "messages/log/command_traits.hpp"
 #include "messages/log/record.hpp"
 #include "tests/simulation/report.hpp"
+#include "tests/support/newest_command.hpp"
 
 #include <algorithm>
 #include <string>
@@ -78,6 +81,13 @@ std::size_t ledger::revise(node_id at, byte_vector& block) {
   return attempt;
 }
 
+std::size_t ledger::newest_command(node_id at, byte_vector& block) {
+  append_text(block,
+              as_text(test::newest_command(std::to_string(attempts_.size()))));
+  attempts_.push_back({at});
+  return attempts_.size() - 1;
+}
+
 void ledger::acknowledged(std::size_t attempt,
                           const command::applied& response) {
   require(attempts_[attempt].is_trim || attempts_[attempt].result == response,
@@ -104,6 +114,14 @@ void ledger::applied(byte_span record, const command::applied& result) {
   level_ = level_in(record).value_or(level_);
   if (head.kind != record::kind::command || result.error == errc::unknown)
     return;
+  require(command::traits_of(command::op{head.op}).level <= level_,
+          "I14: a command enters the log only after the entry of its level");
+  if (command::op{head.op} == test::newest_op) {
+    time_.mark("command of the newest level applied");
+    carried_out(std::stoul(std::string{as_text(record::body_of(record))}),
+                result);
+    return;
+  }
   if (auto list = member_list_in(record))
     return listed(*list, result.error);
   auto what = command::decode(record);

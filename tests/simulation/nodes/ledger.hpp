@@ -47,6 +47,10 @@ public:
   /// Shape: `can_revise()`.
   std::size_t revise(node_id at, byte_vector& block);
 
+  /// Appends a command of the newest feature level to the buffer `block`.
+  /// Returns the serial number of this attempt.
+  std::size_t newest_command(node_id at, byte_vector& block);
+
   // -- responses to clients ---------------------------------------------------
 
   void acknowledged(std::size_t attempt, const command::applied& response);

@@ -1,5 +1,7 @@
 #include "tests/simulation/nodes/machine.hpp"
 
+#include "cluster/member/member_status.hpp"
+#include "cluster/member/peer_codec.hpp"
 #include "messages/basics/mutant.hpp"
 #include "tests/simulation/report.hpp"
 
@@ -8,6 +10,21 @@
 #include <utility>
 
 namespace jindou::sim::nodes {
+
+namespace {
+
+/// Removes the field of a peer's status that release 0.3.0 ignores.
+void hide_target_level(peer::batch& from) {
+  for (auto& x : from.records) {
+    if (x.kind != static_cast<std::uint8_t>(cluster::raft_record::status))
+      continue;
+    auto status = cluster::decode_status(x.body.span()).value();
+    status.target_level = first_feature_level;
+    x.body = shared_bytes{encode(status)};
+  }
+}
+
+} // namespace
 
 machine::machine(environment& env, node_id id)
     : old_release(env.time.plan.upgrades()),
@@ -55,7 +72,8 @@ bool machine::receives_snapshot() const {
 void machine::start() {
   if (off_)
     return;
-  threads_.old_program = old_release && !threads_.migrated();
+  const auto old_level = env_.time.plan.old_level;
+  threads_.old_program = old_release && threads_.store_level() <= old_level;
   env_.time.note(id_, "starts, old program #", {threads_.old_program});
   validity_
     = std::make_shared<jindou::cache_validity>([this] { return steady(); });
@@ -63,6 +81,8 @@ void machine::start() {
   if (!report)
     return;
   if (threads_.old_program)
+    report->target_level = first_feature_level;
+  if (threads_.old_program && old_level == first_feature_level)
     report->members = nullptr;
   threads_.has_list = report->members != nullptr;
   start_host(*report);
@@ -100,7 +120,8 @@ void machine::start_host(const storage::start_report& report) {
                             .seed = env_.time.chance.between(0, never),
                             .cache_validity = validity_,
                             .data_uuid = report.data_uuid,
-                            .list = report.members});
+                            .list = report.members,
+                            .target_level = report.target_level});
 }
 
 cluster::link::handshake
@@ -111,10 +132,9 @@ machine::handshake_of(const storage::start_report& report) {
   res.boot = report.boot_id;
   res.process = env_.time.chance.between(1, never);
   res.list = report.members;
-  if (threads_.migrated())
-    res.protocol_min = cluster::link::newest_protocol;
+  res.level_min = threads_.store_level();
   if (threads_.old_program)
-    res.protocol_max = cluster::link::first_protocol;
+    res.level_max = env_.time.plan.old_level;
   res.groups.resize(report.replicas.size());
   for (const auto& x : report.replicas)
     res.groups[x.row.group] = {.replica = x.row.replica_id, .last = UINT64_MAX};
@@ -285,7 +305,8 @@ void machine::dispatch_to_node(const cluster::host_output& out) {
   }
   for (const auto& x : out.verdicts)
     x.to->answer(x.text);
-  threads_.has_list = threads_.has_list || out.list_changed;
+  if (out.list_changed)
+    threads_.has_list = host_->snapshot().list != nullptr;
   if (out.restart_above != 0) {
     env_.time.mark("restart with a higher boot number");
     threads_.keep_boot(out.restart_above);
@@ -340,11 +361,13 @@ void machine::on_link(const peer::link_state& x) {
                  {x.epoch, x.node, x.up, open});
   env_.time.mark("credit gone", x.up && open < peer::lane_count);
   env_.time.mark("link between two releases",
-                 x.up && x.upgraded && threads_.old_program);
+                 x.up && x.level == newest_feature_level
+                   && threads_.old_program);
   if (x.up)
     dials_->linked(x.node);
   auto state = x;
-  state.upgraded = x.upgraded && !threads_.old_program;
+  if (threads_.old_program)
+    state.level = env_.time.plan.old_level;
   post([state](cluster::host& to) { to.link(state); });
 }
 
@@ -366,6 +389,8 @@ void machine::on_batch(peer::batch x) {
     x.credit = std::shared_ptr<std::uint64_t>{
       &held, [bytes, kept = x.credit](std::uint64_t* sum) { *sum -= bytes; }};
   }
+  if (threads_.old_program)
+    hide_target_level(x);
   post([batch = std::move(x)](cluster::host& to) { to.receive(batch); });
 }
 

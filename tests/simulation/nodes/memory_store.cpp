@@ -1,4 +1,5 @@
 #include "messages/basics/little_endian.hpp"
+#include "messages/raft/target_level.hpp"
 #include "storage/start/first_rows.hpp"
 #include "storage/start/member_check.hpp"
 #include "storage/state/rules/apply.hpp"
@@ -40,6 +41,8 @@ public:
     if (auto value = state_of(0).control(member_list::name); *value)
       if (auto x = decode_member_list(as_bytes(**value)); supersedes(x, list_))
         res.members = std::move(x);
+    if (auto value = state_of(0).control(target_level_name); *value)
+      res.target_level = *decode_target_level(as_bytes(**value));
     boots_ = res.boot_id = storage::next_boot(res);
     return res;
   }

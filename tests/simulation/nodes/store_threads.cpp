@@ -11,6 +11,19 @@
 
 namespace jindou::sim::nodes {
 
+namespace {
+
+/// Returns the feature level whose store format a job needs.
+feature_level level_of(const log_job& job) {
+  auto res
+    = job.member_list.size() != 0 ? second_feature_level : first_feature_level;
+  for (const auto& x : job.append)
+    res = std::max(res, level_in(x.bytes.span()).value_or(res));
+  return res;
+}
+
+} // namespace
+
 store_threads::store_threads(environment& env, node_id node, ports with)
     : env_(env),
       node_(node),
@@ -31,7 +44,7 @@ void store_threads::format() {
   store_ = make(env_.time, node_, uuid_);
   trimmed_.assign(env_.logs.size(), 0);
   quarantined_.clear();
-  migrated_ = true;
+  store_level_ = second_feature_level;
 }
 
 void store_threads::wipe() {
@@ -56,7 +69,7 @@ void store_threads::preset(const log_batch& batch) {
   for (const auto& job : batch.jobs)
     env_.logs[job.group].written(node_, job);
   close(false);
-  migrated_ = false;
+  store_level_ = env_.time.plan.old_level;
 }
 
 std::optional<storage::start_report>
@@ -139,9 +152,10 @@ void store_threads::keep_boot(std::uint64_t boot) {
     refusal_of(done.error());
 }
 
-void store_threads::migrate() {
-  require(!old_program, "I13: release 0.2.0 gets no data of a later level");
-  migrated_ = true;
+void store_threads::migrate(feature_level level) {
+  require(!old_program || level <= env_.time.plan.old_level,
+          "I13: an old release gets no data of a later level");
+  store_level_ = std::max(store_level_, level);
 }
 
 storage::state* store_threads::state_of(group_id group) {
@@ -193,11 +207,7 @@ void store_threads::write() {
   if (!batches_.empty())
     env_.time.within(env_.time.plan.job, writer_);
   for (const auto& job : batch.jobs)
-    if (job.member_list.size() != 0
-        || std::ranges::count(job.append, raft::entry_kind::feature_level,
-                              &raft::entry::kind)
-             != 0)
-      migrate();
+    migrate(level_of(job));
   auto done = follows(batch) ? store_->write(batch)
                              : storage::error{storage::fault::full, 0, 0, {}};
   if (!done && !passes(done.error().what)) {
@@ -229,7 +239,10 @@ void store_threads::apply() {
     auto to = x.reached();
     if (supersedes(to.members, env_.list))
       env_.list = to.members;
+    env_.finalized = env_.finalized || to.target_level == newest_feature_level;
     if (old_program)
+      to.target_level = 0;
+    if (old_program && env_.time.plan.old_level == first_feature_level)
       to.members = nullptr;
     env_.time.note(node_, "group # is applied up to #", {to.group, to.index});
     env_.time.mark("digest told to others", to.digest_index != 0);
@@ -338,7 +351,7 @@ result<snapshot_chunk> store_threads::read_chunk(const snapshot_read& x) {
 }
 
 result<void> store_threads::write_chunk(const snapshot_write& x) {
-  migrate();
+  migrate(x.level);
   if (auto done = store_->write_chunk(x); !done)
     return refusal_of(done.error());
   return {};

@@ -74,9 +74,9 @@ public:
     return uuid_;
   }
 
-  /// True if the store may have format 8, which release 0.2.0 cannot open.
-  bool migrated() const {
-    return migrated_;
+  /// The level that a program must know to open the store.
+  feature_level store_level() const {
+    return store_level_;
   }
 
   node_store& store() {
@@ -97,7 +97,7 @@ private:
   bool apply_next(storage::apply_progress& x);
   void fetch();
   bool is_trimmed(const cluster::group_fetch& x);
-  void migrate();
+  void migrate(feature_level level);
   void copy();
   result<snapshot_chunk> read_chunk(const snapshot_read& x);
   result<void> write_chunk(const snapshot_write& x);
@@ -125,7 +125,8 @@ private:
   // For each Raft group, the last entry that counts as deleted from the log.
   std::vector<log_index> trimmed_;
   std::set<group_id> quarantined_;
-  bool corrupted_ = false, migrated_ = false;
+  bool corrupted_ = false;
+  feature_level store_level_ = first_feature_level;
 };
 
 } // namespace jindou::sim::nodes

@@ -24,7 +24,7 @@ protected:
             .epoch = 7,
             .up = true,
             .data_uuid = std::move(uuid),
-            .upgraded = true};
+            .level = second_feature_level};
   }
 
   void link(std::string uuid_of_joiner = "three") {

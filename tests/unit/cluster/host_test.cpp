@@ -76,6 +76,33 @@ protected:
 
 } // namespace
 
+TEST_F(host_test, proposes_a_command_only_after_the_entry_of_its_level) {
+  make_ready(aut);
+  propose(aut, proposal(1, 1, {"a"}, command::op::message_edit));
+  EXPECT_EQ(last_answer(aut), errc::needs_upgrade);
+  answers.clear();
+  host_limits limits;
+  limits.level = newest_feature_level;
+  auto single = make(limits);
+  propose(single, proposal(1, 2, {"a"}, test::newest_op));
+  EXPECT_EQ(last_answer(single), errc::unavailable);
+  answers.clear();
+  single.tick();
+  // A single node serves as soon as it has appended the level entries.
+  while (single.ready_groups() < 3) {
+    keep(single.take());
+    for (const auto& batch : std::exchange(writes, {}))
+      single.flushed(writer.execute(batch));
+    for (const auto& x : std::exchange(applies, {}))
+      single.applied({x->group, x->first + x->items.size() - 1});
+  }
+  ASSERT_FALSE(single.snapshot().has_level(newest_feature_level));
+  propose(single, proposal(1, 3, {"a"}, test::newest_op));
+  EXPECT_EQ(last_answer(single), errc::none);
+  settle(single);
+  EXPECT_TRUE(single.snapshot().has_level(newest_feature_level));
+}
+
 TEST_F(host_test, refuses_proposals_while_the_store_takes_nothing_new) {
   make_ready(aut);
   aut.disk_space(false);

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "cluster/host.hpp"
+#include "messages/log/command.hpp"
+#include "tests/support/newest_command.hpp"
 #include "tests/unit/cluster/core_world.hpp"
 
 #include <cstdint>
@@ -14,7 +16,8 @@ namespace jindou::test {
 /// A proposal of records with these bodies, heads zero as an encoder leaves
 /// them except for kind and op.
 inline propose_ptr proposal(group_id group, std::uint64_t request,
-                            const std::vector<std::string>& bodies) {
+                            const std::vector<std::string>& bodies,
+                            command::op code = command::op::append_message) {
   auto res = std::make_shared<propose>();
   res->group = group;
   res->request = request;
@@ -23,7 +26,7 @@ inline propose_ptr proposal(group_id group, std::uint64_t request,
     auto start = res->block->size();
     res->block->resize(start + record::head_bytes);
     (*res->block)[start + 12] = std::byte{2}; // kind: command
-    (*res->block)[start + 13] = std::byte{1}; // op
+    (*res->block)[start + 13] = static_cast<std::byte>(code);
     auto bytes = as_bytes(body);
     res->block->insert(res->block->end(), bytes.begin(), bytes.end());
     res->ends.push_back(static_cast<std::uint32_t>(res->block->size()));

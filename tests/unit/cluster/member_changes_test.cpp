@@ -93,7 +93,7 @@ TEST_F(upgrade_test, does_not_finalize_while_a_member_is_old_or_silent) {
   EXPECT_EQ(world.change(1, {command_kind::finalize}),
             "node 3 does not respond. Start it, or if its disk is lost, run "
             "`upgrade finalize --without 3`");
-  world[3].upgraded = false;
+  world[3].program_level = first_feature_level;
   world.start(3);
   world.run(1'000);
   EXPECT_EQ(world.change(1, {command_kind::finalize}),
@@ -106,7 +106,7 @@ TEST_F(upgrade_test,
        sends_no_entry_to_a_member_that_went_back_to_the_old_version) {
   ASSERT_EQ(world.change(1, {command_kind::finalize}), "");
   world.kill(3);
-  world[3].upgraded = false;
+  world[3].program_level = first_feature_level;
   world.start(3);
   world.run(5'000);
   EXPECT_EQ(level(1, 1), newest_feature_level);

@@ -25,14 +25,20 @@ TEST(member_status_test, decodes_a_status_and_rejects_each_prefix_of_it) {
                   true,
                   80,
                   {2, 3, 4, "why"},
-                  {{5, 6, true, false}}};
+                  {{5, 6, true, false}},
+                  third_feature_level};
   auto bytes = encode(x);
   auto back = decode_status(bytes);
   ASSERT_TRUE(back);
   EXPECT_EQ(*back->list, list_of_two());
   EXPECT_EQ(encode(*back), bytes);
+  EXPECT_EQ(back->target_level, third_feature_level);
+  // The status of release 0.3.0 ends before the target level.
+  auto released = bytes.size() - sizeof(feature_level);
   for (std::size_t n = 0; n < bytes.size(); ++n)
-    EXPECT_FALSE(decode_status(byte_span{bytes}.first(n))) << n;
+    EXPECT_EQ(decode_status(byte_span{bytes}.first(n)).has_value(),
+              n == released)
+      << n;
 }
 
 TEST(member_status_test, rejects_a_list_whose_places_or_ids_are_invalid) {

@@ -2,6 +2,7 @@
 
 #include "messages/log/command.hpp"
 #include "messages/raft/membership.hpp"
+#include "messages/raft/target_level.hpp"
 
 #include <gtest/gtest.h>
 
@@ -147,7 +148,7 @@ peer::link_state member_world::state_of(node_id at, node_id peer) {
     res.replicas.push_back(disk.state().self);
   res.open.fill(res.up);
   res.data_uuid = nodes_[peer].data_uuid;
-  res.upgraded = nodes_[peer].upgraded;
+  res.level = nodes_[peer].program_level;
   return res;
 }
 
@@ -202,6 +203,7 @@ bool member_world::turn(node_id id) {
     cluster::host::call_store(store_of(id), std::move(call),
                               [&x](const auto& input) { input(*x.host); });
   x.removed = x.removed || out.removed;
+  x.unknown_level = std::max(x.unknown_level, out.unknown_level);
   if (out.restart_above != 0) {
     kill(id);
     x.boot = out.restart_above;
@@ -249,15 +251,17 @@ void member_world::apply(model_member& x) {
   auto g = request->group;
   auto index = request->first - 1;
   member_list_ptr list;
+  feature_level target = 0;
   for (const auto& item : request->items) {
     EXPECT_EQ(item.pos, x.places[g][++index]);
     if (auto stored = apply_record(x, g, item.record))
       list = stored;
+    target = target_level_in(item.record.span()).value_or(target);
   }
   for (const auto& who : request->origins)
     if (who.behind == 0)
       answer(who.request, errc::none);
-  x.host->applied({g, index, index, x.digest, list});
+  x.host->applied({g, index, index, x.digest, list, target});
 }
 
 snapshot_port member_world::store_of(node_id id) {
@@ -281,6 +285,7 @@ snapshot_port member_world::store_of(node_id id) {
       x.staged[what.group].clear();
     x.staged.at(what.group) += as_text(what.bytes.span());
     ++x.chunks_written;
+    x.chunk_level = what.level;
     done->answer({});
   };
   res.install = [this, &x](const snapshot_install& what, const auto& done) {
@@ -360,8 +365,9 @@ void member_world::run(std::int64_t ms) {
 
 member_world::outcome
 member_world::propose(node_id at, group_id group,
-                      const std::vector<std::string>& bodies) {
-  nodes_[at].host->enqueue(proposal(group, requests_.size(), bodies));
+                      const std::vector<std::string>& bodies,
+                      command::op code) {
+  nodes_[at].host->enqueue(proposal(group, requests_.size(), bodies, code));
   return requests_.emplace_back(open_outcome());
 }
 

@@ -40,8 +40,11 @@ struct model_member {
   /// Delays the batches from and to this node until the next tick.
   bool far = false;
   std::string data_uuid;
-  /// False for a node that runs release 0.2.0. It only changes the handshake.
-  bool upgraded = true;
+  /// The highest feature level of the node's program. It only changes the
+  /// handshake.
+  feature_level program_level = newest_feature_level;
+  /// The level at which the host has asked the node to stop, or 0.
+  feature_level unknown_level = 0;
   /// The member list that the store has kept.
   member_list_ptr list;
   /// The version of the last member list that was applied.
@@ -52,6 +55,8 @@ struct model_member {
   std::map<std::uint64_t, raft::log_index> sending;
   std::map<group_id, std::string> staged;
   std::size_t chunks_written = 0, restarts = 0;
+  /// The level for which the last chunk has asked to migrate the store.
+  feature_level chunk_level = 0;
   std::uint64_t snapshot_rate = 0;
   bool removed = false;
 };
@@ -113,7 +118,8 @@ public:
   /// The next four functions only submit a request. Call `settle` or `run` to
   /// process it.
   outcome propose(node_id at, group_id group,
-                  const std::vector<std::string>& bodies);
+                  const std::vector<std::string>& bodies,
+                  command::op code = command::op::append_message);
   outcome await(node_id at, std::vector<group_id> groups, bool until_visible);
   outcome transfer(node_id at, group_id group, node_id to);
   outcome hand_over(node_id at);

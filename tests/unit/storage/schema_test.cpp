@@ -80,7 +80,7 @@ TEST_F(schema_test, gives_the_golden_store_the_tables_of_a_new_one) {
   drv.open();
   drv.store.reset();
   auto old = *connection::open({.path = folder / "store.db"});
-  ASSERT_TRUE(schema::migrate_online(old));
+  ASSERT_TRUE(schema::migrate_online(old, newest_feature_level));
   auto list = "SELECT group_concat(replace(replace(sql, ' ', ''), char(10), "
               "''), ';') FROM (SELECT sql FROM sqlite_master WHERE sql NOT "
               "NULL ORDER BY type, name)";
@@ -133,9 +133,11 @@ TEST_F(schema_test, has_a_migration_from_every_older_version) {
     EXPECT_EQ(all[i].from, static_cast<std::int64_t>(i));
 }
 
-TEST_F(schema_test, keeps_the_commands_of_the_released_version) {
-  EXPECT_EQ(schema::migrations()[2].last_op, 13U);
-  EXPECT_EQ(schema::migrations()[5].last_op, 19U);
+TEST_F(schema_test, keeps_the_formats_of_the_released_levels) {
+  EXPECT_EQ(schema::format_of_level(first_feature_level), 6);
+  EXPECT_EQ(schema::format_of_level(second_feature_level), 8);
+  for (auto [format, level] : {std::pair{1, 1U}, {6, 1U}, {7, 2U}, {9, 3U}})
+    EXPECT_EQ(schema::level_of_format(format), level) << format;
 }
 
 TEST_F(schema_test, keeps_the_table_that_version_4_brought) {

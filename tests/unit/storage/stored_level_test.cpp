@@ -1,6 +1,7 @@
 #include "messages/log/content_epoch.hpp"
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "messages/raft/target_level.hpp"
 #include "storage/schema/schema.hpp"
 #include "tests/unit/storage/member_store.hpp"
 #include "tests/unit/storage/restore_copy.hpp"
@@ -11,7 +12,7 @@ namespace jindou::storage {
 
 namespace {
 
-/// Tests what the second feature level adds to the store. The test leads group
+/// Tests what the feature levels add to the store. The test leads group
 /// 0 of a single node, whose store has the format of release 0.2.0.
 class stored_level_test : public testing::Test {
 protected:
@@ -107,14 +108,56 @@ TEST_F(stored_level_test, keeps_format_6_until_the_level_entry) {
   node.compact();
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(node.drv.report.format, 6);
-  node.run(level());
+  node.run(level(2));
   EXPECT_EQ(format_of(node), 8);
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(node.drv.report.format, 8);
 }
 
+TEST_F(stored_level_test, keeps_format_8_until_the_entry_of_level_3) {
+  node.run(level(2));
+  node.run(put(node, 1));
+  node.run(node.make(*command::decode(target_level_record(3))));
+  ASSERT_TRUE(node.drv.flush({keep(1)}));
+  node.state_checkpoint();
+  ASSERT_EQ(node.open(), "");
+  EXPECT_EQ(node.drv.report.format, 8);
+  EXPECT_EQ(node.drv.report.target_level, 3U);
+  ASSERT_EQ(test::restore_copy(node, other, {}), "");
+  EXPECT_EQ(format_of(other), 8);
+  node.run(level(3));
+  EXPECT_EQ(format_of(node), 9);
+}
+
+TEST_F(stored_level_test, gives_a_new_member_the_format_of_release_0_3_0) {
+  test::member_store member{2};
+  ASSERT_EQ(member.open(), "");
+  EXPECT_EQ(format_of(member), 8);
+  ASSERT_EQ(other.open(), "");
+  EXPECT_EQ(format_of(other), schema::version);
+}
+
+TEST_F(stored_level_test, stops_at_a_level_that_it_does_not_know) {
+  constexpr auto unknown = newest_feature_level + 1;
+  auto rec = level(unknown);
+  auto head = record::peek(rec);
+  log_job job;
+  job.append
+    = {{head.index, head.term, head.kind, shared_bytes{byte_vector{rec}}}};
+  auto written = node.drv.flush({job});
+  ASSERT_FALSE(written);
+  EXPECT_EQ(written.error().what, fault::newer_schema);
+  EXPECT_EQ(format_of(node), 6);
+  std::vector<slot_id> changed;
+  auto applied = apply(node.replica(), rec, 1, changed);
+  ASSERT_FALSE(applied);
+  EXPECT_EQ(applied.error().context, unknown_level_text(unknown));
+  node.sql("UPDATE cut SET feature_level = " + std::to_string(unknown));
+  EXPECT_TRUE(test::says(node.open(), "Upgrade jindou on this node"));
+}
+
 TEST_F(stored_level_test, migrates_format_7_at_the_start) {
-  node.run(level());
+  node.run(level(2));
   node.compact();
   set_format(7);
   ASSERT_EQ(node.open(), "");

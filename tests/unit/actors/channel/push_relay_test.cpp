@@ -48,7 +48,7 @@ protected:
   }
 
   void upgrade(node_id node) {
-    aut.on_link({node, 5, true, 1, {}, {true, true, true, true}, {}, true});
+    aut.on_link({node, 5, true, 1, {}, {true, true, true, true}, {}, 2});
   }
 
   /// Asks for a confirmation. The result is true once the relay has replied.

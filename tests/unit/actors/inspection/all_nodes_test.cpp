@@ -122,7 +122,8 @@ TEST_F(shell_relay_test, sends_admin_commands_only_to_upgraded_members) {
   auto refusal = asking->take(asking->ask(2, "step user:a", "eve"));
   EXPECT_EQ(decode_table(refusal.value())->end, outcome::failed);
   EXPECT_TRUE(sent.empty());
-  asking->on_link({.node = 2, .epoch = 1, .up = true, .upgraded = true});
+  asking->on_link(
+    {.node = 2, .epoch = 1, .up = true, .level = second_feature_level});
   asking->ask(2, "step user:a", "eve");
   asking->ask(2, "step user:b");
   carry(1, *asked);

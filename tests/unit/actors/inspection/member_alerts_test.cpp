@@ -72,7 +72,7 @@ TEST_F(member_alerts_test, reports_a_blocked_job_after_a_minute) {
 }
 
 TEST_F(member_alerts_test, follows_the_steps_of_an_upgrade) {
-  third.upgraded = false;
+  third.level = first_feature_level;
   EXPECT_TRUE(next_step_has("Upgrade node 3"));
   EXPECT_EQ(upgrade_state_of(cluster).step, "upgrade_node");
   EXPECT_EQ(upgrade_state_of(cluster).step_node, 3u);
@@ -81,9 +81,10 @@ TEST_F(member_alerts_test, follows_the_steps_of_an_upgrade) {
   EXPECT_TRUE(next_step_has("--without 3"));
   EXPECT_EQ(upgrade_state_of(cluster).step, "start_node");
   EXPECT_TRUE(upgrade_state_of(cluster).due);
-  third.alive = third.upgraded = true;
+  third.alive = true;
+  third.level = newest_feature_level;
   EXPECT_TRUE(next_step_has("Run `upgrade finalize`"));
-  cluster.list = std::make_shared<member_list>();
+  test::give_list(cluster, newest_feature_level);
   cluster.groups[0].level = newest_feature_level;
   EXPECT_TRUE(next_step_has("in progress"));
   EXPECT_FALSE(upgrade_state_of(cluster).due);
@@ -91,6 +92,22 @@ TEST_F(member_alerts_test, follows_the_steps_of_an_upgrade) {
   EXPECT_TRUE(upgrade_state_of(cluster).finalized);
   cluster.list = nullptr;
   EXPECT_FALSE(upgrade_state_of(cluster).finalized);
+}
+
+TEST_F(member_alerts_test, follows_an_upgrade_of_a_cluster_that_has_a_list) {
+  test::give_list(cluster, second_feature_level);
+  for (auto& x : cluster.groups)
+    x.level = second_feature_level;
+  third.level = second_feature_level;
+  EXPECT_EQ(upgrade_state_of(cluster).step, "upgrade_node");
+  EXPECT_FALSE(upgrade_state_of(cluster).due);
+  third.alive = false;
+  EXPECT_EQ(upgrade_state_of(cluster).step, "start_node");
+  third.listed.state = member_state::lost;
+  EXPECT_EQ(upgrade_state_of(cluster).step, "finalize");
+  EXPECT_TRUE(upgrade_state_of(cluster).due);
+  cluster.target_level = newest_feature_level;
+  EXPECT_EQ(upgrade_state_of(cluster).step, "finalizing");
 }
 
 TEST_F(member_alerts_test, asks_no_minority_and_no_empty_node_to_finalize) {

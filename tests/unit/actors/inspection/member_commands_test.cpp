@@ -172,7 +172,7 @@ TEST_F(member_commands_test, finalizes_once_and_waits_for_all_groups) {
   EXPECT_EQ(requests.at(0).kind, what::finalize);
   EXPECT_EQ(requests.at(0).node, 3u);
   host->answer(std::string{});
-  cluster.list = std::make_shared<member_list>();
+  test::give_list(cluster, newest_feature_level);
   cluster.groups[0].level = newest_feature_level;
   tick();
   EXPECT_FALSE(response);
@@ -183,8 +183,17 @@ TEST_F(member_commands_test, finalizes_once_and_waits_for_all_groups) {
   EXPECT_EQ(requests.size(), 1u);
 }
 
+TEST_F(member_commands_test, finalizes_a_cluster_that_has_a_list) {
+  test::give_list(cluster, second_feature_level);
+  start("upgrade finalize");
+  EXPECT_EQ(requests.at(0).kind, what::finalize);
+  host->answer(std::string{"node 3 still runs an older version"});
+  tick();
+  EXPECT_TRUE(says("older version"));
+}
+
 TEST_F(member_commands_test, fails_if_a_group_does_not_reach_the_level) {
-  cluster.list = std::make_shared<member_list>();
+  test::give_list(cluster, newest_feature_level);
   timing.deadline = {};
   EXPECT_EQ(ask("upgrade finalize").end, outcome::failed);
   EXPECT_TRUE(says("continues in the background"));

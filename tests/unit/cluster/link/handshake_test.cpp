@@ -39,18 +39,28 @@ TEST(link_handshake, reads_the_handshake_of_release_0_2_0) {
   const auto bytes = from_hex("01000100" + std::string{released_fields});
   auto x = decode_handshake(bytes);
   ASSERT_TRUE(x);
-  EXPECT_FALSE(x->upgraded() || x->list);
-  x->protocol_max = newest_protocol;
+  EXPECT_FALSE(x->knows_member_lists() || x->list);
+  x->level_max = newest_feature_level;
   EXPECT_EQ(encode(*x), encode(golden_handshake()));
 }
 
 TEST(link_handshake, only_appends_to_the_handshake_of_release_0_2_0) {
   auto x = golden_handshake();
+  x.level_max = second_feature_level;
   x.groups[0].role = handshake::role::voter;
   x.groups[0].members_at = 7;
   x.groups[0].applied_members_at = 6;
   EXPECT_EQ(encode(x), from_hex("01000200" + std::string{released_fields}
                                 + "00000207000000000000000600000000000000"));
+}
+
+TEST(link_handshake, differs_from_release_0_3_0_only_in_the_highest_level) {
+  auto x = golden_handshake();
+  auto bytes = encode(x);
+  EXPECT_EQ(decode_handshake(bytes).value().level_max, newest_feature_level);
+  bytes[2] = std::byte{second_feature_level};
+  x.level_max = second_feature_level;
+  EXPECT_EQ(bytes, encode(x));
 }
 
 TEST(link_handshake, carries_a_list_and_rejects_every_truncation) {
@@ -83,9 +93,9 @@ TEST(link_handshake, counts_only_voters_and_follows_a_new_replica_id) {
   EXPECT_EQ(said.members_at, 7u);
   EXPECT_EQ(said.applied_members_at, 6u);
   EXPECT_EQ(up_to_date(x, now, 3).groups[0].yours, 30u);
-  EXPECT_EQ(up_to_date(x, now, 1).protocol_min, first_protocol);
-  group.level = newest_feature_level;
-  EXPECT_EQ(up_to_date(x, now, 1).protocol_min, newest_protocol);
+  EXPECT_EQ(up_to_date(x, now, 1).level_min, first_feature_level);
+  now.target_level = third_feature_level;
+  EXPECT_EQ(up_to_date(x, now, 1).level_min, third_feature_level);
 }
 
 TEST(link_handshake, accepts_a_blank_bootstrap_node_but_not_its_second_disk) {

@@ -70,7 +70,7 @@ TEST_F(member_links_test, passes_the_list_on_before_the_link_is_up) {
   EXPECT_TRUE(a.learned.empty());
   EXPECT_EQ(shown(b), (std::vector<node_id>{1, 3}));
   EXPECT_EQ(b.states.back().data_uuid, "store of node 1");
-  EXPECT_TRUE(b.states.back().upgraded);
+  EXPECT_EQ(b.states.back().level, newest_feature_level);
   pass(3);
   EXPECT_TRUE(b.it->list() && b.it->may_probe());
 }
@@ -223,18 +223,30 @@ TEST_F(member_links_test, never_turns_a_probe_into_a_link) {
 
 TEST_F(peer_transport_test,
        links_with_the_old_release_until_the_store_changes) {
-  b.self.protocol_max = first_protocol;
+  b.self.level_max = first_feature_level;
   dial();
   ASSERT_TRUE(a.up());
-  EXPECT_FALSE(a.states.back().upgraded || a.it->may_probe());
-  a.self.protocol_min = newest_protocol;
+  EXPECT_EQ(a.states.back().level, first_feature_level);
+  EXPECT_FALSE(a.it->may_probe());
+  a.self.level_min = second_feature_level;
   pass(1);
   EXPECT_FALSE(a.up());
   expect_refusal("Upgrade jindou on node 2");
 }
 
+TEST_F(peer_transport_test, links_with_release_0_3_0_until_the_target_rises) {
+  a.self.level_min = b.self.level_min = b.self.level_max = second_feature_level;
+  dial();
+  ASSERT_TRUE(a.up());
+  EXPECT_EQ(a.states.back().level, second_feature_level);
+  a.self.level_min = third_feature_level;
+  pass(1);
+  EXPECT_FALSE(a.up());
+  expect_refusal("node 2 has 2, and node 1 needs 3. Upgrade jindou on node 2");
+}
+
 TEST_F(member_links_test, is_not_ended_by_a_left_out_node_of_the_old_release) {
-  b.self.protocol_max = first_protocol;
+  b.self.level_max = first_feature_level;
   b.self.founder_uuid = a.self.data_uuid;
   b.self.groups[1].voters = 3;
   make_sole_voter(a, 20);
