@@ -53,8 +53,9 @@ result<replica_start> received_replica(connection& db,
       || res.cut.applied != from.identity.index
       || res.cut.keep_from > res.cut.applied)
     return damaged("the state checkpoint of the snapshot is invalid");
-  if (auto known = schema::check_level(res.cut.feature_level); !known)
-    return known.error();
+  // The sender's target level would have stopped this node before.
+  if (res.cut.feature_level > newest_feature_level)
+    return damaged("the feature level of the snapshot is unknown");
   res.row.rep = from.rep;
   res.row.group = x.group;
   res.row.replica_id = x.self;
