@@ -21,9 +21,10 @@ bool raft_snapshot::group::is_current(node_id node) const {
 }
 
 bool raft_snapshot::has_level(feature_level level) const {
-  return std::ranges::all_of(groups, [level](const group& x) {
-    return x.level >= level || x.role == "aside";
-  });
+  auto is_raised
+    = [level](const group& x) { return x.level >= level || x.role == "aside"; };
+  // A single node appends its level entries before it serves.
+  return members.empty() || std::ranges::all_of(groups, is_raised);
 }
 
 bool raft_snapshot::awaits_finalize() const {

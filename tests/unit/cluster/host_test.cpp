@@ -96,11 +96,11 @@ TEST_F(host_test, proposes_a_command_only_after_the_entry_of_its_level) {
     for (const auto& x : std::exchange(applies, {}))
       single.applied({x->group, x->first + x->items.size() - 1});
   }
-  ASSERT_FALSE(single.snapshot().has_level(newest_feature_level));
+  ASSERT_EQ(single.snapshot().groups[1].level, first_feature_level);
   propose(single, proposal(1, 3, {"a"}, test::newest_op));
   EXPECT_EQ(last_answer(single), errc::none);
   settle(single);
-  EXPECT_TRUE(single.snapshot().has_level(newest_feature_level));
+  EXPECT_EQ(single.snapshot().groups[1].level, newest_feature_level);
 }
 
 TEST_F(host_test, refuses_proposals_while_the_store_takes_nothing_new) {

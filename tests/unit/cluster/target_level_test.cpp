@@ -68,6 +68,8 @@ TEST_F(target_level_test, stays_at_level_2_until_the_upgrade_is_finalized) {
   restart(1, newest_feature_level);
   world.run(10'000);
   EXPECT_EQ(levels(1) + levels(3), "222222");
+  EXPECT_TRUE(world[1].host->snapshot().has_level(second_feature_level));
+  EXPECT_FALSE(world[1].host->snapshot().has_level(third_feature_level));
   EXPECT_EQ(world.change(2, {finalize}), "");
   world.run(200);
   EXPECT_EQ(levels(1) + levels(3), "333333");
@@ -103,8 +105,10 @@ TEST_F(target_level_test, takes_back_a_left_out_member_only_when_upgraded) {
   world.run(3'000);
   ASSERT_EQ(world.change(1, {finalize, 3}), "");
   world.start(3);
+  auto last = world[3].host->core_of(1)->last();
   world.run(5'000);
-  EXPECT_EQ(levels(1) + levels(3), "333222");
+  EXPECT_EQ(levels(1), "333");
+  EXPECT_EQ(world[3].host->core_of(1)->last(), last);
   restart(3, newest_feature_level);
   EXPECT_EQ(levels(3), "333");
 }
