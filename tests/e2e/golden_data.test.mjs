@@ -1,25 +1,33 @@
-// Checks that data directories from released versions open without loss. One is
-// from a node that was stopped, and one is from a node that was killed.
+// Checks that data directories from released versions open without loss. They
+// are from a stopped node, from a killed node and from the members of a cluster.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { Client } from './support/client5.mjs';
+import { Cluster } from './support/cluster.mjs';
+import { formatOf, loadStore } from './support/golden_stores.mjs';
 import { readAll } from './support/golden_talk.mjs';
-import { NodeProcess } from './support/node_process.mjs';
+import { eventually, NodeProcess } from './support/node_process.mjs';
+import { ask } from './support/shell.mjs';
 
-const golden = fileURLToPath(new URL('../golden/data-v3', import.meta.url));
-const { read } = JSON.parse(readFileSync(join(golden, 'read.json')));
+const newestFormat = 9;
 
-for (const name of ['stopped', 'killed'])
-  describe(`the data of a ${name} node of store format 3`, () => {
+function goldenOf(format) {
+  const golden = fileURLToPath(new URL(`../golden/data-v${format}`, import.meta.url));
+  return { golden, ...JSON.parse(readFileSync(join(golden, 'read.json'))) };
+}
+
+function describeSingleNode(format, name) {
+  const { golden, read } = goldenOf(format);
+  describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
     before(async () => {
       node = new NodeProcess();
-      cpSync(join(golden, name), node.dataFolder, { recursive: true });
+      loadStore(join(golden, name), node);
       await node.run();
     });
 
@@ -27,6 +35,10 @@ for (const name of ['stopped', 'killed'])
 
     test('is read as it was', async () => {
       assert.deepEqual(await readAll(node), read[name]);
+    });
+
+    test('gets the newest format at the start', async () => {
+      await eventually(() => formatOf(node) === newestFormat, 'the migration');
     });
 
     test('goes on where it ended', async () => {
@@ -43,4 +55,27 @@ for (const name of ['stopped', 'killed'])
       assert.deepEqual(now.messages.crew, before.messages.crew);
       assert.deepEqual(now.logins, before.logins);
     });
+  });
+}
+
+for (const format of [3, 6, 8])
+  for (const name of ['stopped', 'killed'])
+    describeSingleNode(format, name);
+
+for (const [format, level] of [[6, 1], [8, 2]])
+  test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
+    const { golden, read } = goldenOf(format);
+    const cluster = await Cluster.plan(['--cluster.groups=2']);
+    t.after(() => cluster.discard());
+    for (const x of cluster.nodes)
+      loadStore(join(golden, `member-${x.id}`), x);
+    await cluster.run();
+    const formats = () => cluster.nodes.map(formatOf);
+    assert.deepEqual(await readAll(cluster.node(3)), read.cluster);
+    const status = await ask(cluster.node(1), 'upgrade status');
+    assert.deepEqual([status.level, status.step], [level, 'finalize']);
+    assert.deepEqual(formats(), [format, format, format]);
+    await ask(cluster.node(1), 'upgrade finalize');
+    await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
+    assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
   });

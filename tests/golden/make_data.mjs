@@ -1,27 +1,27 @@
-// Creates the golden data of a release in FOLDER. It has the data directory of
-// a stopped node and that of a killed node. `read.json` holds the node's
-// SENDACKs and everything that can be read from the two directories.
+// Creates the golden data of a release in FOLDER. It has the stores of a stopped
+// node, of a killed node and of the three members of a cluster. `read.json` holds
+// the SENDACKs and everything that the release reads from these stores.
 // usage: JINDOU_BIN_DIR=... node make_data.mjs FOLDER
-import { cpSync, mkdirSync, rmSync, statSync,
-  writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { lastWords, readAll, talk } from '../e2e/support/golden_talk.mjs';
+import { Cluster } from '../e2e/support/cluster.mjs';
+import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
+import { lastWords, readAll, revise, talk } from '../e2e/support/golden_talk.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 
 const folder = process.argv[2];
 // Fails if the folder exists, because released data must not change.
 mkdirSync(folder);
 
-function keep(node, name) {
-  cpSync(node.dataFolder, join(folder, name), { recursive: true });
-  // Remove the files that a node recreates when it starts.
-  for (const made of ['LOCK', 'reserve', 'store.made', 'manager.token',
-    'store.db-shm'])
-    rmSync(join(folder, name, made), { force: true });
-  const log = join(folder, name, 'store.db-wal');
-  if (statSync(log).size === 0)
-    rmSync(log);
+const keep = (node, name) => keepStore(node, join(folder, name));
+
+async function fill(node) {
+  const acks = await talk(node);
+  // Earlier releases cannot edit, delete or erase.
+  if (!/^jindou 0\.[12]\./.test(node.banner))
+    await revise(node);
+  return acks;
 }
 
 /**
@@ -38,7 +38,7 @@ function mendUnread({ chats, messages }) {
 }
 
 const node = await NodeProcess.start('--cluster.groups=4');
-const answers = { stopped: await talk(node) };
+const answers = { stopped: await fill(node) };
 await node.stop();
 keep(node, 'stopped');
 await node.run();
@@ -48,12 +48,22 @@ keep(node, 'killed');
 const read = {};
 for (const name of ['stopped', 'killed']) {
   const copy = new NodeProcess();
-  cpSync(join(folder, name), copy.dataFolder, { recursive: true });
+  loadStore(join(folder, name), copy);
   await copy.run();
   read[name] = await readAll(copy);
   mendUnread(read[name]);
   await copy.discard();
 }
+
+const cluster = await Cluster.start('--cluster.groups=2');
+answers.cluster = await fill(cluster.node(1));
+read.cluster = await readAll(cluster.node(2));
+for (const x of cluster.nodes) {
+  await x.stop();
+  keep(x, `member-${x.id}`);
+}
+await cluster.discard();
+
 const text = JSON.stringify({ answers, read }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

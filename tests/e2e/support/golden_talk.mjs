@@ -95,6 +95,22 @@ export async function talk(node) {
   return acks;
 }
 
+/** Edits and deletes messages of `talk`, and erases a user who has sent one. */
+export async function revise(node) {
+  const chat = { login_uid: 'ann', channel_id: 'ben', channel_type: 1 };
+  const [first] = await node.history('ann', 'ben', 1);
+  await node.must('/message/update', { ...chat, message_id: first.message_idstr,
+    expected_version: '0', expected_content_epoch: '0', request_id: 'edit',
+    payload: base64('edited') });
+  await node.must('/message/delete', { ...crew, message_seqs: [2, 22] });
+  await node.must('/channel/subscriber_add', { ...tea, subscribers: ['zoe'] });
+  await node.must('/message/send', { ...tea, from_uid: 'zoe', payload: base64('bye') });
+  await node.post('/user/erase', { uid: 'zoe' });
+  await eventually(async () =>
+    (await node.must('/user/erase_status', { uid: 'zoe' })).state === 'done',
+  'the erasure', 120_000);
+}
+
 /**
  * Writes more data and kills the node within half a second. This data is then
  * in the Raft log but not yet in a state checkpoint. Client message numbers are
