@@ -70,7 +70,7 @@ cluster-campaign: ## CORES=50000 A=50000 B=5000 C=1000 X=1 MUTANTS=1 ROUNDS=100;
 model-campaign: ## three failing nodes against a model: SEEDS=10 runs of ROUNDS=12
 	@scripts/model-campaign.sh
 
-upgrade-test: ## a cluster under load from release 0.2.0 to this one; OLD=its build/bin
+upgrade-test: ## a cluster under load from the last release to this one; FROM=0.2.0; OLD=its build/bin
 	@scripts/upgrade-test.sh
 
 move-live: ## moves a real WuKongIM v2 and compares; V2=its program; ARGS=speed

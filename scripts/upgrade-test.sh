@@ -1,12 +1,20 @@
 #!/bin/bash
-# Upgrades a cluster of release 0.2.0 to this source tree, under load. The steps are in
-# tests/cluster/upgrade.test.mjs.
+# Upgrades a cluster of an earlier release to this source tree, under load. The steps are
+# in tests/cluster/upgrade.test.mjs.
 # usage: scripts/upgrade-test.sh
-#        OLD=directory  use the programs of 0.2.0 in this directory instead of building them
+#        FROM=version   the release to start from; by default the previous one
+#        OLD=directory  use the programs of a release in this directory instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-released=0be1a0b
+case "${FROM:-0.3.0}" in
+  0.2.0) released=0be1a0b ;;
+  0.3.0) released=423dee83 ;;
+  *)
+    echo "FROM must be 0.2.0 or 0.3.0" >&2
+    exit 2
+    ;;
+esac
 scripts/install.sh test
 if [ -z "${OLD:-}" ]; then
   mkdir -p "build/$released"

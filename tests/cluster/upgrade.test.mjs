@@ -1,26 +1,32 @@
-// Upgrades a cluster of release 0.2.0 under load. JINDOU_OLD_BIN_DIR names the
-// directory with the programs of that release. `make upgrade-test` sets it.
+// Upgrades a cluster of an earlier release under load. JINDOU_OLD_BIN_DIR names
+// the directory with the programs of that release. `make upgrade-test` sets it.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { formatOf } from '../e2e/support/golden_stores.mjs';
 import { binFolder } from '../e2e/support/node_process.mjs';
 import { ask } from '../e2e/support/shell.mjs';
 import { mayStop, membersAgree, order, replace, retry } from './operator.mjs';
-import { query } from './rig.mjs';
 import { groupsWith, lengthenDataLogs, scenario } from './scenario.mjs';
 
 assert.ok(process.env.JINDOU_OLD_BIN_DIR, 'run `make upgrade-test`');
 const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
   .map((x) => join(x, 'jindou-node'));
 
+const releases = { '0.2.0': { level: 1, format: 6 }, '0.3.0': { level: 2, format: 8 } };
+const old = releases[execFileSync(older, ['--version']).toString().split(' ')[1]];
+assert.ok(old, `${older} is not of release ${Object.keys(releases).join(' or ')}`);
+const newestFormat = 9;
+
 // Release 0.2.0 ignores this variable.
 process.env.JINDOU_SEARCH_ON = 'true';
 
 const begin = (rig) => rig.nodes.forEach((x) => { x.program = older; });
 
-const formats = (rig) =>
-  rig.nodes.map((x) => query(x, 'PRAGMA user_version')[0].user_version);
+const expectFormat = (rig, format) =>
+  assert.deepEqual(rig.nodes.map(formatOf), rig.nodes.map(() => format));
 
 /** Returns a step that restarts the nodes `ids` in turn with `program`. */
 const roll = (program, ...ids) => async (rig) => {
@@ -35,7 +41,7 @@ const roll = (program, ...ids) => async (rig) => {
   }
 };
 
-const chat = { login_uid: 'editor', channel_id: 'reader', channel_type: 1 };
+const chatOf = (uid) => ({ login_uid: uid, channel_id: 'reader', channel_type: 1 });
 const payloadOf = (content) => Buffer.from(JSON.stringify({ content })).toString('base64');
 
 async function hitsOf(node, content) {
@@ -44,26 +50,66 @@ async function hitsOf(node, content) {
   return found.total;
 }
 
-/** Edits the first message of the chat. */
-async function edit(node) {
-  const { messages } = await node.must('/channel/messagesync', { ...chat, limit: 1 });
-  return node.post('/message/update', { ...chat, message_id: messages[0].message_idstr,
-    expected_version: '0', expected_content_epoch: '0', request_id: 'r1',
-    payload: payloadOf('second') });
+/** Sends a message from `uid` to the reader. Its text is `uid` and `word`. */
+const write = (node, uid, word) => node.must('/message/send',
+  { ...chatOf(uid), from_uid: uid, payload: payloadOf(uid + word) });
+
+const textsOf = async (node, uid) => (await node.history('reader', uid, 1))
+  .map((x) => JSON.parse(Buffer.from(x.payload, 'base64')).content);
+
+/** Edits the first message of `uid`, and deletes the second one. */
+async function revise(node, uid) {
+  const [first] = await node.history('reader', uid, 1);
+  return [
+    await node.post('/message/update', { ...chatOf(uid), message_id: first.message_idstr,
+      expected_version: '0', expected_content_epoch: '0', request_id: 'r1',
+      payload: payloadOf(`${uid}edited`) }),
+    await node.post('/message/delete', { ...chatOf(uid), message_seqs: [2] })];
 }
 
 async function onlySearchWorks([node]) {
-  await node.must('/message/send', { ...chat, from_uid: 'editor', payload: payloadOf('first') });
-  await retry(async () => assert.equal(await hitsOf(node, 'first'), 1));
-  for (const res of [await edit(node), await node.post('/user/erase', { uid: 'editor' }),
-    await node.post('/message/delete', { ...chat, message_seqs: [1] })])
+  await write(node, 'early', 'first');
+  await retry(async () => assert.equal(await hitsOf(node, 'earlyfirst'), 1));
+  for (const res of [...await revise(node, 'early'),
+    await node.post('/user/erase', { uid: 'early' })])
     assert.match(res.body.msg, /upgrade finalize/);
+  await assert.rejects(ask(node, 'member remove 3'),
+    /only after the upgrade is finalized/);
 }
 
-async function editingWorks(nodes) {
-  await retry(async () => assert.equal((await edit(nodes[0])).status, 200));
-  for (const node of nodes)
-    assert.deepEqual([await hitsOf(node, 'first'), await hitsOf(node, 'second')], [0, 1]);
+/** Checks that `node` shows the result of `useLevelTwo` with `uid`. */
+async function expectRevised(node, uid) {
+  assert.deepEqual(await textsOf(node, uid), [`${uid}edited`]);
+  assert.deepEqual(await textsOf(node, `${uid}gone`), []);
+  await retry(async () => assert.deepEqual(
+    [await hitsOf(node, `${uid}first`), await hitsOf(node, `${uid}edited`)], [0, 1]));
+}
+
+/** Edits and deletes messages of `uid` at `node`, and erases another user. */
+async function useLevelTwo(rig, node, uid) {
+  const gone = { uid: `${uid}gone` };
+  await write(node, uid, 'first');
+  await write(node, uid, 'second');
+  await write(node, gone.uid, 'first');
+  await retry(async () =>
+    assert.deepEqual((await revise(node, uid)).map((x) => x.status), [200, 200]));
+  assert.ok((await node.post('/user/erase', gone)).status < 300);
+  await retry(async () =>
+    assert.equal((await node.must('/user/erase_status', gone)).state, 'done'));
+  for (const x of rig.nodes)
+    await expectRevised(x, uid);
+}
+
+/** Replaces the disk of the last node, which then runs `program`. */
+async function copyToLastNode(rig, program) {
+  const node = rig.nodes.at(-1);
+  await mayStop(node, node);
+  await node.kill();
+  node.program = program;
+  await replace(rig, node);
+  assert.deepEqual(groupsWith(node, 'snapshot-installed'), [1, 2]);
+  expectFormat(rig, old.format);
+  await rig.heal();
 }
 
 // In a step whose name starts with "rolling", no client may get an error.
@@ -73,26 +119,29 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
     async 'too early'(rig) {
       await assert.rejects(ask(rig.nodes[0], 'upgrade finalize'),
         /node 3 still runs an older version/);
-      await assert.rejects(ask(rig.nodes[0], 'member remove 3'),
-        /only after the upgrade is finalized/);
-      await onlySearchWorks(rig.nodes);
+      if (old.level === 1)
+        return onlySearchWorks(rig.nodes);
+      await useLevelTwo(rig, rig.nodes[0], 'atnew');
+      return useLevelTwo(rig, rig.nodes[2], 'atold');
     },
     'rolling forward, the last node': roll(newer, 3),
     'rolling back': roll(older, 2, 1, 3),
     'rolling forward again': roll(newer, 3, 1, 2),
     async 'rolling on to the new level'(rig) {
-      assert.deepEqual(formats(rig), [6, 6, 6]);
+      expectFormat(rig, old.format);
+      const status = await ask(rig.nodes[0], 'upgrade status');
+      assert.deepEqual([status.level, status.step], [old.level, 'finalize']);
       await ask(rig.nodes[1], 'upgrade finalize');
       await membersAgree(rig);
-      await retry(() => assert.deepEqual(formats(rig), [8, 8, 8]));
-      await editingWorks(rig.nodes);
+      await retry(() => expectFormat(rig, newestFormat));
+      await useLevelTwo(rig, rig.nodes[0], 'late');
     },
     async 'rolling back too late'(rig) {
       const [node] = rig.nodes;
       await mayStop(node, node);
       await node.stop();
       node.program = older;
-      await assert.rejects(rig.start(node), /schema 8/);
+      await assert.rejects(rig.start(node), new RegExp(`schema ${newestFormat}`));
       assert.notEqual(node.exit.code, 0);
       Object.assign(node, { program: newer, exit: undefined });
       await rig.start(node);
@@ -112,7 +161,50 @@ test('scenario 11: a disk is lost in the middle of an upgrade', () =>
       one.program = newer;
       await replace(rig, one);
       assert.deepEqual(groupsWith(one, 'snapshot-installed'), [1, 2]);
-      assert.deepEqual(formats(rig), [8, 8, 8]);
+      expectFormat(rig, newestFormat);
     },
     'rolling restart': roll(newer, 2),
   }));
+
+// Release 0.2.0 has no snapshots, and its members cannot be left out and return.
+if (old.level > 1) {
+  // It ends with both releases running, so the last check compares their digests.
+  test('members are replaced across releases before the upgrade is finalized', () =>
+    scenario('upgrade-snapshots', { begin }, {
+      async fill(rig) {
+        await lengthenDataLogs(rig.nodes[0]);
+        await useLevelTwo(rig, rig.nodes[0], 'one');
+      },
+      async 'from the old release to the new one'(rig) {
+        await copyToLastNode(rig, newer);
+        await expectRevised(rig.nodes[2], 'one');
+      },
+      'rolling back the new member': roll(older, 3),
+      'rolling forward, the other nodes': roll(newer, 1, 2),
+      async 'from the new release to the old one'(rig) {
+        await useLevelTwo(rig, rig.nodes[0], 'two');
+        await copyToLastNode(rig, older);
+        await expectRevised(rig.nodes[2], 'one');
+        await expectRevised(rig.nodes[2], 'two');
+      },
+    }));
+
+  test('a member that was left out is rejected until it is upgraded', () =>
+    scenario('upgrade-left-out', { begin }, {
+      'rolling forward, two nodes': roll(newer, 1, 2),
+      async 'finalize without the last node'(rig) {
+        const [one, , three] = rig.nodes;
+        await mayStop(one, three);
+        await three.stop();
+        await order(one, 'upgrade finalize --without 3');
+        await rig.start(three);
+        await three.says(/node 3 has 2, and node \d needs 3. Upgrade jindou on node 3/);
+        assert.equal((await three.readiness()).status, 503);
+        await three.stop();
+        assert.equal(formatOf(three), old.format);
+        three.program = newer;
+        await rig.heal();
+        await retry(() => expectFormat(rig, newestFormat));
+      },
+    }));
+}
