@@ -59,8 +59,9 @@ response_poll finalize(const node_parts& of, node_id without) {
   }
   note += " No node can go back to the previous release.";
   if (without != 0)
-    note += " To bring the missing node back, run `member replace "
-            + std::to_string(without) + "`.";
+    note += std::string{" To bring the missing node back, "}
+            + (cluster->list ? "start it with the new program, or " : "")
+            + "run `member replace " + std::to_string(without) + "`.";
   return change_members(of, {member_request::what::finalize, without},
                         wait_for_level(of, std::move(note)));
 }
@@ -81,7 +82,7 @@ void add_upgrade_command(registry& to, const node_parts& of) {
               "upgrade finalize"}};
   x.arguments_max = 1;
   x.options = {{"without", option::type::number, 1, 1'023,
-                "Finalize without this member, whose data is lost"}};
+                "Finalize without this member, which is down"}};
   x.run = [of](const request& asked, const reply_ptr<table>& answer) {
     auto verb = asked.arguments.empty() ? "status" : asked.arguments[0];
     auto without = static_cast<node_id>(asked.number("without", 0));

@@ -73,7 +73,7 @@ export const changes = {
   finalizeEffect: [
     'Enables the features of the new release. Afterwards, no node can go back to the previous one.',
     '启用新版本的功能。此后任何节点都不能回退到上一个版本。'],
-  without: ['Id of a member whose data is lost (optional)', '数据已丢失的成员 ID（可选）'],
+  without: ['Id of a member that is down (optional)', '未运行的成员 ID（可选）'],
 
   resend: ['Retry', '重发'],
   resendAll: ['Retry all', '全部重发'],
