@@ -18,6 +18,8 @@ struct json_value {
     return is == wanted || is == kind::null;
   }
 
+  bool operator==(const json_value&) const = default;
+
   kind is = kind::null;
   /// Of a field, in lower case.
   std::string name;
@@ -31,6 +33,7 @@ struct json_fields::document {
   json_value root;
   json_value absent;
   std::string fault;
+  on_conflict rule = on_conflict::reject;
 };
 
 namespace {
@@ -52,8 +55,8 @@ public:
     return add(json_kind::null);
   }
 
-  bool truth(bool) override {
-    return add(json_kind::truth);
+  bool truth(bool x) override {
+    return add(json_kind::truth, x ? "true" : "false");
   }
 
   bool number(std::string_view digits) override {
@@ -108,10 +111,11 @@ private:
 
 } // namespace
 
-json_fields::json_fields(std::string_view body)
+json_fields::json_fields(std::string_view body, on_conflict rule)
     : body_(std::make_shared<document>()), object_(&body_->root) {
   using verdict = wire::json_extent::verdict;
   body_->text = body;
+  body_->rule = rule;
   builder to{body_->root};
   auto read = wire::read_json(body, to);
   if (read.is == verdict::stopped)
@@ -201,7 +205,8 @@ std::string json_fields::bytes(std::string_view name, std::size_t bytes_max) {
 }
 
 std::string json_fields::json(std::string_view name, std::size_t bytes_max) {
-  auto out = good() ? json_member(body_->text, name) : "";
+  auto given = find(name).is != json_kind::null;
+  auto out = given ? json_member(body_->text, name) : "";
   if (!expect(out.size() <= bytes_max, name, "is too long"))
     out.clear();
   return out;
@@ -235,11 +240,16 @@ json_fields json_fields::at(const json_value& x) const {
 /// In Go null leaves a field as it is.
 const json_value& json_fields::find(std::string_view name) {
   refuse_if(!object_->fits(json_kind::object), "an object is expected");
-  const auto& all = object_->items;
-  for (auto i = all.rbegin(); good() && i != all.rend(); ++i)
-    if (i->name == name && i->is != json_kind::null)
-      return *i;
-  return body_->absent;
+  const json_value* last = nullptr;
+  for (const auto& x : object_->items) {
+    if (x.name != name || x.is == json_kind::null)
+      continue;
+    if (last != nullptr && body_->rule == on_conflict::reject)
+      expect(x == *last, name,
+             "has two different values (letter case is ignored)");
+    last = &x;
+  }
+  return good() && last != nullptr ? *last : body_->absent;
 }
 
 /// Says whether the body is still good.

@@ -11,7 +11,9 @@
 
 /// JSON bodies by the rules of Go, which the back ends of v2 are used to: names
 /// without regard to case, unknown ones and text behind the body ignored, null
-/// like absent, numbers must be numbers. Pure.
+/// like absent, numbers must be numbers. Unlike Go, it rejects two different
+/// values of a field that is read. Otherwise a client could override a field
+/// that a back end adds to the client's body. Pure.
 namespace jindou::actors::http {
 
 /// Why a request is refused, in words for its caller.
@@ -25,11 +27,15 @@ struct json_value;
 /// after it everything reads as zero.
 class json_fields {
 public:
-  /// Reads a body; null is an object without fields. Of two fields of one name
-  /// the last counts.
+  /// What happens if a field that is read has two different values.
+  enum class on_conflict : std::uint8_t { reject, take_last };
+
+  /// Reads a body; null is an object without fields. Use `take_last` only for
+  /// the content of a payload.
   /// Shape: at most 250,000 values, and nothing of what is nested deeper than
   ///        16 levels: what a body costs in memory is bounded.
-  explicit json_fields(std::string_view body);
+  explicit json_fields(std::string_view body,
+                       on_conflict rule = on_conflict::reject);
 
   /// A text of any content up to `bytes_max`.
   std::string text(std::string_view name, std::size_t bytes_max);

@@ -3,6 +3,8 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/wire/json_reader.hpp"
 
+#include <utility>
+
 namespace jindou::actors::http {
 
 namespace {
@@ -24,7 +26,8 @@ public:
   }
 
   bool null() override {
-    return add("null");
+    // As in Go, a null does not replace an earlier value of the member.
+    return std::exchange(begins_, false) || add("null");
   }
 
   bool truth(bool x) override {
@@ -48,8 +51,7 @@ public:
     if (!is_outside())
       return !copies_ || add(json_text(x) + ':');
     copies_ = lower_case(x) == member_;
-    if (copies_)
-      out_.clear();
+    begins_ = copies_;
     return true;
   }
 
@@ -73,6 +75,8 @@ private:
   bool add(std::string_view token) {
     if (!copies_)
       return true;
+    if (std::exchange(begins_, false))
+      out_.clear();
     auto last = out_.empty() ? ':' : out_.back();
     if (last != ':' && last != '[' && last != '{')
       out_ += ',';
@@ -82,6 +86,8 @@ private:
 
   std::string_view member_;
   bool copies_;
+  // True if the next token is the first of a value of the member.
+  bool begins_ = false;
   // The closing brackets of the objects and arrays that are still open.
   std::string ends_;
   std::string out_;

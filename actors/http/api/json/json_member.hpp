@@ -13,8 +13,8 @@ namespace jindou::actors::http {
 std::string compact_json(std::string_view json);
 
 /// Returns the value of the member `name` of `object` as compact JSON. Names
-/// match case-insensitively, and the last match wins. Returns "" if the member
-/// is missing or `null`, or if the JSON is invalid.
+/// match case-insensitively, and the last value other than `null` wins. Returns
+/// "" if there is none, or if the JSON is invalid.
 /// Shape: `name` is in lower case.
 std::string json_member(std::string_view object, std::string_view name);
 

@@ -24,7 +24,7 @@ constexpr std::size_t error_bytes_kept = 16 << 10;
 
 std::optional<std::string> text_member(std::string_view json,
                                        std::string_view name) {
-  json_fields x{json};
+  json_fields x{json, json_fields::on_conflict::take_last};
   auto found = x.text(name, json.size());
   return x.good() ? std::optional{std::move(found)} : std::nullopt;
 }

@@ -72,9 +72,31 @@ TEST(json_body_test, reads_fields_of_every_kind) {
 }
 
 TEST(json_body_test, takes_names_of_fields_without_regard_to_case) {
-  json_fields x{R"({"UID":"a","Uid":"b","CHANNEL_Id":"c"})"};
+  json_fields x{R"({"Uid":"b","CHANNEL_Id":"c"})"};
   EXPECT_EQ(x.name("uid"), "b");
   EXPECT_EQ(x.name("channel_id"), "c");
+}
+
+TEST(json_body_test, let_a_field_in_other_letter_case_win) {
+  for (const auto* x :
+       {R"({"a":"me","A":"ben"})", R"({"A":"","a":"me"})",
+        R"({"a":"me","a":"ben","a":"me"})", R"({"a":"me","\u0041":7})"})
+    EXPECT_TRUE(fault_of(x, read_name).starts_with("field a has two")) << x;
+  EXPECT_NE(fault_of(R"({"a":["x"],"A":["x","y"]})", read_names), "");
+  EXPECT_NE(fault_of(R"({"a":{"b":true},"A":{"b":false}})",
+                     [](json_fields& x) { x.json("a", 99); }),
+            "");
+  EXPECT_NE(fault_of(R"({"l":[{"a":"me","A":"ben"}]})",
+                     [](json_fields& x) { read_name(x.objects("l").front()); }),
+            "");
+}
+
+TEST(json_body_test, accepts_repeated_fields_that_change_nothing) {
+  json_fields x{R"({"a":"me","A":"me","a":null,"unread":1,"UNREAD":2,)"
+                R"("p":{"k":1,"K":2},"P":null})"};
+  EXPECT_EQ(x.name("a"), "me");
+  EXPECT_EQ(x.json("p", 99), R"({"k":1,"K":2})");
+  EXPECT_TRUE(x.good());
 }
 
 TEST(json_body_test, takes_null_for_absent) {
