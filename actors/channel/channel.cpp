@@ -332,6 +332,11 @@ void channel_state::advance_order() {
   auto known = has_new_members(follower_.key(), order_->change().commands)
                  ? follower_.need_last_seq(order_->from().arrived_ns())
                  : step::next();
+  if (known.what == step::kind::next && order_->needs_muted()) {
+    known = follower_.need_lists(order_->from().arrived_ns());
+    if (known.what == step::kind::next)
+      order_->note_muted(follower_.lists.muted_readers());
+  }
   auto e = known.what == step::kind::next
              ? order_->propose_part(group, proposer())
              : known.error;

@@ -139,11 +139,16 @@ void channel_lists::review_listeners() {
 }
 
 bool channel_lists::is_receiver(std::string_view uid) const {
-  if (!has_two_ends(key))
-    return uid == permission::guest_of(key.type, key.id)
-           || subscribers_.contains(uid);
-  auto ends = split_channel_id(key.id);
-  return ends && (ends->first == uid || ends->second == uid);
+  return may_read(key, uid, {.subscribed = subscribers_.contains(uid)});
+}
+
+std::vector<std::string> channel_lists::muted_readers() const {
+  std::vector<std::string> res;
+  for (const auto& part : denied_.parts())
+    for (const auto& uid : *part)
+      if (is_receiver(uid))
+        res.push_back(uid);
+  return res;
 }
 
 std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
@@ -158,7 +163,7 @@ std::vector<subscriber_set::part> channel_lists::receivers(bool may_move) {
   if (may_move)
     subscribers_.rebalance();
   auto parts = subscribers_.parts();
-  if (auto extra = permission::guest_of(key.type, key.id);
+  if (auto extra = visitor_in(key.type, key.id);
       !extra.empty() && !subscribers_.contains(extra))
     parts.push_back(one_part({std::string{extra}}));
   return parts;

@@ -4,6 +4,7 @@
 #include "actors/channel/subscriber_set.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -13,11 +14,6 @@
 #include <vector>
 
 namespace jindou::actors {
-
-/// True if the receivers of the channel are the two uids in its id.
-inline bool has_two_ends(const channel_key& x) {
-  return x.type == channel_type::person || x.type == channel_type::agent;
-}
 
 /// Returns a tag that identifies which version of the member lists a channel
 /// actor has. The tag is stored in `lease::lists_mark`. `version` is the change
@@ -63,6 +59,9 @@ public:
   /// Returns `errc::none` if the lists allow `uid` to send, or else the reason
   /// for the rejection.
   errc ask_as_sender(std::string_view uid) const;
+
+  /// Returns the users on the deny list who may read the channel.
+  std::vector<std::string> muted_readers() const;
 
   /// These two functions handle a SUB and an UNSUB request. They return
   /// `errc::none` or the reason for the rejection.

@@ -43,12 +43,17 @@ void list_change::name_resets(const std::function<std::uint64_t()>& next_id) {
   }
 }
 
+bool list_change::needs_muted() const {
+  return proposed_ == 0
+         && replaces_deny_list(change().channel, change().commands);
+}
+
 void list_change::plan_effects(message_seq last_seq,
                                const group_of_user& group_of) {
   auto failed = [](auto& x) { return x.error != errc::none; };
   if (std::ranges::none_of(results_, failed))
-    for (auto& x :
-         effects_of(change().channel, change().commands, last_seq, group_of))
+    for (auto& x : effects_of(change().channel, change().commands, last_seq,
+                              group_of, muted_))
       effects_.add(std::move(x));
 }
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <span>
+#include <string>
 #include <vector>
 
 namespace jindou::actors {
@@ -56,6 +57,14 @@ public:
   /// has replaced that list in the meantime.
   void name_resets(const std::function<std::uint64_t()>& next_id);
 
+  /// True if `note_muted` must be called before the first part is proposed.
+  bool needs_muted() const;
+
+  /// Keeps the members on the deny list that the request replaces.
+  void note_muted(std::vector<std::string> uids) {
+    muted_ = std::move(uids);
+  }
+
   /// Computes the conversation changes that the request causes. Call it after
   /// all parts have been applied.
   void plan_effects(message_seq last_seq, const group_of_user& group_of);
@@ -91,6 +100,7 @@ private:
   // The number of commands proposed so far, including those still in flight.
   std::size_t proposed_ = 0;
   std::vector<command::applied> results_;
+  std::vector<std::string> muted_;
   proposal_window effects_;
   bool late_ = false;
   errc outcome_ = errc::none;

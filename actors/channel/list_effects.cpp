@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 
 namespace jindou::actors {
@@ -72,6 +73,16 @@ people people_of(const channel_key& channel,
   return res;
 }
 
+/// Adds the users of the old deny list who are not on the new one.
+void add_unmuted(std::span<const std::string> muted, people& to) {
+  if (muted.empty())
+    return;
+  const std::set<std::string_view> still{to.gone.begin(), to.gone.end()};
+  for (const auto& uid : muted)
+    if (!still.contains(uid))
+      to.forgiven.push_back(uid);
+}
+
 template <class Command>
 void add_for(std::vector<group_commands>& to, const Command& what,
              const uid_list& uids, const group_of_user& group_of) {
@@ -118,12 +129,27 @@ bool has_new_members(const channel_key& channel,
             });
 }
 
+bool replaces_deny_list(const channel_key& channel,
+                        std::span<const command::any> commands) {
+  if (channel.type == channel_type::live
+      || channel.type == channel_type::person)
+    return false;
+  return std::ranges::any_of(commands, [](const command::any& x) {
+    const auto* add = std::get_if<command::members_add>(&x);
+    const auto* clear = std::get_if<command::members_clear>(&x);
+    return (add && add->reset && add->list == command::list::deny)
+           || (clear && clear->list == command::list::deny);
+  });
+}
+
 std::vector<group_commands> effects_of(const channel_key& channel,
                                        std::span<const command::any> commands,
                                        message_seq last_seq,
-                                       const group_of_user& group_of) {
+                                       const group_of_user& group_of,
+                                       std::span<const std::string> muted) {
   std::vector<group_commands> res;
   auto who = people_of(channel, commands);
+  add_unmuted(muted, who);
   command::conversations_open open;
   open.channel = channel;
   add_for(res, open, who.forgiven, group_of);

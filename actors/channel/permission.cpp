@@ -1,6 +1,7 @@
 #include "actors/channel/permission.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
 
 namespace jindou::actors::permission {
 
@@ -37,12 +38,6 @@ std::string_view other_end(std::string_view id, std::string_view uid) {
 
 } // namespace
 
-std::string_view guest_of(std::uint8_t type, std::string_view id) {
-  if (type == channel_type::customer_service)
-    return visitor_of(id);
-  return type == channel_type::visitors ? id : std::string_view{};
-}
-
 std::string_view person_to_ask(const sender& who, std::uint8_t type,
                                std::string_view id) {
   if (is_trusted(who))
@@ -50,7 +45,7 @@ std::string_view person_to_ask(const sender& who, std::uint8_t type,
   auto plain = without_command_suffix(id);
   if (type == channel_type::person || type == channel_type::agent)
     return other_end(plain, who.uid);
-  auto guest = guest_of(type, plain);
+  auto guest = visitor_in(type, plain);
   return guest == who.uid ? std::string_view{} : guest;
 }
 

@@ -26,10 +26,6 @@ struct sender {
   bool system_account = false;
 };
 
-/// Who gets the messages of a customer service or visitors channel without
-/// being a subscriber; empty for all others. `id` has no command suffix.
-std::string_view guest_of(std::uint8_t type, std::string_view id);
-
 /// Who gets the messages of this sender because his uid stands in the id of the
 /// channel: his own lists decide. Empty if there is nobody to ask. `id` is the
 /// stored id, with or without the command suffix.

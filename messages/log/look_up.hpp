@@ -81,6 +81,20 @@ struct fetch_readable {
   reply_ptr<std::vector<bool>> answer;
 };
 
+/// Asks whether a user may read channels of any groups (`may_read`).
+/// Shape: the response follows the order of `channels`. It has `errc::none`,
+/// `errc::not_subscribed`, or the error of a group that cannot be read.
+struct fetch_access {
+  /// The applier checks this many channels in about a millisecond.
+  static constexpr std::size_t channels_max = 500;
+
+  std::string uid;
+  std::vector<channel_key> channels;
+  /// True if the user has a conversation of the kind `command` with each.
+  bool of_commands = false;
+  reply_ptr<std::vector<errc>> answer;
+};
+
 /// A range of sequence numbers from `first` to `last`, inclusive. Message ids
 /// increase within the range.
 struct seq_span {
@@ -209,9 +223,9 @@ struct start_checkpoint {
 /// so that other headers can forward-declare it.
 struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
-               fetch_readable, fetch_id_spans, fetch_candidates, fetch_read_to,
-               fetch_note, fetch_retention, fetch_revisions, fetch_control,
-               fetch_named_values, start_checkpoint, browse>
+               fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
+               fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
+               fetch_control, fetch_named_values, start_checkpoint, browse>
     what;
 };
 

@@ -47,6 +47,11 @@ public:
     return all_;
   }
 
+  /// See `state_tables::hold`.
+  result<transaction> hold() {
+    return tables_.hold();
+  }
+
   std::size_t clean_bytes() const {
     return clean_.bytes();
   }

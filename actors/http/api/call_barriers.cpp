@@ -1,5 +1,6 @@
 #include "actors/http/api/call_barriers.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/raft/cluster.hpp"
 
@@ -157,6 +158,15 @@ key_hashes keys_read_by(const fetch_readable& x) {
   res.reserve(x.messages.size());
   for (const auto& one : x.messages)
     res.push_back(hash_of_key(one.channel));
+  return res;
+}
+
+/// A command channel has the subscribers of its base channel.
+key_hashes keys_read_by(const fetch_access& x) {
+  key_hashes res;
+  res.reserve(x.channels.size());
+  for (const auto& one : x.channels)
+    res.push_back(hash_of_channel(one.type, without_command_suffix(one.id)));
   return res;
 }
 

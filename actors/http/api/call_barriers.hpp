@@ -61,6 +61,7 @@ key_hashes keys_read_by(const fetch_conversations& x);
 key_hashes keys_read_by(const fetch_ends& x);
 key_hashes keys_read_by(const fetch_note& x);
 key_hashes keys_read_by(const fetch_readable& x);
+key_hashes keys_read_by(const fetch_access& x);
 
 /// The coroutine of `query_store` in a cluster.
 template <class Query, class Ask>

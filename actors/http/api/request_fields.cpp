@@ -3,10 +3,27 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <charconv>
 
 namespace jindou::actors::http {
+
+namespace {
+
+/// Begins the id of a foreign chat. No stored id has two separators with
+/// nothing before the first, because a sender always has a uid.
+constexpr std::string_view foreign_mark = "@@";
+
+/// Returns `chat`, or a foreign chat if `uid` may not read it.
+channel_key chat_for(std::string_view uid, channel_key chat) {
+  // An id that does not split is joined from the uid, so the user is one end.
+  if (!uid.empty() && split_channel_id(chat.id) && !may_read(chat, uid))
+    chat.id.insert(0, foreign_mark);
+  return chat;
+}
+
+} // namespace
 
 std::string needed_name(json_fields& x, std::string_view name) {
   auto found = x.name(name);
@@ -59,6 +76,9 @@ channel_key read_channel(json_fields& x) {
 }
 
 result<channel_key, bad_request> parse_channel_query(std::string_view query) {
+  for (const std::string name : {"channel_id", "channel_type", "login_uid"})
+    if (is_ambiguous(query, name))
+      return bad_request{name + " must have one value, with valid escapes"};
   channel_key key;
   key.id = query_value(query, "channel_id").value_or("");
   auto type = query_value(query, "channel_type").value_or("0");
@@ -73,30 +93,52 @@ result<channel_key, bad_request> parse_channel_query(std::string_view query) {
 
 channel_key stored_channel(channel_key named, std::string_view uid,
                            channel_use use) {
-  if (split_channel_id(named.id))
-    return named;
-  if (use == channel_use::send)
+  auto is_stored = split_channel_id(named.id).has_value();
+  if (use == channel_use::send && !is_stored)
     return {named.type, stored_channel_id(uid, named.id, named.type)};
-  if (named.type != channel_type::person)
+  if (use == channel_use::send || named.type != channel_type::person)
     return named;
-  auto id = person_channel_id(uid, without_command_suffix(named.id));
-  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
-                                                   : std::move(id)};
+  if (!is_stored) {
+    auto id = person_channel_id(uid, without_command_suffix(named.id));
+    named.id
+      = is_command_channel(named.id) ? command_channel_id(id) : std::move(id);
+  }
+  return chat_for(uid, std::move(named));
 }
 
-channel_key read_changed_channel(json_fields& x) {
+bool is_foreign_chat(const channel_key& x) {
+  return has_two_ends(x) && x.id.starts_with(foreign_mark);
+}
+
+std::string_view foreign_chat_id(const channel_key& x) {
+  return std::string_view{x.id}.substr(foreign_mark.size());
+}
+
+void need_own_chat(json_fields& x, const channel_key& channel) {
+  x.refuse_if(is_foreign_chat(channel),
+              "the user is not one of the two users of this chat");
+}
+
+channel_key read_channel_of_user(json_fields& x) {
   auto named = read_stored_channel(x);
   auto uid = x.name("login_uid");
   x.refuse_if(named.type == 0, "channel_type must not be 0");
-  if (named.type != channel_type::person && named.type != channel_type::agent)
+  if (!has_two_ends(named))
     return named;
   auto plain = without_command_suffix(named.id);
   auto ends = split_channel_id(plain);
   x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
   auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
                  : stored_channel_id(uid, plain, named.type);
-  return {named.type, is_command_channel(named.id) ? command_channel_id(id)
-                                                   : std::move(id)};
+  named.id
+    = is_command_channel(named.id) ? command_channel_id(id) : std::move(id);
+  return chat_for(uid, std::move(named));
+}
+
+channel_key read_changed_channel(json_fields& x) {
+  auto res = read_channel_of_user(x);
+  need_own_chat(x, res);
+  return res;
 }
 
 std::optional<std::uint64_t> decimal_in(std::string_view text) {

@@ -35,7 +35,8 @@ void need_plain_sender(json_fields& x, std::uint8_t type, std::string_view uid);
 channel_key read_channel(json_fields& x);
 
 /// Reads `channel_id` and `channel_type` from a URL query. The id must be
-/// storable and not blank.
+/// storable and not blank. Rejects a query in which one of them, or
+/// `login_uid`, has two values or a broken escape.
 result<channel_key, bad_request> parse_channel_query(std::string_view query);
 
 /// Whether a request reads from a channel or sends to it.
@@ -46,13 +47,30 @@ enum class channel_use : std::uint8_t { read, send };
 /// Otherwise the id of a one-to-one channel is the uid of the other user, and
 /// it is combined with `uid`. The same applies to an agent channel when
 /// sending. Endpoints that do not act for a user take the id as written.
+///
+/// A read of a one-to-one chat of two other users gets a key for which
+/// `is_foreign_chat` is true. An empty `uid` names no user, and reads any chat.
 channel_key stored_channel(channel_key named, std::string_view uid,
                            channel_use use);
 
-/// Reads the channel of a request that changes stored messages, and returns its
-/// stored id. The two uids of a one-to-one or agent channel are accepted in
-/// either order. Otherwise a request with the wrong order would return 200 but
-/// affect no messages.
+/// True if the request has named a chat of which its user is neither end. No
+/// message has such a key, so every read of it finds nothing, and responds as
+/// for a chat that was never used.
+bool is_foreign_chat(const channel_key& x);
+
+/// Returns the id by which the request has named a foreign chat.
+std::string_view foreign_chat_id(const channel_key& x);
+
+/// Rejects a request that would change a foreign chat.
+void need_own_chat(json_fields& x, const channel_key& channel);
+
+/// Reads `channel_id`, `channel_type` and `login_uid` of the calls for edits,
+/// deletions and retention, and returns the stored id or a foreign chat. The
+/// two uids of a one-to-one chat are accepted in either order. Otherwise a
+/// request with the wrong order would return 200 but affect no messages.
+channel_key read_channel_of_user(json_fields& x);
+
+/// The same for a change. It rejects a foreign chat.
 channel_key read_changed_channel(json_fields& x);
 
 /// Parses a number that has only digits and no leading zeros.

@@ -62,6 +62,10 @@ waiting<result<std::vector<bool>>> ask_store(http_call& call,
   return start_look_up(call, std::move(x));
 }
 
+waiting<result<std::vector<errc>>> ask_store(http_call& call, fetch_access x) {
+  return start_look_up(call, std::move(x));
+}
+
 waiting<result<control_values>> read_control(http_call& call) {
   if (auto here = co_await pass_control_barrier(call, false); !here)
     co_return here.error();

@@ -25,6 +25,7 @@ waiting<result<message_seq>> ask_store(http_call& call, fetch_read_to x);
 waiting<result<retention_view>> ask_store(http_call& call, fetch_retention x);
 waiting<result<revision_page>> ask_store(http_call& call, fetch_revisions x);
 waiting<result<std::vector<bool>>> ask_store(http_call& call, fetch_readable x);
+waiting<result<std::vector<errc>>> ask_store(http_call& call, fetch_access x);
 
 /// Reads all values of the control group, after a barrier in that group.
 waiting<result<control_values>> read_control(http_call& call);

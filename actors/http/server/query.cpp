@@ -36,6 +36,22 @@ std::optional<std::string> decoded(std::string_view text) {
   return out;
 }
 
+/// Returns the undecoded value of the next parameter called `name`, and removes
+/// everything up to its end from `query`.
+std::optional<std::string_view> take_value(std::string_view& query,
+                                           std::string_view name) {
+  while (!query.empty()) {
+    auto end = query.find('&');
+    auto pair = query.substr(0, end);
+    query.remove_prefix(end == std::string_view::npos ? query.size() : end + 1);
+    auto equals = pair.find('=');
+    if (decoded(pair.substr(0, equals)) == name)
+      return equals == std::string_view::npos ? std::string_view{}
+                                              : pair.substr(equals + 1);
+  }
+  return std::nullopt;
+}
+
 /// Returns where the host of a URL begins; 0: it is a path.
 std::size_t host_of(std::string_view target) {
   auto same = [](char small, char any) { return small == (any | 0x20); };
@@ -66,17 +82,16 @@ target_parts split_target(std::string_view target) {
 
 std::optional<std::string> query_value(std::string_view query,
                                        std::string_view name) {
-  while (!query.empty()) {
-    auto end = query.find('&');
-    auto pair = query.substr(0, end);
-    query.remove_prefix(end == std::string_view::npos ? query.size() : end + 1);
-    auto equals = pair.find('=');
-    if (decoded(pair.substr(0, equals)) != name)
-      continue;
-    return decoded(equals == std::string_view::npos ? std::string_view{}
-                                                    : pair.substr(equals + 1));
-  }
-  return std::nullopt;
+  auto raw = take_value(query, name);
+  return raw ? decoded(*raw) : std::nullopt;
+}
+
+bool is_ambiguous(std::string_view query, std::string_view name) {
+  auto first = query_value(query, name);
+  while (auto raw = take_value(query, name))
+    if (!first || decoded(*raw) != first)
+      return true;
+  return false;
 }
 
 bool matches_path(std::string_view pattern, std::string_view path) {

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/receiver_lists.hpp"
 
-#include "actors/channel/permission.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -23,7 +23,7 @@ void add_named_receivers(const channel_key& x,
       uids.push_back(uid);
   };
   if (x.type != channel_type::person)
-    return add(permission::guest_of(x.type, x.id));
+    return add(visitor_in(x.type, x.id));
   if (auto ends = split_channel_id(x.id)) {
     add(ends->first);
     add(ends->second);

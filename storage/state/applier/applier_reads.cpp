@@ -1,5 +1,6 @@
 #include "storage/state/applier/applier_reads.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
@@ -136,6 +137,33 @@ void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
   what.answer->answer(std::move(res));
 }
 
+void applier_reads::on_fetch_access(const fetch_access& what) {
+  std::vector<errc> res;
+  res.reserve(what.channels.size());
+  auto held = replicas_.hold();
+  for (const auto& channel : what.channels)
+    res.push_back(access_to(channel, what));
+  if (replicas_.dead())
+    return what.answer->answer(errc::disk_failed);
+  what.answer->answer(std::move(res));
+}
+
+errc applier_reads::access_to(const channel_key& channel,
+                              const fetch_access& by) {
+  reader_facts facts;
+  if (needs_reader_facts(channel, by.uid)) {
+    auto base = without_command_suffix(channel.id);
+    auto index = replicas_.of_hash(hash_of_channel(channel.type, base));
+    if (!index)
+      return index.error();
+    auto found = reader_facts_of(by, channel.type, base, replicas_[*index]);
+    if (!found)
+      return replicas_.failed(*index, found.error());
+    facts = *found;
+  }
+  return may_read(channel, by.uid, facts) ? errc::none : errc::not_subscribed;
+}
+
 void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
   if (what.group != 0)
     if (auto index = replicas_.of_group(what.group); !index)
@@ -193,6 +221,8 @@ void applier_reads::on_look_up(const look_up& x) {
       on_fetch_origins(what);
     else if constexpr (std::is_same_v<Fetch, fetch_readable>)
       on_fetch_readable(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_access>)
+      on_fetch_access(what);
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
       on_fetch_named_values(what);
     else if constexpr (std::is_same_v<Fetch, start_checkpoint>)

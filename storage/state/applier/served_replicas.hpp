@@ -70,6 +70,15 @@ public:
   /// Records a fatal error and calls `applier_options::fatal` the first time.
   void give_up(const error& why);
 
+  /// Makes many lookups cheaper while the result lives. They also work without
+  /// it, so a failure returns no value.
+  std::optional<transaction> hold() {
+    if (dead_ || !store_)
+      return std::nullopt;
+    auto res = store_->hold();
+    return res ? std::optional{std::move(*res)} : std::nullopt;
+  }
+
   std::size_t clean_bytes() const {
     return store_ ? store_->clean_bytes() : 0;
   }

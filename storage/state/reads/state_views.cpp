@@ -189,6 +189,21 @@ result<std::vector<std::string>> view_of(const fetch_unopened& what,
   return res;
 }
 
+result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
+                                     std::string_view id, state& of) {
+  auto found = of.channels().find(type, id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return reader_facts{.addressed = by.of_commands};
+  const auto& row = (*found)->row;
+  auto subscribed
+    = of.lists().has(row.chan_no, command::list::subscriber, by.uid);
+  if (!subscribed)
+    return subscribed.error();
+  return reader_facts{*subscribed, by.of_commands && row.list_version == 0};
+}
+
 result<channel_end> end_of(const channel_key& key, state& of,
                            message_lifetimes* lifetimes) {
   auto found = of.channels().find(key.type, key.id);

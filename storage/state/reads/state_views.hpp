@@ -1,6 +1,8 @@
 #pragma once
 
 #include "messages/actors.hpp"
+#include "messages/log/look_up.hpp"
+#include "messages/users/read_rule.hpp"
 #include "storage/state/replica_store.hpp"
 
 #include <string>
@@ -18,6 +20,11 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of);
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
+
+/// Returns what `may_read` needs to know about the user of `by` and one
+/// channel. `id` has no command suffix.
+result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
+                                     std::string_view id, state& of);
 
 /// Returns the last sequence number of a channel, and the id and storage
 /// position of its newest message that can still be read. For `lifetimes`, see

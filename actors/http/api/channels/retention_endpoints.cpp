@@ -32,15 +32,21 @@ struct policy_request {
 /// not delete the messages of all channels.
 policy_request parse_policy_scope(json_fields& x) {
   if (!x.flag("all_channels"))
-    return {read_changed_channel(x)};
+    return {read_channel_of_user(x)};
   auto type = read_channel(x);
   x.refuse_if(type.type == 0, "channel_type must not be 0");
   x.refuse_if(!type.id.empty(), "all_channels goes without channel_id");
   return {std::move(type)};
 }
 
-policy_request parse_policy(json_fields& x) {
+policy_request parse_changed_scope(json_fields& x) {
   auto res = parse_policy_scope(x);
+  need_own_chat(x, res.of);
+  return res;
+}
+
+policy_request parse_policy(json_fields& x) {
+  auto res = parse_changed_scope(x);
   res.policy
     = {static_cast<std::uint32_t>(x.number("max_age", 0, UINT32_MAX)),
        static_cast<std::uint32_t>(x.number("max_count", 0, UINT32_MAX))};
@@ -113,7 +119,7 @@ std::span<const route> retention_routes() {
   static constexpr route rows[]{
     {"POST", "/retention/set", steps<parse_policy, put_policy, ok_json>},
     {"POST", "/retention/clear",
-     steps<parse_policy_scope, put_policy, ok_json>},
+     steps<parse_changed_scope, put_policy, ok_json>},
     {"POST", "/retention/get",
      steps<parse_policy_scope, show_policy, as_written>},
     {"POST", "/channel/purge",

@@ -1,3 +1,4 @@
+#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
@@ -25,10 +26,8 @@ constexpr std::size_t conversations_at_once = 500;
 /// Text of one answer: beyond it conversations show no messages.
 constexpr std::size_t messages_bytes_max = 64 << 20;
 
-/// Histories that are read at once: of messages to be shown, and of single
-/// ones.
+/// Histories of messages to be shown that are read at once.
 constexpr std::size_t histories_at_once = 16;
-constexpr std::size_t last_words_max = 256;
 
 /// The conversations of a user, page by page.
 class conversation_pages {
@@ -71,29 +70,22 @@ history_range last_word_range(const std::string& uid,
   return out;
 }
 
-/// Drops conversations in which the user had the last word, until as many as
-/// are needed are left.
+/// Drops conversations in which the user had the last word.
 waiting<errc> drop_answered(http_call& call, const std::string& uid,
-                            std::size_t needed,
                             std::vector<listed_conversation>& all) {
+  std::vector<history_range> ranges;
+  for (const auto& x : all)
+    ranges.push_back(last_word_range(uid, x));
+  auto found = co_await read_applied_all(call, ranges);
   std::vector<listed_conversation> open;
-  std::span<listed_conversation> left{all};
-  while (!left.empty() && open.size() < needed) {
-    auto wave = left.first(std::min(last_words_max, left.size()));
-    left = left.subspan(wave.size());
-    std::vector<history_range> ranges;
-    for (const auto& x : wave)
-      ranges.push_back(last_word_range(uid, x));
-    auto found = co_await read_applied_all(call, ranges);
-    for (std::size_t i = 0; i < wave.size(); ++i) {
-      if (!found[i] && !is_down(found[i].error()))
-        co_return found[i].error();
-      // Whose word a damaged one was, nobody knows.
-      if (found[i] && found[i]->own_seq <= wave[i].end.newest()
-          && (found[i]->messages.empty()
-              || found[i]->messages.back().body.from_uid != uid))
-        open.push_back(std::move(wave[i]));
-    }
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!found[i] && !is_down(found[i].error()))
+      co_return found[i].error();
+    // Whose word a damaged one was, nobody knows.
+    if (found[i] && found[i]->own_seq <= all[i].end.newest()
+        && (found[i]->messages.empty()
+            || found[i]->messages.back().body.from_uid != uid))
+      open.push_back(std::move(all[i]));
   }
   all = std::move(open);
   co_return errc::none;
@@ -128,27 +120,44 @@ waiting<errc> offer_page(http_call& call, const conversation_sync_request& by,
   co_return errc::none;
 }
 
+/// Accepts the candidates that the user may read and has asked for. The check
+/// follows the read of a channel's end, so the response has no message from
+/// after a removal.
+waiting<errc> check_candidates(http_call& call,
+                               const conversation_sync_request& by,
+                               newest_conversations& list) {
+  for (auto some = list.take_candidates(); !some.empty();
+       some = list.take_candidates()) {
+    auto kept = co_await keep_readable(
+      call, by.uid, some, [](const auto& x) -> auto& { return x.of.channel; });
+    if (!kept)
+      co_return kept.error();
+    if (by.only_unread)
+      if (auto e = co_await drop_answered(call, by.uid, some); e != errc::none)
+        co_return e;
+    list.accept(std::move(some));
+  }
+  co_return errc::none;
+}
+
 /// Finds the conversations that are asked for, the newest first.
 waiting<result<std::vector<listed_conversation>>>
 find_conversations(http_call& call, const conversation_sync_request& by) {
   auto most = call.options.config->conversation.user_max_count;
-  auto needed = conversations_needed(by, most);
-  newest_conversations all{by, by.only_unread ? 0 : needed};
-  for (conversation_pages pages{call, by.uid};;) {
+  newest_conversations all{by, conversations_needed(by, most)};
+  conversation_pages pages{call, by.uid};
+  for (auto more = true; more;) {
     auto page = co_await pages.next();
     if (!page)
       co_return page.error();
-    if (page->empty())
-      break;
+    more = !page->empty();
     auto e = co_await offer_page(call, by, *std::move(page), all);
+    if (e == errc::none && (!more || all.is_full()))
+      e = co_await check_candidates(call, by, all);
     if (e != errc::none)
       co_return e;
   }
   auto found = all.take();
-  if (by.only_unread)
-    if (auto e = co_await drop_answered(call, by.uid, needed, found);
-        e != errc::none)
-      co_return e;
   keep_page(found, by, most);
   co_return found;
 }
@@ -297,12 +306,16 @@ waiting<result<std::string>> sync_by_channels(http_call& call,
 waiting<result<std::vector<conversation_view>>>
 all_conversations(http_call& call, std::string uid) {
   std::vector<conversation_view> all;
-  for (conversation_pages pages{call, std::move(uid)};;) {
+  for (conversation_pages pages{call, uid};;) {
     auto page = co_await pages.next();
     if (!page)
       co_return page.error();
     if (page->empty())
       break;
+    if (auto kept
+        = co_await keep_readable(call, uid, *page, &conversation_view::channel);
+        !kept)
+      co_return kept.error();
     std::ranges::move(*page, std::back_inserter(all));
   }
   co_return all;

@@ -27,8 +27,7 @@ constexpr std::size_t known_bytes_max = 2 << 20;
 constexpr std::size_t item_bytes_max = limits::name_bytes_max + 32;
 
 channel_key channel_of(json_fields& x, std::string_view uid) {
-  auto named = read_channel(x);
-  x.refuse_if(is_blank(named.id), "channel_id must not be empty");
+  auto named = read_stored_channel(x);
   x.refuse_if(named.type == 0, "channel_type must not be 0");
   return stored_channel(std::move(named), uid, channel_use::read);
 }
@@ -93,6 +92,8 @@ void read_known(std::string_view text, conversation_sync_request& to) {
 
 /// The other end of a person channel; all others as they are stored.
 std::string_view shown_to(std::string_view uid, const channel_key& channel) {
+  if (is_foreign_chat(channel))
+    return foreign_chat_id(channel);
   auto ends = channel.type == channel_type::person
                 ? split_channel_id(channel.id)
                 : std::nullopt;
@@ -186,6 +187,7 @@ conversation_request parse_conversation_request(json_fields& x) {
   conversation_request out;
   out.uid = parse_uid(x);
   out.channel = channel_of(x, out.uid);
+  need_own_chat(x, out.channel);
   out.unread = x.number("unread", INT64_MIN, INT64_MAX);
   return out;
 }

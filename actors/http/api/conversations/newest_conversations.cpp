@@ -1,11 +1,18 @@
 #include "actors/http/api/conversations/newest_conversations.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace jindou::actors::http {
 
 namespace {
+
+/// Candidates that wait for their check. With more of them, fewer need it.
+constexpr std::size_t candidates_max = 4'096;
+
+/// Candidates that are checked at once. Each may need a read of a message.
+constexpr std::size_t candidate_wave_max = 256;
 
 bool is_newer(const listed_conversation& a, const listed_conversation& b) {
   return std::pair{a.end.last_id, a.end.last_at}
@@ -20,11 +27,33 @@ void newest_conversations::add(conversation_view of, const channel_end& end,
   if (end.newest() <= after || is_left_out(of, by_)
       || (by_.only_unread && end.newest() <= of.read_to))
     return;
-  kept_.push_back({std::move(of), end, after});
-  // Drop the oldest conversations only when the list reaches twice its limit.
-  // This keeps the average cost per added conversation constant.
-  if (most_ != 0 && kept_.size() >= 2 * most_)
+  candidates_.push_back({std::move(of), end, after});
+}
+
+bool newest_conversations::is_full() const {
+  return candidates_.size() >= candidates_max;
+}
+
+std::vector<listed_conversation> newest_conversations::take_candidates() {
+  if (most_ != 0 && kept_.size() >= most_) {
     drop_oldest();
+    const auto& oldest = *std::ranges::max_element(kept_, is_newer);
+    std::erase_if(candidates_, [&](auto& x) { return !is_newer(x, oldest); });
+  }
+  // Each wave is larger than the last, because many candidates may fail.
+  auto wanted = most_ == 0 ? candidate_wave_max : std::max(most_, 2 * wave_);
+  wave_ = std::min({wanted, candidate_wave_max, candidates_.size()});
+  auto first = candidates_.end() - static_cast<std::ptrdiff_t>(wave_);
+  std::ranges::nth_element(candidates_, first,
+                           [](auto& a, auto& b) { return is_newer(b, a); });
+  std::vector<listed_conversation> res{
+    std::make_move_iterator(first), std::make_move_iterator(candidates_.end())};
+  candidates_.erase(first, candidates_.end());
+  return res;
+}
+
+void newest_conversations::accept(std::vector<listed_conversation> checked) {
+  std::ranges::move(checked, std::back_inserter(kept_));
 }
 
 void newest_conversations::drop_oldest() {

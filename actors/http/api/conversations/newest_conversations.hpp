@@ -19,7 +19,10 @@ struct listed_conversation {
 
 /// Selects the conversations with the newest messages for one response. It
 /// keeps only a limited number in memory, because a user may have very many.
-/// Pure.
+///
+/// An added conversation is only a *candidate*, until the caller has checked
+/// and accepted it. That check reads the store, so the class hands out only
+/// the candidates that can reach the response, newest first. Pure.
 class newest_conversations {
 public:
   /// `most` is the number of conversations to keep. 0 keeps all of them.
@@ -33,7 +36,16 @@ public:
   /// newest message is shown although the client has it.
   void add(conversation_view of, const channel_end& end, bool edited = false);
 
-  /// Returns the selected conversations, newest first.
+  /// True if the candidates must be checked before more are added.
+  bool is_full() const;
+
+  /// Returns the next candidates to check. If it returns none, none is left.
+  std::vector<listed_conversation> take_candidates();
+
+  /// Keeps the candidates that have passed the check.
+  void accept(std::vector<listed_conversation> checked);
+
+  /// Returns the accepted conversations, newest first.
   std::vector<listed_conversation> take();
 
 private:
@@ -41,6 +53,9 @@ private:
 
   const conversation_sync_request& by_;
   std::size_t most_;
+  std::vector<listed_conversation> candidates_;
+  /// The size of the last result of `take_candidates`.
+  std::size_t wave_ = 0;
   std::vector<listed_conversation> kept_;
 };
 

@@ -1,3 +1,4 @@
+#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
@@ -156,6 +157,10 @@ waiting<http_answer> demo_recall(http_call& call, const demo_user& user) {
   // Otherwise any user could make the node search the whole of any channel.
   if (!request->wanted.client_msg_nos.empty())
     co_return failure("client_msg_nos cannot be used here");
+  if (auto member
+      = co_await need_read_access(call, user.uid, request->wanted.channel);
+      !member)
+    co_return demo_answer<edit_error>(call, edit_error_of(member.error()));
   request->from_uid = user.uid;
   co_return demo_answer(call,
                         co_await delete_messages(call, *std::move(request)));
@@ -195,6 +200,9 @@ waiting<http_answer> serve_demo(http_call& call) {
   for (const auto& x : demo_routes) {
     if (x.method != request.method || x.path != request.path)
       continue;
+    if (!call.options.config->demo.data_on)
+      return ready_answer(
+        {401, R"({"msg":"the option demo.data-on is off","status":401})"});
     if (x.changes_messages && !call.options.config->demo.edits_on)
       return ready_answer(
         {403, R"({"msg":"the option demo.edits-on is off","status":403})"});

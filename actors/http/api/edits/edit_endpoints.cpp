@@ -3,6 +3,7 @@
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/store_calls.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -23,6 +24,8 @@ constexpr std::size_t edit_body_bytes_max = 2 << 20;
 /// Checks what does not depend on the message.
 waiting<result<void, edit_error>> admit_edit(http_call& call,
                                              const edit_request& request) {
+  if (is_foreign_chat(request.channel))
+    co_return not_accessible();
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
   if (auto ready = need_newest_level(call, "editing a message"); !ready)

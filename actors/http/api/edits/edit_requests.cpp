@@ -47,6 +47,8 @@ edit_error edit_error_of(errc e) {
   switch (e) {
   case errc::not_found:
     return {404, "message_not_found", "the channel has no such message"};
+  case errc::not_subscribed:
+    return not_accessible();
   case errc::version_conflict:
     return {409, "version_conflict", "the message has another version"};
   case errc::request_reused:
@@ -63,6 +65,11 @@ edit_error invalid_request(std::string text) {
   return {400, "invalid_request", std::move(text)};
 }
 
+edit_error not_accessible() {
+  return {403, "channel_not_accessible",
+          "the user is not a member, or the channel is disbanded"};
+}
+
 edit_error not_updatable() {
   return {422, "message_not_updatable",
           "commands and streamed messages cannot be edited"};
@@ -70,7 +77,7 @@ edit_error not_updatable() {
 
 edit_request parse_edit(json_fields& x) {
   edit_request res;
-  res.channel = read_changed_channel(x);
+  res.channel = read_channel_of_user(x);
   res.id = needed_decimal(x, "message_id");
   x.refuse_if(res.id == 0, "message_id must not be 0");
   res.expected_version = needed_decimal(x, "expected_version");

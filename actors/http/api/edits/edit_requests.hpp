@@ -34,6 +34,9 @@ edit_error edit_error_of(errc e);
 /// Returns the error with status 400.
 edit_error invalid_request(std::string text);
 
+/// Returns the error with status 403.
+edit_error not_accessible();
+
 /// Returns the error with status 422.
 edit_error not_updatable();
 

@@ -3,6 +3,7 @@
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/store_calls.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <chrono>
 #include <utility>
@@ -20,13 +21,14 @@ waiting<result<std::uint64_t>> read_membership(http_call& call,
     co_return view.error();
   if ((view->flags & command::channel_flags::disband) != 0)
     co_return errc::not_subscribed;
-  if (is_named_member(request.channel, request.login_uid))
+  if (may_read(request.channel, request.login_uid))
     co_return std::uint64_t{0};
   auto next = co_await read_subscribers(call, request.channel,
                                         name_before(request.login_uid), 1);
   if (!next)
     co_return next.error();
-  if (next->empty() || next->front().uid != request.login_uid)
+  auto subscribed = !next->empty() && next->front().uid == request.login_uid;
+  if (!may_read(request.channel, request.login_uid, {.subscribed = subscribed}))
     co_return errc::not_subscribed;
   co_return next->front().since;
 }
@@ -67,10 +69,6 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
   auto now = co_await read_conditions(call, request);
-  if (!now && now.error() == errc::not_subscribed)
-    co_return edit_error{403, "channel_not_accessible",
-                         "the user is not a member, or the channel is "
-                         "disbanded"};
   if (!now)
     co_return edit_error_of(now.error());
   fetch_revisions question;

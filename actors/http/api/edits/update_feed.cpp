@@ -1,10 +1,8 @@
 #include "actors/http/api/edits/update_feed.hpp"
 
-#include "actors/channel/permission.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
 
@@ -68,7 +66,7 @@ feed_request parse_feed(json_fields& x) {
   feed_request res;
   res.login_uid = needed_name(x, "login_uid");
   res.named_id = read_stored_channel(x).id;
-  res.channel = read_changed_channel(x);
+  res.channel = read_channel_of_user(x);
   auto limit = static_cast<std::size_t>(x.number("limit", 0, feed_rows_max));
   res.limit = limit == 0 ? feed_rows_usual : limit;
   res.with_deleted = x.flag("include_deleted");
@@ -80,14 +78,6 @@ feed_request parse_feed(json_fields& x) {
   x.refuse_if(res.cursor && res.cursor->owner != res.owner(),
               "update_cursor belongs to another user or channel");
   return res;
-}
-
-bool is_named_member(const channel_key& channel, std::string_view uid) {
-  if (channel.type != channel_type::person
-      && channel.type != channel_type::agent)
-    return permission::guest_of(channel.type, channel.id) == uid;
-  auto ends = split_channel_id(channel.id);
-  return ends && (ends->first == uid || ends->second == uid);
 }
 
 std::string name_before(std::string name) {

@@ -54,10 +54,6 @@ struct feed_request {
 
 feed_request parse_feed(json_fields& x);
 
-/// True if the id of the channel names the user, as in a one-to-one chat. Such
-/// a user is a member without being a subscriber.
-bool is_named_member(const channel_key& channel, std::string_view uid);
-
 /// Returns the greatest storable name that sorts before `name`. So a page of a
 /// sorted list that starts after the result starts with `name`, if it is there.
 /// Shape: `name` is not empty and has no NUL.

@@ -1,3 +1,4 @@
+#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
@@ -62,24 +63,37 @@ struct missed_commands {
   }
 };
 
-/// Adds what the user has not read of the channels of one page.
-waiting<errc> add_unread(http_call& call,
+/// Adds the unread commands of those channels of one page that the user may
+/// read. Each range ends before that check, so it has no command from after a
+/// removal.
+waiting<errc> add_unread(http_call& call, const command_sync_request& by,
                          const std::vector<conversation_view>& page,
-                         std::size_t limit, missed_commands& to) {
+                         missed_commands& to) {
   auto ends = co_await read_ends(call, page);
   if (!ends)
     co_return ends.error();
-  for (std::size_t i = 0; i < page.size() && !to.full(limit); ++i) {
+  std::vector<history_range> unread;
+  std::vector<channel_key> channels;
+  for (std::size_t i = 0; i < page.size(); ++i) {
     if ((*ends)[i].newest() <= page[i].read_to)
       continue;
-    history_range range;
-    range.channel = page[i].channel;
-    range.first = page[i].read_to + 1;
-    range.limit = static_cast<std::uint32_t>(limit - to.found.size());
+    unread.push_back(
+      {page[i].channel, page[i].read_to + 1, (*ends)[i].last_seq});
+    channels.push_back(page[i].channel);
+  }
+  auto readable = co_await readable_among(
+    call, by.uid, command::conversation_kind::command, std::move(channels));
+  if (!readable)
+    co_return readable.error();
+  for (std::size_t i = 0; i < unread.size() && !to.full(by.limit); ++i) {
+    if (!(*readable)[i])
+      continue;
+    auto& range = unread[i];
+    range.limit = static_cast<std::uint32_t>(by.limit - to.found.size());
     range.which = history_range::order::oldest;
     auto messages = co_await read_what_fits(call, range, read_applied);
     if (messages)
-      to.add(page[i].channel, *std::move(messages));
+      to.add(range.channel, *std::move(messages));
     else if (!is_down(messages.error()))
       co_return messages.error();
   }
@@ -99,7 +113,7 @@ read_missed(http_call& call, const command_sync_request& request) {
     more = page->size() == command_page_max;
     if (more)
       after = page->back().channel;
-    auto e = co_await add_unread(call, *page, request.limit, missed);
+    auto e = co_await add_unread(call, request, *page, missed);
     if (e != errc::none)
       co_return e;
   }

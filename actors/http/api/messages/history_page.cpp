@@ -87,7 +87,7 @@ bool has_more(const sync_request& request, const shown_page& page,
 sync_request parse_sync(json_fields& x) {
   sync_request out;
   out.login_uid = x.name("login_uid");
-  auto named = read_channel(x);
+  auto named = read_stored_channel(x);
   out.start
     = static_cast<message_seq>(x.number("start_message_seq", 0, INT64_MAX));
   out.end = static_cast<message_seq>(x.number("end_message_seq", 0, INT64_MAX));
@@ -98,8 +98,11 @@ sync_request parse_sync(json_fields& x) {
   out.snapshots = x.name("event_summary_mode") != "basic";
   out.with_deleted = x.flag("include_deleted");
   out.peer_channel_id = x.optional_flag("peer_channel_id");
-  x.refuse_if(is_blank(out.login_uid), "login_uid must not be empty");
-  x.refuse_if(is_blank(named.id), "channel_id must not be empty");
+  auto needs_no_user = out.login_uid.empty()
+                       && named.type == channel_type::person
+                       && split_channel_id(named.id);
+  x.refuse_if(is_blank(out.login_uid) && !needs_no_user,
+              "login_uid must not be empty");
   out.channel
     = stored_channel(std::move(named), out.login_uid, channel_use::read);
   return out;

@@ -94,6 +94,9 @@ parse_wanted_number(std::string_view query) {
   if (is_blank(number))
     return bad_request{"client_msg_no must not be empty"};
   auto out = wanted_in(*std::move(key), query);
+  // As in v2, this call knows a one-to-one chat only by its stored id.
+  if (split_channel_id(out.channel.id))
+    out.channel = stored_channel(out.channel, out.login_uid, channel_use::read);
   out.client_msg_nos.push_back(std::move(number));
   return out;
 }

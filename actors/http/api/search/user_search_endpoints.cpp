@@ -1,5 +1,6 @@
 #include "actors/http/api/search/user_search_endpoints.hpp"
 
+#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
@@ -26,8 +27,9 @@ constexpr std::size_t hits_bytes_max = 32 << 20;
 
 using search_scopes = std::vector<text_query::scope>;
 
-/// Lists the channels of the user's conversations. As in /conversation/sync, a
-/// deleted conversation shows only the messages that came after the deletion.
+/// Lists the channels of the user's conversations that the user may read. As in
+/// /conversation/sync, a deleted conversation shows only the messages that came
+/// after the deletion.
 waiting<result<search_scopes>> scopes_of(http_call& call,
                                          const user_search& x) {
   search_scopes res;
@@ -38,12 +40,19 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
                                             after, searched_channels_at_once);
     if (!page)
       co_return page.error();
-    for (const auto& one : *page)
-      if (covers_channel(x, one.channel))
-        res.push_back({one.channel, one.deleted_at});
-    if (page->size() < searched_channels_at_once)
+    const auto more = page->size() == searched_channels_at_once;
+    if (more)
+      after = page->back().channel;
+    std::erase_if(*page,
+                  [&](auto& one) { return !covers_channel(x, one.channel); });
+    if (auto kept = co_await keep_readable(call, x.uid, *page,
+                                           &conversation_view::channel);
+        !kept)
+      co_return kept.error();
+    for (auto& one : *page)
+      res.push_back({std::move(one.channel), one.deleted_at});
+    if (!more)
       co_return res;
-    after = page->back().channel;
   }
   co_return errc::too_large;
 }
@@ -63,7 +72,9 @@ waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
   co_return co_await only_answer(std::move(slots));
 }
 
-/// Builds the page from the store, so that it never shows removed text.
+/// Builds the page from the store, so that it never shows removed text. It also
+/// checks the access again, because the user may have left a group while the
+/// search waited for the index.
 class hit_page {
 public:
   hit_page(http_call& call, const user_search& request,
@@ -74,14 +85,23 @@ public:
 
   waiting<result<void>> add(std::span<const text_hits::hit> hits) {
     std::vector<history_range> ranges;
-    for (const auto& x : hits)
-      ranges.push_back(
-        {request_.query.channels[x.channel].channel, x.seq, x.seq, 1});
+    std::vector<channel_key> channels;
+    for (const auto& x : hits) {
+      channels.push_back(request_.query.channels[x.channel].channel);
+      ranges.push_back({channels.back(), x.seq, x.seq, 1});
+    }
     call_.renew_deadline();
     auto found = co_await read_applied_all(call_, ranges);
+    auto readable = co_await readable_among(call_, request_.uid,
+                                            command::conversation_kind::chat,
+                                            std::move(channels));
+    if (!readable)
+      co_return readable.error();
     for (std::size_t i = 0; i < ranges.size(); ++i) {
       if (!found[i])
         co_return found[i].error();
+      if (!(*readable)[i])
+        continue;
       for (const auto& x : found[i]->messages)
         if (auto done = co_await add_one(ranges[i].channel, x); !done)
           co_return done;

@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/net/trimmed.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -166,10 +167,12 @@ event_sync_request parse_event_sync(json_fields& x) {
   constexpr std::size_t limit_unless_given = 200;
   event_sync_request out;
   auto from_uid = x.name("from_uid");
-  if (from_uid.empty())
-    from_uid = well_known::system_uid;
+  auto sender
+    = from_uid.empty() ? well_known::system_uid : std::string_view{from_uid};
   out.channel
-    = stored_channel(read_stored_channel(x), from_uid, channel_use::send);
+    = stored_channel(read_stored_channel(x), sender, channel_use::send);
+  if (split_channel_id(out.channel.id))
+    out.channel = stored_channel(out.channel, from_uid, channel_use::read);
   out.client_msg_no = needed_name(x, "client_msg_no");
   out.key = x.name("event_key");
   out.after

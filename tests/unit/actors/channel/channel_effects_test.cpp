@@ -87,6 +87,14 @@ TEST_F(channel_effects_test, reports_a_failed_conversation_change) {
   EXPECT_EQ(join->error, errc::corrupt);
 }
 
+TEST_F(channel_effects_test, the_end_of_all_mutes_restores_only_members) {
+  script->channels[g].subscribers = {"a", "b"};
+  script->channels[g].denied = {"b", "stranger"};
+  auto clear = settled(order(g, command::members_clear{{2, "g"}, list::deny}));
+  EXPECT_EQ(clear->error, errc::none);
+  EXPECT_EQ(opened(), (std::map<std::string, message_seq>{{"b", 0}}));
+}
+
 TEST_F(channel_effects_test, a_rejected_change_has_no_effects) {
   script->refuse = errc::unavailable;
   auto join = settled(order(g, joining({"a"})));

@@ -23,9 +23,10 @@ group_id group_of(std::string_view uid) {
 
 /// Returns the conversation changes that the commands cause, as text.
 std::vector<std::string> effects(const channel_key& channel,
-                                 std::vector<command::any> commands) {
+                                 std::vector<command::any> commands,
+                                 const uids& muted = {}) {
   std::vector<std::string> out;
-  for (auto& x : effects_of(channel, commands, 7, group_of))
+  for (auto& x : effects_of(channel, commands, 7, group_of, muted))
     for (auto& one : x.commands) {
       std::string text = std::to_string(x.group);
       auto name = [&text](const uids& all) {
@@ -72,6 +73,16 @@ TEST(list_effects_test, deny_list_drops_and_restores_conversations) {
             texts{"2 open at 0 a"});
   EXPECT_EQ(effects(g, {command::members_add{g, list::allow, false, {"a"}}}),
             texts{});
+}
+
+TEST(list_effects_test, a_replaced_deny_list_restored_no_conversations) {
+  const std::vector<command::any> clear{command::members_clear{g, list::deny}};
+  EXPECT_TRUE(replaces_deny_list(g, clear));
+  EXPECT_FALSE(replaces_deny_list({channel_type::person, "u"}, clear));
+  EXPECT_EQ(effects(g, clear, {"a", "c"}), texts{"2 open at 0 a c"});
+  EXPECT_EQ(
+    effects(g, {command::members_add{g, list::deny, true, {"a"}}}, {"a", "c"}),
+    (texts{"2 open at 0 c", "2 drop a"}));
 }
 
 TEST(list_effects_test, allow_list_of_a_person_creates_conversations) {

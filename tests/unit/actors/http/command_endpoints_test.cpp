@@ -216,3 +216,10 @@ TEST(synced_commands_test, forgets_the_oldest_beyond_its_bound) {
   aut.remember("d", {{key, 1}, {key, 2}, {key, 3}, {key, 4}});
   EXPECT_EQ(aut.take("d").size(), 4u) << "one always stays";
 }
+
+TEST_F(command_endpoints_test, gave_a_former_member_the_commands_of_a_group) {
+  has("former", {1, 3});
+  has("own", {2});
+  node.left.insert({channel_type::group, "former____cmd"});
+  EXPECT_EQ(told(), ids{2});
+}

@@ -108,6 +108,26 @@ TEST_F(conversation_endpoints_test,
     << "another device may not know what the user has said";
 }
 
+TEST_F(conversation_endpoints_test, listed_a_group_that_the_user_had_left) {
+  for (int i = 1'000; i < 2'200; ++i) {
+    has("g" + std::to_string(i), {"a"});
+    if (i != 1'001 && i != 1'600 && i != 2'100)
+      node.left.insert({channel_type::group, "g" + std::to_string(i)});
+  }
+  EXPECT_EQ(ids(sync()), (names{"g2100", "g1600", "g1001"}));
+  EXPECT_EQ(ids(sync(R"(,"page":2,"page_size":1)")), names{"g1600"});
+  auto all = post("/conversation/channels", R"({"uid":"u"})");
+  EXPECT_EQ(ids(nlohmann::json::parse(all.body)),
+            (names{"g1001", "g1600", "g2100"}));
+}
+
+TEST_F(conversation_endpoints_test, checks_only_the_chats_that_it_can_return) {
+  for (int i = 1'999; i >= 1'000; --i)
+    has("g" + std::to_string(i), {"a"});
+  EXPECT_EQ(sync(R"(,"page":1,"page_size":20)").size(), 20U);
+  EXPECT_EQ(node.access_checks, 20U);
+}
+
 TEST_F(conversation_endpoints_test, hid_what_followed_a_restore) {
   options.restored_at_ns = 1'700'000'000'000'000'000;
   has("g", {"a", "a", "a", "a"}, 2);

@@ -122,3 +122,11 @@ TEST_F(demo_endpoints_test, changes_no_message_if_edits_are_off) {
     EXPECT_NE(got.body.find("demo.edits-on"), std::string::npos);
   }
 }
+
+TEST_F(demo_endpoints_test, returns_no_data_if_only_the_page_is_on) {
+  jindou::test::edit(options.config)->demo.data_on = false;
+  tokens[{"alice", 0}] = "t";
+  auto got = ask(of_alice, "t");
+  EXPECT_EQ(got.status, 401U);
+  EXPECT_NE(got.body.find("demo.data-on"), std::string::npos);
+}

@@ -205,14 +205,6 @@ TEST(update_feed_test, finds_the_name_directly_before_another) {
   EXPECT_EQ(name_before("b\x01"), "b");
 }
 
-TEST(update_feed_test, counts_users_in_the_channel_id_as_members) {
-  EXPECT_TRUE(is_named_member({channel_type::person, "ann@ben"}, "ben"));
-  EXPECT_TRUE(is_named_member({channel_type::agent, "ann@bot"}, "ann"));
-  EXPECT_TRUE(is_named_member({channel_type::visitors, "ann"}, "ann"));
-  EXPECT_FALSE(is_named_member({channel_type::person, "ann@ben"}, "an"));
-  EXPECT_FALSE(is_named_member({channel_type::group, "ann"}, "ann"));
-}
-
 TEST_F(edit_endpoints_test, names_upgrade_finalize_below_the_newest_level) {
   options.node.has_newest_level = [] { return false; };
   auto edit = post("/message/update", edit_body());

@@ -90,6 +90,8 @@ public:
   std::map<channel_key, history> stored_in;
   /// Of everybody, by kind.
   std::map<std::uint8_t, std::vector<conversation_view>> conversations;
+  /// The channels that the users have left. They subscribe to all others.
+  std::set<channel_key> left;
   /// Device records: uid and flag.
   std::set<std::pair<std::string, int>> devices;
   /// The values of Raft group 0.
@@ -107,6 +109,8 @@ public:
   std::vector<fetch_channel_ptr> fetches;
   /// The most channels that were looked up at once.
   std::size_t longest_look = 0;
+  /// The number of channels whose subscribers were looked up.
+  std::size_t access_checks = 0;
   std::vector<proposal> proposals;
   std::size_t longest_proposal = 0;
   system_accounts accounts;
@@ -195,8 +199,18 @@ private:
     const std::lock_guard guard{mx};
     if (const auto* all = std::get_if<fetch_control>(&x.what))
       return all->answer->answer(control);
+    if (const auto* access = std::get_if<fetch_access>(&x.what))
+      return access->answer->answer(access_to(access->channels));
     const auto& asked = std::get<fetch_readable>(x.what);
     asked.answer->answer(std::vector<bool>(asked.messages.size(), true));
+  }
+
+  std::vector<errc> access_to(const std::vector<channel_key>& all) {
+    access_checks += all.size();
+    std::vector<errc> res;
+    for (const auto& x : all)
+      res.push_back(left.contains(x) ? errc::not_subscribed : errc::none);
+    return res;
   }
 
   channel_view view_of(const fetch_channel& x) {

@@ -24,6 +24,22 @@ std::vector<std::string> ids_of(const std::vector<listed_conversation>& all) {
   return out;
 }
 
+/// Accepts the candidates for which `passes` is true, and returns the
+/// selection.
+template <class F>
+std::vector<listed_conversation> checked_by(newest_conversations& x, F passes) {
+  for (auto some = x.take_candidates(); !some.empty();
+       some = x.take_candidates()) {
+    std::erase_if(some, [&](auto& one) { return !passes(one.end.last_at); });
+    x.accept(std::move(some));
+  }
+  return x.take();
+}
+
+std::vector<listed_conversation> all_accepted(newest_conversations& x) {
+  return checked_by(x, [](auto) { return true; });
+}
+
 using names = std::vector<std::string>;
 
 } // namespace
@@ -38,11 +54,23 @@ TEST(newest_conversations_test, keeps_those_with_the_newest_messages) {
     newest_conversations some{by, most};
     for (auto at : places)
       some.add(in_group(std::to_string(at)), {1, at});
-    auto found = some.take();
+    auto found = all_accepted(some);
     ASSERT_EQ(found.size(), most);
     for (std::size_t i = 0; i < most; ++i)
       EXPECT_EQ(found[i].end.last_at, 5'000 - i);
   }
+}
+
+TEST(newest_conversations_test, replaces_candidates_that_fail_the_check) {
+  const conversation_sync_request by;
+  newest_conversations some{by, 2};
+  for (std::uint64_t i = 1; i <= 3'000; ++i)
+    some.add(in_group(std::to_string(i)), {1, i});
+  auto checks = 0;
+  auto found = checked_by(
+    some, [&](auto at) { return ++checks > 0 && at % 1'000 == 1; });
+  EXPECT_EQ(ids_of(found), (names{"2001", "1001"}));
+  EXPECT_LT(checks, 2'300);
 }
 
 TEST(newest_conversations_test, keeps_all_if_the_limit_is_zero) {
@@ -50,7 +78,7 @@ TEST(newest_conversations_test, keeps_all_if_the_limit_is_zero) {
   newest_conversations all{by, 0};
   for (std::uint64_t i = 1; i <= 100; ++i)
     all.add(in_group("g"), {1, i});
-  EXPECT_EQ(all.take().size(), 100U);
+  EXPECT_EQ(all_accepted(all).size(), 100U);
 }
 
 TEST(newest_conversations_test, passes_over_what_has_nothing_to_show) {
@@ -58,7 +86,7 @@ TEST(newest_conversations_test, passes_over_what_has_nothing_to_show) {
   auto kept = [&by](conversation_view of, message_seq last) {
     newest_conversations some{by, 9};
     some.add(std::move(of), {last, 1});
-    return !some.take().empty();
+    return !all_accepted(some).empty();
   };
   EXPECT_FALSE(kept(in_group("g"), 0));
   EXPECT_TRUE(kept(in_group("g", 5), 5));

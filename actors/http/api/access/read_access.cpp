@@ -1,0 +1,50 @@
+#include "actors/http/api/access/read_access.hpp"
+
+#include "actors/http/api/store_calls.hpp"
+
+#include <utility>
+
+namespace jindou::actors::http {
+
+waiting<result<void>> need_read_access(http_call& call, std::string uid,
+                                       channel_key channel) {
+  fetch_access query;
+  query.uid = std::move(uid);
+  query.channels.push_back(std::move(channel));
+  auto found = co_await ask_store(call, std::move(query));
+  if (!found)
+    co_return found.error();
+  if (found->front() != errc::none)
+    co_return found->front();
+  co_return result<void>{};
+}
+
+waiting<result<std::vector<bool>>>
+readable_among(http_call& call, std::string uid, std::uint8_t kind,
+               std::vector<channel_key> all) {
+  std::vector<bool> res(all.size());
+  for (std::size_t next = 0; next < all.size();) {
+    fetch_access query{
+      uid, {}, kind == command::conversation_kind::command, {}};
+    std::vector<std::size_t> asked;
+    for (; next < all.size() && asked.size() < fetch_access::channels_max;
+         ++next) {
+      if (needs_reader_facts(all[next], uid)) {
+        query.channels.push_back(std::move(all[next]));
+        asked.push_back(next);
+      } else {
+        res[next] = may_read(all[next], uid);
+      }
+    }
+    if (asked.empty())
+      break;
+    auto found = co_await ask_store(call, std::move(query));
+    if (!found)
+      co_return found.error();
+    for (std::size_t i = 0; i < asked.size(); ++i)
+      res[asked[i]] = (*found)[i] == errc::none;
+  }
+  co_return res;
+}
+
+} // namespace jindou::actors::http

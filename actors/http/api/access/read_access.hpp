@@ -1,0 +1,52 @@
+#pragma once
+
+#include "actors/http/api/node_calls.hpp"
+#include "messages/users/read_rule.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// Applies the read rule (`may_read`) with the subscribers that the store has
+/// at the time of the call. Use these functions in every call that chooses the
+/// channels for a user, or that a client makes itself.
+namespace jindou::actors::http {
+
+/// Checks whether `uid` may read one channel.
+/// Errors: `errc::not_subscribed` if the user may not.
+waiting<result<void>> need_read_access(http_call& call, std::string uid,
+                                       channel_key channel);
+
+/// Returns for each channel whether `uid` may read it. `kind` is that of the
+/// user's conversations with them. A corrupt replica gives false.
+waiting<result<std::vector<bool>>> readable_among(http_call& call,
+                                                  std::string uid,
+                                                  std::uint8_t kind,
+                                                  std::vector<channel_key> all);
+
+/// Removes from `all` the chats whose channels `uid` may not read.
+template <class Chat, class ChannelOf>
+waiting<result<void>> keep_readable(http_call& call, std::string uid,
+                                    std::vector<Chat>& all,
+                                    ChannelOf channel_of) {
+  std::vector<channel_key> channels;
+  channels.reserve(all.size());
+  for (const auto& x : all)
+    channels.push_back(std::invoke(channel_of, x));
+  auto readable = co_await readable_among(call, std::move(uid),
+                                          command::conversation_kind::chat,
+                                          std::move(channels));
+  if (!readable)
+    co_return readable.error();
+  std::vector<Chat> kept;
+  kept.reserve(all.size());
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if ((*readable)[i])
+      kept.push_back(std::move(all[i]));
+  all = std::move(kept);
+  co_return result<void>{};
+}
+
+} // namespace jindou::actors::http
