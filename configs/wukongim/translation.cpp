@@ -32,6 +32,12 @@ std::string member_entry(std::string x) {
   return x.find(':') == x.npos ? x + ":11110" : x;
 }
 
+/// True if a value comes from a wk.yaml, a `WK_` variable or a default of v2.
+bool is_setting_of_v2(const origin& x) {
+  return x.is == origin::kind::v2_default || x.name.starts_with("WK_")
+         || (x.is == origin::kind::file && !x.name.empty());
+}
+
 /// Reads the settings of the table into `read_`, applies the rules that involve
 /// several settings, and then writes the assignments.
 class translator {
@@ -270,6 +276,11 @@ void apply_token_default(configuration& to) {
   if (http.manager_token.empty() && http.manager_token_file.empty()
       && to.origins.try_emplace("http.manager-token-on").second)
     http.manager_token_on = false;
+  auto demo = to.origins.find("demo.on");
+  if (http.manager_token_on && demo != to.origins.end()
+      && is_setting_of_v2(demo->second)
+      && to.origins.try_emplace("demo.data-on").second)
+    to.values.demo.data_on = false;
 }
 
 } // namespace jindou::configs::wk

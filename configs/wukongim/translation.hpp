@@ -32,7 +32,9 @@ struct translation {
 translation translate(settings all);
 
 /// Opens the HTTP API as v2 does, unless some source gives a manager token or
-/// sets `http.manager-token-on`. Call it after all sources have been applied.
+/// sets `http.manager-token-on`. With a token, v2's `demo.on` gives no access
+/// to data, so `demo.data-on` is then off by default. Call it after all sources
+/// have been applied.
 void apply_token_default(configuration& to);
 
 } // namespace jindou::configs::wk

@@ -224,6 +224,18 @@ TEST_F(wukongim_mode_test, has_no_warning_when_all_defaults_are_closed) {
     EXPECT_TRUE(with_yaml("", {{name, "t"}}).http.manager_token_on);
 }
 
+TEST_F(wukongim_mode_test, left_the_demo_calls_open_beside_a_manager_token) {
+  const std::string token = "managerToken: t\n";
+  EXPECT_TRUE(with_yaml("").demo.data_on);
+  EXPECT_FALSE(with_yaml(token).demo.data_on);
+  EXPECT_FALSE(with_yaml(token + "demo: {on: true}").demo.data_on);
+  EXPECT_FALSE(with_yaml(token, {{"WK_DEMO_ON", "true"}}).demo.data_on);
+  EXPECT_FALSE(
+    with_yaml("", {{"JINDOU_HTTP_MANAGER_TOKEN", "t"}}).demo.data_on);
+  for (const auto* own : {"JINDOU_DEMO_DATA_ON", "JINDOU_DEMO_ON"})
+    EXPECT_TRUE(with_yaml(token, {{own, "true"}}).demo.data_on) << own;
+}
+
 TEST_F(wukongim_mode_test, lets_variables_win_unless_they_are_empty) {
   auto x = with_yaml("external: {ip: a, tcpAddr: 'b:1'}\nconnIdleTime: 9s\n",
                      {{"WK_EXTERNAL_IP", ""},
