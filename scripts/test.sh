@@ -98,8 +98,9 @@ stage_clients() {
 }
 
 # Real clusters through each kind of failure, once, through member changes, and
-# against a model of edits, deletions, erasure and search.
+# against models of who may read, and of edits, deletions, erasure and search.
 stage_cluster() {
+  timeout 300 node --test tests/access/access.test.mjs
   timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
   timeout 300 node --test tests/cluster/members.test.mjs
   JINDOU_SEED=${JINDOU_SEED:-24} timeout 300 node --test tests/cluster/model.test.mjs

@@ -247,6 +247,17 @@ test('tgo, with its empty and foreign variables', async (t) => {
   assert.equal((await api.ok('/conversation/syncByChannels',
     { uid: 'staff', channels: [desk], msg_count: 1 })).length, 1);
   await api.ok('/conversations/setUnread', { uid: 'staff', ...desk, unread: 0 });
+
+  // Staff also read and mark the chats of which they are not subscribers.
+  const asBoss = async () => (await api.ok('/conversation/syncByChannels',
+    { uid: 'boss', channels: [desk], msg_count: 5 }))
+    .map((x) => [x.recents.length, x.unread]);
+  assert.deepEqual(await asBoss(), [[2, 2]]);
+  await api.ok('/conversations/setUnread', { uid: 'boss', ...desk, unread: 0 });
+  assert.deepEqual(await asBoss(), [[2, 0]]);
+  assert.equal((await api.ok('/channel/messagesync',
+    { login_uid: 'boss', ...desk, limit: 5 })).messages.length, 2);
+
   await api.ok('/conversations/delete', { uid: 'staff', ...desk });
   await api.ok('/channel/subscriber_remove_all', desk);
   await api.ok('/user/device_quit', { uid: 'v1-vtr', device_flag: -1 });

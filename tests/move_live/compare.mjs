@@ -6,12 +6,23 @@ const short = (x) => JSON.stringify(x ?? null, (_, value) =>
   typeof value === 'string' && value.length > 32
     ? `${value.slice(0, 28)}...` : value);
 
-/** Returns the facts that differ, with the values `old` and `now`. */
+const notSubscriber = 3;
+const memberKey = ({ uid, channel }) => JSON.stringify(
+  [uid, channel.channel_type, channel.channel_id.replace(/____cmd$/, '')]);
+
+/**
+ * Returns the facts that differ, with the values `old` and `now`. Only v2 lists
+ * a group and its commands for a user whom it rejects as not a subscriber.
+ */
 export function differences(v2, jindou) {
+  const outsiders = new Set([...v2.values()]
+    .filter((x) => x.kind === 'send' && x.value === notSubscriber).map(memberKey));
+  const isRightlyHidden = (x) => ['conversation', 'command'].includes(x.kind)
+    && x.now === undefined && outsiders.has(memberKey(x));
   return [...new Map([...jindou, ...v2])]
     .map(([key, fact]) => ({ ...fact, old: v2.get(key)?.value,
       now: jindou.get(key)?.value }))
-    .filter((x) => !isDeepStrictEqual(x.old, x.now));
+    .filter((x) => !isDeepStrictEqual(x.old, x.now) && !isRightlyHidden(x));
 }
 
 /** A report may shorten a long id, and escapes control characters. */

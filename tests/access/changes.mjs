@@ -1,0 +1,96 @@
+// The calls that change who may read, or what there is to read. Each makes one
+// random call on the node and the same change in the model.
+import assert from 'node:assert/strict';
+
+const hasLists = (x) => !x.ends;
+
+/** Returns a change of a list that names some users in `field`. */
+const listChange = (field, apply) => async (w, path) => {
+  const [channel, uids, reset] = [w.channel(hasLists), w.someUsers(), w.flag()];
+  await w.must(path, { ...channel.key, [field]: uids, reset });
+  apply(channel, uids, reset);
+};
+
+/** An allow list restricts only sending. */
+const allowListChange = listChange('uids', () => {});
+
+/** Any user can make these calls for any channel but a chat of two others. */
+const chatChange = (apply) => async (w, path) => {
+  const [channel, uid] = [w.channel(), w.user()];
+  const { status } = await w.post(path, { ...channel.key, uid, unread: 1 });
+  assert.equal(status, channel.isFoundFor(uid) ? 200 : 400);
+  if (status === 200)
+    apply(channel, uid);
+};
+
+export const changes = {
+  '/channel': listChange('subscribers', (x, uids, reset) => {
+    x.subscribe(uids, reset);
+    x.disbanded = false;
+  }),
+  '/channel/subscriber_add':
+    listChange('subscribers', (x, uids, reset) => x.subscribe(uids, reset)),
+  '/channel/subscriber_remove':
+    listChange('subscribers', (x, uids) => x.unsubscribe(uids)),
+  '/channel/subscriber_remove_all':
+    listChange('unused', (x) => x.subscribers.clear()),
+  '/channel/blacklist_add': listChange('uids', (x, uids) => x.mute(uids)),
+  '/channel/blacklist_set': listChange('uids', (x, uids) => x.mute(uids, true)),
+  '/channel/blacklist_remove': listChange('uids', (x, uids) => x.unmute(uids)),
+  '/channel/blacklist_remove_all': listChange('unused', (x) => x.mute([], true)),
+  '/channel/whitelist_add': allowListChange,
+  '/channel/whitelist_set': allowListChange,
+  '/channel/whitelist_remove': allowListChange,
+  '/channel/whitelist_remove_all': allowListChange,
+  '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
+  '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid)),
+  '/conversations/delete': chatChange((x, uid) => {
+    if (x.chats.has(uid))
+      x.chats.set(uid, x.messages.length);
+  }),
+
+  async '/channel/delete'(w, path) {
+    const channel = w.channel((x) => x.type === 2);
+    await w.must(path, channel.key);
+    channel.disbanded = true;
+  },
+
+  async '/channel/info'(w, path) {
+    const channel = w.channel((x) => x.type === 2);
+    const disband = w.flag();
+    await w.must(path, { ...channel.key, disband });
+    channel.disbanded = disband === 1;
+  },
+
+  async '/tmpchannel/subscriber_set'(w, path) {
+    const [channel, uids] = [w.channel((x) => x.type === 8), w.someUsers()];
+    await w.must(path, { channel_id: channel.id, uids });
+    channel.subscribers = new Set(uids);
+  },
+
+  async '/import/conversations'(w, path) {
+    const [channel, uid, type] = [w.channel(), w.user(), w.flag()];
+    await w.must(path, { conversations: [{ ...channel.key, uid, type,
+      channel_id: channel.id + (type ? '____cmd' : '') }] });
+    (type ? channel.commandChats : channel.chats).set(uid, 0);
+  },
+
+  async '/import/conversations_remove'(w, path) {
+    const [channel, uid] = [w.channel(), w.user()];
+    await w.must(path, { conversations: [{ ...channel.key, uid }] });
+    channel.chats.delete(uid);
+  },
+
+  async '/message/send'(w, path) {
+    const [subscribers, text] = [w.someUsers(), w.newText()];
+    await w.must(path, { subscribers, header: { sync_once: 1 }, ...w.payload(text) });
+    subscribers.forEach((x) => w.model.addressed.get(x).push(text));
+  },
+
+  async '/message/syncack'(w, path) {
+    const uid = w.user();
+    await w.must('/message/sync', { uid, limit: 10_000 });
+    await w.must(path, { uid, last_message_seq: 1 });
+    w.model.acknowledgeCommands(uid);
+  },
+};

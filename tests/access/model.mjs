@@ -1,0 +1,123 @@
+// What each user should see, computed from the calls that the test has made.
+// It shares no code with the node.
+
+export const users = ['ann', 'ben', 'cem', 'dan', 'eve'];
+const live = 9;
+
+/** `ends` are the two users of a chat. Other channels have `subscribers`. */
+export class Channel {
+  subscribers = new Set();
+  denied = new Set();
+  disbanded = false;
+  /** The texts of the messages and of the commands, oldest first. */
+  messages = [];
+  commands = [];
+  /** Maps a uid to the position up to which the user has deleted the chat. */
+  chats = new Map();
+  /** Maps a uid to the number of commands that the user has read. */
+  commandChats = new Map();
+
+  constructor(id, type, { ends, visitor } = {}) {
+    Object.assign(this, { id, type, ends, visitor });
+    this.key = { channel_id: id, channel_type: type };
+  }
+
+  mayRead(uid) {
+    return this.ends?.includes(uid)
+      ?? (this.subscribers.has(uid) || uid === this.visitor);
+  }
+
+  /** True if a manager call that names the channel and `uid` finds it. */
+  isFoundFor(uid) {
+    return this.type !== 1 || this.mayRead(uid);
+  }
+
+  openChat(uid) {
+    if (!this.chats.has(uid))
+      this.chats.set(uid, 0);
+  }
+
+  /** A change of the lists creates and drops conversations, except when live. */
+  followLists({ open = [], drop = [] }) {
+    if (this.type === live)
+      return;
+    open.forEach((x) => this.openChat(x));
+    drop.forEach((x) => this.chats.delete(x));
+  }
+
+  subscribe(uids, reset) {
+    this.subscribers = new Set([...reset ? [] : this.subscribers, ...uids]);
+    this.followLists({ open: uids });
+  }
+
+  unsubscribe(uids) {
+    uids.forEach((x) => this.subscribers.delete(x));
+    this.followLists({ drop: uids });
+  }
+
+  mute(uids, reset) {
+    const before = [...this.denied];
+    this.denied = new Set([...reset ? [] : before, ...uids]);
+    this.followLists({ drop: uids,
+      open: before.filter((x) => !this.denied.has(x) && this.mayRead(x)) });
+  }
+
+  unmute(uids) {
+    uids.forEach((x) => this.denied.delete(x));
+    this.followLists({ open: uids });
+  }
+
+  addCommand(text) {
+    for (const uid of users)
+      if (this.type !== live && this.mayRead(uid) && !this.commandChats.has(uid))
+        this.commandChats.set(uid, this.commands.length);
+    this.commands.push(text);
+  }
+
+  /** The messages after the user's deletion of the chat. */
+  undeleted(uid) {
+    return this.messages.slice(this.chats.get(uid) ?? 0);
+  }
+}
+
+export class Model {
+  channels = [new Channel('g1', 2), new Channel('g2', 2),
+    new Channel('dan|shop', 3, { visitor: 'dan' }), new Channel('555', 8),
+    new Channel('show', live), new Channel('dan', 10, { visitor: 'dan' }),
+    new Channel('desk', 251), new Channel('ann@ben', 1, { ends: ['ann', 'ben'] }),
+    new Channel('ann@cem', 11, { ends: ['ann', 'cem'] })];
+
+  /** The unread commands that were sent to a list of users, by uid. */
+  addressed = new Map(users.map((x) => [x, []]));
+
+  listed(uid) {
+    return this.channels.filter((x) => x.chats.has(uid) && x.mayRead(uid));
+  }
+
+  /** The messages in the user's conversation list and search. */
+  visible(uid) {
+    return this.listed(uid).flatMap((x) => x.undeleted(uid));
+  }
+
+  commandChannels(uid) {
+    return this.channels.filter((x) => x.commandChats.has(uid) && x.mayRead(uid));
+  }
+
+  missedCommands(uid) {
+    return [...this.addressed.get(uid), ...this.commandChannels(uid)
+      .flatMap((x) => x.commands.slice(x.commandChats.get(uid)))];
+  }
+
+  acknowledgeCommands(uid) {
+    this.addressed.set(uid, []);
+    for (const x of this.commandChannels(uid))
+      x.commandChats.set(uid, x.commands.length);
+  }
+
+  erase(uid) {
+    this.addressed.set(uid, []);
+    for (const x of this.channels)
+      for (const all of [x.subscribers, x.chats, x.commandChats])
+        all.delete(uid);
+  }
+}

@@ -1,0 +1,125 @@
+// The calls that read or change messages for a user. Each returns what the node
+// has responded, and what the model expects.
+
+const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
+const textsOf = (all) => all.map(textOf).sort();
+const sorted = (all) => [...all].sort();
+const recentsOf = (chats) => textsOf(chats.flatMap((x) => x.recents));
+const search = { payload: { content: 'text' }, limit: 50 };
+
+/** A search of the demo page has at most 50 rows, so `total` says the rest. */
+function compareSearch({ total, messages }, visible) {
+  return [[total, textsOf(messages).filter((x) => !visible.includes(x))],
+    [visible.length, []]];
+}
+
+/** The calls that choose the channels themselves. */
+export const listProbes = {
+  async '/conversation/sync'(w, path, uid) {
+    const ask = (more) => w.must(path, { uid, msg_count: 1_000, ...more });
+    const pages = [];
+    for (let page = 1; pages.length === 2 * (page - 1); ++page)
+      pages.push(...await ask({ page, page_size: 2 }));
+    const expected = sorted(w.model.visible(uid));
+    return [[recentsOf(await ask()), recentsOf(pages)], [expected, expected]];
+  },
+  '/conversation/channels': async (w, path, uid) => [
+    (await w.must(path, { uid })).map((x) => x.channel_id).sort(),
+    w.model.listed(uid).map((x) => x.id).sort()],
+  '/message/sync': async (w, path, uid) => [
+    textsOf(await w.must(path, { uid, limit: 10_000 })),
+    sorted(w.model.missedCommands(uid))],
+  '/plugins/wk.plugin.search/usersearch': async (w, path, uid) =>
+    compareSearch(await w.must(path, { uid, ...search }), w.model.visible(uid)),
+  '/demo/search': async (w, path, uid) => compareSearch(
+    (await w.demo(path, uid, { uid: 'ann', ...search })).body, w.model.visible(uid)),
+  '/demo/chats': async (w, path, uid) => [
+    recentsOf((await w.demo(path, uid)).body.chats),
+    sorted(w.model.listed(uid).flatMap((x) => x.undeleted(uid).slice(-50)))],
+};
+
+const named = (channel, uid) => ({ ...channel.key, login_uid: uid });
+const found = (channel, uid, texts) => channel.isFoundFor(uid) ? texts : [];
+const oneText = (x) => x.status === 404 ? [] : [textOf(x)];
+const query = (path, fields) => `${path}?${new URLSearchParams(fields)}`;
+
+/** Edits, deletions and retention check both kinds of chat. */
+const mayChange = (channel, uid) => !channel.ends || channel.mayRead(uid);
+
+/** The update feed and the history of the demo page end with the channel. */
+const mayFollow = (channel, uid) => channel.mayRead(uid) && !channel.disbanded;
+
+/**
+ * A forbidden edit names a real message, so later probes would see its effect.
+ * An allowed one names none.
+ */
+const edit = (channel, allowed) => ({ expected_version: '0', request_id: 'r',
+  expected_content_epoch: '0', payload: 'e30=',
+  message_id: allowed ? '1' : channel.editableId });
+const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
+
+const policyProbe = async (w, path, uid, channel) => [
+  (await w.post(path, { ...named(channel, uid),
+    max_count: mayChange(channel, uid) ? 0 : 1 })).status,
+  mayChange(channel, uid) ? 200 : 400];
+
+/** The calls that name a channel. The demo calls claim to be from an end. */
+export const channelProbes = {
+  '/channel/messagesync': async (w, path, uid, x) => [
+    (await w.must(path, { ...named(x, uid), limit: 1_000 })).messages.map(textOf),
+    found(x, uid, x.messages)],
+  '/messages': async (w, path, uid, x) => [
+    (await w.must(path, { ...named(x, uid), message_seqs: [1],
+      message_ids: [x.editableId] })).messages.map(textOf),
+    found(x, uid, x.messages.slice(0, 2))],
+  '/message': async (w, path, uid, x) => [
+    oneText(await w.must(path, { ...named(x, uid), message_id: x.editableId })),
+    found(x, uid, [x.messages[1]])],
+  '/message/byclientmsgno': async (w, path, uid, x) => [
+    oneText(await w.must(query(path, { ...named(x, uid), client_msg_no: x.id }))),
+    found(x, uid, [x.messages[0]])],
+  '/channel/last_message': async (w, path, uid, x) => [
+    oneText(await w.must(query(path, named(x, uid)))),
+    found(x, uid, x.messages.slice(-1))],
+  '/channel/max_message_seq': async (w, path, uid, x) => [
+    (await w.must(query(path, named(x, uid)))).message_seq,
+    found(x, uid, x.messages).length],
+  '/message/eventsync': async (w, path, uid, x) => [
+    JSON.stringify(await w.must(path, { ...x.key, from_uid: uid, client_msg_no: x.id }))
+      .includes('streamed'),
+    x.isFoundFor(uid)],
+  '/conversation/syncByChannels': async (w, path, uid, x) => [
+    recentsOf(await w.must(path, { uid, channels: [x.key], msg_count: 1_000 })),
+    sorted(found(x, uid, x.undeleted(uid)))],
+  '/channel/messageupdates': async (w, path, uid, x) => [
+    (await w.post(path, named(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
+  '/message/update': async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), ...edit(x, mayChange(x, uid)) })).status,
+    mayChange(x, uid) ? 404 : 403],
+  '/message/delete': async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), ...deletion(mayChange(x, uid)) })).status,
+    mayChange(x, uid) ? 200 : 400],
+  '/retention/set': policyProbe,
+  '/retention/clear': policyProbe,
+  async '/retention/get'(w, path, uid, x) {
+    await w.must('/retention/set', { ...x.key, max_count: 1e6 });
+    return [(await w.must(path, named(x, uid))).max_count, mayChange(x, uid) ? 1e6 : 0];
+  },
+  // The test purges with an allowed user only at its end.
+  '/channel/purge': async (w, path, uid, x) => mayChange(x, uid) ? []
+    : [(await w.post(path, named(x, uid))).status, 400],
+
+  async '/demo/history'(w, path, uid, x) {
+    const { status, body } = await w.demo(path, uid, named(x, 'ann'));
+    return [body.messages?.map(textOf) ?? status,
+      mayFollow(x, uid) ? x.messages.slice(-50) : 403];
+  },
+  '/demo/updates': async (w, path, uid, x) => [
+    (await w.demo(path, uid, named(x, 'ann'))).status, mayFollow(x, uid) ? 200 : 403],
+  '/demo/edit': async (w, path, uid, x) => [
+    (await w.demo(path, uid, { ...named(x, 'ann'), ...edit(x, mayFollow(x, uid)) })).status,
+    mayFollow(x, uid) ? 404 : 403],
+  '/demo/recall': async (w, path, uid, x) => [
+    (await w.demo(path, uid, { ...named(x, 'ann'), ...deletion(x.mayRead(uid)) })).status,
+    x.mayRead(uid) ? 200 : 403],
+};

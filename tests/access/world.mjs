@@ -1,0 +1,135 @@
+// Connects the model with real nodes. Each call goes to a random node.
+import assert from 'node:assert/strict';
+
+import { Dice } from '../cluster/rig.mjs';
+import { httpCall } from '../e2e/support/http_call.mjs';
+import { eventually } from '../e2e/support/node_process.mjs';
+import { changes } from './changes.mjs';
+import { Model, users } from './model.mjs';
+import { channelProbes, listProbes } from './probes.mjs';
+
+export class World {
+  model = new Model();
+  texts = 0;
+  /** The changes so far, for the message of a failure. */
+  history = [];
+
+  constructor(nodes, seed) {
+    this.nodes = nodes;
+    this.dice = new Dice(seed);
+    this.nodeDice = new Dice(`nodes ${seed}`);
+  }
+
+  user() { return this.dice.pick(users); }
+
+  someUsers() { return this.dice.shuffle(users).slice(0, this.dice.pick([1, 2, 3])); }
+
+  flag() { return this.dice.pick([0, 1]); }
+
+  channel(wanted = () => true) { return this.dice.pick(this.model.channels.filter(wanted)); }
+
+  newText() { return `text ${++this.texts}`; }
+
+  payload(content) { return { payload: btoa(JSON.stringify({ type: 1, content })) }; }
+
+  async call(target, body, token) {
+    const node = this.nodeDice.pick(this.nodes);
+    const { status, text } = await httpCall(node.http, target,
+      { headers: { token: token ?? node.token }, body: JSON.stringify(body) });
+    this.lastCall = `${target} ${JSON.stringify(body)}`;
+    return { status, body: JSON.parse(text) };
+  }
+
+  post(target, body) { return this.call(target, body); }
+
+  async must(target, body) {
+    const res = await this.call(target, body);
+    assert.equal(res.status, 200, `${this.lastCall}: ${res.body.msg}`);
+    return res.body;
+  }
+
+  demo(path, uid, body) { return this.call(`${path}?uid=${uid}`, body, `${uid}-token`); }
+
+  /** The first end sends in a chat. Elsewhere the sender is none of `users`. */
+  address(channel) {
+    const [from_uid, peer] = channel.ends ?? ['host'];
+    return { ...channel.key, from_uid, ...channel.type === 1 && { channel_id: peer } };
+  }
+
+  async send(channel, more) {
+    const text = this.newText();
+    await this.must('/message/send', { ...this.address(channel), ...this.payload(text), ...more });
+    if (!channel.disbanded)
+      channel.messages.push(text);
+  }
+
+  async sendCommand(channel) {
+    const text = this.newText();
+    await this.must('/message/send', { ...this.address(channel), ...this.payload(text),
+      header: { sync_once: 1 },
+      ...channel.type === 8 && { channel_id: `${channel.id}____cmd` } });
+    channel.addCommand(text);
+  }
+
+  /** Gives each channel a streamed message, a plain one and a command. */
+  async setUp() {
+    await this.nodes[0].addUsers(...users);
+    for (const x of this.model.channels) {
+      if (x.type === 1)
+        x.id = x.key.channel_id = await this.storedIdOf(x);
+      if (!x.ends)
+        await this.must('/channel', { ...x.key, subscribers: ['host'] });
+      await this.send(x, { is_stream: 1, client_msg_no: x.id });
+      await this.must('/message/event', { ...this.address(x), client_msg_no: x.id, event_id: 'e',
+        event_type: 'stream.snapshot', payload: { kind: 'text', text: 'streamed' } });
+      await this.send(x);
+      x.editableId = (await this.must('/messages',
+        { ...x.key, message_seqs: [2] })).messages[0].message_idstr;
+      await this.sendCommand(x);
+      if (x.type === 1 || x.type === 3)
+        (x.ends ?? [x.visitor]).forEach((uid) => x.openChat(uid));
+    }
+  }
+
+  /** An allow list creates the conversation, whose row has the stored id. */
+  async storedIdOf({ ends: [uid, peer] }) {
+    await this.must('/channel/whitelist_add', { channel_id: peer, channel_type: 1, uids: [uid] });
+    return (await this.must('/conversation/channels', { uid }))
+      .find((x) => x.channel_type === 1).channel_id;
+  }
+
+  /** Makes one change, and then adds something that a former member must miss. */
+  async change(path) {
+    await changes[path](this, path);
+    this.history.push(this.lastCall);
+    await this.send(this.channel());
+    await this.sendCommand(this.channel());
+  }
+
+  async ask(probes, ...channel) {
+    for (const [path, probe] of Object.entries(probes))
+      await Promise.all(users.map(async (uid) => {
+        const [got, expected] = await probe(this, path, uid, ...channel);
+        if (JSON.stringify(got) !== JSON.stringify(expected))
+          assert.fail(`${path} for ${uid} ${channel[0]?.id ?? ''}: got ${JSON.stringify(got)}, `
+            + `expected ${JSON.stringify(expected)}, after\n${this.history.join('\n')}`);
+      }));
+  }
+
+  askLists() { return this.ask(listProbes); }
+
+  async askAll() {
+    for (const x of this.model.channels)
+      await this.ask(channelProbes, x);
+    await this.askLists();
+  }
+
+  /** The uid then belongs to a new user, who must inherit nothing. */
+  async erase(uid) {
+    await this.post('/user/erase', { uid });
+    await eventually(async () =>
+      (await this.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure', 30_000);
+    this.model.erase(uid);
+    await this.nodes[0].addUsers(uid);
+  }
+}
