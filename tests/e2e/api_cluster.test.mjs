@@ -102,6 +102,7 @@ test('imported and sent messages are found at every node', async () => {
       { channels: [moved(g, first, 4, { setting: 2 })] });
   await next().ok('/import/events',
     { events: [{ ...g, client_msg_no: 'old-2', status: 'closed' }] });
+  await next().ok('/channel', { ...g, subscribers: ['u'] });
   await next().ok('/import/conversations',
     { conversations: [{ uid: 'u', ...g, readed_to_msg_seq: 8 }] });
   for (const client_msg_no of 'abc')

@@ -151,7 +151,8 @@ test('imported chats and commands keep their order and read positions', async ()
   const [newer, older, commands] = ['newer', 'older', 'c____cmd'].map(group);
   await move(moved(newer, 1, 9), moved(commands, 1, 3));
   await move(moved(older, 1, 3));
-  await api.ok('/channel', { ...newer, subscribers: [uid] });
+  for (const x of [newer, older, group('c')])
+    await api.ok('/channel', { ...x, subscribers: [uid] });
   await api.ok('/import/conversations', { conversations: [
     { uid, ...newer, readed_to_msg_seq: 4 }, { uid, ...older, deleted_at_msg_seq: 2 },
     { uid, ...commands, type: 1, readed_to_msg_seq: 1 }] });

@@ -355,7 +355,10 @@ test('the endpoints of the page act only for the user of the token', async () =>
   await node.must('/channel/subscriber_remove',
     { ...group('pair'), subscribers: ['ned'] });
   assert.equal((await as('ned', 'edit')).status, 403);
+  assert.equal((await as('ned', 'recall')).status, 403);
   assert.deepEqual(await node.history('ned', 'pair', 2), [message]);
+  await node.must('/channel/subscriber_add',
+    { ...group('pair'), subscribers: ['ned'] });
   assert.equal((await as('ned', 'recall')).body.data.deleted.length, 1);
 
   await sendText('ned', 'ola', 'between two');

@@ -41,7 +41,7 @@ const get = async (path) => (await fetch(`http://${node.http}${path}`,
   { headers: { token: node.token } })).json();
 const list = (id, type, name) =>
   get(`/cluster/channels/${encodeURIComponent(id)}/${type}/${name}`);
-const history = (id, type = 2) => node.history('x', id, type);
+const history = (id, type = 2) => node.history(type === 1 ? '' : 'x', id, type);
 
 async function login(uid, deviceFlag, token, meanwhile = () => {}) {
   const c = new Client(uid, token, { deviceFlag });
@@ -178,6 +178,8 @@ test('bad data left by bugs in v2 does not block the import', async () => {
   assert.match(await move(0), /^note: .*a@example.org@ben .* stay behind/m);
   assert.deepEqual(await list('far', 2, 'subscribers'), ['leo']);
   await node.must('/message/send', { ...quiet, payload: btoa('first') });
+  // The moved conversation keeps its read position when the user subscribes.
+  await node.must('/channel', { ...quiet, subscribers: ['alice'] });
   const all = await node.must('/conversation/sync', { uid: 'alice', msg_count: 1 });
   assert.equal(all.find((x) => x.channel_id === 'quiet').unread, 1);
 });

@@ -131,7 +131,10 @@ test('commands that v2 holds in memory reach those who missed them', async () =>
   const pending = (uid) => ask('/message/sync', { uid }).then((x) => x.length);
   await v2.move(0, '--final');
   assert.deepEqual(await Promise.all(['away', 'left', 'done', 'lost'].map(pending)),
-    [2, 1, 0, 0]);
+    [2, 0, 0, 0]);
+  await ask('/channel/subscriber_add',
+    { channel_id: 'recalls', channel_type: 2, subscribers: ['left'] });
+  assert.equal(await pending('left'), 1, 'it is moved, but only for a member');
 });
 
 test('chats beyond userMaxCount are deleted only if the user deleted them', async () => {

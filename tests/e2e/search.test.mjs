@@ -83,6 +83,8 @@ test('all conditions must hold, and imported messages count', async () => {
   await api.ok('/import/messages', { channels: [moved(old, 1, 3,
     { payload: json({ type: 1, content: 'plan' }), topic: 'past' })] });
   await api.ok('/import/conversations', { conversations: [{ uid: 'cid', ...old }] });
+  assert.equal((await search(api, 'cid', 'plan')).total, 0, 'not a subscriber');
+  await api.ok('/channel', { ...old, subscribers: ['cid'] });
   const team = await room(api, 'team', 'cid');
   await send(api, team, 'plan b', { from_uid: 'cid' });
   await send(api, team, '', { payload: json({ type: 8, name: 'Plan.pdf' }) });
