@@ -19,6 +19,7 @@ std::shared_ptr<push_content> event_push(byte_span record,
   writer.number("channel_type", x->channel.type);
   writer.text("from_uid", x->from_uid);
   writer.number("message_id", x->message_id);
+  writer.text("message_idstr", std::to_string(x->message_id));
   writer.text("event_key", x->event.key);
   writer.number("msg_event_seq", done.changed);
   writer.text("stream_status", name_of(done.stream));

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { calls, description, examplesOf } from '../../scripts/api-reference.mjs';
-import { Api, group } from './support/api.mjs';
+import { Api, group, messageIdField } from './support/api.mjs';
 import { Client } from './support/client5.mjs';
 import { JsonClient } from './support/json_client.mjs';
 import { eventually, NodeProcess } from './support/node_process.mjs';
@@ -89,6 +89,48 @@ test('each call, parameter and field has a description', () => {
   }
 });
 
+/** Returns `x`, or the part of the description that it refers to. */
+const resolved = (x) => x.$ref?.split('/').slice(1)
+  .reduce((at, name) => at[name], description) ?? x;
+
+/** Returns the JSON types that a value, or the items of a list, can have. */
+function typesOf(schema) {
+  const { type, items, allOf, oneOf } = resolved(schema);
+  return items ? typesOf(items) : (allOf ?? oneOf)?.flatMap(typesOf) ?? [type];
+}
+
+/** Returns each message id field below `part`, with the schema that has it. */
+function messageIdsIn(part) {
+  if (typeof part !== 'object' || part === null)
+    return [];
+  const x = resolved(part);
+  return [
+    ...Object.entries(x.properties ?? {})
+      .filter(([name]) => messageIdField.test(name))
+      .map(([name, field]) => ({ name, types: typesOf(field), owner: x })),
+    ...Object.values(x).flatMap(messageIdsIn)];
+}
+
+test('each response that has a message id also has it as a string', () => {
+  const found = calls.flatMap(({ path, responses }) =>
+    messageIdsIn(responses).map((x) => ({ path, ...x })));
+  assert.ok(found.some((x) => x.path === '/conversation/sync'));
+  for (const { path, name, types, owner } of found) {
+    if (types.every((x) => x === 'string'))
+      continue;
+    assert.ok(owner.required.includes(`${name}str`), `${path} ${name}`);
+    assert.deepEqual(typesOf(owner.properties[`${name}str`]), ['string'], path);
+  }
+});
+
+test('each request that takes a message id takes it as a string', () => {
+  const found = calls.flatMap(({ path, requestBody }) =>
+    messageIdsIn(requestBody).map((x) => ({ path, ...x })));
+  assert.ok(found.some((x) => x.name === 'message_ids'));
+  for (const { path, name, types } of found)
+    assert.ok(types.includes('string'), `${path} ${name}`);
+});
+
 test('the reference page is up to date', () => {
   const script = new URL('../../scripts/api-reference.mjs', import.meta.url);
   const { status, stderr } = spawnSync(process.execPath,
@@ -123,13 +165,15 @@ test('single messages and a whole stream are as v2 has shown them', async (t) =>
   for (const x of answers.filter(({ request }) => /message/.test(request))) {
     const res = await api.call(x.request.split(' ')[1], x.body);
     assert.equal(res.status, x.status, x.request);
+    delete res.body.data?.message_idstr; // v2's response to a send lacks it.
     assert.deepEqual(comparable(JSON.stringify(res.body)), comparable(x.answer));
   }
   const frames = answers.flatMap((x) => x.receiver_gets ?? [])
     .filter((x) => x.frame === 'EVENT');
   await eventually(() => ben.events.length >= frames.length, 'the EVENTs');
   const fields = (x) => [x.id, x.type, Number(x.timestamp),
-    comparable(x.data.replace(/"offset":\d+,/, ''))]; // v2 has no `offset`
+    // v2 has neither `offset` nor `message_idstr` in an event.
+    comparable(x.data.replace(/"(offset|message_idstr)":[\d"]+,/g, ''))];
   assert.deepEqual(ben.events.map(fields), frames.map(fields));
 });
 
@@ -196,6 +240,18 @@ test('message ids are accepted as strings', async () => {
       timestamp: 1_700_000_000, from_uid: 'ann', payload: 'aGk=' }] }] });
   assert.equal((await api.last(group('quoted-old'))).message_idstr,
     '1724551110456246273');
+});
+
+test('the id string of a send recalls exactly that message', async () => {
+  const chat = group('recalled');
+  await api.ok('/channel', { ...chat, subscribers: ['bot'] });
+  const sent = await Promise.all(Array.from({ length: 40 }, () =>
+    api.ok('/message/send', { ...chat, from_uid: 'bot', payload: 'aGk=' })));
+  for (const { data: { message_idstr: id } } of sent) {
+    const { data } = await api.ok('/message/delete',
+      { ...chat, message_ids: [id] });
+    assert.deepEqual(data.deleted.map((x) => x.message_idstr), [id]);
+  }
 });
 
 test('one connection is kicked or removed, the others stay', async (t) => {

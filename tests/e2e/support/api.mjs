@@ -16,6 +16,24 @@ const stringify = (x) => JSON.stringify(x,
 
 const ajv = new Ajv({ format: false }).addSchema(description, 'api');
 
+/** Matches the name of a field that holds one message id or several. */
+export const messageIdField = /(message|msg)_?ids?$/i;
+
+/**
+ * Asserts that each message id in `x` is also there as a string. This covers
+ * the fields that the OpenAPI description does not list.
+ */
+function checkMessageIds(x, path) {
+  if (typeof x !== 'object' || x === null)
+    return;
+  for (const [name, value] of Object.entries(x)) {
+    if (messageIdField.test(name) && typeof value === 'number')
+      assert.ok(typeof x[`${name}str`] === 'string'
+        && Number(x[`${name}str`]) === value, `${path} lacks ${name}str`);
+    checkMessageIds(value, path);
+  }
+}
+
 export class Api {
   static async of(node) {
     return Object.assign(new Api(), { node });
@@ -61,6 +79,7 @@ export class Api {
     const { $ref } = place.reduce((x, name) => x[name], description);
     Api.check(res.body, ...$ref?.split('/').slice(1) ?? place, 'content',
       res.type);
+    checkMessageIds(res.body, path);
     return res;
   }
 

@@ -125,6 +125,7 @@ std::string history_state_json(const channel_end& x) {
   return json_object{}
     .number("message_seq", x.last_seq)
     .number("message_id", x.last_id)
+    .text("message_idstr", std::to_string(x.last_id))
     .end();
 }
 

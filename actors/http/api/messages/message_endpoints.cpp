@@ -90,7 +90,9 @@ std::string accepted_json(const accepted_message& x) {
   if (x.to_list)
     return ok_json();
   json_object sent;
-  sent.number("message_id", x.id).text("client_msg_no", x.client_msg_no);
+  sent.number("message_id", x.id)
+    .text("message_idstr", std::to_string(x.id))
+    .text("client_msg_no", x.client_msg_no);
   return ok_with(sent.end());
 }
 

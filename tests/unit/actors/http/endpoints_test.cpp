@@ -407,6 +407,7 @@ TEST_F(endpoints_test, message_send_answers_id_and_number) {
                   R"("u2","channel_type":1,"payload":"aGk=","expire":60,)"
                   R"("client_msg_no":"n1"})");
   EXPECT_EQ(got.body, R"({"status":200,"data":{"message_id":9007199254740993,)"
+                      R"("message_idstr":"9007199254740993",)"
                       R"("client_msg_no":"n1"}})");
   const auto& batch = node.submitted_batch();
   EXPECT_EQ(batch.channel, (channel_key{1, person_channel_id("u1", "u2")}));
