@@ -39,7 +39,7 @@ const subjects = [
     names: /^(connections|protocol|slow_readers|tls|json|frames|bytes|socket|turns_put_off)(_|$)/ },
   { title: 'Logins and sessions', names: /^(logins|sessions|online|presence)(_|$)/ },
   { title: 'Sending and delivery',
-    names: /^(sends_(?!vetoed|unjudged)|bulk_|recv|pushes_|remote_pushes_|deliveries_)/ },
+    names: /^(sends_(?!vetoed|unjudged)|payloads_|bulk_|recv|pushes_|remote_pushes_|deliveries_)/ },
   { title: 'Actors and queues',
     names: /^(actors$|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
   { title: 'Events and handlers', names: /^(events?|handlers?|turns)_/,

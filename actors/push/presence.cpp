@@ -22,9 +22,15 @@ std::uint64_t missed_by(std::string_view uid, const push_batch& x) {
     std::ranges::count_if(x.content->items, foreign));
 }
 
-bool is_addressed(const session& to, const push_batch& x) {
+/// A client that has opted in to message updates can read EVENT frames, so it
+/// also gets those of streams.
+bool is_addressed(const session& to, const session_identity& who,
+                  const push_batch& x) {
+  const auto& event = x.content->event;
+  const bool needs_opt_in
+    = event && (event->needs_opt_in || who.without_streams);
   return (!x.only || std::ranges::binary_search(*x.only, to.id()))
-         && (!is_opt_in_event(*x.content) || to.wants_message_updates());
+         && (!needs_opt_in || to.wants_message_updates());
 }
 
 } // namespace
@@ -41,7 +47,7 @@ void presence::look(const session_table& logins, const push_batch& x) {
     for (auto& one : found_) {
       auto to = std::move(one);
       auto who = to->identity();
-      if (!who || !is_addressed(*to, x))
+      if (!who || !is_addressed(*to, *who, x))
         continue;
       master = master || who->level == device_level::master;
       online.push_back({std::move(to), std::move(who)});

@@ -49,7 +49,8 @@ const recv_block& recv_writer::write(std::string_view receiver,
     fill(own_, receiver, to, who);
     return own_;
   }
-  dialect spoken{who.version, who.json_rpc, to.transport().websocket};
+  dialect spoken{who.version, who.json_rpc, to.transport().websocket,
+                 who.without_streams};
   for (auto& [which, block] : shared_)
     if (which == spoken)
       return block;
@@ -97,6 +98,9 @@ void recv_writer::append(recv_block& x, const push_item& item,
                          std::string_view receiver, bool websocket,
                          const session_identity& who) {
   auto f = recv_for(*content_, item, receiver);
+  if (who.without_streams)
+    f.setting &= static_cast<std::uint8_t>(
+      ~(wire::setting::stream | wire::setting::old_stream));
   std::array<char, 32> key{};
   if (who.encrypted) {
     payload_.clear();

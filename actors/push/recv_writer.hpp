@@ -56,6 +56,7 @@ private:
     std::uint8_t version = 0;
     bool json_rpc = false;
     bool websocket = false;
+    bool without_streams = false;
 
     friend bool operator==(const dialect&, const dialect&) = default;
   };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/errc.hpp"
+#include "messages/pools/session.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <cstdint>
@@ -22,6 +23,14 @@ login_verdict judge_login(const wire::connect_frame& f);
 /// after a plain close. Those of JSON-RPC wait for an answer.
 inline bool refused_in_silence(errc why, bool json_rpc) {
   return retryable(why) && !json_rpc;
+}
+
+/// Returns whether the client can be one of the SDKs for Android, iOS and
+/// Flutter. They know no EVENT frame. They expect stream fields in a RECV for
+/// setting bit 0x04 instead of 0x02, and in another layout.
+inline bool may_be_mobile_sdk(const session_identity& who) {
+  constexpr std::uint8_t web_device_flag = 1;
+  return !who.json_rpc && who.version < 5 && who.device_flag != web_device_flag;
 }
 
 } // namespace jindou::actors

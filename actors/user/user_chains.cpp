@@ -6,6 +6,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 namespace jindou::actors {
 
@@ -79,6 +80,21 @@ errc verdict_on_size(const wire::send_frame& f, const submit_item& item,
   return item.payload.size() > limits::payload_bytes_beside(names)
            ? errc::too_large
            : errc::none;
+}
+
+/// Applies `auth.strict-payloads` to the messages that are not rejected yet.
+void reject_forbidden_payloads(const user_services& services,
+                               std::vector<submit_item>& items) {
+  const std::string_view commands = services.config->auth.client_commands;
+  for (auto& item : items) {
+    if (item.verdict != errc::none
+        || wire::check_payload(item.payload,
+                               item.flags.no_persist ? commands : "")
+             == wire::payload_check::good)
+      continue;
+    item.verdict = errc::forbidden_payload;
+    services.stats->add(counter::payloads_rejected);
+  }
 }
 
 /// One cipher per thread: its contexts are dear, its keys are set per use.
@@ -255,6 +271,8 @@ step user_state::check_limits(sending& x) {
   for (std::size_t i = 0; i < x.items.size(); ++i)
     if (x.items[i].verdict == errc::none)
       x.items[i].verdict = verdict_on_size(*x.frames[i], x.items[i], self.uid_);
+  if (self.services_->config->auth.strict_payloads)
+    reject_forbidden_payloads(*self.services_, x.items);
   return step::next();
 }
 

@@ -1,6 +1,7 @@
 // The handlers of the Connect chain.
 
 #include "actors/presence/member_sessions.hpp"
+#include "actors/session/login_rules.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_slots.hpp"
@@ -57,6 +58,9 @@ step user_state::authenticate_login(login& x) {
   x.who.device_flag = f.device_flag;
   x.who.version = negotiated(f.version);
   x.who.json_rpc = x.request->json_rpc;
+  x.who.without_streams
+    = may_be_mobile_sdk(x.who)
+      && !x.self->services_->config->gateway.streams_to_old_clients;
   auto verdict = authenticate(*x.self->services_, f, *x.view, x.who);
   return verdict == errc::none ? step::next() : step::stop(verdict);
 }

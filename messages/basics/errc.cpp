@@ -19,6 +19,8 @@ std::string_view to_string(errc e) {
     return "auth_failed";
   case errc::unsupported:
     return "unsupported";
+  case errc::forbidden_payload:
+    return "forbidden_payload";
   case errc::banned:
     return "banned";
   case errc::send_banned:

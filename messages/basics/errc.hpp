@@ -23,6 +23,8 @@ enum class errc : std::uint8_t {
   auth_failed,
   /// The channel type or request is not known.
   unsupported = 15,
+  /// A client's payload breaks the rule of `auth.strict-payloads`.
+  forbidden_payload,
 
   // -- permission
   // --------------------------------------------------------------

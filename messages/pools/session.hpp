@@ -33,6 +33,9 @@ struct session_identity {
   bool json_rpc = false;
   /// Payloads are encrypted with `keys`.
   bool encrypted = false;
+  /// The client may be a mobile SDK, which cannot read streamed messages. Its
+  /// RECVs have no stream bits, and it gets EVENTs only after an opt-in.
+  bool without_streams = false;
   wire::session_keys keys;
 };
 

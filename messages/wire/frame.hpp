@@ -54,6 +54,8 @@ constexpr std::uint8_t receipt = 0x80;
 constexpr std::uint8_t signal = 0x20;
 constexpr std::uint8_t no_encrypt = 0x10;
 constexpr std::uint8_t topic = 0x08;
+/// The stream bit of older SDKs. The node only passes it on.
+constexpr std::uint8_t old_stream = 0x04;
 constexpr std::uint8_t stream = 0x02;
 } // namespace setting
 

@@ -53,7 +53,8 @@ test('an answer appears word by word in the web SDK', async (t) => {
 });
 
 test('versions 1 and 2 get no EVENT, the others the payload as it came', async (t) => {
-  const all = [1, 2, 3].map((version) => new Client('mix', 't', { version }));
+  const all = [1, 2, 3].map((version) =>
+    new Client('mix', 't', { version, deviceFlag: 1 }));
   const json = new JsonClient(`ws://${node.ws}`, 'mix', 't');
   t.after(() => [json, ...all].forEach((x) => x.close()));
   await Promise.all([json.connect(), ...all.map((x) => x.login(node.tcp))]);
@@ -63,8 +64,7 @@ test('versions 1 and 2 get no EVENT, the others the payload as it came', async (
     { ...to, client_msg_no: 'none', event_id: 'e', event_type: 'Own', payload });
   await api.ok('/message/send', { ...to, payload: 'e30=' });
   await eventually(() => [json, ...all].every((x) => x.recvs.length), 'RECVs');
-  assert.deepEqual(all.map((x) => x.frames.filter((f) => f.kind === 12).length),
-    [0, 0, 1]);
+  assert.deepEqual(all.map((x) => x.events.length), [0, 0, 1]);
   assert.equal(json.events[0].type, 'Own');
   assert.deepEqual(JSON.parse(json.events[0].data).payload, payload);
 });

@@ -2,7 +2,7 @@
 set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
-    grpc_responses
+    client_payloads grpc_responses
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows search_and_users
@@ -91,7 +91,7 @@ list(APPEND decoders
      actors/http/api/edits/update_feed.cpp actors/http/api/search/user_search.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
-     messages/wire/update_events.cpp)
+     messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"

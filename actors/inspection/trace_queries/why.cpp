@@ -117,6 +117,8 @@ std::string reason_of(const message_trace& x, bool store_full) {
     return "The sender is banned from sending to any channel.";
   case errc::vetoed:
     return "The back end rejected the message.";
+  case errc::forbidden_payload:
+    return "The payload breaks the rule of auth.strict-payloads.";
   case errc::banned:
     return "The channel is banned.";
   case errc::disbanded:

@@ -8,7 +8,7 @@ import { eventually } from './node_process.mjs';
 
 export const type = {
   connect: 1, connack: 2, send: 3, sendack: 4, recv: 5, recvack: 6, ping: 7,
-  pong: 8, disconnect: 9, sub: 10, suback: 11,
+  pong: 8, disconnect: 9, sub: 10, suback: 11, event: 12,
 };
 
 // -- bytes ----------------------------------------------------------------------
@@ -152,6 +152,7 @@ export class Client {
   recvs = [];
   acks = [];
   subacks = [];
+  events = [];
   pongs = 0;
   closed = false;
   allowHalfOpen = false;
@@ -210,6 +211,9 @@ export class Client {
     else if (f.kind === type.suback)
       this.subacks.push({ subNo: r.str(), channelId: r.str(),
         channelType: r.u8(), action: r.u8(), reason: r.u8() });
+    else if (f.kind === type.event)
+      this.events.push({ id: r.str(), type: r.str(), timestamp: r.i64(),
+        data: r.rest().toString() });
     else if (f.kind === type.pong)
       ++this.pongs;
     else if (f.kind === type.disconnect)
@@ -237,6 +241,8 @@ export class Client {
     if (this.version >= 3)
       m.expire = r.u32();
     m.clientMsgNo = r.str();
+    if (m.setting & 2 && this.version >= 2 && this.version < 5)
+      m.stream = { flag: r.u8(), no: r.str(), id: r.i64() };
     m.id = r.i64();
     m.seq = r.u32();
     m.timestamp = r.i32();
@@ -245,8 +251,9 @@ export class Client {
     const payload = r.rest().toString();
     const signed = `${m.id}${m.seq}${m.clientMsgNo}${m.timestamp}${m.fromUid}`
       + `${m.channelId}${m.channelType}${payload}`;
-    m.keyIsRight = this.keys.sign(signed) === m.msgKey;
-    m.text = this.keys.decrypt(payload).toString();
+    const { key } = this.keys; // A node without encryption agrees on none.
+    m.keyIsRight = (key ? this.keys.sign(signed) : '') === m.msgKey;
+    m.text = key ? this.keys.decrypt(payload).toString() : payload;
     this.recvs.push(m);
     if (this.acknowledges)
       this.socket.write(new Writer().i64(m.id).u32(m.seq)
@@ -259,8 +266,8 @@ export class Client {
     const payload = this.keys.encrypt(text);
     const key = options.msgKey
       ?? this.keys.sign(`${seq}${number}${channelId}${channelType}${payload}`);
-    const w = new Writer().u8(0).u32(seq).str(number).str(channelId)
-      .u8(channelType);
+    const w = new Writer().u8(options.setting ?? 0).u32(seq).str(number)
+      .str(channelId).u8(channelType);
     if (this.version >= 3)
       w.u32(0);
     return w.str(key).raw(payload).frame(type.send, options.flags ?? 0)
@@ -291,6 +298,15 @@ export class Client {
 
   unsubscribe(channelId, channelType = 7) {
     return this.subscribe(channelId, channelType, 1);
+  }
+
+  /** Opts in to the events about edits, or out, and waits for the response. */
+  async followUpdates(enabled) {
+    const before = this.events.length;
+    this.socket.write(new Writer().str('').str('message_updates.enable').i64(0)
+      .raw(JSON.stringify({ enabled })).frame(type.event));
+    await eventually(() => this.events.slice(before)
+      .some((x) => x.type === 'message_updates.ready'), 'the opt-in');
   }
 
   close() { this.socket?.destroy(); }

@@ -9,6 +9,8 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <optional>
 #include <type_traits>
@@ -138,10 +140,25 @@ waiting<http_answer> demo_updates(http_call& call, const demo_user& user) {
   co_return answer;
 }
 
+/// Applies `auth.strict-payloads`. An edited message is stored, so it cannot be
+/// a command.
+std::optional<edit_error> objection_to_payload(const http_call& call,
+                                               std::string_view payload) {
+  if (!call.options.config->auth.strict_payloads)
+    return std::nullopt;
+  const auto found = wire::check_payload(payload, "");
+  if (found == wire::payload_check::good)
+    return std::nullopt;
+  call.options.counters->add(counter::payloads_rejected);
+  return invalid_request(std::string{wire::to_string(found)});
+}
+
 waiting<http_answer> demo_edit(http_call& call, const demo_user& user) {
   auto request = parse_body(parse_edit, call.request.body);
   if (!request)
     co_return failure(request.error().text);
+  if (auto why = objection_to_payload(call, request->payload))
+    co_return http_answer{why->status, why->json()};
   // Otherwise a former member could still write to a group.
   if (auto member = co_await check_member(call, request->channel, user);
       !member)

@@ -60,5 +60,23 @@ TEST_F(presence_test, finds_listeners_and_counts_none_as_offline) {
   EXPECT_EQ(aut.offline, 0u);
 }
 
+TEST_F(presence_test, mobile_sdk_gets_events_only_after_an_opt_in) {
+  auto phone = std::make_shared<test::recording_session>(3, io);
+  session_identity who;
+  who.uid = "cat";
+  who.without_streams = true;
+  phone->establish(who);
+  logins.add(phone);
+  aut.look(logins, push);
+  EXPECT_EQ(aut.online.size(), 3U) << "a message";
+  content->items.clear();
+  content->event = std::make_shared<pushed_event>();
+  aut.look(logins, push);
+  EXPECT_EQ(aut.online.size(), 2U);
+  phone->opted_in = true;
+  aut.look(logins, push);
+  EXPECT_EQ(aut.online.size(), 3U);
+}
+
 } // namespace
 } // namespace jindou::actors

@@ -175,3 +175,22 @@ TEST(recv_writer_test, names_the_stream_of_a_message) {
   EXPECT_NE(text.find(R"("streamNo":"stream")"), std::string_view::npos);
   EXPECT_NE(text.find(R"("streamId":"stream")"), std::string_view::npos);
 }
+
+TEST(recv_writer_test, clears_the_stream_bits_only_for_mobile_sdks) {
+  test::counting_io io;
+  test::recording_session to{1, io};
+  auto c = content_of("a", "g", channel_type::group);
+  c.items[0].stored.body.setting = 0x86; // receipt and both stream bits
+  recv_writer aut;
+  aut.begin(std::make_shared<push_content>(c));
+  // Each kind of session comes twice, because the second reads a shared block.
+  for (const bool mobile : {false, true, false, true}) {
+    auto who = reader(4, false);
+    who.without_streams = mobile;
+    auto x = wire::decode(aut.write("b", to, who).bytes.span(), 4);
+    auto& f = std::get<wire::recv_frame>(std::get<wire::decoded>(x).frame);
+    EXPECT_EQ(f.setting, mobile ? 0x80 : 0x86);
+    EXPECT_EQ(f.message_id, 77);
+    EXPECT_EQ(f.payload, "hello");
+  }
+}

@@ -1,0 +1,48 @@
+#include "messages/wire/strict_payload.hpp"
+#include "tests/fuzz/target.hpp"
+
+#include <nlohmann/json.hpp>
+
+// The payload of a client's message. If `auth.strict-payloads` accepts it, a
+// second JSON parser must not find a forbidden command in it.
+
+namespace jindou::fuzz {
+
+namespace client_payloads_target {
+namespace {
+
+void run(byte_span input) {
+  const auto text = as_text(input);
+  if (wire::check_payload(text, "typing") != wire::payload_check::good)
+    return;
+  nlohmann::json x;
+  try {
+    x = nlohmann::json::parse(text);
+  } catch (const nlohmann::json::out_of_range&) {
+    return; // A number does not fit into a double, which JSON allows.
+  } catch (const nlohmann::json::parse_error& e) {
+    // JSON also allows an unpaired surrogate.
+    return require(std::string_view{e.what()}.find("surrogate") != text.npos);
+  }
+  require(x.is_object() && x.contains("type"));
+  require(x["type"].is_number_unsigned() && x["type"] <= 65'535);
+  const bool is_command = x["type"] == 99;
+  require(!is_command || (x.contains("cmd") && x["cmd"] == "typing"));
+  require(is_command
+          == (wire::check_payload(text, "") != wire::payload_check::good));
+}
+
+inputs seeds() {
+  return {bytes_of(R"({"type":1,"content":"你好\n","mention":{"uids":["a"]}})"),
+          bytes_of(R"({"type":99,"cmd":"typing","param":{"type":1.5}})"),
+          bytes_of(R"({"type":9,"typ\u0065":99,"cmd":"messageEerase"})"),
+          bytes_of(R"({"type":98,"cmd":"x","a":[[{"type":99}],null,true]})")};
+}
+
+} // namespace
+} // namespace client_payloads_target
+
+const target client_payloads{"client_payloads", client_payloads_target::run,
+                             client_payloads_target::seeds};
+
+} // namespace jindou::fuzz

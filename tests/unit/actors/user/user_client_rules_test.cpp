@@ -1,0 +1,83 @@
+// Tests the options that protect the mobile SDKs from other users' messages.
+
+#include "messages/metrics/counter.hpp"
+#include "tests/support/edit_options.hpp"
+#include "tests/unit/actors/user/user_fixture.hpp"
+
+namespace jindou::test {
+
+class user_client_rules_test : public user_fixture {
+protected:
+  user_client_rules_test() {
+    edit(services->config)->auth.disable_encryption = true;
+    know("u", "t");
+  }
+
+  bool logs_in_without_streams(std::uint8_t version, std::uint8_t device_flag,
+                               bool json_rpc = false) {
+    wire::connect_frame f;
+    f.version = version;
+    f.device_flag = device_flag;
+    f.uid = "u";
+    f.token = "t";
+    auto to = connection();
+    deliver("u", to, {connect_request{f, json_rpc}});
+    settle();
+    return to->identity()->without_streams;
+  }
+
+  /// Sends one message and returns the reason code of its SENDACK.
+  int reason_for(std::string_view payload, bool no_persist = false) {
+    auto from = log_in("u", "t");
+    auto f = plain_send("a", payload, 1);
+    f.flags.no_persist = no_persist;
+    deliver("u", from, {f});
+    settle();
+    return from->all<wire::sendack_frame>().at(0).reason;
+  }
+};
+
+TEST_F(user_client_rules_test, hides_streams_only_from_old_binary_apps) {
+  for (std::uint8_t version = 1; version < 5; ++version) {
+    EXPECT_TRUE(logs_in_without_streams(version, 0)) << "app";
+    EXPECT_TRUE(logs_in_without_streams(version, 2)) << "PC";
+    EXPECT_FALSE(logs_in_without_streams(version, 1)) << "web";
+    EXPECT_FALSE(logs_in_without_streams(version, 0, true)) << "JSON-RPC";
+  }
+  EXPECT_FALSE(logs_in_without_streams(5, 0));
+}
+
+TEST_F(user_client_rules_test, applies_reloaded_streams_to_old_clients) {
+  EXPECT_TRUE(logs_in_without_streams(4, 0));
+  edit(services->config)->gateway.streams_to_old_clients = true;
+  EXPECT_FALSE(logs_in_without_streams(4, 0));
+}
+
+TEST_F(user_client_rules_test, applies_reloaded_payload_rule) {
+  const auto* erase = R"({"type":99,"cmd":"messageEerase"})";
+  const auto* typing = R"({"type":99,"cmd":"typing"})";
+  EXPECT_EQ(reason_for(erase), 1);
+  edit(services->config)->auth.strict_payloads = true;
+  EXPECT_EQ(reason_for(erase, true), 11);
+  EXPECT_EQ(reason_for(typing), 11) << "a stored command";
+  EXPECT_EQ(reason_for(typing, true), 1);
+  edit(services->config)->auth.client_commands = "messageEerase";
+  EXPECT_EQ(reason_for(typing, true), 11);
+  EXPECT_EQ(reason_for(erase, true), 1);
+  EXPECT_EQ(submitted_to.size(), 3U);
+  EXPECT_EQ(stats->value(counter::payloads_rejected), 3U);
+}
+
+TEST_F(user_client_rules_test, passes_on_the_good_payloads_of_a_batch) {
+  edit(services->config)->auth.strict_payloads = true;
+  auto from = log_in("u", "t");
+  deliver("u", from,
+          {plain_send("a", R"({"type":1})", 1), plain_send("a", "text", 2),
+           plain_send("a", R"({"type":2})", 3)});
+  settle();
+  ASSERT_EQ(from->all<wire::sendack_frame>().size(), 3U);
+  for (const auto& x : from->all<wire::sendack_frame>())
+    EXPECT_EQ(x.reason, x.client_seq == 2 ? 11 : 1);
+}
+
+} // namespace jindou::test
