@@ -1,3 +1,4 @@
+#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
@@ -8,6 +9,8 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <optional>
 #include <type_traits>
@@ -137,10 +140,25 @@ waiting<http_answer> demo_updates(http_call& call, const demo_user& user) {
   co_return answer;
 }
 
+/// Applies `auth.strict-payloads`. An edited message is stored, so it cannot be
+/// a command.
+std::optional<edit_error> objection_to_payload(const http_call& call,
+                                               std::string_view payload) {
+  if (!call.options.config->auth.strict_payloads)
+    return std::nullopt;
+  const auto found = wire::check_payload(payload, "");
+  if (found == wire::payload_check::good)
+    return std::nullopt;
+  call.options.counters->add(counter::payloads_rejected);
+  return invalid_request(std::string{wire::to_string(found)});
+}
+
 waiting<http_answer> demo_edit(http_call& call, const demo_user& user) {
   auto request = parse_body(parse_edit, call.request.body);
   if (!request)
     co_return failure(request.error().text);
+  if (auto why = objection_to_payload(call, request->payload))
+    co_return http_answer{why->status, why->json()};
   // Otherwise a former member could still write to a group.
   if (auto member = co_await check_member(call, request->channel, user);
       !member)
@@ -156,6 +174,10 @@ waiting<http_answer> demo_recall(http_call& call, const demo_user& user) {
   // Otherwise any user could make the node search the whole of any channel.
   if (!request->wanted.client_msg_nos.empty())
     co_return failure("client_msg_nos cannot be used here");
+  if (auto member
+      = co_await need_read_access(call, user.uid, request->wanted.channel);
+      !member)
+    co_return demo_answer<edit_error>(call, edit_error_of(member.error()));
   request->from_uid = user.uid;
   co_return demo_answer(call,
                         co_await delete_messages(call, *std::move(request)));
@@ -195,6 +217,9 @@ waiting<http_answer> serve_demo(http_call& call) {
   for (const auto& x : demo_routes) {
     if (x.method != request.method || x.path != request.path)
       continue;
+    if (!call.options.config->demo.data_on)
+      return ready_answer(
+        {401, R"({"msg":"the option demo.data-on is off","status":401})"});
     if (x.changes_messages && !call.options.config->demo.edits_on)
       return ready_answer(
         {403, R"({"msg":"the option demo.edits-on is off","status":403})"});
