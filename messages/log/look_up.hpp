@@ -3,18 +3,22 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/browse.hpp"
+#include "messages/log/data_owner.hpp"
+#include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
+#include "messages/pools/reads.hpp"
+#include "messages/raft/raft_host.hpp"
 
+#include <concepts>
 #include <map>
 #include <string>
 #include <variant>
 #include <vector>
 
-/// Queries to the applier that serve the HTTP API. Each query does only a
-/// small amount of work, because the applier applies no entries in the
-/// meantime.
+/// The queries of the node API to the applier. Each query does only a small
+/// amount of work, because the applier applies no entries in the meantime.
 namespace jindou {
 
 /// Asks for the streams of some messages. The streams of each message are
@@ -219,13 +223,72 @@ struct start_checkpoint {
   reply_ptr<std::uint64_t> answer;
 };
 
-/// Holds any one of the queries in this file. It is a struct and not an alias,
-/// so that other headers can forward-declare it.
+// -- the owner of each query's data -------------------------------------------
+
+// `owner_of` names whose data a query reads. It is the only routing rule: the
+// applier reads the replica of that owner, and the node API waits for a read
+// barrier in the same Raft group. A query without an overload does not compile.
+// One that returns `data_owners` also needs its own handler in `applier_reads`.
+
+template <class T, class... Types>
+concept one_of = (std::same_as<T, Types> || ...);
+
+/// For `fetch_stream_origins`, the applier also reads the other groups as far
+/// as this node has applied them.
+template <one_of<fetch_channel, fetch_members, fetch_streams,
+                 fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
+                 fetch_candidates, fetch_read_to, fetch_retention>
+            Query>
+data_owner owner_of(const Query& x) {
+  return data_owner::channel(x.channel);
+}
+
+inline data_owner owner_of(const history_request& x) {
+  return data_owner::channel(x.range.channel);
+}
+
+inline data_owner owner_of(const fetch_conversations& x) {
+  return data_owner::user(x.uid);
+}
+
+inline data_owner owner_of(const fetch_note& x) {
+  return data_owner::user(x.name);
+}
+
+inline data_owner owner_of(const fetch_revisions& x) {
+  return x.channel.id.empty() ? data_owner::group(x.group)
+                              : data_owner::channel(x.channel);
+}
+
+template <one_of<fetch_entries, start_checkpoint> Query>
+data_owner owner_of(const Query& x) {
+  return data_owner::group(x.group);
+}
+
+inline data_owner owner_of(const fetch_control&) {
+  return data_owner::cluster();
+}
+
+/// A command channel has the subscribers of its base channel.
+data_owner owner_of_subscribers(const channel_key& x);
+
+data_owners owner_of(const fetch_user& x);
+data_owners owner_of(const fetch_ends& x);
+data_owners owner_of(const fetch_readable& x);
+data_owners owner_of(const fetch_access& x);
+data_owners owner_of(const fetch_named_values& x);
+data_owners owner_of(const log_page_request& x);
+data_owners owner_of(const browse& x);
+
+/// Holds any one query to the applier. It is a struct and not an alias, so that
+/// other headers can forward-declare it.
 struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
                fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
                fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
-               fetch_control, fetch_named_values, start_checkpoint, browse>
+               fetch_control, fetch_named_values, start_checkpoint, browse,
+               fetch_user, fetch_channel, fetch_members, fetch_conversations,
+               fetch_ends, history_request, log_page_request, fetch_entries>
     what;
 };
 

@@ -4,6 +4,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
+#include "messages/log/data_owner.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <array>
@@ -30,6 +31,10 @@ struct slot_map {
 
   group_id group_of_hash(std::uint64_t hash) const {
     return group_of[slot_of(hash)];
+  }
+
+  group_id group_of_owner(data_owner owner) const {
+    return owner.group_in(group_of);
   }
 
   const group_ports& ports_of_hash(std::uint64_t hash) const {

@@ -133,45 +133,11 @@ waiting<result<void>> pass_control_barrier(http_call& call, bool in_force) {
   return pass_barrier(call, group_set{}.set(0), in_force);
 }
 
-key_hashes keys_read_by(const history_request& x) {
-  return {hash_of_key(x.range.channel)};
-}
-
-key_hashes keys_read_by(const fetch_user& x) {
-  return {hash_of_user(x.uid), hash_of_channel(channel_type::person, x.uid)};
-}
-
-key_hashes keys_read_by(const fetch_conversations& x) {
-  return {hash_of_user(x.uid)};
-}
-
-key_hashes keys_read_by(const fetch_ends& x) {
-  key_hashes res;
-  res.reserve(x.channels.size());
-  for (const auto& one : x.channels)
-    res.push_back(hash_of_key(one));
-  return res;
-}
-
-key_hashes keys_read_by(const fetch_readable& x) {
-  key_hashes res;
-  res.reserve(x.messages.size());
-  for (const auto& one : x.messages)
-    res.push_back(hash_of_key(one.channel));
-  return res;
-}
-
-/// A command channel has the subscribers of its base channel.
-key_hashes keys_read_by(const fetch_access& x) {
-  key_hashes res;
-  res.reserve(x.channels.size());
-  for (const auto& one : x.channels)
-    res.push_back(hash_of_channel(one.type, without_command_suffix(one.id)));
-  return res;
-}
-
-key_hashes keys_read_by(const fetch_note& x) {
-  return {hash_of_user(x.name)};
+waiting<result<void>> catch_up(http_call& call, const data_owners& owners) {
+  group_set groups;
+  for (auto owner : owners)
+    groups.set(call.options.node.slots->group_of_owner(owner));
+  return pass_barrier(call, groups & ~barriers_of(call).passed, false);
 }
 
 } // namespace jindou::actors::http

@@ -46,29 +46,19 @@ inline std::uint64_t hash_of_key(const channel_key& x) {
   return hash_of_channel(x.type, x.id);
 }
 
-/// Returns the keys whose stored data a query reads. A new type of query that
-/// has no member `channel` does not compile without an overload.
-template <class Query>
-requires requires(const Query& x) {
-  hash_of_key(x.channel);
+/// The same for the groups of the owners that `owner_of` returns.
+waiting<result<void>> catch_up(http_call& call, const data_owners& owners);
+
+inline data_owner owner_of(const channel_order& x) {
+  return data_owner::channel(x.channel);
 }
-key_hashes keys_read_by(const Query& x) {
-  return {hash_of_key(x.channel)};
-}
-key_hashes keys_read_by(const history_request& x);
-key_hashes keys_read_by(const fetch_user& x);
-key_hashes keys_read_by(const fetch_conversations& x);
-key_hashes keys_read_by(const fetch_ends& x);
-key_hashes keys_read_by(const fetch_note& x);
-key_hashes keys_read_by(const fetch_readable& x);
-key_hashes keys_read_by(const fetch_access& x);
 
 /// The coroutine of `query_store` in a cluster.
 template <class Query, class Ask>
 auto query_after_barrier(http_call& call, Query x, Ask ask)
   -> decltype(ask(call, std::move(x))) {
-  auto keys = keys_read_by(x);
-  if (auto here = co_await catch_up(call, std::move(keys)); !here)
+  const data_owners owners{owner_of(x)};
+  if (auto here = co_await catch_up(call, owners); !here)
     co_return here.error();
   co_return co_await ask(call, std::move(x));
 }

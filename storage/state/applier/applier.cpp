@@ -42,7 +42,7 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const log_page_request_ptr& x) { reads_.on_log_page(x); },
     [this](const history_request_ptr& x) { reads_.on_history(x); },
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
-    [this](const look_up_ptr& x) { reads_.on_look_up(*x); },
+    [this](const look_up_ptr& x) { reads_.on_look_up(x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
     [this](const snapshot_work_ptr& x) { on_installed(x); },
     [this](atom::tick) { on_tick(); },

@@ -34,13 +34,8 @@ channel_key person(const std::string& uid) {
 } // namespace
 
 template <class Fetch>
-void applier_reads::answer_fetch(const Fetch& what, std::uint64_t hash) {
-  answer_at(what, replicas_.of_hash(hash));
-}
-
-template <class Fetch>
-void applier_reads::answer_at(const Fetch& what,
-                              jindou::result<std::size_t> index) {
+void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
+  auto index = replicas_.of_owner(owner);
   if (!index)
     return what.answer->answer(index.error());
   auto view = view_of(what, replicas_[*index]);
@@ -86,7 +81,7 @@ void applier_reads::resume() {
 
 template <class Fetch>
 void applier_reads::answer_in_steps(const Fetch& what) {
-  auto index = replicas_.of_hash(hash_of(what.channel));
+  auto index = replicas_.of_owner(owner_of(what));
   if (!index)
     return what.answer->answer(index.error());
   auto view = view_of(what, replicas_[*index], begin_step());
@@ -120,7 +115,7 @@ void applier_reads::on_fetch_readable(const fetch_readable& what) {
 /// Begins with the group of `what.channel`, and skips corrupt groups.
 void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
   std::vector<stream_origin> res;
-  auto first = replicas_.of_hash(hash_of(what.channel));
+  auto first = replicas_.of_owner(owner_of(what));
   for (std::size_t n = 0; n < replicas_.size(); ++n) {
     auto i = (n + (first ? *first : 0)) % replicas_.size();
     if (!replicas_.usable(i))
@@ -153,7 +148,7 @@ errc applier_reads::access_to(const channel_key& channel,
   reader_facts facts;
   if (needs_reader_facts(channel, by.uid)) {
     auto base = without_command_suffix(channel.id);
-    auto index = replicas_.of_hash(hash_of_channel(channel.type, base));
+    auto index = replicas_.of_owner(owner_of_subscribers(channel));
     if (!index)
       return index.error();
     auto found = reader_facts_of(by, channel.type, base, replicas_[*index]);
@@ -183,7 +178,7 @@ void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
 }
 
 void applier_reads::on_start_checkpoint(const start_checkpoint& what) {
-  auto index = replicas_.of_group(what.group);
+  auto index = replicas_.of_owner(owner_of(what));
   if (!index)
     return what.answer->answer(index.error());
   checkpoints_.final_state_checkpoint(*index);
@@ -212,12 +207,23 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
 }
 
 void applier_reads::on_fetch_channel(const fetch_channel& what) {
-  answer_fetch(what, hash_of(what.channel));
+  answer_fetch(what, owner_of(what));
 }
 
-void applier_reads::on_look_up(const look_up& x) {
-  auto answer = [this]<class Fetch>(const Fetch& what) {
-    if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
+/// A query that is not listed here is answered by the replica of its owner.
+void applier_reads::on_look_up(const look_up_ptr& x) {
+  auto answer = [this, &x]<class Fetch>(Fetch& what) {
+    if constexpr (std::is_same_v<Fetch, history_request>)
+      on_history({x, &what});
+    else if constexpr (std::is_same_v<Fetch, log_page_request>)
+      on_log_page({x, &what});
+    else if constexpr (std::is_same_v<Fetch, fetch_entries>)
+      on_fetch_entries({x, &what});
+    else if constexpr (std::is_same_v<Fetch, fetch_user>)
+      on_fetch_user(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_ends>)
+      on_fetch_ends(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
       on_fetch_origins(what);
     else if constexpr (std::is_same_v<Fetch, fetch_readable>)
       on_fetch_readable(what);
@@ -229,36 +235,28 @@ void applier_reads::on_look_up(const look_up& x) {
       on_start_checkpoint(what);
     else if constexpr (std::is_same_v<Fetch, browse>)
       what.answer->answer(browse_replicas(what, replicas_));
-    else if constexpr (std::is_same_v<Fetch, fetch_revisions>)
-      answer_at(what, what.channel.id.empty()
-                        ? replicas_.of_group(what.group)
-                        : replicas_.of_hash(hash_of(what.channel)));
     else if constexpr (requires { view_of(what, replicas_[0], &lifetimes_); })
       answer_in_steps(what);
-    else if constexpr (requires { what.channel; })
-      answer_fetch(what, hash_of(what.channel));
-    else if constexpr (requires { what.name; })
-      answer_fetch(what, hash_of_user(what.name));
     else
-      answer_at(what, replicas_.of_group(0));
+      answer_fetch(what, owner_of(what));
   };
-  std::visit(answer, x.what);
+  std::visit(answer, x->what);
 }
 
 void applier_reads::on_fetch_person(const fetch_person& what) {
-  answer_fetch(what, hash_of(person(what.owner)));
+  answer_fetch(what, data_owner::channel(person(what.owner)));
 }
 
 void applier_reads::on_fetch_conversations(const fetch_conversations& what) {
-  answer_fetch(what, hash_of_user(what.uid));
+  answer_fetch(what, owner_of(what));
 }
 
 void applier_reads::on_fetch_members(const fetch_members& what) {
-  answer_fetch(what, hash_of(what.channel));
+  answer_fetch(what, owner_of(what));
 }
 
 void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
-  answer_fetch(what, hash_of_user(what.uids.front()));
+  answer_fetch(what, data_owner::user(what.uids.front()));
 }
 
 /// A damaged group costs its channels, not the answer.
@@ -287,7 +285,7 @@ void applier_reads::on_fetch_ends(const fetch_ends& what) {
 // -- history ------------------------------------------------------------------
 
 void applier_reads::on_history(const history_request_ptr& what) {
-  auto index = replicas_.of_hash(hash_of(what->range.channel));
+  auto index = replicas_.of_owner(owner_of(*what));
   if (!index)
     return what->answer->answer(index.error());
   auto search = search_for(what, replicas_[*index]);
@@ -352,7 +350,7 @@ void applier_reads::on_log_page(const log_page_request_ptr& what) {
 }
 
 void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
-  auto index = replicas_.of_group(what->group);
+  auto index = replicas_.of_owner(owner_of(*what));
   if (!index)
     return what->answer->answer(index.error());
   auto places = locate_entries(replicas_[*index], what->first, what->last);

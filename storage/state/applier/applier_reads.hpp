@@ -33,7 +33,7 @@ public:
   void on_fetch_ends(const fetch_ends& what);
   void on_fetch_members(const fetch_members& what);
   void on_fetch_unopened(const fetch_unopened& what);
-  void on_look_up(const look_up& x);
+  void on_look_up(const look_up_ptr& x);
   void on_log_page(const log_page_request_ptr& what);
   void on_history(const history_request_ptr& what);
   void on_searched(const search_own& x);
@@ -68,9 +68,7 @@ private:
   void answer_in_steps(const Fetch& what);
   const reader_actor& next_reader();
   template <class Fetch>
-  void answer_fetch(const Fetch& what, std::uint64_t hash);
-  template <class Fetch>
-  void answer_at(const Fetch& what, jindou::result<std::size_t> index);
+  void answer_fetch(const Fetch& what, data_owner owner);
 
   applier_actor::pointer self_;
   const applier_options& options_;

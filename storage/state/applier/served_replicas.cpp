@@ -53,6 +53,10 @@ jindou::result<std::size_t> served_replicas::of_hash(std::uint64_t hash) {
   return of_group((*options_.groups)[slot_of(hash)]);
 }
 
+jindou::result<std::size_t> served_replicas::of_owner(data_owner owner) {
+  return of_group(owner.group_in(*options_.groups));
+}
+
 bool served_replicas::usable(std::size_t i) {
   if (dead_ || broken_[i])
     return false;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/log/data_owner.hpp"
 #include "storage/state/applier/applier_options.hpp"
 
 #include <cstddef>
@@ -44,6 +45,9 @@ public:
   /// Returns the index of the replica that stores the key with this hash, and
   /// loads the replica if necessary.
   jindou::result<std::size_t> of_hash(std::uint64_t hash);
+
+  /// The same for the replica that stores the data of `owner`.
+  jindou::result<std::size_t> of_owner(data_owner owner);
 
   /// True if the replica can serve requests. Loads the replica on first use.
   bool usable(std::size_t i);
