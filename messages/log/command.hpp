@@ -7,6 +7,7 @@
 #include "messages/log/record.hpp"
 #include "messages/log/retention_commands.hpp"
 #include "messages/log/revision_commands.hpp"
+#include "messages/tables/table_commands.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -47,6 +48,8 @@ enum class op : std::uint8_t {
   user_drop = 22,
   sender_drop = 23,
   control_drop = 24,
+  table_put = 25,
+  table_drop = 26,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -285,7 +288,7 @@ struct any
                    conversations_open, conversation_read, conversations_drop,
                    event_put, messages_hide, messages_remove, message_expire,
                    log_trim, message_edit, messages_delete, user_drop,
-                   sender_drop, control_drop> {
+                   sender_drop, control_drop, table_put, table_drop> {
   using variant::variant;
 };
 

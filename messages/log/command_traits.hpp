@@ -66,6 +66,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::user_drop, 2, notifies::user, erased::always},
   {op::sender_drop, 2, notifies::nobody, erased::always},
   {op::control_drop, 2, notifies::nobody, erased::always},
+  // Its rule also trims the log if it replaces a user's text.
+  {op::table_put, 3, notifies::nobody, erased::if_rejected},
+  {op::table_drop, 3, notifies::nobody, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.

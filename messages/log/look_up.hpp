@@ -10,6 +10,7 @@
 #include "messages/log/revision.hpp"
 #include "messages/pools/reads.hpp"
 #include "messages/raft/raft_host.hpp"
+#include "messages/tables/fetch_rows.hpp"
 
 #include <concepts>
 #include <map>
@@ -231,13 +232,13 @@ struct start_checkpoint {
 // One that returns `data_owners` also needs its own handler in `applier_reads`.
 
 template <class T, class... Types>
-concept one_of = (std::same_as<T, Types> || ...);
+concept is_one_of = (std::same_as<T, Types> || ...);
 
 /// For `fetch_stream_origins`, the applier also reads the other groups as far
 /// as this node has applied them.
-template <one_of<fetch_channel, fetch_members, fetch_streams,
-                 fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
-                 fetch_candidates, fetch_read_to, fetch_retention>
+template <is_one_of<fetch_channel, fetch_members, fetch_streams,
+                    fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
+                    fetch_candidates, fetch_read_to, fetch_retention>
             Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
@@ -260,7 +261,7 @@ inline data_owner owner_of(const fetch_revisions& x) {
                               : data_owner::channel(x.channel);
 }
 
-template <one_of<fetch_entries, start_checkpoint> Query>
+template <is_one_of<fetch_entries, start_checkpoint> Query>
 data_owner owner_of(const Query& x) {
   return data_owner::group(x.group);
 }
@@ -288,7 +289,8 @@ struct look_up {
                fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
                fetch_control, fetch_named_values, start_checkpoint, browse,
                fetch_user, fetch_channel, fetch_members, fetch_conversations,
-               fetch_ends, history_request, log_page_request, fetch_entries>
+               fetch_ends, history_request, log_page_request, fetch_entries,
+               fetch_rows>
     what;
 };
 

@@ -5,6 +5,7 @@
 #include "messages/log/command_parts.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/tables/rows.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -59,10 +60,16 @@ struct exported_message {
   std::vector<stream_state> streams;
 };
 
+/// A row of a feature table.
+struct exported_feature_row {
+  const keyed::description* of = nullptr;
+  keyed::row_values values;
+};
+
 using exported_record
   = std::variant<exported_user, exported_device, exported_conversation,
                  exported_membership, exported_settings, exported_list_entry,
-                 exported_message>;
+                 exported_message, exported_feature_row>;
 
 /// Where an export continues. It is valid on every node.
 struct export_cursor {

@@ -65,13 +65,20 @@ result<void> row_writer::write(const state_change& change) {
   // A replaced row can hold a payload or a token. It must be overwritten now,
   // because a later removal finds only the newest version.
   auto has_payload = [](const row_put& x) {
-    return x.into == table::log || x.into == table::msg_event
-           || x.into == table::device;
+    const auto* keyed = schema::shape_of(x.into).keyed;
+    return x.into == table::log
+           || (keyed != nullptr && keyed->has(content::user_text));
   };
   // These rows may be those of a user who is being erased.
   auto names_user = [](const row_drop& x) {
-    return x.from == table::conversation || x.from == table::sender
-           || (x.from == table::member && x.key.size() == 3);
+    const auto* keyed = schema::shape_of(x.from).keyed;
+    // Emptying a member list is left out, because a list can be very long.
+    if (x.from == table::member)
+      return x.key.size() == keyed->key_columns;
+    return x.from == table::sender
+           || (keyed != nullptr
+               && (keyed->has(content::uid)
+                   || keyed->has(content::channel_id)));
   };
   if (!change.erases && std::ranges::none_of(change.puts, has_payload)
       && std::ranges::none_of(change.drops, names_user))

@@ -45,8 +45,8 @@ private:
   }
 
   connection* db_;
-  std::array<std::optional<statement>, schema::table_count> puts_;
-  std::array<std::optional<statement>, schema::table_count> ranges_;
+  std::array<std::optional<statement>, schema::tables_max> puts_;
+  std::array<std::optional<statement>, schema::tables_max> ranges_;
   std::map<std::pair<table, std::size_t>, std::optional<statement>> drops_;
 };
 

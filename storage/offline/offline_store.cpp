@@ -142,8 +142,9 @@ result<void> offline_store::visit(replica_store& in, chan_t no,
 
 result<bool> offline_store::has_users_or_channels() {
   for (auto& [group, x] : replicas_)
-    if (x.mark().next_chan > 1 || x.users().open() > 0)
-      return true;
+    if (auto any = x.rows().has<user_row>();
+        !any || *any || x.mark().next_chan > 1)
+      return any ? result<bool>{true} : any;
   auto stored = db_.number("SELECT EXISTS (SELECT 1 FROM user)");
   if (!stored)
     return stored.error();

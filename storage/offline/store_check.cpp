@@ -108,7 +108,7 @@ private:
 
   result<void> check_messages(replica_store& in, channel& x) {
     block_places places{};
-    expired_seqs expired{in.messages(), x.row};
+    expired_seqs expired{in.rows(), x.row};
     auto first = x.row.hidden_to + message_seq{1};
     auto revised = check_revisions(in, x);
     if (!revised)
@@ -132,13 +132,13 @@ private:
   /// numbers. The log rows of these messages can be erased.
   result<std::vector<message_seq>> check_revisions(replica_store& in,
                                                    const channel& of) {
-    auto all = in.revisions().list(
+    auto all = in.rows().revisions(
       {.chan_no = of.row.chan_no, .first = of.row.hidden_to + message_seq{1}});
     if (!all)
       return all.error();
     std::vector<message_seq> res;
     for (const auto& key : *all) {
-      auto row = in.revisions().find(key.chan_no, key.seq);
+      auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
       if (!row)
         return row.error();
       if (!*row || !message_of(**std::move(row)))

@@ -61,7 +61,7 @@ public:
   /// not been exported yet.
   result<void> read_up_to(replica_store& in, channel& x, channel_cursor& at,
                           message_seq last) const {
-    expired_seqs expired{in.messages(), x.row};
+    expired_seqs expired{in.rows(), x.row};
     while (at.given < last) {
       auto gone = expired.contains(++at.given);
       if (!gone) {
@@ -84,7 +84,7 @@ private:
   /// after it are read one by one, which reports the error.
   static void find_kept(replica_store& in, channel& x, channel_cursor& at) {
     at.kept_to = std::max(at.kept_to, at.given);
-    auto revised = in.revisions().list({.chan_no = x.row.chan_no,
+    auto revised = in.rows().revisions({.chan_no = x.row.chan_no,
                                         .first = at.kept_to + message_seq{1},
                                         .limit = 1});
     if (!revised)
@@ -94,7 +94,7 @@ private:
                   : static_cast<std::uint32_t>(revised->front().seq - 1);
     if (x.row.expired == 0)
       at.kept_to = last;
-    expired_seqs expired{in.messages(), x.row};
+    expired_seqs expired{in.rows(), x.row};
     for (; at.kept_to < last; ++at.kept_to)
       if (auto gone = expired.contains(at.kept_to + 1); !gone || *gone)
         break;
@@ -171,7 +171,7 @@ private:
 
   result<void> read_one(replica_store& in, channel& x,
                         const channel_cursor& at) const {
-    auto revised = in.revisions().find(x.row.chan_no, at.given);
+    auto revised = in.rows().find<revision_row>(x.row.chan_no, at.given);
     if (!revised)
       return revised.error();
     if (*revised)

@@ -4,7 +4,7 @@
 #include "storage/log/log_scan.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/overlays/message_overlay.hpp"
+#include "storage/state/overlays/keyed_overlay.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -122,9 +122,9 @@ result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
     return true;
   if (has_revisions_) {
     auto revised
-      = tables_.revisions().list(rep_, {.by = revision_range::order::entry,
-                                        .first = head.index,
-                                        .last = head.index});
+      = tables_.keyed().revisions(rep_, {.by = revision_range::order::entry,
+                                         .first = head.index,
+                                         .last = head.index});
     if (!revised || !revised->empty())
       return revised ? result<bool>{true} : revised.error();
   }
@@ -154,7 +154,9 @@ result<bool> orphan_scan::is_unlisted(logged_row row,
     return seq.error();
   if (!*seq || **seq == 0)
     return seq->has_value();
-  message_overlay nodes{tables_, rep_};
+  cut_row mark;
+  mark.rep = rep_;
+  keyed_overlay nodes{tables_.keyed(), mark};
   return expired_seqs{nodes, of.row}.contains(**seq);
 }
 

@@ -7,7 +7,6 @@
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
-#include "storage/state/overlays/message_overlay.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -50,10 +49,7 @@ stored_history::stored_history(connection db)
                    "hidden_to > removed_to ORDER BY k LIMIT 1"),
       any_stream_(db_, "SELECT 1 FROM msg_event WHERE k = ?1 UNION ALL "
                        "SELECT 1 FROM control WHERE rep = ?2 AND name > ?3 AND "
-                       "name < ?3 || x'ff' LIMIT 1"),
-      streams_(
-        db_,
-        "SELECT 1 FROM msg_event WHERE k = ? AND client_msg_no = ? LIMIT 1") {
+                       "name < ?3 || x'ff' LIMIT 1") {
   // nop
 }
 
@@ -84,10 +80,9 @@ bool stored_history::has_policies() {
 }
 
 std::string stored_history::policy_of(const channel_key& key) {
-  auto own = or_absent(tables_.control(checkpoint_.rep, policy_name(key)));
+  auto own = or_absent(control_value(rows_, policy_name(key)));
   if (!own || own->empty())
-    own = or_absent(
-      tables_.control(checkpoint_.rep, policy_name({key.type, {}})));
+    own = or_absent(control_value(rows_, policy_name({key.type, {}})));
   return own.value_or("");
 }
 
@@ -97,7 +92,7 @@ raft::log_index stored_history::reported() {
 }
 
 raft::log_index stored_history::deletion_mark() {
-  auto text = or_absent(tables_.control(checkpoint_.rep, deletion_mark_name));
+  auto text = or_absent(control_value(rows_, deletion_mark_name));
   return text ? std::strtoull(text->c_str(), nullptr, 10) : 0;
 }
 
@@ -117,8 +112,7 @@ chan_t stored_history::first_with_hidden(chan_t first, chan_t last) {
 }
 
 bool stored_history::has_expired(channel& in, message_seq seq) {
-  message_overlay nodes{tables_, checkpoint_.rep};
-  return or_absent(expired_seqs{nodes, in.row}.contains(seq));
+  return or_absent(expired_seqs{rows_, in.row}.contains(seq));
 }
 
 bool stored_history::may_have_streams(chan_t chan_no) {
@@ -129,9 +123,7 @@ bool stored_history::may_have_streams(chan_t chan_no) {
 
 bool stored_history::has_streams(chan_t chan_no,
                                  const std::string& client_msg_no) {
-  streams_.bind(chan_key(checkpoint_.rep, chan_no),
-                std::string_view{client_msg_no});
-  return number_from(streams_) != 0;
+  return or_absent(rows_.has<stream_row>(chan_no, client_msg_no));
 }
 
 position_block stored_history::log_block(std::uint64_t no) {
@@ -227,15 +219,13 @@ message_facts stored_history::message_in(const channel& in, message_seq seq) {
 }
 
 std::vector<revision_key> stored_history::revisions(const revision_range& x) {
-  if (checkpoint_.feature_level <= first_feature_level)
-    return {};
-  return or_absent(tables_.revisions().list(checkpoint_.rep, x));
+  return or_absent(rows_.revisions(x));
 }
 
 message_facts stored_history::revised_message(chan_t chan_no, message_seq seq) {
   if (checkpoint_.feature_level <= first_feature_level)
     return {};
-  auto row = or_absent(tables_.revisions().find(checkpoint_.rep, chan_no, seq));
+  auto row = or_absent(rows_.find<revision_row>(chan_no, seq));
   auto res = row ? facts_in(row->record) : message_facts{};
   res.chan_no = chan_no;
   res.seq = seq;

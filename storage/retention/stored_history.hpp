@@ -3,6 +3,7 @@
 #include "messages/log/retention.hpp"
 #include "storage/retention/seq_search.hpp"
 #include "storage/state/checkpoints/journal.hpp"
+#include "storage/state/overlays/keyed_overlay.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <cstdint>
@@ -135,6 +136,11 @@ public:
   /// Returns the facts of a message from its revision.
   message_facts revised_message(chan_t chan_no, message_seq seq);
 
+  /// The keyed tables of the selected group. Never change them.
+  keyed_tables& rows() {
+    return rows_;
+  }
+
   connection& db() {
     return db_;
   }
@@ -153,8 +159,8 @@ private:
   statement reported_;
   statement hidden_;
   statement any_stream_;
-  statement streams_;
   cut_row checkpoint_;
+  keyed_overlay rows_{tables_.keyed(), checkpoint_};
   std::map<std::pair<rep_t, std::uint64_t>, position_block> rebuilt_;
   result<void> outcome_;
 };

@@ -11,17 +11,13 @@
 
 namespace jindou::storage {
 
-/// Converts a field of a row struct to the value that its SQL column stores.
+/// Like `column_value`, but also for a field that its blob stores encoded.
 template <class T>
-value column_value(const T& x) {
-  if constexpr (std::is_scalar_v<T>)
-    return static_cast<std::int64_t>(x);
-  else if constexpr (std::is_convertible_v<T, std::string_view>)
-    return std::string{x};
-  else if constexpr (std::is_convertible_v<T, byte_span>)
-    return byte_vector{x.begin(), x.end()};
-  else
+value stored_value(const T& x) {
+  if constexpr (requires { encode(x); })
     return encode(x);
+  else
+    return column_value(x);
 }
 
 /// Returns the operation that writes the row `x`. The `owner` values fill the
@@ -32,7 +28,7 @@ row_put put_of(const Row& x, const auto&... owner) {
   res.columns.reserve(schema::shape_of(Row::in).columns.size());
   (res.columns.push_back(column_value(owner)), ...);
   Row::columns(x, [&](const column&, const auto& member) {
-    res.columns.push_back(column_value(member));
+    res.columns.push_back(stored_value(member));
   });
   return res;
 }

@@ -44,14 +44,14 @@ struct replica_row {
   static constexpr auto in = table::replica;
 
   static void columns(auto& x, auto&& f) {
-    f({"rep", 1, rep_max}, x.rep);
-    f({"grp", 0, limits::slots}, x.group);
-    f({"replica_id", 1, id_max}, x.replica_id);
-    f({"state", 1, 4}, x.state);
-    f({"term", 1, term_max}, x.hard_state.term);
-    f({"vote", 0, id_max}, x.hard_state.vote);
-    f({"first_index", 1, index_max}, x.first_index);
-    f({"first_term", 1, term_max}, x.first_term);
+    f({.name = "rep", .least = 1, .most = rep_max}, x.rep);
+    f({.name = "grp", .most = limits::slots}, x.group);
+    f({.name = "replica_id", .least = 1, .most = id_max}, x.replica_id);
+    f({.name = "state", .least = 1, .most = 4}, x.state);
+    f({.name = "term", .least = 1, .most = term_max}, x.hard_state.term);
+    f({.name = "vote", .most = id_max}, x.hard_state.vote);
+    f({.name = "first_index", .least = 1, .most = index_max}, x.first_index);
+    f({.name = "first_term", .least = 1, .most = term_max}, x.first_term);
     f({"first_members"}, x.first_members);
   }
 
@@ -100,27 +100,27 @@ struct cut_row {
 
   static void columns(auto& x, auto&& f) {
     f({"rep"}, x.rep);
-    f({"cut_no", 0, ordinal_max}, x.cut_no);
-    f({"applied", 1, index_max}, x.applied);
-    f({"applied_term", 1, term_max}, x.applied_term);
+    f({.name = "cut_no", .most = ordinal_max}, x.cut_no);
+    f({.name = "applied", .least = 1, .most = index_max}, x.applied);
+    f({.name = "applied_term", .least = 1, .most = term_max}, x.applied_term);
     f({"digest"}, x.digest);
-    f({"log_time", 0, log_time_end}, x.log_time);
-    f({"apply_schema", 1, UINT32_MAX}, x.apply_schema);
-    f({"feature_level", 0, UINT32_MAX}, x.feature_level);
+    f({.name = "log_time", .most = log_time_end}, x.log_time);
+    f({.name = "apply_schema", .least = 1, .most = UINT32_MAX}, x.apply_schema);
+    f({.name = "feature_level", .most = UINT32_MAX}, x.feature_level);
     f({"members"}, x.members);
     f({"terms"}, x.terms);
-    f({"next_chan", 1, chan_max}, x.next_chan);
-    f({"dd_first", 0, ordinal_max}, x.dd_first);
-    f({"dd_next", x.dd_first, ordinal_max}, x.dd_next);
-    f({"keep_from", 0, index_max}, x.keep_from);
-    f({"hook_cursor", 0, index_max}, x.hook_cursor);
+    f({.name = "next_chan", .least = 1, .most = chan_max}, x.next_chan);
+    f({.name = "dd_first", .most = ordinal_max}, x.dd_first);
+    f({.name = "dd_next", .least = x.dd_first, .most = ordinal_max}, x.dd_next);
+    f({.name = "keep_from", .most = index_max}, x.keep_from);
+    f({.name = "hook_cursor", .most = index_max}, x.hook_cursor);
     f({"log_block"}, x.log_block);
     f({.name = "marks", .since = 5}, x.marks);
-    f({"dd_records", 0, duplicate_window::records_end, 5},
+    f({.name = "dd_records", .most = duplicate_window::records_end, .since = 5},
       x.window.records_max);
-    f({"dd_age", 0, UINT32_MAX, 5}, x.window.age_s_max);
+    f({.name = "dd_age", .most = UINT32_MAX, .since = 5}, x.window.age_s_max);
     f({.name = "last_id", .since = 5}, x.last_id);
-    f({"hidden_at", 0, index_max, 5}, x.hidden_at);
+    f({.name = "hidden_at", .most = index_max, .since = 5}, x.hidden_at);
   }
 
   friend bool operator==(const cut_row&, const cut_row&) = default;

@@ -1,6 +1,7 @@
 #include "storage/schema/schema.hpp"
 
 #include "messages/basics/assert.hpp"
+#include "messages/tables/feature_tables.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
@@ -50,8 +51,28 @@ shape with(shape res) {
   Row::columns(row, [&](const column& x, const auto& member) {
     JINDOU_ASSERT(x.since <= version);
     res.columns.push_back(
-      {x.name, sql_types[column_value(member).index()], x.since});
+      {x.name, sql_types[stored_value(member).index()], x.since});
   });
+  return res;
+}
+
+/// `since` is the format that brought the table.
+shape keyed_shape(const keyed::description& of, std::int64_t since = 1,
+                  std::string index_sql = {}) {
+  shape res{
+    std::string{of.name}, of.key_columns, {}, std::move(index_sql), since};
+  res.keyed = &of;
+  if (replica_shift(of) == 0) {
+    res.columns.push_back({"rep"});
+    ++res.key_columns;
+  }
+  for (const auto& x : of.columns())
+    res.columns.push_back(
+      {x.name, sql_types[static_cast<std::size_t>(x.type)], x.since});
+  if (auto index = uid_index_name(of); !index.empty())
+    res.index_sql
+      = "CREATE INDEX " + index + " ON " + res.name + "(rep, "
+        + std::string{of.columns()[of.first_with(content::uid)].name} + ");";
   return res;
 }
 
@@ -66,8 +87,9 @@ constexpr auto revision_indexes
     "CREATE INDEX revision_entry ON revision(k >> 26, entry);";
 
 /// In the order of `table`.
-std::array<shape, table_count> all_shapes() {
-  return {{
+std::vector<shape> all_shapes() {
+  using keyed::description_of;
+  std::vector<shape> res{
     {"log", 1, {{"pos"}, {"rec", "BLOB"}}},
     {"ix", 1, {{"k"}, {"b", "BLOB"}}},
     {"head", 1, {{"k"}, {"b", "BLOB"}}},
@@ -77,20 +99,30 @@ std::array<shape, table_count> all_shapes() {
     with<cut_row>({"cut", 1, {}}),
     {"store_meta", 1, {{"name", "TEXT"}, {"value", "ANY"}}},
     with<channel_row>({"channel", 1, {{"k"}, {"rep"}}, channel_index}),
-    with<member_row>({"member", 3, {{"k"}, {"list"}}}),
-    with<stream_row>({"msg_event", 3, {{"k"}}}),
-    with<user_row>({"user", 2, {{"rep"}}}),
-    with<device_row>({"device", 3, {{"rep"}}}),
-    with<conversation_row>({"conversation", 4, {{"rep"}}}),
-    {"control", 2, {{"rep"}, {"name", "TEXT"}, {"value", "BLOB"}}},
+    keyed_shape(description_of<member_row>),
+    keyed_shape(description_of<stream_row>),
+    keyed_shape(description_of<user_row>),
+    keyed_shape(description_of<device_row>),
+    keyed_shape(description_of<conversation_row>),
+    keyed_shape(description_of<control_row>),
     with<event_to_keep>({"quarantine", 1, {{"no"}}}),
     with<last_sent>({"sender", 2, {{"k"}, {"uid", "TEXT"}}, "", 4}),
-    with<moved_row>({"moved", 2, {{"k"}}, "", 5}),
-    {"expired", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
+    keyed_shape(description_of<moved_row>, 5),
+    keyed_shape(description_of<expired_row>, 6),
     {"erasure", 1, {{"k"}, {"b", "BLOB"}}, "", 6},
-    with<revision_row>({"revision", 2, {{"k"}}, revision_indexes, 8}),
-    with<edit_request_row>({"edit_request", 3, {{"k"}}, "", 8}),
-  }};
+    keyed_shape(description_of<revision_row>, 8, revision_indexes),
+    keyed_shape(description_of<edit_request_row>, 8),
+  };
+  for (const auto* x : keyed::all_feature_tables())
+    res.push_back(keyed_shape(*x, format_of_level(x->level)));
+  JINDOU_ASSERT(res.size() <= tables_max);
+  return res;
+}
+
+const std::vector<shape>& shapes() {
+  // Never destroyed: a thread may still write while the process ends.
+  static const auto& all = *new auto(all_shapes());
+  return all;
 }
 
 std::string first_names(const shape& of, std::size_t n) {
@@ -158,8 +190,8 @@ result<void> migrate(connection& db, std::int64_t from, std::int64_t to) {
     if (step.from < from || step.from >= to)
       continue;
     std::string sql;
-    for (std::size_t i = 0; i < table_count; ++i)
-      sql += change_sql(shape_of(static_cast<table>(i)), step.from + 1);
+    for (const auto& x : shapes())
+      sql += change_sql(x, step.from + 1);
     if (auto done = db.run(sql.append(step.sql)); !done)
       return done;
   }
@@ -184,10 +216,32 @@ result<void> check_level(feature_level level) {
   return error{fault::newer_schema, 0, 0, unknown_level_text(level)};
 }
 
+std::size_t table_count() {
+  return shapes().size();
+}
+
 const shape& shape_of(table t) {
-  // Never destroyed: a thread may still write while the process ends.
-  static const auto& shapes = *new auto(all_shapes());
-  return shapes[static_cast<std::size_t>(t)];
+  return shapes()[static_cast<std::size_t>(t)];
+}
+
+std::string uid_index_name(const keyed::description& of) {
+  if (of.owned_by != keyed::owner::channel || !of.has(content::uid))
+    return {};
+  return std::string{of.name} + "_of_user";
+}
+
+result<void> add_missing_tables(connection& db, std::int64_t format) {
+  for (const auto* x : keyed::all_feature_tables()) {
+    const auto& of = shape_of(x->id);
+    auto found = db.number("SELECT count(*) FROM sqlite_master WHERE name = '"
+                           + of.name + "'");
+    if (!found)
+      return found.error();
+    if (*found == 0 && of.since <= format)
+      if (auto done = db.run(create_sql(of)); !done)
+        return done;
+  }
+  return {};
 }
 
 std::string change_sql(const shape& of, std::int64_t to) {
@@ -203,8 +257,7 @@ std::string change_sql(const shape& of, std::int64_t to) {
 
 std::string views_sql(std::int64_t found) {
   std::string res;
-  for (std::size_t i = 0; i < table_count; ++i) {
-    const auto& of = shape_of(static_cast<table>(i));
+  for (const auto& of : shapes()) {
     std::string added;
     for (const auto& x : of.columns)
       if (of.since > found || x.since > found)

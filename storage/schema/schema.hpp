@@ -87,16 +87,31 @@ struct shape {
   /// So many of the first columns are the primary key.
   std::size_t key_columns;
   std::vector<typed_column> columns;
-  std::string_view index_sql = {};
+  std::string index_sql = {};
   /// The version that brought the table.
   std::int64_t since = 1;
   /// So many stand in front of the `columns` of its row struct.
   int owner_columns = 0;
+  /// Null unless it is a keyed table.
+  const keyed::description* keyed = nullptr;
 };
 
-constexpr std::size_t table_count = 22;
+/// Returns the number of tables, including the feature tables.
+std::size_t table_count();
+
+/// The size of an array that has an element for each table.
+constexpr std::size_t tables_max = 64;
 
 const shape& shape_of(table t);
+
+/// Returns the name of the index that finds the rows of one user in a table
+/// that channels own. Returns "" if the table has no such index.
+std::string uid_index_name(const keyed::description& of);
+
+/// Creates the feature tables that belong to the format of a store, but that
+/// the program which migrated the store did not have yet. All versions between
+/// two releases share one format.
+result<void> add_missing_tables(connection& db, std::int64_t format);
 
 /// Makes of a table what version `to` brought: all, some columns, or nothing.
 std::string change_sql(const shape& of, std::int64_t to);

@@ -2,11 +2,9 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/log/record.hpp"
+#include "messages/tables/declaration.hpp"
 
 #include <cstdint>
-#include <string>
-#include <string_view>
-#include <variant>
 
 /// The tables of the store, their columns and their keys. No CAF, no SQL.
 namespace jindou::storage {
@@ -14,44 +12,11 @@ namespace jindou::storage {
 using rep_t = record::rep_t;
 using chan_t = std::uint32_t;
 
-enum class table : std::uint8_t {
-  log,
-  ix,
-  head,
-  journal,
-  dedupe,
-  replica,
-  cut,
-  store_meta,
-  channel,
-  member,
-  msg_event,
-  user,
-  device,
-  conversation,
-  control,
-  quarantine,
-  sender,
-  moved,
-  expired,
-  erasure,
-  revision,
-  edit_request,
-};
-
-/// INTEGER, TEXT or BLOB.
-using value = std::variant<std::int64_t, std::string, byte_vector>;
-
-/// A column as the `columns` of a row name it. That list is the only one: the
-/// SQL of the table, its migrations, writing and reading are made from it.
-struct column {
-  std::string_view name;
-  /// A number beyond these is damage; one below 0 counts as above everything.
-  std::uint64_t least = 0;
-  std::uint64_t most = ~std::uint64_t{0};
-  /// The store version that added it to its table; older rows say 0 or "".
-  std::int64_t since = 1;
-};
+using keyed::column;
+using keyed::column_value;
+using keyed::content;
+using keyed::table;
+using keyed::value;
 
 /// Returns the column of an unsigned number: the same bits, since SQLite has no
 /// unsigned ones.
@@ -80,6 +45,15 @@ constexpr std::int64_t serial_key(rep_t rep, std::uint64_t serial) {
 
 constexpr rep_t rep_of_serial_key(std::int64_t key) {
   return static_cast<rep_t>(key >> 40);
+}
+
+/// The first column of a keyed table in SQL has the replica's number, shifted
+/// left by so many bits. If that is 0, it is an extra column `rep`. Otherwise
+/// the first column of the row fills the low bits.
+constexpr unsigned replica_shift(const keyed::declaration& x) {
+  if (x.owned_by == keyed::owner::channel_part)
+    return 52;
+  return x.owned_by == keyed::owner::channel_number ? 26 : 0;
 }
 
 constexpr std::uint64_t serial_max = (std::uint64_t{1} << 40) - 1;

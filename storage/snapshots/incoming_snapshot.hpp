@@ -53,7 +53,7 @@ private:
   statement& insert_into(table x);
 
   connection* db_;
-  std::array<std::optional<statement>, schema::table_count> inserts_;
+  std::array<std::optional<statement>, schema::tables_max> inserts_;
   /// The start of an item that continues in the next chunk.
   byte_vector pending_;
   std::uint64_t cursor_ = 0;

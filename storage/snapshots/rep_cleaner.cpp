@@ -109,8 +109,13 @@ result<void> rep_cleaner::note_scanned(const unused_reps& all, position to) {
 }
 
 result<void> rep_cleaner::delete_state_rows(rep_t rep) {
+  auto format = db_->number("PRAGMA user_version");
+  if (!format)
+    return format.error();
   auto tables = replica_tables();
   for (auto& i = next_table_[rep]; i < tables.size(); ++i) {
+    if (schema::shape_of(tables[i].name).since > *format)
+      continue;
     statement rows{*db_, limited_delete_sql(tables[i].name)};
     rows.bind(tables[i].first_key(rep), tables[i].last_key(rep),
               deleted_rows_max);

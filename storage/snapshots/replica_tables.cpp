@@ -20,13 +20,11 @@ int column_named(table in, std::string_view name) {
 }
 
 /// The switch has no default, so a new table does not compile until it is
-/// listed here.
+/// listed here. Feature tables need no case.
 std::optional<replica_table> describe_table(table x) {
   switch (x) {
   case table::ix:
     return replica_table{x, 52, 1};
-  case table::expired:
-    return replica_table{x, 52};
   case table::journal:
   case table::dedupe:
     return replica_table{x, 40, 1};
@@ -35,27 +33,28 @@ std::optional<replica_table> describe_table(table x) {
   case table::head:
     return replica_table{x, 26, 1};
   case table::channel:
-  case table::member:
-  case table::msg_event:
   case table::sender:
-  case table::moved:
-  case table::revision:
-  case table::edit_request:
     return replica_table{x, 26};
   case table::cut:
     return replica_table{x, 0, column_named(x, "log_block")};
-  case table::user:
-  case table::device:
-  case table::conversation:
-  case table::control:
-    return replica_table{x};
   case table::log:
   case table::replica:
   case table::store_meta:
   case table::quarantine:
+    return std::nullopt;
+  case table::member:
+  case table::msg_event:
+  case table::user:
+  case table::device:
+  case table::conversation:
+  case table::control:
+  case table::moved:
+  case table::expired:
+  case table::revision:
+  case table::edit_request:
     break;
   }
-  return std::nullopt;
+  return replica_table{x, replica_shift(*schema::shape_of(x).keyed)};
 }
 
 /// Returns false if the new positions are not in order.
@@ -109,7 +108,7 @@ std::span<const replica_table> replica_tables() {
   // ends.
   static const auto& all = *[] {
     auto* res = new std::vector<replica_table>;
-    for (std::size_t i = 0; i < schema::table_count; ++i)
+    for (std::size_t i = 0; i < schema::table_count(); ++i)
       if (auto x = describe_table(static_cast<table>(i)))
         res->push_back(*x);
     return res;

@@ -288,6 +288,8 @@ result<void> read_store(connection& db, const store_options& x,
     return tx.error();
   if (auto done = row_writer{db}.write(*whole); !done)
     return done;
+  if (auto done = schema::add_missing_tables(db, *format); !done)
+    return done;
   if (auto done = read_cuts(db, report); !done)
     return done;
   if (auto done = read_tails(db, report); !done)

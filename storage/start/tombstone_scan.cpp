@@ -6,7 +6,7 @@
 #include "storage/schema/columns.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/overlays/message_overlay.hpp"
+#include "storage/state/overlays/keyed_overlay.hpp"
 
 #include <algorithm>
 #include <map>
@@ -79,7 +79,9 @@ result<void> count_in_channel(connection& db, state_tables& tables, rep_t rep,
     return {};
   if (auto done = match_blocks(db, tables, rep, chan_no, found); !done)
     return done;
-  message_overlay nodes{tables, rep};
+  cut_row mark;
+  mark.rep = rep;
+  keyed_overlay nodes{tables.keyed(), mark};
   expired_seqs expired{nodes, **row};
   for (auto seq : found.seqs)
     if (auto done = expired.mark(seq, true); !done)

@@ -5,7 +5,18 @@
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
+
+namespace {
+
+bool is_deletion_mark(const row_put& x) {
+  return x.into == table::control
+         && std::get<std::string>(x.columns[1]) == deletion_mark_name;
+}
+
+} // namespace
 
 replica_store::replica_store(const replica_context& shared,
                              const replica_start& from, duplicate_window limits,
@@ -15,10 +26,7 @@ replica_store::replica_store(const replica_context& shared,
       damage_(shared.damage),
       group_(from.row.group),
       channels_(shared, mark_),
-      members_(tables_, mark_.rep),
-      users_(tables_, mark_.rep),
-      messages_(tables_, mark_.rep),
-      revisions_(tables_, mark_),
+      rows_(tables_.keyed(), mark_),
       removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
@@ -43,40 +51,10 @@ result<void> replica_store::load() {
   return {};
 }
 
-result<std::optional<std::string>>
-replica_store::control(std::string_view name) {
-  if (auto x = control_.find(name))
-    return *x;
-  return tables_.control(rep(), name);
-}
-
-result<std::map<std::string, std::string>>
-replica_store::all_control(std::string_view prefix) {
-  auto all = tables_.all_control(rep(), prefix);
-  auto& changes = control_.changes();
-  for (auto i = changes.lower_bound(prefix);
-       all && i != changes.end() && i->first.starts_with(prefix); ++i) {
-    if (i->second.row)
-      (*all)[i->first] = *i->second.row;
-    else
-      all->erase(i->first);
-  }
-  return all;
-}
-
-void replica_store::put_control(const std::string& name, const std::string& x) {
-  control_.set(name, x);
-}
-
-void replica_store::drop_control(const std::string& name) {
-  control_.set(name, std::nullopt);
-}
-
 // -- cuts and folds -----------------------------------------------------------
 
 std::size_t replica_store::open_rows() const {
-  return channels_.open() + members_.open() + users_.open() + messages_.open()
-         + revisions_.open() + control_.open() + removal_.open();
+  return channels_.open() + rows_.open() + removal_.open();
 }
 
 state_change replica_store::seal() {
@@ -88,19 +66,9 @@ state_change replica_store::seal() {
   res.applied = mark_.applied;
   ++mark_.cut_no;
   channels_.seal(res);
-  members_.seal(res);
-  users_.seal(res);
-  messages_.seal(res);
-  revisions_.seal(res);
-  control_.seal([&](const auto& name, const auto& x) {
-    // The rows that such an entry has dropped must leave both files.
-    res.erases = res.erases || name == deletion_mark_name;
-    if (x)
-      res.puts.push_back(
-        {table::control, {number(rep()), name, column_value(as_bytes(*x))}});
-    else
-      res.drops.push_back({table::control, {number(rep()), name}});
-  });
+  rows_.seal(res);
+  // The rows that such an entry has dropped or replaced must leave both files.
+  res.erases = res.erases || std::ranges::any_of(res.puts, is_deletion_mark);
   removal_.seal(res);
   seal_log_blocks(res);
   dedupe_.seal(res);
@@ -133,11 +101,7 @@ void replica_store::done(state_change::kind what) {
   JINDOU_ASSERT(cut_under_way_);
   cut_under_way_ = false;
   channels_.done();
-  members_.done();
-  users_.done();
-  messages_.done();
-  revisions_.done();
-  control_.done();
+  rows_.done();
   while (!log_full_.empty() && log_full_.front().sealed)
     log_full_.pop_front();
 }

@@ -2,14 +2,10 @@
 
 #include "storage/state/overlays/channel_overlay.hpp"
 #include "storage/state/overlays/dedupe_rows.hpp"
-#include "storage/state/overlays/member_overlay.hpp"
-#include "storage/state/overlays/message_overlay.hpp"
+#include "storage/state/overlays/keyed_overlay.hpp"
 #include "storage/state/overlays/removal_overlay.hpp"
-#include "storage/state/overlays/revision_overlay.hpp"
-#include "storage/state/overlays/user_overlay.hpp"
 
 #include <deque>
-#include <map>
 
 namespace jindou::storage {
 
@@ -74,20 +70,8 @@ public:
     return channels_;
   }
 
-  member_overlay& lists() override {
-    return members_;
-  }
-
-  user_overlay& users() override {
-    return users_;
-  }
-
-  message_overlay& messages() override {
-    return messages_;
-  }
-
-  revision_overlay& revisions() override {
-    return revisions_;
+  keyed_overlay& rows() override {
+    return rows_;
   }
 
   removal_overlay& removal() override {
@@ -96,12 +80,6 @@ public:
 
   void note_entry(raft::log_index index, position pos,
                   std::uint16_t hint) override;
-  result<std::optional<std::string>> control(std::string_view name) override;
-  /// Returns the control values whose names begin with `prefix`.
-  result<std::map<std::string, std::string>> all_control(std::string_view prefix
-                                                         = "");
-  void put_control(const std::string& name, const std::string& x) override;
-  void drop_control(const std::string& name) override;
 
   /// Returns the block of the log that holds an index.
   result<position_block> log_block_of(raft::log_index index);
@@ -120,11 +98,7 @@ private:
   damage_list* damage_;
   group_id group_;
   channel_overlay channels_;
-  member_overlay members_;
-  user_overlay users_;
-  message_overlay messages_;
-  revision_overlay revisions_;
-  overlay<std::string, std::string> control_;
+  keyed_overlay rows_;
   removal_overlay removal_;
   dedupe_rows dedupe_;
   position_block log_open_;

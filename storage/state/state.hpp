@@ -8,8 +8,9 @@
 #include "storage/schema/tables.hpp"
 #include "storage/state/formats/dedupe_ring.hpp"
 #include "storage/state/formats/head.hpp"
-#include "storage/state/formats/revision_rows.hpp"
 #include "storage/state/formats/rows.hpp"
+#include "storage/state/keyed_tables.hpp"
+#include "storage/state/reads/table_reads.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -81,112 +82,6 @@ public:
   }
 };
 
-/// The lists of those channels.
-class member_tables {
-public:
-  virtual ~member_tables() = default;
-
-  virtual result<bool> has(chan_t chan_no, command::list list,
-                           std::string_view uid)
-    = 0;
-  virtual void add(chan_t chan_no, command::list list, const std::string& uid,
-                   std::uint64_t since)
-    = 0;
-  virtual void remove(chan_t chan_no, command::list list,
-                      const std::string& uid)
-    = 0;
-  virtual void clear(chan_t chan_no, command::list list) = 0;
-
-  /// Returns the uids of a list, sorted.
-  virtual result<std::vector<std::string>> list(chan_t chan_no,
-                                                command::list which)
-    = 0;
-
-  /// Returns the first `limit` of a list behind `after`, sorted by uid.
-  virtual result<std::vector<list_member>>
-  members(chan_t chan_no, command::list which, std::string_view after,
-          std::size_t limit)
-    = 0;
-};
-
-/// The users of a replica and what belongs to them.
-class user_tables {
-public:
-  virtual ~user_tables() = default;
-
-  virtual result<std::optional<user_row>> user(std::string_view uid) = 0;
-  virtual void put(const user_row& x) = 0;
-
-  /// Deletes the record and the devices of a user.
-  virtual result<void> drop_user(const std::string& uid) = 0;
-
-  virtual result<std::optional<device_row>> device(std::string_view uid,
-                                                   std::uint8_t flag)
-    = 0;
-  virtual void put(const device_row& x) = 0;
-
-  virtual result<std::optional<conversation_row>>
-  conversation(std::string_view uid, const channel_key& channel) = 0;
-  virtual void put(const conversation_row& x) = 0;
-
-  /// Returns the first `limit` conversations of a user behind `after`, in the
-  /// order of their channels. `kind`: of `command::conversation_kind`.
-  virtual result<std::vector<conversation_row>>
-  conversations(std::string_view uid, std::uint8_t kind,
-                const channel_key& after, std::size_t limit)
-    = 0;
-  virtual void drop_conversation(const std::string& uid,
-                                 const channel_key& channel)
-    = 0;
-};
-
-/// What some messages of those channels have beside their records.
-class message_tables {
-public:
-  virtual ~message_tables() = default;
-
-  /// Returns the streams of a message, sorted by key.
-  virtual result<std::vector<stream_state>>
-  streams(chan_t chan_no, const std::string& client_msg_no) = 0;
-  virtual void put_stream(chan_t chan_no, const stream_row& x) = 0;
-
-  /// Without a number, those of all messages of the channel.
-  virtual void drop_streams(chan_t chan_no, const std::string& client_msg_no)
-    = 0;
-
-  /// Returns 0 if no message with that id has come from another server.
-  virtual result<message_seq> imported_seq(chan_t chan_no, message_id id) = 0;
-  virtual void put_moved(chan_t chan_no, const moved_row& x) = 0;
-  virtual void drop_moved(chan_t chan_no, message_id id) = 0;
-
-  /// Returns a node of `expired_seqs`. No bytes stand for no row.
-  virtual result<byte_vector> expired_node(chan_t chan_no, std::uint32_t no)
-    = 0;
-  virtual void put_expired_node(chan_t chan_no, std::uint32_t no, byte_vector x)
-    = 0;
-};
-
-/// The edited and deleted messages of those channels. A group at the first
-/// feature level has none.
-class revision_tables {
-public:
-  virtual ~revision_tables() = default;
-
-  virtual result<std::optional<revision_row>> find(chan_t chan_no,
-                                                   message_seq seq)
-    = 0;
-  virtual result<std::vector<revision_key>> list(const revision_range& x) = 0;
-  virtual void put(chan_t chan_no, revision_row x) = 0;
-
-  /// Deletes the revision of a message together with its edit requests.
-  virtual void drop(chan_t chan_no, message_seq seq) = 0;
-
-  virtual result<std::optional<edit_request_row>>
-  request(chan_t chan_no, message_seq seq, const std::string& id) = 0;
-  virtual void put(chan_t chan_no, const edit_request_row& x) = 0;
-  virtual void drop_requests(chan_t chan_no, message_seq seq) = 0;
-};
-
 /// Gives up rows of the log of a replica. Each node erases them in its own
 /// time, so nothing may depend on whether they are still there.
 class row_removal {
@@ -232,20 +127,13 @@ public:
   }
 
   virtual channel_tables& channels() = 0;
-  virtual member_tables& lists() = 0;
-  virtual user_tables& users() = 0;
-  virtual message_tables& messages() = 0;
-  virtual revision_tables& revisions() = 0;
+  virtual keyed_tables& rows() = 0;
   virtual row_removal& removal() = 0;
 
   /// The entry of the log that was applied last: channel 0.
   virtual void note_entry(raft::log_index index, position pos,
                           std::uint16_t hint)
     = 0;
-
-  virtual result<std::optional<std::string>> control(std::string_view name) = 0;
-  virtual void put_control(const std::string& name, const std::string& x) = 0;
-  virtual void drop_control(const std::string& name) = 0;
 
 protected:
   cut_row mark_;

@@ -1,6 +1,8 @@
 #include "storage/users/user_records.hpp"
 
+#include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/users/user_rows.hpp"
 
 #include <algorithm>
 
@@ -14,13 +16,20 @@ namespace {
 constexpr std::uint8_t message_stage = 4;
 constexpr std::uint8_t account_stages = 3;
 
+/// The feature tables of a group follow its channels. The cursor then has this
+/// channel number, the index of the table as its stage, and the last exported
+/// key in `after.id`.
+constexpr chan_t after_channels = ~chan_t{0};
+
 constexpr std::size_t exported_rows_per_query = 256;
 
 } // namespace
 
 result<void> user_records::step(user_scan& scan) {
   return scan.step([&] {
-    if (at_.part != 0)
+    if (at_.part != 0 && at_.chan_no == after_channels)
+      add_feature_rows(scan);
+    else if (at_.part != 0)
       add_channels(scan);
     else if (at_.stage == 0)
       add_account(scan);
@@ -42,10 +51,11 @@ void user_records::next_stage() {
 }
 
 void user_records::add_account(user_scan& scan) {
-  auto& tables = scan.store().tables;
-  if (auto x = scan.or_absent(tables.user(scan.rep(), scan.uid())))
+  auto& in = scan.rows();
+  if (auto x = scan.or_absent(in.find<user_row>(scan.uid())))
     add(exported_user{x->created}, 0);
-  for (const auto& x : scan.or_absent(tables.devices(scan.rep(), scan.uid())))
+  for (const auto& x :
+       scan.or_absent(in.list(rows_with<device_row>(scan.uid()))))
     add(exported_device{x.flag, x.level, !x.token.empty(), x.updated}, 0);
   next_stage();
 }
@@ -53,8 +63,8 @@ void user_records::add_account(user_scan& scan) {
 void user_records::add_conversations(user_scan& scan, std::uint8_t kind) {
   const auto most
     = std::min(exported_rows_per_query, records_max_ - records_.size());
-  const auto rows = scan.or_absent(scan.store().tables.conversations_after(
-    scan.rep(), scan.uid(), kind, at_.after, most));
+  const auto rows = scan.or_absent(
+    conversations_after(scan.rows(), scan.uid(), kind, at_.after, most));
   for (const auto& x : rows) {
     add(exported_conversation{{x.channel, x.read_to, x.deleted_at, x.updated},
                               kind},
@@ -75,8 +85,32 @@ void user_records::add_channels(user_scan& scan) {
       break;
     at_ = {at_.part, no + 1};
   }
-  if (scan.past_channels(at_.chan_no))
-    at_ = {at_.part + 1};
+  if (scan.past_channels(at_.chan_no)) {
+    at_ = {at_.part, after_channels};
+    add_feature_rows(scan);
+  }
+}
+
+void user_records::add_feature_rows(user_scan& scan) {
+  for (auto all = keyed::all_feature_tables(); at_.stage < all.size();
+       next_stage()) {
+    const auto& of = *all[at_.stage];
+    auto range = exported_rows(of, scan.uid());
+    // The cursor comes from the caller, and must not select another user.
+    if (auto last = keyed::decode_values(of, as_bytes(at_.after.id));
+        last && last->size() == of.key_columns
+        && keyed::starts_with(*last, range.prefix()))
+      continue_after(range, *last);
+    auto add_row = [&](const row_values& row) {
+      add(exported_feature_row{&of, row}, keyed::encode_values(row).size());
+      at_.after.id
+        = as_text(keyed::encode_values(std::span{row}.first(of.key_columns)));
+      return !full();
+    };
+    if (full() || !scan.visit_rows(range, add_row))
+      return;
+  }
+  at_ = {at_.part + 1};
 }
 
 /// Returns true if the channel is finished.
@@ -112,8 +146,8 @@ void user_records::add_list(user_scan& scan, const user_channel& in,
                             command::list which) {
   const auto most
     = std::min(exported_rows_per_query, records_max_ - records_.size());
-  const auto rows = scan.or_absent(scan.store().tables.members_after(
-    chan_key(scan.rep(), in.stored.row.chan_no), which, at_.after.id, most));
+  const auto rows = scan.or_absent(members_after(
+    scan.rows(), in.stored.row.chan_no, which, at_.after.id, most));
   scan.count_reads(rows.size());
   for (const auto& x : rows) {
     add(exported_list_entry{which, x}, x.uid.size());
@@ -134,8 +168,8 @@ void user_records::add_message(user_scan& scan, user_channel& in) {
   exported_message res{row.key, *std::move(x), {}};
   const auto& body = res.message.body;
   if ((body.setting & wire::setting::stream) != 0)
-    res.streams = scan.or_absent(scan.store().tables.streams(
-      chan_key(scan.rep(), row.chan_no), body.client_msg_no));
+    res.streams = scan.or_absent(
+      streams_of(scan.rows(), row.chan_no, body.client_msg_no));
   auto bytes = res.message.record.size() + row.key.id.size();
   for (const auto& stream : res.streams)
     bytes += stream.content_bytes();

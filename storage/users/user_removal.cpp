@@ -2,8 +2,10 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/revision.hpp"
+#include "messages/tables/feature_rows.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/wire/json_text.hpp"
+#include "storage/users/user_rows.hpp"
 
 #include <algorithm>
 
@@ -14,9 +16,6 @@ namespace {
 /// Half of the changed rows at which the applier starts a state checkpoint, so
 /// that a step never makes it wait for the disk.
 constexpr std::size_t removal_rows_max = 128;
-
-/// Reading the next row of a table is this much cheaper than finding a row.
-constexpr std::size_t table_rows_per_read = 8;
 
 void add_deletion(const channel_key& channel, const stored_message& x,
                   removal_step& out) {
@@ -76,6 +75,16 @@ std::vector<command::any> leave_lists(const user_channel& in,
   return res;
 }
 
+/// Conversations have their own command, which also works at level 2.
+command::any removal_of(const keyed::description& from, const row_values& row) {
+  if (from.id == table::conversation)
+    return command::conversation_drop{std::get<std::string>(row[0]),
+                                      keyed::channel_in(row, 2)};
+  return command::table_drop{
+    static_cast<std::uint8_t>(from.id),
+    keyed::encode_values(std::span{row}.first(from.key_columns))};
+}
+
 } // namespace
 
 result<removal_step> user_removal::step() {
@@ -85,8 +94,8 @@ result<removal_step> user_removal::step() {
       drop_account(res);
     if (stage_ == stage::channels)
       visit_channels(res);
-    if (stage_ == stage::conversations)
-      drop_conversations(res);
+    if (stage_ == stage::tables)
+      drop_rows(res);
     if (stage_ == stage::notes)
       drop_notes(res);
   });
@@ -100,12 +109,11 @@ bool user_removal::is_full(const removal_step& x) const {
 }
 
 void user_removal::drop_account(removal_step& out) {
-  auto& tables = scan_.store().tables;
-  if (scan_.or_absent(tables.user(scan_.rep(), scan_.uid())))
+  if (scan_.or_absent(scan_.rows().has<user_row>(scan_.uid())))
     out.commands.emplace_back(command::user_drop{scan_.uid()});
   // In a cluster, /message/sync keeps this note for /message/syncack.
   auto synced = "synced/" + scan_.uid();
-  if (scan_.or_absent(tables.control(scan_.rep(), synced)))
+  if (scan_.or_absent(scan_.rows().has<control_row>(synced)))
     out.commands.emplace_back(command::control_drop{std::move(synced)});
   stage_ = stage::channels;
 }
@@ -123,7 +131,7 @@ void user_removal::visit_channels(removal_step& out) {
     seq_ = 0;
   }
   if (scan_.past_channels(chan_no_))
-    stage_ = stage::conversations;
+    stage_ = stage::tables;
 }
 
 /// Returns true if the channel is finished. Hidden messages are deleted too,
@@ -156,51 +164,48 @@ void user_removal::leave_channel(const user_channel& in,
     out.changes.push_back({row.key, std::move(changes)});
 }
 
-/// Reads the whole table, because a peer can have a conversation with the user
+/// Searches the conversations and then each feature table. It reads most of
+/// them whole. For example, a peer can have a conversation with the user
 /// although their chat has no message.
-void user_removal::drop_conversations(removal_step& out) {
-  auto& rows = scan_.store().conversations;
-  const auto after = conversation_;
-  auto& x = conversation_;
-  rows.bind(scan_.rep(), std::string_view{after.uid}, after.channel.type,
-            std::string_view{after.channel.id});
-  for (std::size_t n = 1; !is_full(out); ++n) {
-    if (!scan_.or_absent(rows.step())) {
-      stage_ = stage::notes;
-      break;
-    }
-    scan_.count_reads(n % table_rows_per_read == 0 ? 1 : 0);
-    x.uid = rows.text(0);
-    x.channel.type = static_cast<std::uint8_t>(rows.integer(1));
-    x.channel.id = rows.text(2);
-    if (x.uid == scan_.uid() || is_chat_of(x.channel, scan_.uid())) {
-      out.commands.emplace_back(command::conversation_drop{x.uid, x.channel});
-      ++out.rows;
-    }
+void user_removal::drop_rows(removal_step& out) {
+  const auto features = keyed::all_feature_tables();
+  for (; tables_done_ <= features.size(); ++tables_done_, rows_left_.reset()) {
+    const auto& of = tables_done_ == 0 ? keyed::description_of<conversation_row>
+                                       : *features[tables_done_ - 1];
+    if (!rows_left_)
+      rows_left_ = rows_to_search(of, scan_.uid());
+    auto drop = [&](const row_values& row) {
+      if (names_user(of, row, scan_.uid())) {
+        out.commands.push_back(removal_of(of, row));
+        ++out.rows;
+      }
+      return !is_full(out);
+    };
+    if (is_full(out) || !scan_.visit_rows(*rows_left_, drop))
+      return;
   }
-  rows.reset();
+  stage_ = stage::notes;
 }
 
 /// /message/send notes the origin of a streamed message as JSON, if no group
 /// has recorded it.
 void user_removal::drop_notes(removal_step& out) {
   const auto sender = "\"from_uid\":" + wire::json_string(scan_.uid());
-  auto& rows = scan_.store().stream_notes;
-  const auto after = note_;
-  rows.bind(scan_.rep(), std::string_view{after});
-  while (!is_full(out)) {
-    if (!scan_.or_absent(rows.step())) {
-      stage_ = stage::finished;
-      break;
-    }
+  auto past_notes = false;
+  auto drop = [&](const row_values& row) {
+    const auto& name = std::get<std::string>(row[0]);
+    past_notes = !name.starts_with(stream_note_prefix);
     scan_.count_reads(1);
-    note_ = rows.text(0);
-    if (as_text(rows.blob(1)).find(sender) != std::string_view::npos) {
-      out.commands.emplace_back(command::control_drop{note_});
+    if (!past_notes
+        && as_text(std::get<byte_vector>(row[1])).find(sender)
+             != std::string_view::npos) {
+      out.commands.emplace_back(command::control_drop{name});
       ++out.rows;
     }
-  }
-  rows.reset();
+    return !past_notes && !is_full(out);
+  };
+  if (!is_full(out) && (scan_.visit_rows(notes_left_, drop) || past_notes))
+    stage_ = stage::finished;
 }
 
 } // namespace jindou::storage

@@ -5,7 +5,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -46,10 +48,12 @@ public:
   result<removal_step> step();
 
 private:
+  static constexpr std::string_view stream_note_prefix = "stream/";
+
   enum class stage : std::uint8_t {
     account,
     channels,
-    conversations,
+    tables,
     notes,
     finished,
   };
@@ -59,17 +63,19 @@ private:
   void visit_channels(removal_step& out);
   bool delete_messages(user_channel& in, removal_step& out);
   void leave_channel(const user_channel& in, removal_step& out) const;
-  void drop_conversations(removal_step& out);
+  void drop_rows(removal_step& out);
   void drop_notes(removal_step& out);
 
   user_scan scan_;
   bool first_round_;
   stage stage_ = stage::account;
   chan_t chan_no_ = 1;
-  /// The last visited message of that channel, conversation and note.
+  /// The last visited message of that channel.
   message_seq seq_ = 0;
-  conversation_row conversation_;
-  std::string note_ = "stream/";
+  /// The number of tables that are finished, and what is left of the next one.
+  std::size_t tables_done_ = 0;
+  std::optional<row_range> rows_left_;
+  row_range notes_left_ = rows_with<control_row>().after(stream_note_prefix);
 };
 
 } // namespace jindou::storage

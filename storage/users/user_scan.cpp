@@ -1,7 +1,7 @@
 #include "storage/users/user_scan.hpp"
 
 #include "messages/basics/channel_id.hpp"
-#include "messages/raft/feature_level.hpp"
+#include "storage/users/user_rows.hpp"
 
 #include <algorithm>
 
@@ -11,6 +11,9 @@ namespace {
 
 /// Copying this many bytes of a record takes about as long as finding a row.
 constexpr std::size_t scanned_bytes_per_read = 4'096;
+
+/// Reading the next row of a table is this much cheaper than finding a row.
+constexpr std::size_t table_rows_per_read = 8;
 
 /// A column is -1 if the user has no such row.
 constexpr auto user_channels_sql
@@ -37,13 +40,7 @@ std::pair<chan_t, message_seq> journal_order(const journal_entry& x) {
 scanned_store::scanned_store(connection db)
     : history(std::move(db)),
       tables(history.db()),
-      channels(history.db(), user_channels_sql),
-      conversations(history.db(),
-                    "SELECT uid, type, id FROM conversation WHERE rep = ? AND "
-                    "(uid, type, id) > (?, ?, ?) ORDER BY uid, type, id"),
-      stream_notes(history.db(),
-                   "SELECT name, value FROM control WHERE rep = ? AND name > ? "
-                   "AND name < 'stream0' ORDER BY name") {
+      channels(history.db(), user_channels_sql) {
   // nop
 }
 
@@ -97,6 +94,23 @@ void user_scan::load_journal() {
   }
   std::erase_if(journal_sent_, [](const auto& x) { return x.second == 0; });
   std::ranges::sort(journal_, {}, journal_order);
+}
+
+bool user_scan::visit_rows(
+  row_range& range, const std::function<bool(const row_values&)>& visit) {
+  const auto from = range;
+  auto wanted = true;
+  std::size_t n = 0;
+  auto done = rows().scan(from, [&](const row_values& row) {
+    reads_ += n++ % table_rows_per_read == 0 ? 1 : 0;
+    wanted = visit(row) && !exhausted();
+    if (!wanted)
+      continue_after(range, row);
+    return wanted;
+  });
+  if (!done && outcome_)
+    outcome_ = done;
+  return done && wanted;
 }
 
 std::optional<user_channel> user_scan::next_channel(chan_t& no) {
@@ -183,11 +197,10 @@ void user_scan::load_block(const user_channel& in, message_seq seq) {
   reads_ += 2;
   if (first <= in.stored.head.last_seq)
     block_.positions = store_.history.block_of(in.stored, first).positions();
-  if (store_.history.checkpoint().feature_level > first_feature_level)
-    block_.revised = or_absent(store_.tables.revisions().list(
-      rep_, {.chan_no = no,
-             .first = first,
-             .last = first + position_block::capacity - 1}));
+  block_.revised = or_absent(
+    rows().revisions({.chan_no = no,
+                      .first = first,
+                      .last = first + position_block::capacity - 1}));
 }
 
 position user_scan::position_of(const user_channel& in, message_seq seq) {
@@ -208,8 +221,8 @@ std::optional<stored_message> user_scan::message(user_channel& in,
   revision_row row;
   row.seq = seq;
   if (revised)
-    row = or_absent(store_.tables.revisions().find(rep_, block_.chan_no, seq))
-            .value_or(row);
+    row
+      = or_absent(rows().find<revision_row>(block_.chan_no, seq)).value_or(row);
   else if (pos != 0)
     row.record = or_absent(store_.tables.record_at(pos));
   reads_ += 1 + (row.record.size() / scanned_bytes_per_read);

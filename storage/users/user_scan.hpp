@@ -26,8 +26,6 @@ struct scanned_store {
   stored_history history;
   state_tables tables;
   statement channels;
-  statement conversations;
-  statement stream_notes;
 };
 
 /// A channel that has something of the user.
@@ -99,13 +97,15 @@ public:
     return uid_;
   }
 
-  rep_t rep() const {
-    return rep_;
+  keyed_tables& rows() const {
+    return store_.history.rows();
   }
 
-  scanned_store& store() const {
-    return store_;
-  }
+  /// Visits the rows of a range until `visit` returns false or the step is
+  /// `exhausted`. The range then begins after the last visited row. Returns
+  /// true if it has reached the end.
+  bool visit_rows(row_range& range,
+                  const std::function<bool(const row_values&)>& visit);
 
   /// Returns the value of `x`. An error ends the step.
   template <class T>

@@ -36,19 +36,6 @@ void expect_same_places(const both& twin, chan_t chan_no,
   }
 }
 
-/// Page by page, so that pages begin behind every uid.
-void expect_same_members(const both& twin, chan_t chan_no, command::list list) {
-  std::string after;
-  for (std::size_t limit = 1;; limit = 1 + limit % 3) {
-    auto there = twin.tables.lists().members(chan_no, list, after, limit);
-    ASSERT_TRUE(there) << there.error().context;
-    ASSERT_EQ(*there, *twin.memory.members(chan_no, list, after, limit));
-    if (there->empty())
-      return;
-    after = there->back().uid;
-  }
-}
-
 void expect_same_channel(const both& twin, chan_t chan_no) {
   auto there = twin.tables.channels().find(chan_no);
   auto here = twin.memory.find(chan_no);
@@ -74,55 +61,49 @@ void expect_same_channel(const both& twin, chan_t chan_no) {
   ASSERT_EQ((*by_key)->row.chan_no, chan_no);
   for (auto list :
        {command::list::subscriber, command::list::deny, command::list::allow}) {
-    auto uids = twin.tables.lists().list(chan_no, list);
+    auto uids = uids_on_list(twin.tables.rows(), chan_no, list);
     ASSERT_TRUE(uids) << uids.error().context;
-    ASSERT_EQ(*uids, *twin.memory.list(chan_no, list));
     ASSERT_EQ(uids->size(),
               (*here)->row.counts[static_cast<std::size_t>(list)]);
-    ASSERT_NO_FATAL_FAILURE(expect_same_members(twin, chan_no, list));
   }
 }
 
-/// Page by page, so that pages begin behind every channel.
-void expect_same_conversations(const both& twin, const std::string& uid,
-                               std::uint8_t kind) {
-  channel_key after;
+/// Page by page, so that pages begin behind every row.
+void expect_same_pages(const both& twin, row_range x) {
   for (std::size_t limit = 1;; limit = 1 + limit % 3) {
-    auto there = twin.tables.users().conversations(uid, kind, after, limit);
+    auto there = twin.tables.rows().values(x, limit);
     ASSERT_TRUE(there) << there.error().context;
-    ASSERT_EQ(*there, *twin.memory.conversations(uid, kind, after, limit));
+    ASSERT_EQ(*there, *twin.memory.rows().values(x, limit)) << x.of->name;
     if (there->empty())
       return;
-    after = there->back().channel;
+    x.start = there->back();
+    x.start.resize(x.of->key_columns);
+    x.skips_start = true;
   }
 }
 
-void expect_same_user(const both& twin, const std::string& uid) {
-  ASSERT_EQ(*twin.tables.users().user(uid), *twin.memory.user(uid));
-  for (std::uint8_t flag = 0; flag < 3; ++flag)
-    ASSERT_EQ(*twin.tables.users().device(uid, flag),
-              *twin.memory.device(uid, flag));
-  ASSERT_EQ(*twin.tables.control(uid), *twin.memory.control(uid));
-  for (std::uint8_t type = 1; type <= 2; ++type)
-    for (int i = 0; i < 6; ++i) {
-      channel_key key{type, (type == 1 ? "u" : "g") + std::to_string(i)};
-      ASSERT_EQ(*twin.tables.users().conversation(uid, key),
-                *twin.memory.conversation(uid, key));
-    }
-  for (std::uint8_t kind = 0; kind < 2; ++kind)
-    ASSERT_NO_FATAL_FAILURE(expect_same_conversations(twin, uid, kind));
+/// Compares the rows under each prefix of each key that was ever used.
+void expect_same_table(const both& twin, const keyed::description& of,
+                       const std::set<row_values>& keys) {
+  const std::size_t fixed_min = replica_shift(of) == 0 ? 0 : 1;
+  std::set<row_values> prefixes;
+  for (const auto& key : keys)
+    for (auto n = fixed_min; n <= key.size(); ++n)
+      prefixes.emplace(key.begin(), key.begin() + static_cast<int>(n));
+  for (const auto& prefix : prefixes)
+    ASSERT_NO_FATAL_FAILURE(
+      expect_same_pages(twin, {&of, prefix, prefix.size()}));
 }
 
-void expect_same_messages(const both& twin) {
-  auto& there = twin.tables.messages();
-  auto& here = twin.memory.messages();
-  for (auto& [of, all] : here.by_number)
-    ASSERT_EQ(*there.streams(of.first, of.second),
-              *here.streams(of.first, of.second));
-  for (auto& [of, seq] : here.by_id)
-    ASSERT_EQ(*there.imported_seq(of.first, of.second), seq);
-  for (auto& [of, bytes] : here.nodes)
-    ASSERT_EQ(*there.expired_node(of.first, of.second), bytes);
+void expect_same_keyed_tables(const both& twin) {
+  for (const auto& [of, model] : twin.memory.rows().tables)
+    ASSERT_NO_FATAL_FAILURE(expect_same_table(twin, *of, model.used_keys));
+}
+
+void expect_same_conversations(const both& twin, const std::string& uid) {
+  for (std::uint8_t kind = 0; kind < 2; ++kind)
+    expect_same_pages(twin, rows_with<conversation_row>(uid).where(
+                              &conversation_row::kind, kind));
 }
 
 void expect_same_revision_lists(const both& twin, revision_range x) {
@@ -130,22 +111,14 @@ void expect_same_revision_lists(const both& twin, revision_range x) {
     x.limit = limit;
     x.descending = limit == 2;
     x.only_deleted = limit == 1;
-    auto there = twin.tables.revisions().list(x);
+    auto there = twin.tables.rows().revisions(x);
     ASSERT_TRUE(there) << there.error().context;
-    ASSERT_EQ(*there, *twin.memory.revisions().list(x));
+    ASSERT_EQ(*there, *twin.memory.rows().revisions(x));
   }
 }
 
 void expect_same_revisions(const both& twin) {
   using order = revision_range::order;
-  auto& there = twin.tables.revisions();
-  auto& here = twin.memory.revisions();
-  for (const auto& [at, row] : here.rows) {
-    ASSERT_EQ(*there.find(at.first, at.second), row);
-    for (const auto* id : {"r0", "r1", "r2", "r3"})
-      ASSERT_EQ(*there.request(at.first, at.second, id),
-                *here.request(at.first, at.second, id));
-  }
   for (auto by : {order::change, order::entry})
     expect_same_revision_lists(twin, {.by = by, .first = 1'000});
   for (chan_t i = 1; i < twin.memory.mark().next_chan; ++i)
@@ -184,13 +157,13 @@ void expect_same_state(replica_store& tables, memory_tables& memory) {
   both twin{tables, memory};
   ASSERT_NO_FATAL_FAILURE(expect_same_mark(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_ring(twin));
-  ASSERT_NO_FATAL_FAILURE(expect_same_messages(twin));
+  ASSERT_NO_FATAL_FAILURE(expect_same_keyed_tables(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_revisions(twin));
   ASSERT_NO_FATAL_FAILURE(expect_same_places(twin, 0));
   for (chan_t i = 1; i < memory.mark().next_chan; ++i)
     ASSERT_NO_FATAL_FAILURE(expect_same_channel(twin, i));
   for (int i = 0; i < 12; ++i)
-    ASSERT_NO_FATAL_FAILURE(expect_same_user(twin, "u" + std::to_string(i)));
+    expect_same_conversations(twin, "u" + std::to_string(i));
 }
 
 void expect_same_state(twin_driver& twin) {

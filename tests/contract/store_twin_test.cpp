@@ -79,8 +79,8 @@ void run_random(std::uint64_t seed, duplicate_window limits,
   }
   twin.open();
   expect_same_state(twin);
-  EXPECT_FALSE(twin.memory->messages().nodes.empty());
-  EXPECT_FALSE(twin.memory->revisions().requests.empty());
+  EXPECT_FALSE(twin.memory->rows().all<storage::expired_row>().empty());
+  EXPECT_FALSE(twin.memory->rows().all<storage::edit_request_row>().empty());
 }
 
 } // namespace

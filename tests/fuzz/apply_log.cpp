@@ -49,8 +49,8 @@ void check_messages(storage::memory_tables& state) {
 }
 
 void check_revisions(storage::memory_tables& state) {
-  for (const auto& [at, row] : state.revisions().rows)
-    require(row.seq <= state.places(at.first).size()
+  for (const auto& row : state.rows().all<storage::revision_row>())
+    require(row.seq <= state.places(row.chan_no).size()
             && storage::message_of(row));
 }
 

@@ -78,11 +78,11 @@ void head(byte_span bytes) {
 /// As the leaf and as the root of a tree that counts two.
 void expired_node(byte_span bytes) {
   for (auto no : {0U, 3U << 24}) {
-    storage::memory_messages tables;
+    storage::memory_rows tables;
     storage::channel_row row;
     storage::expired_seqs before{tables, row};
     require(before.mark(1, true) && before.mark(3, true));
-    tables.put_expired_node(0, no, {bytes.begin(), bytes.end()});
+    tables.put(storage::expired_row{no, {bytes.begin(), bytes.end()}});
     storage::expired_seqs after{tables, row};
     auto last = after.last_kept(3);
     require(!last || (*last >= 1 && *last <= 3 && after.mark(*last, true)));

@@ -40,7 +40,11 @@ public:
 
   /// Makes the entry that raises the group to the newest feature level.
   byte_vector newest_level() {
-    auto rec = level_record(newest_feature_level);
+    return level(newest_feature_level);
+  }
+
+  byte_vector level(feature_level x) {
+    auto rec = level_record(x);
     return other(record::kind::feature_level, record::body_of(rec));
   }
 

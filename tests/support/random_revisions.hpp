@@ -48,7 +48,7 @@ inline command::any random_revision(storage::state& in,
       res.messages.emplace_back(deletion_of(*x)).from_uid.clear();
     return res;
   }
-  auto old = *in.revisions().find(of->row.chan_no, seq);
+  auto old = *in.rows().find<storage::revision_row>(of->row.chan_no, seq);
   auto version = random.below(4) != 0 && old ? old->version : random.below(2);
   auto id = "r" + std::to_string(version % 4);
   const std::string payload(random.below(2) * 9'000, 'e');

@@ -154,7 +154,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
     return true; // the program's own check of the golden vectors
   if (starts_with(path, "tests/support/"))
     return room != "apps"; // a fixture serves the tests of one room
-  if (starts_with(path, "tests/contract/"))
+  if (starts_with(path, "tests/contract/")
+      || starts_with(path, "tests/unit/tables/"))
     return room == "storage";
   if (starts_with(path, "tests/simulation/"))
     return room == "cluster" || room == "storage"

@@ -110,7 +110,7 @@ storage::result<void> read_move_facts(const configs::options& x,
   auto control = (*store)->replicas().find(0);
   if (control == (*store)->replicas().end())
     return storage::damaged("group 0 is missing");
-  auto value = control->second.control(actors::move_mark::name);
+  auto value = control_value(control->second.rows(), actors::move_mark::name);
   if (!value)
     return value.error();
   to.mark = actors::move_mark::parse(value->value_or(""));

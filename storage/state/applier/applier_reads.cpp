@@ -168,7 +168,7 @@ void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
     const auto group = replicas_.broken(i) ? 0 : replicas_[i].group();
     if (group == 0 || (what.group != 0 && group != what.group))
       continue;
-    auto all = replicas_[i].all_control(what.prefix);
+    auto all = control_values_with(replicas_[i].rows(), what.prefix);
     if (!all)
       return what.answer->answer(replicas_.failed(i, all.error()));
     for (auto& [name, value] : *all)

@@ -105,6 +105,15 @@ errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
                   });
 }
 
+/// Adds the uids of a replica to `to`, as keys of the type 0.
+result<void> add_uids(keyed_tables& in, first_names& to) {
+  return to.add_sorted([&in](const auto& from, const auto& visit) {
+    return in.scan(rows_with<user_row>().from(from.id), [&](row_values& x) {
+      return visit({0, keyed::take_row<user_row>(x).uid});
+    });
+  });
+}
+
 std::vector<channel_key> state_browser::page_of_names() {
   const auto users = what_.what == browse::subject::users;
   const std::uint8_t type = users ? 0 : what_.key.type;
@@ -117,7 +126,7 @@ std::vector<channel_key> state_browser::page_of_names() {
     }
     auto& in = replicas_[i];
     const auto done
-      = users ? in.users().add_names(page) : in.channels().add_names(page);
+      = users ? add_uids(in.rows(), page) : in.channels().add_names(page);
     if (!done)
       tolerate(replicas_.failed(i, done.error()));
   }
@@ -131,7 +140,7 @@ std::vector<channel_key> state_browser::page_of_names() {
 
 errc state_browser::add_user(const std::string& uid) {
   return in_group(hash_of_user(uid), [&](replica_store& in) -> result<void> {
-    const auto row = in.users().user(uid);
+    const auto row = in.rows().find<user_row>(uid);
     if (!row)
       return row.error();
     if (const auto& x = *row)
@@ -154,7 +163,7 @@ errc state_browser::add_channel(const channel_key& key) {
 }
 
 result<void> state_browser::add_devices(replica_store& in) {
-  const auto rows = in.users().devices(what_.key.id);
+  const auto rows = in.rows().list(rows_with<device_row>(what_.key.id));
   if (!rows)
     return rows.error();
   for (const auto& x : *rows)
@@ -167,8 +176,8 @@ result<void> state_browser::add_conversations(replica_store& in) {
   for (auto at = what_.after;
        at.kind <= command::conversation_kind::command && all.size() <= limit_;
        at = {static_cast<std::uint8_t>(at.kind + 1)}) {
-    const auto rows = in.users().conversations(what_.key.id, at.kind, at.key,
-                                               limit_ + 1 - all.size());
+    const auto rows = conversations_after(in.rows(), what_.key.id, at.kind,
+                                          at.key, limit_ + 1 - all.size());
     if (!rows)
       return rows.error();
     for (const auto& x : *rows)
@@ -182,8 +191,8 @@ result<void> state_browser::add_conversations(replica_store& in) {
 }
 
 result<void> state_browser::add_members(replica_store& in, const channel& of) {
-  auto rows = in.lists().members(of.row.chan_no, what_.list, what_.after.key.id,
-                                 limit_ + 1);
+  auto rows = members_after(in.rows(), of.row.chan_no, what_.list,
+                            what_.after.key.id, limit_ + 1);
   if (!rows)
     return rows.error();
   res.members = *std::move(rows);

@@ -26,7 +26,7 @@ std::vector<std::string> select_subscribers(state& of, const channel_key& key,
   std::erase_if(uids, [&](const std::string& uid) {
     if (chan_no == 0)
       return subscribed;
-    auto has = of.lists().has(chan_no, subscriber_list, uid);
+    auto has = of.rows().has<member_row>(chan_no, subscriber_list, uid);
     return !has || *has != subscribed;
   });
   return uids;
@@ -36,7 +36,7 @@ subscriber_change replacement_by(state& of, const channel_key& key,
                                  std::vector<std::string> uids) {
   std::vector<std::string> old;
   if (auto chan_no = number_of_channel(of, key); chan_no != 0)
-    if (auto list = of.lists().list(chan_no, subscriber_list))
+    if (auto list = uids_on_list(of.rows(), chan_no, subscriber_list))
       old = *std::move(list);
   std::ranges::sort(uids);
   uids.erase(std::ranges::unique(uids).begin(), uids.end());

@@ -123,10 +123,12 @@ result<void> expired_seqs::load(unsigned level, std::uint64_t index,
     return {};
   to.no = UINT32_MAX;
   if (needs_row(level, total)) {
-    auto bytes = tables_.expired_node(of_.chan_no, no);
-    if (!bytes)
-      return bytes.error();
-    if (decode_counts(*bytes, seqs_per_child(level), to.counts) != total)
+    auto row = tables_.find<expired_row>(ix_key(0, of_.chan_no, no));
+    if (!row)
+      return row.error();
+    if (!*row
+        || decode_counts((*row)->counts, seqs_per_child(level), to.counts)
+             != total)
       return damaged("counts of expired messages");
   } else {
     to.counts.fill(static_cast<std::uint32_t>(total / to.counts.size()));
@@ -151,7 +153,11 @@ void expired_seqs::store(unsigned level, std::uint64_t total) {
   auto left = needs_row(level, total) ? total : 0;
   for (std::size_t i = 0; left != 0; left -= from.counts[i++])
     append_varint(bytes, from.counts[i]);
-  tables_.put_expired_node(of_.chan_no, from.no, std::move(bytes));
+  const auto key = ix_key(0, of_.chan_no, from.no);
+  if (bytes.empty())
+    tables_.drop<expired_row>(key);
+  else
+    tables_.put(expired_row{key, std::move(bytes)});
 }
 
 } // namespace jindou::storage

@@ -24,7 +24,7 @@ namespace jindou::storage {
 /// contradicts its parent.
 class expired_seqs {
 public:
-  expired_seqs(message_tables& tables, channel_row& of)
+  expired_seqs(keyed_tables& tables, channel_row& of)
       : tables_(tables), of_(of) {
     // nop
   }
@@ -63,7 +63,7 @@ private:
   result<void> load_path(std::uint64_t index);
   void store(unsigned level, std::uint64_t total);
 
-  message_tables& tables_;
+  keyed_tables& tables_;
   channel_row& of_;
   /// The cached tree nodes, one per level, from the leaf (index 0) to the root.
   std::array<tree_node, levels> path_;

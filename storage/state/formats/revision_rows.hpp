@@ -26,10 +26,18 @@ struct revision_row {
   /// with the index and time of the original. A tombstone has only the id and
   /// the sender. It is the last column, so that queries can skip its pages.
   byte_vector record;
+  chan_t chan_no = 0;
 
-  static constexpr auto in = table::revision;
+  static constexpr keyed::declaration declared{
+    .id = table::revision,
+    .name = "revision",
+    .key_columns = 2,
+    .owned_by = keyed::owner::channel_number,
+    .level = 2,
+  };
 
-  static void columns(auto& x, auto&& f) {
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.chan_no);
     f({"seq"}, x.seq);
     f({"entry"}, x.entry);
     f({"change"}, x.change);
@@ -37,7 +45,7 @@ struct revision_row {
     f({"id"}, x.id);
     f({"version"}, x.version);
     f({"updated"}, x.updated);
-    f({"rec"}, x.record);
+    f({"rec", content::user_text}, x.record);
   }
 
   friend bool operator==(const revision_row&, const revision_row&) = default;
@@ -49,6 +57,7 @@ std::optional<stored_message> message_of(revision_row x);
 
 /// The result of an applied edit, which a retry of the request gets again.
 struct edit_request_row {
+  chan_t chan_no = 0;
   message_seq seq = 0;
   std::string request_id;
   std::uint64_t payload_digest = 0;
@@ -56,11 +65,18 @@ struct edit_request_row {
   std::uint32_t version = 0;
   std::uint64_t updated = 0;
 
-  static constexpr auto in = table::edit_request;
+  static constexpr keyed::declaration declared{
+    .id = table::edit_request,
+    .name = "edit_request",
+    .key_columns = 3,
+    .owned_by = keyed::owner::channel_number,
+    .level = 2,
+  };
 
-  static void columns(auto& x, auto&& f) {
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.chan_no);
     f({"seq"}, x.seq);
-    f({"request_id"}, x.request_id);
+    f({"request_id", content::plain}, x.request_id);
     f({"digest"}, x.payload_digest);
     f({"version"}, x.version);
     f({"updated"}, x.updated);
@@ -80,10 +96,6 @@ struct revision_key {
 
   friend bool operator==(const revision_key&, const revision_key&) = default;
 };
-
-inline revision_key key_of(chan_t chan_no, const revision_row& x) {
-  return {chan_no, x.seq, x.entry, x.change, x.deleted};
-}
 
 /// Selects the revisions for which one value lies from `first` to `last`, in
 /// the order of that value.

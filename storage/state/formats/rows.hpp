@@ -10,8 +10,9 @@
 #include <string>
 
 /// Rows of the tables that commands change. Times are milliseconds since 1970,
-/// of the entry that changed the row. In front of their `columns` stand those
-/// that say whose row it is; see schema.cpp.
+/// of the entry that changed the row. A row with `declared` declares a keyed
+/// table. In front of the `columns` of another row stand those that say whose
+/// row it is; see schema.cpp.
 namespace jindou::storage {
 
 /// A channel that was used: by a message, a list or a record.
@@ -61,10 +62,21 @@ struct channel_row {
 
 /// Somebody on a list.
 struct member_row : list_member {
-  static constexpr auto in = table::member;
+  chan_t chan_no = 0;
+  command::list list = command::list::subscriber;
 
-  static void columns(auto& x, auto&& f) {
-    f({"uid"}, x.uid);
+  static constexpr keyed::declaration declared{
+    .id = table::member,
+    .name = "member",
+    .key_columns = 3,
+    .owned_by = keyed::owner::channel_number,
+    .level = 1,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.chan_no);
+    f({"list"}, x.list);
+    f({"uid", content::uid}, x.uid);
     f({"since"}, x.since);
   }
 };
@@ -74,11 +86,17 @@ struct user_row {
   std::string plugin_no;
   std::uint64_t created = 0;
 
-  static constexpr auto in = table::user;
+  static constexpr keyed::declaration declared{
+    .id = table::user,
+    .name = "user",
+    .key_columns = 1,
+    .owned_by = keyed::owner::user,
+    .level = 1,
+  };
 
-  static void columns(auto& x, auto&& f) {
-    f({"uid"}, x.uid);
-    f({"plugin_no"}, x.plugin_no);
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"plugin_no", content::plain}, x.plugin_no);
     f({"created"}, x.created);
   }
 
@@ -92,13 +110,19 @@ struct device_row {
   std::string token;
   std::uint64_t updated = 0;
 
-  static constexpr auto in = table::device;
+  static constexpr keyed::declaration declared{
+    .id = table::device,
+    .name = "device",
+    .key_columns = 2,
+    .owned_by = keyed::owner::user,
+    .level = 1,
+  };
 
-  static void columns(auto& x, auto&& f) {
-    f({"uid"}, x.uid);
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
     f({"flag"}, x.flag);
     f({"level"}, x.level);
-    f({"token"}, x.token);
+    f({"token", content::user_text}, x.token);
     f({"updated"}, x.updated);
   }
 
@@ -114,12 +138,18 @@ struct conversation_row {
   std::uint64_t created = 0;
   std::uint64_t updated = 0;
 
-  static constexpr auto in = table::conversation;
+  static constexpr keyed::declaration declared{
+    .id = table::conversation,
+    .name = "conversation",
+    .key_columns = 3,
+    .owned_by = keyed::owner::user,
+    .level = 1,
+  };
 
-  static void columns(auto& x, auto&& f) {
-    f({"uid"}, x.uid);
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
     f({"type"}, x.channel.type);
-    f({"id"}, x.channel.id);
+    f({"id", content::channel_id}, x.channel.id);
     f({"kind"}, x.kind);
     f({"read_to"}, x.read_to);
     f({"deleted_at"}, x.deleted_at);
@@ -149,36 +179,94 @@ struct last_sent {
 
 /// A stream of the message with that number.
 struct stream_row : stream_state {
+  chan_t chan_no = 0;
   std::string client_msg_no;
 
-  static constexpr auto in = table::msg_event;
+  static constexpr keyed::declaration declared{
+    .id = table::msg_event,
+    .name = "msg_event",
+    .key_columns = 3,
+    .owned_by = keyed::owner::channel_number,
+    .level = 1,
+  };
 
-  static void columns(auto& x, auto&& f) {
-    f({"client_msg_no"}, x.client_msg_no);
-    f({"event_key"}, x.key);
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.chan_no);
+    f({"client_msg_no", content::plain}, x.client_msg_no);
+    f({"event_key", content::plain}, x.key);
     f({"seq"}, x.seq);
     f({.name = "status", .most = stream_status_names.size() - 1}, x.status);
-    f({"body"}, x.text);
-    f({.name = "snapshot", .since = 5}, x.snapshot);
-    f({.name = "event_id", .since = 5}, x.event_id);
-    f({.name = "event_type", .since = 5}, x.event_type);
-    f({.name = "visibility", .since = 5}, x.visibility);
+    f({"body", content::user_text}, x.text);
+    f({.name = "snapshot", .holds = content::user_text, .since = 5},
+      x.snapshot);
+    f({.name = "event_id", .holds = content::plain, .since = 5}, x.event_id);
+    f({.name = "event_type", .holds = content::plain, .since = 5},
+      x.event_type);
+    f({.name = "visibility", .holds = content::plain, .since = 5},
+      x.visibility);
     f({.name = "occurred_at", .since = 5}, x.occurred_at);
     f({.name = "end_reason", .since = 5}, x.end_reason);
-    f({.name = "error", .since = 5}, x.error);
+    f({.name = "error", .holds = content::plain, .since = 5}, x.error);
   }
 };
 
 /// Where a message of another server stands in its channel.
 struct moved_row {
+  chan_t chan_no = 0;
   message_id id = 0;
   message_seq seq = 0;
 
-  static constexpr auto in = table::moved;
+  static constexpr keyed::declaration declared{
+    .id = table::moved,
+    .name = "moved",
+    .key_columns = 2,
+    .owned_by = keyed::owner::channel_number,
+    .level = 1,
+  };
 
-  static void columns(auto& x, auto&& f) {
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.chan_no);
     f({"id"}, x.id);
     f({"seq"}, x.seq);
+  }
+};
+
+/// A node of the tree of `expired_seqs`.
+struct expired_row {
+  /// The `ix_key` of the channel and the node, with the replica 0.
+  std::int64_t node = 0;
+  byte_vector counts;
+
+  static constexpr keyed::declaration declared{
+    .id = table::expired,
+    .name = "expired",
+    .key_columns = 1,
+    .owned_by = keyed::owner::channel_part,
+    .level = 1,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"k"}, x.node);
+    f({"b", content::plain}, x.counts);
+  }
+};
+
+/// A value that `control_put` or `apply` itself has stored under a name.
+struct control_row {
+  std::string name;
+  byte_vector bytes;
+
+  static constexpr keyed::declaration declared{
+    .id = table::control,
+    .name = "control",
+    .key_columns = 1,
+    .owned_by = keyed::owner::group,
+    .level = 1,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"name", content::plain}, x.name);
+    f({"value", content::plain}, x.bytes);
   }
 };
 

@@ -21,12 +21,13 @@ void put_stream_origin(state& in, chan_t chan_no,
   append_le(row, chan_no);
   append_le(row, x.message_id);
   append_text(row, x.from_uid);
-  in.put_control(origin_row_name(x.client_msg_no), std::string{as_text(row)});
+  put_control(in.rows(), origin_row_name(x.client_msg_no),
+              std::string{as_text(row)});
 }
 
 result<std::optional<stream_origin>>
 stream_origin_of(state& in, std::string_view client_msg_no) {
-  auto row = in.control(origin_row_name(client_msg_no));
+  auto row = control_value(in.rows(), origin_row_name(client_msg_no));
   if (!row)
     return row.error();
   auto bytes = std::move(*row).value_or("");
@@ -45,12 +46,12 @@ stream_origin_of(state& in, std::string_view client_msg_no) {
 result<void> drop_stream_origin(state& in, chan_t chan_no,
                                 std::string_view client_msg_no) {
   auto name = origin_row_name(client_msg_no);
-  auto row = in.control(name);
+  auto row = control_value(in.rows(), name);
   if (!row)
     return row.error();
   auto bytes = std::move(*row).value_or("");
   if (le_reader{as_bytes(bytes)}.number<chan_t>() == chan_no)
-    in.drop_control(name);
+    in.rows().drop<control_row>(name);
   return {};
 }
 

@@ -46,7 +46,7 @@ result<void> pass_block(replica_store& of, log_cursor& at,
 result<void> pass_group(replica_store& of, log_cursor& at, log_page_request& x,
                         std::size_t& blocks) {
   if (!x.value_name.empty()) {
-    auto kept = of.control(x.value_name);
+    auto kept = control_value(of.rows(), x.value_name);
     if (!kept)
       return kept.error();
     at.value = kept->value_or("");
@@ -133,7 +133,7 @@ result<std::size_t> name_revised(state& of, const revision_key& key,
                                  group_id group, log_page_request& to) {
   if (key.deleted)
     return std::size_t{0};
-  auto row = of.revisions().find(key.chan_no, key.seq);
+  auto row = of.rows().find<revision_row>(key.chan_no, key.seq);
   if (!row)
     return row.error();
   auto in = of.channels().find(key.chan_no);
@@ -157,7 +157,7 @@ result<void> name_group(state& of, log_page_request& x, std::size_t& next) {
   auto end = next;
   while (end < x.rows.size() && x.rows[end].group == group)
     ++end;
-  auto revised = of.revisions().list({.by = revision_range::order::entry,
+  auto revised = of.rows().revisions({.by = revision_range::order::entry,
                                       .first = x.rows[next].index,
                                       .last = x.rows[end - 1].index});
   if (!revised)

@@ -78,7 +78,7 @@ view_of(const fetch_streams& what, state& of) {
   std::size_t bytes = 0;
   std::size_t rows = 0;
   for (const auto& client_msg_no : what.client_msg_nos) {
-    auto all = of.messages().streams((*found)->row.chan_no, client_msg_no);
+    auto all = streams_of(of.rows(), (*found)->row.chan_no, client_msg_no);
     if (!all)
       return all.error();
     for (const auto& x : *all)
@@ -101,7 +101,7 @@ result<std::vector<seq_span>> view_of(const fetch_id_spans& what, state& of) {
   seq_span own{message_seq{row.moved_to} + 1, (*found)->head.last_seq};
   std::vector<seq_span> res(what.ids.size(), own);
   for (std::size_t i = 0; row.moved_to != 0 && i < res.size(); ++i) {
-    auto seq = of.messages().imported_seq(row.chan_no, what.ids[i]);
+    auto seq = imported_seq(of.rows(), row.chan_no, what.ids[i]);
     if (!seq)
       return seq.error();
     if (*seq != 0)
@@ -124,7 +124,7 @@ result<number_candidates> view_of(const fetch_candidates& what,
     wanted.set(number_hint(hash_of_number(key.type, key.id, x)));
   res.rest = std::min(what.up_to, (*found)->head.last_seq);
   auto enough = std::min(what.client_msg_nos.size(), candidates_max);
-  expired_seqs expired{of.messages(), (*found)->row};
+  expired_seqs expired{of.rows(), (*found)->row};
   for (std::size_t blocks = 0;
        blocks < hint_blocks_max && res.rest > 0 && res.seqs.size() < enough;
        ++blocks) {
@@ -177,7 +177,7 @@ result<bool> view_of(const fetch_readable::message& what, state& of,
     return found.error();
   if (*found == nullptr || what.seq == 0 || what.seq > (*found)->head.last_seq)
     return true;
-  auto revised = of.revisions().list(
+  auto revised = of.rows().revisions(
     {.chan_no = (*found)->row.chan_no, .first = what.seq, .last = what.seq});
   if (!revised || !revised->empty())
     return revised ? result<bool>{false} : revised.error();
@@ -196,7 +196,7 @@ result<message_seq> view_of(const fetch_read_to& what, state& of,
 }
 
 result<std::string> view_of(const fetch_note& what, state& of) {
-  auto found = of.control(what.name);
+  auto found = control_value(of.rows(), what.name);
   if (!found)
     return found.error();
   return std::move(*found).value_or("");

@@ -37,7 +37,7 @@ result<std::string> view_of(const fetch_note& what, state& of);
 result<retention_view> view_of(const fetch_retention& what, state& of);
 
 inline result<control_values> view_of(const fetch_control&, replica_store& of) {
-  return of.all_control();
+  return control_values_with(of.rows(), "");
 }
 
 } // namespace jindou::storage

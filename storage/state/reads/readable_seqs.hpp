@@ -15,10 +15,7 @@ class readable_seqs {
 public:
   /// If `lifetimes` is null, only the marks say which messages have expired.
   readable_seqs(state& in, channel& of, message_lifetimes* lifetimes)
-      : in_(in),
-        of_(of),
-        lifetimes_(lifetimes),
-        expired_(in.messages(), of.row) {
+      : in_(in), of_(of), lifetimes_(lifetimes), expired_(in.rows(), of.row) {
     // nop
   }
 

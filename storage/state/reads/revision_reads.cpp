@@ -15,7 +15,7 @@ constexpr std::size_t revision_page_bytes_enough = 1 << 20;
 /// Adds the revision of the `i`th message of a page of history.
 result<void> add_revision(state& in, const channel& of, std::size_t i,
                           read_rows& to) {
-  auto row = in.revisions().find(of.row.chan_no, to.seqs[i]);
+  auto row = in.rows().find<revision_row>(of.row.chan_no, to.seqs[i]);
   if (!row)
     return row.error();
   to.positions[i] = 0;
@@ -37,7 +37,7 @@ result<std::size_t> add_change(state& in, const revision_key& key,
     return damaged("revision of an unknown channel");
   if (key.seq <= (*of)->row.hidden_to && !key.deleted)
     return std::size_t{0};
-  auto row = in.revisions().find(key.chan_no, key.seq);
+  auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
   if (!row)
     return row.error();
   auto x = *row ? message_of(**std::move(row)) : std::nullopt;
@@ -50,7 +50,7 @@ result<std::size_t> add_change(state& in, const revision_key& key,
 
 result<void> add_changes(state& of, revision_range range, revision_page& res) {
   auto wanted = range.limit++; // one more shows whether the page is the last
-  auto all = of.revisions().list(range);
+  auto all = of.rows().revisions(range);
   if (!all)
     return all.error();
   std::size_t bytes = 0;
@@ -76,7 +76,7 @@ result<byte_vector> facts_record(state& in, channel& of, message_seq seq) {
   auto rec = in.channels().record_at(*at);
   if (!rec || !rec->empty())
     return rec;
-  auto row = in.revisions().find(of.row.chan_no, seq);
+  auto row = in.rows().find<revision_row>(of.row.chan_no, seq);
   if (!row)
     return row.error();
   return *row ? std::move((*row)->record) : byte_vector{};
@@ -106,7 +106,7 @@ result<void> add_tombstones(state& in, const channel& of,
     range.first = std::max(range.first, seqs.front());
   else if (!seqs.empty() && seqs.size() == size)
     range.last = seqs.back();
-  auto all = in.revisions().list(range);
+  auto all = in.rows().revisions(range);
   if (!all)
     return all.error();
   for (const auto& key : *all)
@@ -126,7 +126,7 @@ result<void> add_revisions(state& in, const channel& of, read_rows& to) {
   for (std::size_t begin = 0, end = 0; begin < seqs.size(); begin = end) {
     for (++end; end < seqs.size() && seqs[end] == seqs[end - 1] + 1;)
       ++end;
-    auto all = in.revisions().list(
+    auto all = in.rows().revisions(
       {.chan_no = of.row.chan_no, .first = seqs[begin], .last = seqs[end - 1]});
     if (!all)
       return all.error();
@@ -144,14 +144,14 @@ result<void> add_revisions(state& in, const channel& of, read_rows& to) {
 
 result<message_seq> last_own_message(state& in, const channel& of,
                                      const search_own& x) {
-  auto all = in.revisions().list({.chan_no = of.row.chan_no,
+  auto all = in.rows().revisions({.chan_no = of.row.chan_no,
                                   .first = std::max(x.first, x.found + 1),
                                   .last = x.first + x.positions.size() - 1,
                                   .descending = true});
   if (!all)
     return all.error();
   for (const auto& key : *all) {
-    auto row = in.revisions().find(key.chan_no, key.seq);
+    auto row = in.rows().find<revision_row>(key.chan_no, key.seq);
     if (!row)
       return row.error();
     auto found = *row ? message_of(**std::move(row)) : std::nullopt;

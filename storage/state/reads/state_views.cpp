@@ -87,23 +87,25 @@ result<void> add_places(state& of, channel& in, read_rows& to) {
 
 result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   user_view res;
-  auto user = mine.users().user(what.uid);
+  auto user = mine.rows().find<user_row>(what.uid);
   if (!user)
     return user.error();
   res.exists = user->has_value();
   if (what.device_flag >= 0 && what.device_flag <= 255) {
     auto flag = static_cast<std::uint8_t>(what.device_flag);
-    auto device = mine.users().device(what.uid, flag);
+    auto device = mine.rows().find<device_row>(what.uid, flag);
     if (!device)
       return device.error();
     if (auto& x = *device)
       res.asked_device = user_view::device{x->level, std::move(x->token)};
   }
   if (what.with_tokens && res.exists) {
-    auto tokens = mine.users().tokens(what.uid);
-    if (!tokens)
-      return tokens.error();
-    res.tokens = *std::move(tokens);
+    auto devices = mine.rows().list(rows_with<device_row>(what.uid));
+    if (!devices)
+      return devices.error();
+    for (auto& x : *devices)
+      if (!x.token.empty())
+        res.tokens.push_back(std::move(x.token));
   }
   return res;
 }
@@ -127,7 +129,8 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   for (std::size_t i = 0; i < counts.size(); ++i) {
     if (counts[i] == 0)
       continue;
-    auto uids = of.lists().list(res.chan_no, static_cast<command::list>(i));
+    auto uids
+      = uids_on_list(of.rows(), res.chan_no, static_cast<command::list>(i));
     if (!uids)
       return uids.error();
     *lists[i] = std::move(*uids);
@@ -143,10 +146,12 @@ result<person_view> view_of(const fetch_person& what, state& of) {
   if (*found == nullptr)
     return res;
   auto chan_no = (*found)->row.chan_no;
-  auto denied = of.lists().has(chan_no, command::list::deny, what.sender);
+  auto denied
+    = of.rows().has<member_row>(chan_no, command::list::deny, what.sender);
   if (!denied)
     return denied.error();
-  auto allowed = of.lists().has(chan_no, command::list::allow, what.sender);
+  auto allowed
+    = of.rows().has<member_row>(chan_no, command::list::allow, what.sender);
   if (!allowed)
     return allowed.error();
   auto size
@@ -156,8 +161,8 @@ result<person_view> view_of(const fetch_person& what, state& of) {
 
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of) {
-  auto rows
-    = of.users().conversations(what.uid, what.kind, what.after, what.limit);
+  auto rows = conversations_after(of.rows(), what.uid, what.kind, what.after,
+                                  what.limit);
   if (!rows)
     return rows.error();
   std::vector<conversation_view> res;
@@ -172,21 +177,26 @@ result<std::vector<list_member>> view_of(const fetch_members& what, state& of) {
     return found.error();
   if (*found == nullptr)
     return std::vector<list_member>{};
-  return of.lists().members((*found)->row.chan_no, what.list, what.after,
-                            what.limit);
+  return members_after(of.rows(), (*found)->row.chan_no, what.list, what.after,
+                       what.limit);
 }
 
 result<std::vector<std::string>> view_of(const fetch_unopened& what,
                                          state& of) {
   std::vector<std::string> res;
   for (auto& uid : what.uids) {
-    auto row = of.users().conversation(uid, what.channel);
+    auto row = of.rows().find<conversation_row>(uid, what.channel);
     if (!row)
       return row.error();
     if (!*row)
       res.push_back(uid);
   }
   return res;
+}
+
+result<std::vector<row_values>> view_of(const fetch_rows& what, state& of) {
+  return of.rows().values(what.range,
+                          std::min(what.limit, fetch_rows::rows_max));
 }
 
 result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
@@ -198,7 +208,7 @@ result<reader_facts> reader_facts_of(const fetch_access& by, std::uint8_t type,
     return reader_facts{.addressed = by.of_commands};
   const auto& row = (*found)->row;
   auto subscribed
-    = of.lists().has(row.chan_no, command::list::subscriber, by.uid);
+    = of.rows().has<member_row>(row.chan_no, command::list::subscriber, by.uid);
   if (!subscribed)
     return subscribed.error();
   return reader_facts{*subscribed, by.of_commands && row.list_version == 0};
@@ -281,7 +291,7 @@ result<search_own_ptr> search_for(const history_request_ptr& what, state& of) {
     return own.error();
   if (own->exact || own->seq <= above)
     return search_own_ptr{};
-  auto last = expired_seqs{of.messages(), (*found)->row}.last_kept(own->seq);
+  auto last = expired_seqs{of.rows(), (*found)->row}.last_kept(own->seq);
   if (!last)
     return last.error();
   auto res = std::make_shared<search_own>();

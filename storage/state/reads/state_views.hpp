@@ -20,6 +20,7 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of);
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);
 result<std::vector<std::string>> view_of(const fetch_unopened& what, state& of);
+result<std::vector<row_values>> view_of(const fetch_rows& what, state& of);
 
 /// Returns what `may_read` needs to know about the user of `by` and one
 /// channel. `id` has no command suffix.

@@ -12,6 +12,7 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -83,6 +84,8 @@ result<applied> applying::run(byte_span rec) {
       return retention_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(revision_rules rules) { rules.on(cmd); })
       return revision_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(table_rules rules) { rules.on(cmd); })
+      return table_rules{state_, head_, res_}.on(cmd);
     else
       return on(cmd);
   };
@@ -167,10 +170,10 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
-  auto expired = expired_seqs{state_.messages(), to.row}.contains(seq);
+  auto expired = expired_seqs{state_.rows(), to.row}.contains(seq);
   if (!expired)
     return expired.error();
-  auto revised = state_.revisions().find(to.row.chan_no, seq);
+  auto revised = state_.rows().find<revision_row>(to.row.chan_no, seq);
   if (!revised)
     return revised.error();
   // Whether its row is still there differs from node to node.
@@ -305,7 +308,7 @@ result<void> apply_other(cut_row& mark, const record::head& head,
 
 /// A group without removals keeps a rejected entry until its first one.
 result<void> release_rejected(state& s, const record::head& head) {
-  auto deleted = s.control(deletion_mark_name);
+  auto deleted = control_value(s.rows(), deletion_mark_name);
   if (!deleted)
     return deleted.error();
   if (*deleted || s.mark().hidden_at != 0 || s.mark().keep_from != 0)

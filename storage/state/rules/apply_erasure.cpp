@@ -12,10 +12,10 @@ namespace {
 result<bool> has_lost_sender(state& in, channel& of, message_seq seq) {
   if (seq <= of.row.removed_to)
     return true;
-  auto gone = expired_seqs{in.messages(), of.row}.contains(seq);
+  auto gone = expired_seqs{in.rows(), of.row}.contains(seq);
   if (!gone || !*gone)
     return gone;
-  auto tombstone = in.revisions().find(of.row.chan_no, seq);
+  auto tombstone = in.rows().find<revision_row>(of.row.chan_no, seq);
   if (!tombstone)
     return tombstone.error();
   if (!*tombstone)
@@ -27,14 +27,16 @@ result<bool> has_lost_sender(state& in, channel& of, message_seq seq) {
 } // namespace
 
 result<void> applying::on(const command::user_drop& x) {
-  auto found = state_.users().user(x.uid);
+  auto found = state_.rows().find<user_row>(x.uid);
   if (!found)
     return found.error();
   if (!*found)
     return {};
   res_.changed = 1;
   user_changed(x.uid);
-  return state_.users().drop_user(x.uid);
+  state_.rows().drop<device_row>(x.uid);
+  state_.rows().drop<user_row>(x.uid);
+  return {};
 }
 
 /// Keeps the row if the user has sent another message since the scan, because
@@ -62,12 +64,12 @@ result<void> applying::on(const command::sender_drop& x) {
 result<void> applying::on(const command::control_drop& x) {
   if (head_.group == 0)
     return refuse(errc::not_allowed);
-  auto found = state_.control(x.name);
+  auto found = control_value(state_.rows(), x.name);
   if (!found)
     return found.error();
   if (!*found)
     return {};
-  state_.drop_control(x.name);
+  state_.rows().drop<control_row>(x.name);
   res_.changed = 1;
   return {};
 }

@@ -29,27 +29,27 @@ result<void> applying::move_in(const command::append_message& x) {
   store(to, x, hashes_of(x, &to));
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
-  state_.messages().put_moved(to.row.chan_no, {x.message_id, x.imported_seq});
+  state_.rows().put(moved_row{to.row.chan_no, x.message_id, x.imported_seq});
   return {};
 }
 
 /// Accepts the repeated import of a message, unless its id differs.
 result<void> applying::move_in_again(channel& to,
                                      const command::append_message& x) {
-  auto seq = state_.messages().imported_seq(to.row.chan_no, x.message_id);
+  auto seq = imported_seq(state_.rows(), to.row.chan_no, x.message_id);
   if (!seq)
     return seq.error();
-  auto gone
-    = x.imported_seq <= to.row.removed_to
-        ? result<bool>{true}
-        : expired_seqs{state_.messages(), to.row}.contains(x.imported_seq);
+  auto gone = x.imported_seq <= to.row.removed_to
+                ? result<bool>{true}
+                : expired_seqs{state_.rows(), to.row}.contains(x.imported_seq);
   if (!gone)
     return gone.error();
   // The id of a removed or expired message is no longer stored, so it cannot
   // be compared.
   if (*seq != x.imported_seq && !*gone)
     return refuse(errc::not_allowed);
-  auto revised = state_.revisions().find(to.row.chan_no, x.imported_seq);
+  auto revised
+    = state_.rows().find<revision_row>(to.row.chan_no, x.imported_seq);
   if (!revised)
     return revised.error();
   if (*revised)

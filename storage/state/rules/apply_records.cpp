@@ -32,7 +32,7 @@ bool checks_list_version(const cut_row& mark) {
 /// True if `value` is a member list with the version after the stored one. A
 /// stored value that is not a list counts as version 0.
 result<bool> is_next_list(state& in, std::string_view value) {
-  auto stored = in.control(member_list::name);
+  auto stored = control_value(in.rows(), member_list::name);
   if (!stored)
     return stored.error();
   auto before = *stored ? decode_member_list(as_bytes(**stored)) : nullptr;
@@ -110,12 +110,12 @@ result<void> applying::on(const command::members_add& x) {
   for (auto& uid : x.uids) {
     if (uid.empty())
       continue;
-    auto has = state_.lists().has(ch.row.chan_no, x.list, uid);
+    auto has = state_.rows().has<member_row>(ch.row.chan_no, x.list, uid);
     if (!has)
       return has.error();
     if (*has)
       continue;
-    state_.lists().add(ch.row.chan_no, x.list, uid, head_.time);
+    state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
     ++count_of(ch, x.list);
     ++res_.changed;
   }
@@ -131,12 +131,12 @@ result<void> applying::on(const command::members_remove& x) {
     return {};
   auto& ch = **to;
   for (auto& uid : x.uids) {
-    auto has = state_.lists().has(ch.row.chan_no, x.list, uid);
+    auto has = state_.rows().has<member_row>(ch.row.chan_no, x.list, uid);
     if (!has)
       return has.error();
     if (!*has)
       continue;
-    state_.lists().remove(ch.row.chan_no, x.list, uid);
+    state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
     --count_of(ch, x.list);
     ++res_.changed;
   }
@@ -162,7 +162,7 @@ void applying::drop_list(channel& of, command::list list,
   auto& count = count_of(of, list);
   if (count == 0)
     return;
-  state_.lists().clear(of.row.chan_no, list);
+  state_.rows().drop<member_row>(of.row.chan_no, list);
   res_.changed += static_cast<std::uint32_t>(count);
   count = 0;
 }
@@ -193,12 +193,12 @@ void applying::user_changed(std::string_view uid) {
 result<void> applying::on(const command::user_put& x) {
   if (x.uid.empty())
     return refuse(errc::invalid_argument);
-  auto found = state_.users().user(x.uid);
+  auto found = state_.rows().find<user_row>(x.uid);
   if (!found)
     return found.error();
   if (*found)
     return {};
-  state_.users().put(user_row{x.uid, x.plugin_no, head_.time});
+  state_.rows().put(user_row{x.uid, x.plugin_no, head_.time});
   res_.changed = 1;
   user_changed(x.uid);
   return {};
@@ -209,7 +209,7 @@ result<void> applying::on(const command::device_put& x) {
     return res;
   if (res_.error != errc::none)
     return {};
-  state_.users().put(device_row{x.uid, x.flag, x.level, x.token, head_.time});
+  state_.rows().put(device_row{x.uid, x.flag, x.level, x.token, head_.time});
   ++res_.changed;
   user_changed(x.uid);
   return {};
@@ -219,7 +219,7 @@ result<void> applying::on(const command::conversation_put& x) {
   using mode = command::conversation_put::mode;
   if (x.uid.empty() || x.channel.id.empty())
     return refuse(errc::invalid_argument);
-  auto found = state_.users().conversation(x.uid, x.channel);
+  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
   if (!found)
     return found.error();
   if (!*found && x.how == mode::raise_existing)
@@ -238,18 +238,18 @@ result<void> applying::on(const command::conversation_put& x) {
         return {};
     }
   }
-  state_.users().put(row);
+  state_.rows().put(row);
   res_.changed = 1;
   return {};
 }
 
 result<void> applying::on(const command::conversation_drop& x) {
-  auto found = state_.users().conversation(x.uid, x.channel);
+  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
   if (!found)
     return found.error();
   if (!*found)
     return {};
-  state_.users().drop_conversation(x.uid, x.channel);
+  state_.rows().drop<conversation_row>(x.uid, x.channel);
   res_.changed = 1;
   return {};
 }
@@ -260,20 +260,20 @@ result<void> applying::on(const command::conversations_open& x) {
   for (auto& uid : x.uids) {
     if (uid.empty())
       continue;
-    auto found = state_.users().conversation(uid, x.channel);
+    auto found = state_.rows().find<conversation_row>(uid, x.channel);
     if (!found)
       return found.error();
     if (*found)
       continue;
-    state_.users().put(conversation_row{uid, x.channel, x.kind, x.read_to, 0,
-                                        head_.time, head_.time});
+    state_.rows().put(conversation_row{uid, x.channel, x.kind, x.read_to, 0,
+                                       head_.time, head_.time});
     ++res_.changed;
   }
   return {};
 }
 
 result<void> applying::on(const command::conversation_read& x) {
-  auto found = state_.users().conversation(x.uid, x.channel);
+  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
   if (!found)
     return found.error();
   auto& row = *found;
@@ -281,19 +281,19 @@ result<void> applying::on(const command::conversation_read& x) {
     return {};
   row->read_to = x.last;
   row->updated = head_.time;
-  state_.users().put(*row);
+  state_.rows().put(*row);
   res_.changed = 1;
   return {};
 }
 
 result<void> applying::on(const command::conversations_drop& x) {
   for (auto& uid : x.uids) {
-    auto found = state_.users().conversation(uid, x.channel);
+    auto found = state_.rows().find<conversation_row>(uid, x.channel);
     if (!found)
       return found.error();
     if (!*found)
       continue;
-    state_.users().drop_conversation(uid, x.channel);
+    state_.rows().drop<conversation_row>(uid, x.channel);
     ++res_.changed;
   }
   return {};
@@ -317,7 +317,7 @@ result<void> applying::on(const command::control_put& x) {
     if (!*follows)
       return refuse(errc::not_allowed);
   }
-  state_.put_control(x.name, x.value);
+  put_control(state_.rows(), x.name, x.value);
   res_.changed = 1;
   return {};
 }

@@ -16,13 +16,13 @@ result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
                               message_id id) {
   if (seq > of.row.moved_to)
     return {};
-  auto named = in.messages().imported_seq(of.row.chan_no, id);
+  auto named = imported_seq(in.rows(), of.row.chan_no, id);
   if (!named)
     return named.error();
   // Keep the mapping from id to sequence number if a later imported message has
   // reused the id.
   if (*named == seq)
-    in.messages().drop_moved(of.row.chan_no, id);
+    in.rows().drop<moved_row>(of.row.chan_no, id);
   return {};
 }
 
@@ -41,7 +41,7 @@ result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
 /// deletes their expiry flags, their revisions and, for imported messages, the
 /// mappings from id to sequence number.
 result<void> remove_messages(state& in, channel& of, message_seq to) {
-  expired_seqs expired{in.messages(), of.row};
+  expired_seqs expired{in.rows(), of.row};
   for (auto seq = message_seq{of.row.removed_to} + 1; seq <= to; ++seq) {
     auto done = expired.mark(seq, false);
     if (done && seq <= of.row.moved_to)
@@ -59,7 +59,7 @@ result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no) {
   if (client_msg_no.empty())
     return {};
-  in.messages().drop_streams(chan_no, client_msg_no);
+  in.rows().drop<stream_row>(chan_no, client_msg_no);
   return drop_stream_origin(in, chan_no, client_msg_no);
 }
 
@@ -69,8 +69,9 @@ void request_trim(cut_row& mark, raft::log_index to) {
 }
 
 result<retention_view> retention_of(state& in, const channel_key& key) {
-  auto own = in.control(policy_name(key));
-  auto of_type = own ? in.control(policy_name({key.type, {}})) : own;
+  auto own = control_value(in.rows(), policy_name(key));
+  auto of_type
+    = own ? control_value(in.rows(), policy_name({key.type, {}})) : own;
   if (!of_type)
     return of_type.error();
   retention_view res{std::nullopt, policy_in(of_type->value_or(""))};
@@ -100,7 +101,7 @@ result<void> retention_rules::on(const command::messages_hide& x) {
   auto& row = (*found)->row;
   auto last = static_cast<std::uint32_t>((*found)->head.last_seq);
   if (x.to == 0)
-    state_.messages().drop_streams(row.chan_no, {});
+    state_.rows().drop<stream_row>(row.chan_no);
   auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
   res_.changed = to - row.hidden_to;
   row.hidden_to = to;
@@ -142,14 +143,14 @@ result<void> retention_rules::on(const command::message_expire& x) {
   auto at = state_.channels().locate(**found, x.seq);
   if (!at)
     return at.error();
-  auto revised = state_.revisions().find(x.chan_no, x.seq);
+  auto revised = state_.rows().find<revision_row>(x.chan_no, x.seq);
   if (!revised)
     return revised.error();
   if (*revised && (*revised)->deleted)
     return {};
   if (*revised)
-    state_.revisions().drop(x.chan_no, x.seq);
-  expired_seqs expired{state_.messages(), (*found)->row};
+    drop_revision(state_, x.chan_no, x.seq);
+  expired_seqs expired{state_.rows(), (*found)->row};
   if (auto marked = expired.mark(x.seq, true); !marked)
     return marked;
   state_.channels().touch(**found);

@@ -47,11 +47,11 @@ byte_vector tombstone_record(const channel_row& of,
 } // namespace
 
 void mark_deletion(state& in, raft::log_index index) {
-  in.put_control(std::string{deletion_mark_name}, std::to_string(index));
+  put_control(in.rows(), deletion_mark_name, std::to_string(index));
 }
 
 result<void> release_revised_rows(state& in, raft::log_index to) {
-  auto passed = in.revisions().list({.by = revision_range::order::entry,
+  auto passed = in.rows().revisions({.by = revision_range::order::entry,
                                      .first = in.mark().keep_from + 1,
                                      .last = to});
   if (!passed)
@@ -68,14 +68,19 @@ result<void> release_revised_rows(state& in, raft::log_index to) {
   return {};
 }
 
+void drop_revision(state& in, chan_t chan_no, message_seq seq) {
+  in.rows().drop<revision_row>(chan_no, seq);
+  in.rows().drop<edit_request_row>(chan_no, seq);
+}
+
 result<void> drop_revisions(state& in, chan_t chan_no, message_seq first,
                             message_seq last) {
   auto all
-    = in.revisions().list({.chan_no = chan_no, .first = first, .last = last});
+    = in.rows().revisions({.chan_no = chan_no, .first = first, .last = last});
   if (!all)
     return all.error();
   for (const auto& x : *all)
-    in.revisions().drop(chan_no, x.seq);
+    drop_revision(in, chan_no, x.seq);
   return {};
 }
 
@@ -87,7 +92,8 @@ result<void> revision_rules::revise(channel& of, revision_row x,
     if (auto done = release_row(state_, of, x.seq); !done)
       return done;
   stamp_revision(x, head_.group, time);
-  state_.revisions().put(of.row.chan_no, std::move(x));
+  x.chan_no = of.row.chan_no;
+  state_.rows().put(x);
   return {};
 }
 
@@ -102,7 +108,7 @@ result<void> revision_rules::on(const command::message_edit& x) {
   auto* in = *found;
   if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
     return refuse(errc::not_found);
-  auto gone = expired_seqs{state_.messages(), in->row}.contains(x.seq);
+  auto gone = expired_seqs{state_.rows(), in->row}.contains(x.seq);
   if (!gone)
     return gone.error();
   if (*gone)
@@ -110,7 +116,8 @@ result<void> revision_rules::on(const command::message_edit& x) {
   res_.chan_no = in->row.chan_no;
   res_.message_id = body->message_id;
   res_.seq = x.seq;
-  auto before = state_.revisions().request(res_.chan_no, x.seq, x.request_id);
+  auto before
+    = state_.rows().find<edit_request_row>(res_.chan_no, x.seq, x.request_id);
   if (!before)
     return before.error();
   return *before ? repeat_edit(x, **before) : edit(*in, x);
@@ -128,7 +135,7 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
 }
 
 result<void> revision_rules::edit(channel& in, const command::message_edit& x) {
-  auto old = state_.revisions().find(in.row.chan_no, x.seq);
+  auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
   auto version = *old ? (*old)->version : 0;
@@ -137,9 +144,9 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x) {
   if (version >= UINT32_MAX - 1) // the last version is for a deletion
     return refuse(errc::too_large);
   res_.changed = version + 1;
-  state_.revisions().put(in.row.chan_no,
-                         edit_request_row{x.seq, x.request_id, x.payload_digest,
-                                          res_.changed, head_.time});
+  state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
+                                     x.payload_digest, res_.changed,
+                                     head_.time});
   return revise(in,
                 {x.seq, *old ? (*old)->entry : x.entry,
                  change_number_of(head_.index, 0), false, res_.message_id,
@@ -168,12 +175,12 @@ result<void> revision_rules::delete_message(channel& in,
   if (x.seq <= in.row.removed_to || x.seq > in.head.last_seq
       || x.entry >= head_.index)
     return {};
-  auto old = state_.revisions().find(in.row.chan_no, x.seq);
+  auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
   if (*old && (*old)->deleted)
     return forget_sender(in, x, **std::move(old));
-  expired_seqs expired{state_.messages(), in.row};
+  expired_seqs expired{state_.rows(), in.row};
   auto gone = expired.contains(x.seq);
   if (!gone || *gone)
     return gone ? result<void>{} : gone.error();
@@ -181,7 +188,7 @@ result<void> revision_rules::delete_message(channel& in,
     return done;
   state_.channels().touch(in);
   if (*old)
-    state_.revisions().drop_requests(in.row.chan_no, x.seq);
+    state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
   if (auto done = drop_streamed(state_, in.row.chan_no, x.streamed); !done)
     return done;
   res_.changed |= 1U << item;
@@ -201,7 +208,7 @@ result<void> revision_rules::forget_sender(const channel& in,
     return {};
   tombstone.record = tombstone_record(in.row, x);
   stamp_revision(tombstone, head_.group, x.time);
-  state_.revisions().put(in.row.chan_no, std::move(tombstone));
+  state_.rows().put(tombstone);
   return {};
 }
 

@@ -50,7 +50,7 @@ result<bool> has_lost_owner(state& in, channel& of,
                             const command::event_put& x) {
   if (x.owner_seq <= of.row.hidden_to)
     return x.owner_seq != 0;
-  return expired_seqs{in.messages(), of.row}.contains(x.owner_seq);
+  return expired_seqs{in.rows(), of.row}.contains(x.owner_seq);
 }
 
 bool changes_stream(const command::event_put& x, const stream_state& old) {
@@ -138,7 +138,7 @@ result<void> applying::on(const command::event_put& x) {
 
 /// Applies a stream event to the channel `res_.chan_no`.
 result<void> applying::add_event(const command::event_put& x) {
-  auto stored = state_.messages().streams(res_.chan_no, x.client_msg_no);
+  auto stored = streams_of(state_.rows(), res_.chan_no, x.client_msg_no);
   if (!stored)
     return stored.error();
   message_streams all{*std::move(stored), x.event.key};
@@ -150,7 +150,7 @@ result<void> applying::add_event(const command::event_put& x) {
   if (!res_.duplicate && changes_stream(x, all.own)) {
     if (!change_stream(x, head_.time, all))
       return refuse(errc::too_large);
-    state_.messages().put_stream(res_.chan_no, {all.own, x.client_msg_no});
+    state_.rows().put(stream_row{all.own, res_.chan_no, x.client_msg_no});
   }
   res_.changed = all.own.seq;
   res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;

@@ -38,10 +38,12 @@ public:
     for (auto& x : replicas_)
       res.replicas.push_back(restore(x));
     res.members = list_;
-    if (auto value = state_of(0).control(member_list::name); *value)
+    if (auto value = control_value(state_of(0).rows(), member_list::name);
+        *value)
       if (auto x = decode_member_list(as_bytes(**value)); supersedes(x, list_))
         res.members = std::move(x);
-    if (auto value = state_of(0).control(target_level_name); *value)
+    if (auto value = control_value(state_of(0).rows(), target_level_name);
+        *value)
       res.target_level = *decode_target_level(as_bytes(**value));
     boots_ = res.boot_id = storage::next_boot(res);
     return res;

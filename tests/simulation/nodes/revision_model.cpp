@@ -101,10 +101,10 @@ void revision_model::applied(const command::log_trim& x) {
 storage::result<void> revision_model::read(storage::state& in,
                                            storage::channel& of,
                                            const target& x) const {
-  auto row = in.revisions().find(of.row.chan_no, x.seq);
+  auto row = in.rows().find<storage::revision_row>(of.row.chan_no, x.seq);
   if (!row)
     return row.error();
-  auto skipped = storage::expired_seqs{in.messages(), of.row}.contains(x.seq);
+  auto skipped = storage::expired_seqs{in.rows(), of.row}.contains(x.seq);
   if (!skipped)
     return skipped.error();
   const auto& all = changes_.at(x.seq);

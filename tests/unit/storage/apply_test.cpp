@@ -50,7 +50,7 @@ protected:
 
   std::vector<std::string> uids(const char* id, list which = list::subscriber,
                                 std::uint8_t type = channel_type::group) {
-    return *state.list(find(id, type)->row.chan_no, which);
+    return *uids_on_list(state.rows(), find(id, type)->row.chan_no, which);
   }
 
   command::conversation_put conversation(message_seq read_to,
@@ -357,21 +357,24 @@ TEST_F(apply_test, names_the_slots_whose_views_changed) {
 TEST_F(apply_test, makes_a_user_once) {
   run(command::user_put{"u1", "p1"});
   EXPECT_EQ(run(command::user_put{"u1", "p2"}).changed, 0U);
-  EXPECT_EQ((*state.user("u1"))->plugin_no, "p1");
+  EXPECT_EQ((*state.rows().find<user_row>("u1"))->plugin_no, "p1");
 }
 
 TEST_F(apply_test, makes_the_user_of_a_device) {
   run(command::device_put{"u1", 1, device_level::master, "t1"});
   run(command::device_put{"u1", 1, device_level::slave, "t2"});
-  EXPECT_TRUE((*state.user("u1")).has_value());
-  EXPECT_EQ((*state.device("u1", 1))->token, "t2");
-  EXPECT_EQ((*state.device("u1", 1))->level, device_level::slave);
-  EXPECT_FALSE((*state.device("u1", 2)).has_value());
+  EXPECT_TRUE((*state.rows().find<user_row>("u1")).has_value());
+  EXPECT_EQ((*state.rows().find<device_row>("u1", 1))->token, "t2");
+  EXPECT_EQ((*state.rows().find<device_row>("u1", 1))->level,
+            device_level::slave);
+  EXPECT_FALSE((*state.rows().find<device_row>("u1", 2)).has_value());
 }
 
 TEST_F(apply_test, treats_a_conversation_as_its_mode_says) {
   using mode = command::conversation_put::mode;
-  auto read_to = [&] { return (*state.conversation("u1", key))->read_to; };
+  auto read_to = [&] {
+    return (*state.rows().find<conversation_row>("u1", key))->read_to;
+  };
   EXPECT_EQ(run(conversation(5, mode::if_missing)).changed, 1U);
   EXPECT_EQ(run(conversation(9, mode::if_missing)).changed, 0U);
   EXPECT_EQ(read_to(), 5U);
@@ -384,7 +387,7 @@ TEST_F(apply_test, treats_a_conversation_as_its_mode_says) {
   EXPECT_EQ(run(command::conversation_drop{"u1", key}).changed, 1U);
   EXPECT_EQ(run(command::conversation_drop{"u1", key}).changed, 0U);
   EXPECT_EQ(run(conversation(3, mode::raise_existing)).changed, 0U);
-  EXPECT_FALSE((*state.conversation("u1", key)).has_value());
+  EXPECT_FALSE((*state.rows().find<conversation_row>("u1", key)).has_value());
 }
 
 TEST_F(apply_test, notes_what_is_read_without_a_gap) {
@@ -392,13 +395,13 @@ TEST_F(apply_test, notes_what_is_read_without_a_gap) {
     return run(command::conversation_read{"u1", key, first, last}).changed;
   };
   EXPECT_EQ(read(1, 5), 0U) << "there is no conversation, and none is made";
-  EXPECT_FALSE((*state.conversation("u1", key)).has_value());
+  EXPECT_FALSE((*state.rows().find<conversation_row>("u1", key)).has_value());
   run(conversation(5, command::conversation_put::mode::if_missing));
   EXPECT_EQ(read(7, 8), 0U) << "6 has not been read";
   EXPECT_EQ(read(6, 7), 1U);
   EXPECT_EQ(read(1, 6), 0U);
   EXPECT_EQ(read(1, 9), 1U);
-  EXPECT_EQ((*state.conversation("u1", key))->read_to, 9U);
+  EXPECT_EQ((*state.rows().find<conversation_row>("u1", key))->read_to, 9U);
 }
 
 TEST_F(apply_test, opens_conversations_for_those_who_have_none) {
@@ -406,10 +409,10 @@ TEST_F(apply_test, opens_conversations_for_those_who_have_none) {
   command::conversations_open all{
     key, command::conversation_kind::command, 3, {"u1", "", "u2", "u3", "u2"}};
   EXPECT_EQ(run(all).changed, 2U);
-  EXPECT_EQ((*state.conversation("u1", key))->read_to, 5U);
-  EXPECT_EQ((*state.conversation("u1", key))->kind,
+  EXPECT_EQ((*state.rows().find<conversation_row>("u1", key))->read_to, 5U);
+  EXPECT_EQ((*state.rows().find<conversation_row>("u1", key))->kind,
             command::conversation_kind::chat);
-  auto fresh = *state.conversation("u3", key);
+  auto fresh = *state.rows().find<conversation_row>("u3", key);
   ASSERT_TRUE(fresh);
   EXPECT_EQ(fresh->read_to, 3U);
   EXPECT_EQ(fresh->kind, command::conversation_kind::command);
@@ -420,9 +423,9 @@ TEST_F(apply_test, drops_the_conversations_of_those_who_have_one) {
   run(command::conversations_open{key, 0, 3, {"u1", "u2", "u3"}});
   EXPECT_EQ(run(command::conversations_drop{key, {"u1", "u3", "u4"}}).changed,
             2U);
-  EXPECT_FALSE(*state.conversation("u1", key));
-  EXPECT_TRUE(*state.conversation("u2", key));
-  EXPECT_FALSE(*state.conversation("u3", key));
+  EXPECT_FALSE(*state.rows().find<conversation_row>("u1", key));
+  EXPECT_TRUE(*state.rows().find<conversation_row>("u2", key));
+  EXPECT_FALSE(*state.rows().find<conversation_row>("u3", key));
 }
 
 TEST_F(apply_test, refuses_empty_names) {
@@ -439,7 +442,7 @@ TEST_F(apply_test, refuses_empty_names) {
 TEST_F(apply_test, keeps_named_values) {
   run(command::control_put{"n", "v1"});
   run(command::control_put{"n", "v2"});
-  EXPECT_EQ(*state.control("n"), "v2");
+  EXPECT_EQ(*control_value(state.rows(), "n"), "v2");
 }
 
 // -- the replica's own --------------------------------------------------------

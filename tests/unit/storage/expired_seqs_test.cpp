@@ -23,9 +23,8 @@ struct expired_seqs_test : testing::Test {
       ASSERT_TRUE(all.mark(seq, expired));
   }
 
-  auto rows() const {
-    return std::ranges::count_if(
-      tables.nodes, [](const auto& x) { return !x.second.empty(); });
+  auto rows() {
+    return std::ssize(tables.all<expired_row>());
   }
 
   /// Checks that the stored set of expired messages matches `list`. `list[i]`
@@ -44,7 +43,7 @@ struct expired_seqs_test : testing::Test {
     }
   }
 
-  memory_messages tables;
+  memory_rows tables;
   channel_row row;
 };
 
@@ -54,7 +53,7 @@ TEST_F(expired_seqs_test, reads_nothing_for_a_channel_without_any) {
   EXPECT_EQ(*fresh().last_kept(9, 2), 7U);
   EXPECT_EQ(*fresh().last_kept(9, 10), 0U);
   mark(1, 9, false);
-  EXPECT_TRUE(tables.nodes.empty());
+  EXPECT_TRUE(tables.all<expired_row>().empty());
 }
 
 TEST_F(expired_seqs_test, agrees_with_a_list_at_the_edges_of_all_levels) {
@@ -79,30 +78,35 @@ TEST_F(expired_seqs_test, agrees_with_a_list_at_the_edges_of_all_levels) {
 TEST_F(expired_seqs_test, keeps_and_reads_only_the_ends_of_a_run) {
   mark(2, 12'000, true);
   EXPECT_EQ(rows(), 5);
-  tables.nodes_read = 0;
+  tables.scans = 0;
   EXPECT_EQ(*fresh().last_kept(12'000), 1U);
-  EXPECT_EQ(tables.nodes_read, 5U);
+  EXPECT_EQ(tables.scans, 5U);
 }
 
 TEST_F(expired_seqs_test, counts_alternating_ones_in_four_reads) {
   mark(2, 12'000, true, 2);
-  tables.nodes_read = 0;
+  tables.scans = 0;
   EXPECT_EQ(*fresh().kept_to(12'000), 6'000U);
-  EXPECT_EQ(tables.nodes_read, 4U);
+  EXPECT_EQ(tables.scans, 4U);
 }
 
 TEST_F(expired_seqs_test, keeps_its_bytes_and_sees_every_flipped_bit) {
   mark(258, 259, true);
-  auto& leaf = tables.nodes[{0, 1}];
-  EXPECT_EQ(leaf, (byte_vector{std::byte{0}, std::byte{1}, std::byte{1}}));
-  EXPECT_EQ(*tables.expired_node(0, 3 << 24), byte_vector{std::byte{2}});
-  for (auto& [key, bytes] : tables.nodes)
-    for (std::size_t i = 0; i < 8 * bytes.size(); ++i) {
-      bytes[i / 8] ^= std::byte{1} << i % 8;
+  auto counts_at = [this](int node) {
+    return tables.find<expired_row>(node)->value().counts;
+  };
+  EXPECT_EQ(counts_at(1),
+            (byte_vector{std::byte{0}, std::byte{1}, std::byte{1}}));
+  EXPECT_EQ(counts_at(3 << 24), byte_vector{std::byte{2}});
+  for (const auto& node : tables.all<expired_row>())
+    for (std::size_t i = 0; i < 8 * node.counts.size(); ++i) {
+      auto flipped = node;
+      flipped.counts[i / 8] ^= std::byte{1} << i % 8;
+      tables.put(flipped);
       EXPECT_FALSE(fresh().kept_to(300));
-      bytes[i / 8] ^= std::byte{1} << i % 8;
+      tables.put(node);
     }
-  leaf.clear();
+  tables.drop<expired_row>(1);
   EXPECT_TRUE(is_damage(fresh().kept_to(300).error()));
 }
 

@@ -146,7 +146,7 @@ TEST_F(replicated_state_test, rejects_the_rest_of_a_superseded_reset) {
   EXPECT_EQ(part(false, 7, "a2"), errc::not_found);
   EXPECT_EQ(part(false, 0, "c"), errc::none);
   EXPECT_EQ(part(false, 8, "b2"), errc::none);
-  EXPECT_EQ(*a.replica().lists().list(1, command::list::subscriber),
+  EXPECT_EQ(*uids_on_list(a.replica().rows(), 1, command::list::subscriber),
             (std::vector<std::string>{"b1", "b2", "c"}));
   a.run(a.make(command::members_clear{{2, "g"}}));
   EXPECT_EQ(part(false, 8, "b3"), errc::not_found);

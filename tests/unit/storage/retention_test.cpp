@@ -240,7 +240,7 @@ TEST_F(retention_test, purges_repeats_and_streams_too_and_counts_on) {
   stream("a", "2");
   purge("a");
   EXPECT_EQ(shown("a"), 0U);
-  EXPECT_TRUE(node.replica().messages().streams(1, "1")->empty());
+  EXPECT_TRUE(streams_of(node.replica().rows(), 1, "1")->empty());
   policy("b", {0, 69});
   settle();
   EXPECT_EQ(on_disk("a"), 0);

@@ -55,7 +55,7 @@ TEST_F(schema_test, describes_every_table_as_it_is) {
   drv.store.reset();
   auto db = connection::open({.path = folder / "store.db"});
   ASSERT_TRUE(db);
-  for (std::size_t i = 0; i < schema::table_count; ++i) {
+  for (std::size_t i = 0; i < schema::table_count(); ++i) {
     auto& shape = schema::shape_of(static_cast<table>(i));
     auto& name = shape.name;
     auto columns

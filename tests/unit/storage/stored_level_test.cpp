@@ -84,7 +84,7 @@ protected:
     replay(other);
     EXPECT_EQ(other.replica().mark().members.all.size(), 1U);
     EXPECT_EQ(other.replica().mark().feature_level, newest_feature_level);
-    EXPECT_EQ(*other.replica().control(content_epoch_name),
+    EXPECT_EQ(*control_value(other.replica().rows(), content_epoch_name),
               std::to_string(other.drv.report.restored_at));
     other.make = node.make;
     // The restore has used the next index for the epoch.
@@ -162,7 +162,7 @@ TEST_F(stored_level_test, migrates_format_7_at_the_start) {
   set_format(7);
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(node.drv.report.format, 8);
-  EXPECT_TRUE(node.replica().revisions().list({}));
+  EXPECT_TRUE(node.replica().rows().revisions({}));
 }
 
 TEST_F(stored_level_test, migrates_again_after_a_rollback) {
@@ -280,8 +280,8 @@ TEST_F(stored_level_test, keeps_the_state_in_the_restore_of_a_learner) {
   ASSERT_EQ(learner.open(), "");
   replay(learner);
   EXPECT_EQ(learner.replica().mark().digest, node.replica().mark().digest);
-  EXPECT_EQ(*learner.replica().control(member_list::name),
-            *node.replica().control(member_list::name));
+  EXPECT_EQ(*control_value(learner.replica().rows(), member_list::name),
+            *control_value(node.replica().rows(), member_list::name));
 }
 
 } // namespace jindou::storage

@@ -51,7 +51,7 @@ protected:
   }
 
   std::string stored_text() {
-    auto all = *node.replica().messages().streams(1, "n");
+    auto all = *streams_of(node.replica().rows(), 1, "n");
     return all.empty() ? "" : std::string{as_text(all.front().text)};
   }
 

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <array>
 
@@ -83,6 +84,28 @@ struct export_line {
       res.members_of(streams_json(x.message.body.client_msg_no, x.streams,
                                   stream_detail::full));
     return res.end();
+  }
+
+  /// Each column is a member. A channel is shown as in the other lines.
+  std::string operator()(const exported_feature_row& x) const {
+    using keyed::content;
+    auto res = begin(x.of->name);
+    const auto columns = x.of->columns();
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      if (i + 1 < columns.size() && columns[i + 1].holds == content::channel_id)
+        res.members_of(channel_json(keyed::channel_in(x.values, ++i)).end());
+      else if (const auto* text = std::get_if<std::string>(&x.values[i]))
+        res.text(columns[i].name, *text);
+      else if (columns[i].holds == content::change_time)
+        res.text(columns[i].name, time_text(number_in(x.values[i])));
+      else
+        res.number(columns[i].name, number_in(x.values[i]));
+    }
+    return res.end();
+  }
+
+  static std::uint64_t number_in(const keyed::value& x) {
+    return static_cast<std::uint64_t>(std::get<std::int64_t>(x));
   }
 };
 

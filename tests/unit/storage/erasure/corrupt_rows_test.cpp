@@ -69,7 +69,7 @@ TEST_F(corrupt_rows_test, finds_tombstones_of_format_5_after_a_corrupt_page) {
   ASSERT_EQ(node.open(), "");
   auto& row = (*node.replica().channels().find(1))->row;
   EXPECT_EQ(row.expired, 1U);
-  EXPECT_TRUE(*(expired_seqs{node.replica().messages(), row}.contains(41)));
+  EXPECT_TRUE(*(expired_seqs{node.replica().rows(), row}.contains(41)));
 }
 
 TEST_F(corrupt_rows_test, erases_the_messages_of_a_corrupt_channel_block) {

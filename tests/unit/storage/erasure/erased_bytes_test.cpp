@@ -199,7 +199,10 @@ TEST_F(erased_bytes_test, overwrites_earlier_versions_of_a_stream) {
     stream_row row;
     row.text.assign(as_bytes(text).begin(), as_bytes(text).end());
     state_change change;
-    change.puts.push_back(put_of(row, chan_key(2, 9)));
+    row.chan_no = 9;
+    change.puts.push_back(
+      {table::msg_event, stored_columns(keyed::description_of<stream_row>, 2,
+                                        keyed::values_of(row))});
     write(change);
   }
   erase_another_channel();

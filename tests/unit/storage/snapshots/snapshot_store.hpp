@@ -148,7 +148,7 @@ public:
       entry(index);
     for (const auto& uid : uids())
       user(uid);
-    auto control = *of.all_control();
+    auto control = *control_values_with(of.rows(), "");
     for (const auto& [name, x] : control)
       out_ << name << '=' << x << '\n';
   }
@@ -167,8 +167,9 @@ private:
 
   template <class Row>
   void row(const Row& x) {
-    for (const auto& column : storage::put_of(x).columns)
-      out_ << text_of(column) << ' ';
+    Row::columns(x, [this](const storage::column&, const auto& field) {
+      out_ << text_of(storage::stored_value(field)) << ' ';
+    });
     out_ << '\n';
   }
 
@@ -195,15 +196,17 @@ private:
   void revision(storage::chan_t chan_no, const storage::revision_row& x) {
     row(x);
     for (const auto* id : {"r0", "r1", "r2", "r3"})
-      if (auto request = *of_.revisions().request(chan_no, x.seq, id))
+      if (auto request
+          = *of_.rows().find<storage::edit_request_row>(chan_no, x.seq, id))
         row(*request);
   }
 
   void channel(storage::channel& x) {
     row(x.row);
-    storage::expired_seqs expired{of_.messages(), x.row};
+    storage::expired_seqs expired{of_.rows(), x.row};
     for (message_seq seq = x.row.removed_to + 1; seq <= x.head.last_seq; ++seq)
-      if (auto revised = *of_.revisions().find(x.row.chan_no, seq))
+      if (auto revised
+          = *of_.rows().find<storage::revision_row>(x.row.chan_no, seq))
         revision(x.row.chan_no, *revised);
       else if (!*expired.contains(seq))
         record_at(*of_.channels().locate(x, seq));
@@ -211,22 +214,23 @@ private:
       row(*of_.channels().last_of(x, uid));
     for (int i = 0; i < 3; ++i) {
       auto list = static_cast<command::list>(i);
-      auto members = *of_.lists().members(x.row.chan_no, list, "", 99);
+      auto members = *members_after(of_.rows(), x.row.chan_no, list, "", 99);
       for (const auto& member : members)
         row(storage::member_row{member});
-      auto streams = *of_.messages().streams(x.row.chan_no, std::to_string(i));
+      auto streams = *streams_of(of_.rows(), x.row.chan_no, std::to_string(i));
       for (const auto& stream : streams)
-        row(storage::stream_row{stream, ""});
+        row(storage::stream_row{stream, 0, ""});
     }
     for (message_id id = 5; id < 9; ++id)
-      out_ << *of_.messages().imported_seq(x.row.chan_no, id);
+      out_ << *imported_seq(of_.rows(), x.row.chan_no, id);
   }
 
   void user(const std::string& uid) {
-    row(of_.users().user(uid)->value_or(storage::user_row{}));
+    row(of_.rows().find<storage::user_row>(uid)->value_or(storage::user_row{}));
     for (std::uint8_t i = 0; i < 3; ++i) {
-      row(of_.users().device(uid, i)->value_or(storage::device_row{}));
-      auto conversations = *of_.users().conversations(uid, i, {}, 99);
+      row(of_.rows().find<storage::device_row>(uid, i)->value_or(
+        storage::device_row{}));
+      auto conversations = *conversations_after(of_.rows(), uid, i, {}, 99);
       for (const auto& x : conversations)
         row(x);
     }

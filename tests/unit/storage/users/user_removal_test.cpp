@@ -204,7 +204,7 @@ TEST_F(user_removal_test, erases_current_and_replaced_tokens_and_notes) {
   const auto commands = plan();
   run(command::device_put{"ann", 1, device_level::master, "<token 3>"});
   run_all(commands);
-  EXPECT_TRUE(node.replica().users().tokens("ann")->empty());
+  EXPECT_FALSE(*node.replica().rows().has<device_row>("ann"));
   erase();
   EXPECT_FALSE(files_hold("<token"));
   EXPECT_EQ(count("user"), 1);

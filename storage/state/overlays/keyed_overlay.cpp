@@ -1,0 +1,205 @@
+#include "storage/state/overlays/keyed_overlay.hpp"
+
+#include "messages/basics/assert.hpp"
+#include "messages/raft/feature_level.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+using row_changes = overlay<row_values, row_values>::map_type;
+
+/// Merges the changes of one range into the rows that come from the disk.
+class range_merge {
+public:
+  range_merge(const row_changes& all, const row_range& range,
+              const row_visitor& visit)
+      : all_(all),
+        range_(range),
+        visit_(visit),
+        next_(all.lower_bound(range.start)) {
+    if (next_ != all.end() && next_->first == range.start)
+      hidden_ = &next_->first;
+  }
+
+  /// Looks for deletions of a prefix of the start, which sort before the range.
+  /// The one with the shortest key hides the most.
+  void find_earlier_deletions() {
+    for (auto key = range_.start; !key.empty();) {
+      key.pop_back();
+      if (auto i = all_.find(key); i != all_.end())
+        hidden_ = &i->first;
+    }
+  }
+
+  bool hides_all_stored_rows() const {
+    return hidden_ != nullptr && hidden_->size() <= range_.fixed;
+  }
+
+  /// Visits the changes up to a row from the disk, and then that row. Returns
+  /// false if the visitor has ended the scan.
+  bool add_stored(row_values& row) {
+    while (has_next() && next_->first <= row)
+      add_next();
+    if (wanted_ && !is_hidden(row))
+      wanted_ = visit_(row);
+    return wanted_;
+  }
+
+  void add_remaining_changes() {
+    while (has_next())
+      add_next();
+  }
+
+private:
+  bool has_next() const {
+    return wanted_ && next_ != all_.end()
+           && keyed::starts_with(next_->first, range_.prefix());
+  }
+
+  bool is_hidden(const row_values& x) const {
+    return hidden_ != nullptr && keyed::starts_with(x, *hidden_);
+  }
+
+  void add_next() {
+    const auto& [key, change] = *next_++;
+    if (!is_hidden(key))
+      hidden_ = &key;
+    if (change.row && range_.selects(*change.row)) {
+      auto copy = *change.row;
+      wanted_ = visit_(copy);
+    }
+  }
+
+  const row_changes& all_;
+  const row_range& range_;
+  const row_visitor& visit_;
+  row_changes::const_iterator next_;
+  /// The rows on disk that begin with this key are out of date.
+  const row_values* hidden_ = nullptr;
+  bool wanted_ = true;
+};
+
+/// Reads the first five columns of a revision, without copying its record.
+revision_key revision_key_in(const row_values& row) {
+  auto at = [&row](std::size_t i) {
+    return static_cast<std::uint64_t>(std::get<std::int64_t>(row[i]));
+  };
+  return {static_cast<chan_t>(at(0)), at(1), at(2), at(3), at(4) != 0};
+}
+
+} // namespace
+
+/// Rows of earlier versions can contain level 0.
+bool keyed_overlay::has_table(const keyed::declaration& x) const {
+  return std::max(mark_.feature_level, first_feature_level) >= x.level;
+}
+
+result<void> keyed_overlay::scan(const row_range& x, const row_visitor& visit) {
+  const auto is_on_disk = has_table(*x.of);
+  const auto changed = changed_.find(x.of->id);
+  if (changed == changed_.end())
+    return is_on_disk ? stored_.scan(mark_.rep, x, visit) : result<void>{};
+  range_merge merge{changed->second.changes(), x, visit};
+  if (changed->second.has_dropped_prefix)
+    merge.find_earlier_deletions();
+  if (is_on_disk && !merge.hides_all_stored_rows()) {
+    auto add = [&merge](row_values& row) { return merge.add_stored(row); };
+    if (auto done = stored_.scan(mark_.rep, x, add); !done)
+      return done;
+  }
+  merge.add_remaining_changes();
+  return {};
+}
+
+keyed_overlay::changed_table&
+keyed_overlay::changes_of(const keyed::description& x) {
+  JINDOU_ASSERT(has_table(x));
+  auto& res = changed_[x.id];
+  res.of = &x;
+  return res;
+}
+
+void keyed_overlay::put_values(const keyed::description& into, row_values row) {
+  if (into.id == table::revision)
+    open_bytes_ += std::get<byte_vector>(row.back()).size();
+  const auto key = std::span{row}.first(into.key_columns);
+  const row_values own_key{key.begin(), key.end()};
+  changes_of(into).set(own_key, std::move(row));
+}
+
+void keyed_overlay::drop_values(const keyed::description& from,
+                                row_values prefix) {
+  auto& in = changes_of(from);
+  const auto first = in.changes().lower_bound(prefix);
+  const auto last = std::find_if(first, in.changes().end(), [&](const auto& x) {
+    return !keyed::starts_with(x.first, prefix);
+  });
+  in.forget(first, last);
+  in.set(prefix, std::nullopt);
+  if (prefix.size() < from.key_columns)
+    in.has_dropped_prefix = true;
+}
+
+result<std::vector<revision_key>>
+keyed_overlay::revisions(const revision_range& x) {
+  if (!has_table(revision_row::declared))
+    return std::vector<revision_key>{};
+  const auto changed = changed_.find(table::revision);
+  if (changed == changed_.end())
+    return stored_.revisions(mark_.rep, x);
+  const auto& changes = changed->second.changes();
+  auto first = changes.begin();
+  auto last = changes.end();
+  if (x.of_one_channel()) {
+    first = changes.lower_bound(row_values{number(x.chan_no)});
+    last = changes.lower_bound(row_values{number(x.chan_no) + 1});
+  }
+  // Each change in memory can replace one row of the table.
+  auto wider = x;
+  wider.limit += static_cast<std::uint64_t>(std::distance(first, last));
+  auto res = stored_.revisions(mark_.rep, wider);
+  if (!res)
+    return res;
+  std::erase_if(*res, [&](const revision_key& key) {
+    return changes.contains(row_values{number(key.chan_no), number(key.seq)});
+  });
+  for (; first != last; ++first)
+    if (const auto& row = first->second.row)
+      if (auto key = revision_key_in(*row); x.contains(key))
+        res->push_back(key);
+  x.arrange(*res);
+  return res;
+}
+
+std::size_t keyed_overlay::open() const {
+  auto res = open_bytes_ / bytes_per_row;
+  for (const auto& [id, x] : changed_)
+    res += x.open();
+  return res;
+}
+
+void keyed_overlay::seal(state_change& to) {
+  for (auto& entry : changed_) {
+    const auto& of = *entry.second.of;
+    entry.second.seal([&](const row_values& key, const auto& row) {
+      if (row)
+        return to.puts.push_back({of.id, stored_columns(of, mark_.rep, *row)});
+      to.drops.push_back({of.id, stored_columns(of, mark_.rep, key)});
+      to.erases = to.erases || of.has(keyed::content::user_text);
+    });
+  }
+  open_bytes_ = 0;
+}
+
+void keyed_overlay::done() {
+  for (auto i = changed_.begin(); i != changed_.end();) {
+    i->second.done();
+    i = i->second.changes().empty() ? changed_.erase(i) : std::next(i);
+  }
+}
+
+} // namespace jindou::storage

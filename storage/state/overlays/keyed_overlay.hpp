@@ -1,0 +1,60 @@
+#pragma once
+
+#include "storage/schema/replica_rows.hpp"
+#include "storage/state/keyed_queries.hpp"
+#include "storage/state/overlays/overlay.hpp"
+#include "storage/state_change.hpp"
+
+#include <cstddef>
+#include <map>
+#include <vector>
+
+namespace jindou::storage {
+
+/// The keyed tables of one replica. It combines the tables on disk with the
+/// changes that are not durable yet. Code that only reads a replica on disk
+/// uses one without changes.
+class keyed_overlay final : public keyed_tables {
+public:
+  /// `mark` must live as long as this object.
+  keyed_overlay(keyed_queries& stored, const cut_row& mark)
+      : stored_(stored), mark_(mark) {
+    // nop
+  }
+
+  result<void> scan(const row_range& x, const row_visitor& visit) override;
+  void put_values(const keyed::description& into, row_values row) override;
+  void drop_values(const keyed::description& from, row_values prefix) override;
+  result<std::vector<revision_key>> revisions(const revision_range& x) override;
+
+  void seal(state_change& to);
+  void done();
+
+  /// Estimates what the next state checkpoint must write, in table rows.
+  std::size_t open() const;
+
+private:
+  /// Large payloads count as several rows, so that they bring the next state
+  /// checkpoint forward and do not pile up in memory.
+  static constexpr std::size_t bytes_per_row = 4'096;
+
+  /// A change hides all rows on disk that begin with its key. The key of a
+  /// deletion can be a prefix, so a list that was emptied needs one change. It
+  /// does not hide the changes after it, which are newer.
+  struct changed_table : overlay<row_values, row_values> {
+    const keyed::description* of = nullptr;
+    /// While this is false, a read needs only one search in the changes.
+    bool has_dropped_prefix = false;
+  };
+
+  bool has_table(const keyed::declaration& x) const;
+  changed_table& changes_of(const keyed::description& x);
+
+  keyed_queries& stored_;
+  const cut_row& mark_;
+  /// Only the tables that have changes.
+  std::map<table, changed_table> changed_;
+  std::size_t open_bytes_ = 0;
+};
+
+} // namespace jindou::storage

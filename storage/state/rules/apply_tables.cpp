@@ -1,0 +1,118 @@
+#include "storage/state/rules/apply_tables.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Selects the rows that have the first `n` columns of `row`.
+row_range rows_like(const keyed::description& in, const row_values& row,
+                    std::size_t n) {
+  const auto prefix = std::span{row}.first(n);
+  return {&in, {prefix.begin(), prefix.end()}, n};
+}
+
+bool is_lower(const value& a, const value& b) {
+  return static_cast<std::uint64_t>(std::get<std::int64_t>(a))
+         < static_cast<std::uint64_t>(std::get<std::int64_t>(b));
+}
+
+/// Gives `row` those values of the existing row that the command leaves alone.
+/// Returns true if it replaces a user's text or the name of a user or channel.
+bool merge_with_old(const keyed::description& in, std::uint32_t kept,
+                    const row_values& old, row_values& row) {
+  auto replaces_text = false;
+  for (auto i = in.key_columns; i < row.size(); ++i) {
+    const auto holds = in.columns()[i].holds;
+    if ((kept >> i & 1U) != 0 || holds == content::change_time
+        || (holds == content::rising_number && is_lower(row[i], old[i])))
+      row[i] = old[i];
+    if (holds == content::user_text || keyed::is_name(holds))
+      replaces_text
+        = replaces_text
+          || (row[i] != old[i] && !std::get<std::string>(old[i]).empty());
+  }
+  return replaces_text;
+}
+
+} // namespace
+
+/// A table of a later level gives the same result as one that this program does
+/// not know, so that replicas of two releases agree.
+const keyed::description* table_rules::table_at_level(std::uint8_t id) const {
+  const auto* res = keyed::find_feature_table(static_cast<table>(id));
+  return res != nullptr && res->level <= state_.mark().feature_level ? res
+                                                                     : nullptr;
+}
+
+result<void> table_rules::on(const command::table_put& x) {
+  const auto* in = table_at_level(x.table);
+  if (in == nullptr)
+    return refuse(errc::needs_upgrade);
+  auto row = keyed::decode_values(*in, x.row);
+  if (!row || row->size() != in->column_count)
+    return refuse(errc::invalid_argument);
+  if (auto why = keyed::check_limits(*in, *row); why != errc::none)
+    return refuse(why);
+  auto old = state_.rows().values(rows_like(*in, *row, in->key_columns), 1);
+  if (!old)
+    return old.error();
+  if (old->empty())
+    return add(*in, *std::move(row));
+  // The log entry that has written the old text must be erased too.
+  if (merge_with_old(*in, x.kept, old->front(), *row))
+    mark_deletion(state_, head_.index);
+  if (*row != old->front())
+    store(*in, *std::move(row));
+  return {};
+}
+
+result<void> table_rules::add(const keyed::description& to, row_values row) {
+  if (const auto most = to.rows_per_owner_max; most != 0) {
+    std::size_t count = 0;
+    auto done = state_.rows().scan(rows_like(to, row, to.owner_columns()),
+                                   [&](row_values&) { return ++count < most; });
+    if (!done)
+      return done;
+    if (count == most)
+      return refuse(errc::too_large);
+  }
+  store(to, std::move(row));
+  return {};
+}
+
+/// The digest includes the row, because the result says little about it.
+void table_rules::store(const keyed::description& in, row_values row) {
+  if (auto i = in.first_with(content::change_time); i < row.size())
+    row[i] = number(head_.time);
+  const auto bytes = keyed::encode_values(row);
+  state_.mark().digest ^= hash64{}.add(as_text(bytes)).value();
+  state_.rows().put_values(in, std::move(row));
+  res_.changed = 1;
+}
+
+result<void> table_rules::on(const command::table_drop& x) {
+  const auto* in = table_at_level(x.table);
+  if (in == nullptr)
+    return refuse(errc::needs_upgrade);
+  auto prefix = keyed::decode_values(*in, x.prefix);
+  if (!prefix || prefix->size() < in->owner_columns()
+      || prefix->size() > in->key_columns)
+    return refuse(errc::invalid_argument);
+  auto old = state_.rows().values(rows_like(*in, *prefix, prefix->size()), 1);
+  if (!old)
+    return old.error();
+  if (old->empty())
+    return {};
+  state_.rows().drop_values(*in, *std::move(prefix));
+  res_.changed = 1;
+  return {};
+}
+
+} // namespace jindou::storage

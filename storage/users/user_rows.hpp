@@ -1,0 +1,31 @@
+#pragma once
+
+#include "messages/tables/rows.hpp"
+
+#include <optional>
+#include <string_view>
+
+/// Derives from the declaration of a keyed table which of its rows the export
+/// and the erasure of a user cover. Pure.
+namespace jindou::storage {
+
+/// Returns the rows that are the user's data: those with the user in the column
+/// `content::uid`. A table without one has them in the channel (uid, person).
+/// Shape: `of` is a feature table.
+keyed::row_range exported_rows(const keyed::description& of,
+                               std::string_view uid);
+
+/// True if any column of a row names the user, the user's own channel or a
+/// one-to-one chat of the user.
+bool names_user(const keyed::description& of, const keyed::row_values& row,
+                std::string_view uid);
+
+/// Returns a range that has all such rows. It is the whole table, unless only
+/// the column `content::uid` can name a user.
+keyed::row_range rows_to_search(const keyed::description& of,
+                                std::string_view uid);
+
+/// Makes a range continue after `row`, which can also be only a key.
+void continue_after(keyed::row_range& range, const keyed::row_values& row);
+
+} // namespace jindou::storage
