@@ -1,6 +1,5 @@
 #include "storage/retention/orphan_scan.hpp"
 
-#include "messages/raft/feature_level.hpp"
 #include "storage/log/log_scan.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -34,7 +33,7 @@ result<bool> orphan_scan::is_released(position pos, byte_span rec) {
   result<bool> res = false;
   if (!started)
     res = started.error();
-  else if (head.index <= trimmed_)
+  else if (head.index <= checkpoint_.keep_from)
     res = is_orphan(pos, head, rec);
   return !res && is_damage(res.error()) ? result<bool>{false} : res;
 }
@@ -47,10 +46,10 @@ result<std::size_t> orphan_scan::scan(std::size_t bytes,
   auto visit = [&](position pos, byte_span rec) {
     cost += orphan_read_bytes + (rec.size() / 16);
     auto head = record::read(rec);
-    if (!head || head->rep != rep_ || head->group != group_)
+    if (!head || head->rep != checkpoint_.rep || head->group != group_)
       return cost < bytes;
     cost += orphan_check_bytes;
-    trimmed = head->index <= trimmed_;
+    trimmed = head->index <= checkpoint_.keep_from;
     auto orphan = trimmed ? is_orphan(pos, *head, rec) : result<bool>{false};
     if (orphan && *orphan)
       out.push_back(pos);
@@ -73,18 +72,17 @@ result<void> orphan_scan::start() {
   statement row{db_, "SELECT grp, applied, keep_from, log_block, "
                      "feature_level FROM replica JOIN cut USING(rep) "
                      "WHERE rep = ? AND state = 1"};
-  auto there = row.bind(rep_).step();
+  auto there = row.bind(checkpoint_.rep).step();
   if (!there || !*there)
     return there ? result<void>{} : there.error();
   group_ = static_cast<group_id>(row.integer(0));
-  applied_ = static_cast<raft::log_index>(row.integer(1));
-  trimmed_ = static_cast<raft::log_index>(row.integer(2));
-  has_revisions_ = row.integer(4) > first_feature_level;
-  if (auto open = position_block::decode(row.blob(3)))
-    open_block_ = *std::move(open);
+  checkpoint_.applied = static_cast<raft::log_index>(row.integer(1));
+  checkpoint_.keep_from = static_cast<raft::log_index>(row.integer(2));
+  checkpoint_.log_block = row.bytes(3);
+  checkpoint_.feature_level = static_cast<std::uint32_t>(row.integer(4));
   if (auto done = read_journal(); !done)
     return done;
-  // Later rows are excluded, because a snapshot can reuse the number `rep_`.
+  // Later rows are excluded, because a snapshot can reuse the replica's number.
   auto last = last_log_position(db_);
   if (!last)
     return last.error();
@@ -93,21 +91,15 @@ result<void> orphan_scan::start() {
 }
 
 result<void> orphan_scan::read_journal() {
-  for (std::uint64_t cut_no = 0;;) {
-    auto row = tables_.journal_from(rep_, cut_no);
-    if (!row)
-      return row.error();
-    if (!*row)
-      break;
-    auto found = decode_journal((*row)->bytes);
-    if (!found)
-      return damaged("journal");
-    for (const auto& x : found->entries)
+  auto add = [this](const journal& found) {
+    for (const auto& x : found.entries)
       uncompacted_.push_back(x.pos);
-    cut_no = (*row)->cut_no + 1;
-  }
+    return result<void>{};
+  };
+  auto done = tables_.each_journal(checkpoint_.rep,
+                                   state_tables::if_corrupt::fail, add);
   std::ranges::sort(uncompacted_);
-  return {};
+  return done;
 }
 
 result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
@@ -120,14 +112,12 @@ result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
     return hint.error();
   if (*hint && **hint == 0)
     return true;
-  if (has_revisions_) {
-    auto revised
-      = tables_.keyed().revisions(rep_, {.by = revision_range::order::entry,
-                                         .first = head.index,
-                                         .last = head.index});
-    if (!revised || !revised->empty())
-      return revised ? result<bool>{true} : revised.error();
-  }
+  auto revised = keyed_overlay{tables_.keyed(), checkpoint_}.revisions(
+    {.by = revision_range::order::entry,
+     .first = head.index,
+     .last = head.index});
+  if (!revised || !revised->empty())
+    return revised ? result<bool>{true} : revised.error();
   auto x = command::decode_append(rec);
   if (!x || std::ranges::binary_search(uncompacted_, pos))
     return false;
@@ -137,26 +127,24 @@ result<bool> orphan_scan::is_orphan(position pos, const record::head& head,
 /// True if the row holds none of the remaining messages of its channel.
 result<bool> orphan_scan::is_unlisted(logged_row row,
                                       const command::append_message& x) {
-  auto found = x.chan_no != 0
-                 ? tables_.channel(rep_, x.chan_no)
-                 : tables_.channel(rep_, x.channel_type, x.channel_id);
+  auto found = x.chan_no != 0 ? tables_.channel(checkpoint_.rep, x.chan_no)
+                              : tables_.channel(checkpoint_.rep, x.channel_type,
+                                                x.channel_id);
   if (!found)
     return found.error();
   if (!*found
       || (row.hint != 0 && (*found)->removed_to == 0 && (*found)->expired == 0))
     return false;
-  auto head = tables_.head(rep_, (*found)->chan_no);
+  auto head = tables_.head(checkpoint_.rep, (*found)->chan_no);
   if (!head)
     return head.error();
   channel of{**std::move(found), head->value_or(channel_head{})};
-  auto seq = seq_at(tables_, rep_, of, row);
+  auto seq = seq_at(tables_, checkpoint_.rep, of, row);
   if (!seq)
     return seq.error();
   if (!*seq || **seq == 0)
     return seq->has_value();
-  cut_row mark;
-  mark.rep = rep_;
-  keyed_overlay nodes{tables_.keyed(), mark};
+  keyed_overlay nodes{tables_.keyed(), checkpoint_};
   return expired_seqs{nodes, of.row}.contains(**seq);
 }
 
@@ -165,14 +153,12 @@ result<std::optional<std::uint16_t>>
 orphan_scan::hint_of(raft::log_index index) {
   auto no = (index - 1) / position_block::capacity;
   auto i = static_cast<unsigned>((index - 1) % position_block::capacity);
-  auto block = no == applied_ / position_block::capacity
-                 ? std::optional{open_block_}
-                 : tables_.block(log_ix_key(rep_, no));
-  if (!block && !is_damage(block.error()))
+  auto block = tables_.log_block(checkpoint_, no);
+  if (!block)
     return block.error();
-  if (!block || !*block || i >= (*block)->size())
+  if (i >= block->size())
     return std::optional<std::uint16_t>{};
-  return std::optional{(*block)->hint(i)};
+  return std::optional{block->hint(i)};
 }
 
 } // namespace jindou::storage

@@ -16,8 +16,8 @@ namespace jindou::storage {
 /// keeps a row if further corruption leaves any doubt.
 class orphan_scan {
 public:
-  orphan_scan(connection& db, rep_t rep) : db_(db), tables_(db), rep_(rep) {
-    // nop
+  orphan_scan(connection& db, rep_t rep) : db_(db), tables_(db) {
+    checkpoint_.rep = rep;
   }
 
   bool finished() const {
@@ -44,13 +44,9 @@ private:
 
   connection& db_;
   state_tables tables_;
-  rep_t rep_;
   group_id group_ = 0;
-  /// These values are from the state checkpoint at the start of the scan.
-  raft::log_index applied_ = 0;
-  raft::log_index trimmed_ = 0;
-  bool has_revisions_ = false;
-  position_block open_block_;
+  /// The needed values of the state checkpoint at the start of the scan.
+  cut_row checkpoint_;
   /// The positions in the journal, ascending. The channels' position blocks on
   /// disk do not list them yet.
   std::vector<position> uncompacted_;

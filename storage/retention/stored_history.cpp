@@ -127,11 +127,7 @@ bool stored_history::has_streams(chan_t chan_no,
 }
 
 position_block stored_history::log_block(std::uint64_t no) {
-  if (no != checkpoint_.applied / position_block::capacity)
-    return or_absent(tables_.block(log_ix_key(checkpoint_.rep, no)))
-      .value_or(position_block{});
-  auto last = position_block::decode(checkpoint_.log_block);
-  return last ? *std::move(last) : position_block{};
+  return or_absent(tables_.log_block(checkpoint_, no));
 }
 
 position_block stored_history::rebuilt_log_block(std::uint64_t no) {
@@ -198,12 +194,14 @@ position_block stored_history::block_of(const channel& in, message_seq seq) {
 
 std::vector<journal_entry> stored_history::uncompacted() {
   std::vector<journal_entry> res;
-  std::uint64_t cut_no = 0;
-  while (auto row = or_absent(tables_.journal_from(checkpoint_.rep, cut_no))) {
-    if (auto x = decode_journal(row->bytes))
-      res.insert(res.end(), x->entries.begin(), x->entries.end());
-    cut_no = row->cut_no + 1;
-  }
+  auto add = [&res](const journal& x) {
+    res.insert(res.end(), x.entries.begin(), x.entries.end());
+    return result<void>{};
+  };
+  auto done = tables_.each_journal(checkpoint_.rep,
+                                   state_tables::if_corrupt::skip, add);
+  if (outcome_)
+    outcome_ = done;
   return res;
 }
 

@@ -41,18 +41,15 @@ using tombstones_by_channel = std::map<chan_t, tombstones>;
 /// Finds the sequence numbers of those expired messages that are listed in the
 /// journal of recent messages. A follower can still have a message there
 /// although the leader had already moved it to the channel's index.
-result<void> match_journal(connection& db, rep_t rep,
+result<void> match_journal(state_tables& tables, rep_t rep,
                            tombstones_by_channel& all) {
-  statement rows{db, "SELECT b FROM journal WHERE k >= ? AND k < ?"};
-  rows.bind(serial_key(rep, 0), serial_key(static_cast<rep_t>(rep + 1), 0));
-  return rows.each([&] {
-    auto found = decode_journal(rows.blob(0));
-    if (!found)
-      return;
-    for (const auto& x : found->entries)
+  auto match = [&all](const journal& found) {
+    for (const auto& x : found.entries)
       if (auto i = all.find(x.chan_no); i != all.end())
         i->second.match(x.seq, x.pos);
-  });
+    return result<void>{};
+  };
+  return tables.each_journal(rep, state_tables::if_corrupt::skip, match);
 }
 
 result<void> match_blocks(connection& db, state_tables& tables, rep_t rep,
@@ -120,7 +117,7 @@ result<void> count_tombstones(connection& db, tombstone_positions all) {
     tombstones_by_channel channels;
     for (auto& [chan_no, found] : positions)
       channels[chan_no].positions = std::move(found);
-    auto done = match_journal(db, rep, channels);
+    auto done = match_journal(tables, rep, channels);
     for (auto& [chan_no, found] : channels)
       if (done)
         done = count_in_channel(db, tables, rep, chan_no, std::move(found));

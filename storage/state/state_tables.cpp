@@ -133,6 +133,18 @@ result<std::optional<position_block>> state_tables::block(std::int64_t key) {
   return decoded(block_, position_block::decode, "position block");
 }
 
+result<position_block> state_tables::log_block(const cut_row& of,
+                                               std::uint64_t no) {
+  if (no == of.applied / position_block::capacity) {
+    auto open = position_block::decode(of.log_block);
+    return open ? *std::move(open) : position_block{};
+  }
+  auto stored = block(log_ix_key(of.rep, no));
+  if (!stored && !is_damage(stored.error()))
+    return stored.error();
+  return stored && *stored ? **std::move(stored) : position_block{};
+}
+
 result<byte_vector> state_tables::record_at(position pos) {
   auto row = one<byte_vector>(record_.bind(pos),
                               [](const statement& x) { return x.bytes(0); });
@@ -165,15 +177,27 @@ result<position> state_tables::unnoted_to(rep_t rep) {
 
 // -- journal and duplicates ---------------------------------------------------
 
-result<std::optional<state_tables::journal_row>>
-state_tables::journal_from(rep_t rep, std::uint64_t cut_no) {
-  auto zero = serial_key(rep, 0);
-  journal_.bind(serial_key(rep, cut_no),
-                serial_key(static_cast<rep_t>(rep + 1), 0));
-  return one<journal_row>(journal_, [zero](const statement& x) {
-    return journal_row{static_cast<std::uint64_t>(x.integer(0) - zero),
-                       x.bytes(1)};
-  });
+result<void> state_tables::each_journal(rep_t rep, if_corrupt policy,
+                                        const journal_visitor& visit) {
+  auto read = [zero = serial_key(rep, 0)](const statement& x) {
+    return std::pair{static_cast<std::uint64_t>(x.integer(0) - zero),
+                     x.bytes(1)};
+  };
+  for (std::uint64_t next = 0;;) {
+    journal_.bind(serial_key(rep, next),
+                  serial_key(static_cast<rep_t>(rep + 1), 0));
+    auto row = one<std::pair<std::uint64_t, byte_vector>>(journal_, read);
+    if (!row || !*row)
+      return row ? result<void>{} : row.error();
+    const auto& [cut_no, bytes] = **row;
+    if (auto found = decode_journal(bytes)) {
+      if (auto done = visit({*std::move(found), cut_no, bytes.size()}); !done)
+        return done;
+    } else if (policy == if_corrupt::fail) {
+      return damaged("journal");
+    }
+    next = cut_no + 1;
+  }
 }
 
 result<void> state_tables::each_dedupe(rep_t rep, const dedupe_fun& take) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/sqlite.hpp"
+#include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/head.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/keyed_queries.hpp"
@@ -47,6 +48,10 @@ public:
   /// A row of `ix`.
   result<std::optional<position_block>> block(std::int64_t key);
 
+  /// Returns the block `no` of a replica's log as of the state checkpoint `of`.
+  /// It is empty if it is missing or corrupt.
+  result<position_block> log_block(const cut_row& of, std::uint64_t no);
+
   /// Reads a log record; empty = no such row, or its page is corrupt.
   result<byte_vector> record_at(position pos);
 
@@ -62,15 +67,19 @@ public:
     return keyed_;
   }
 
-  /// A row of `journal`.
-  struct journal_row {
+  /// A row of `journal`. The uids are good until the visitor returns.
+  struct journal_row : journal {
     std::uint64_t cut_no = 0;
-    byte_vector bytes;
+    std::size_t bytes = 0;
   };
 
-  /// Returns the first row at or above `cut_no`, if there is one.
-  result<std::optional<journal_row>> journal_from(rep_t rep,
-                                                  std::uint64_t cut_no);
+  using journal_visitor = std::function<result<void>(const journal_row&)>;
+  enum class if_corrupt : std::uint8_t { fail, skip };
+
+  /// Reads the journal of a replica in order, with one look-up for each row.
+  /// What `visit` returns as an error ends it.
+  result<void> each_journal(rep_t rep, if_corrupt policy,
+                            const journal_visitor& visit);
 
   /// Takes a row of `dedupe`: the ordinal of its first record, and bytes that
   /// are good until it returns.

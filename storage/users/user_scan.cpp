@@ -79,19 +79,16 @@ void user_scan::load_journal() {
   unnoted_to_ = with_unnoted_ ? or_absent(store_.tables.unnoted_to(rep_)) : 0;
   journal_.clear();
   journal_sent_.clear();
-  std::uint64_t cut_no = 0;
-  while (auto row = or_absent(store_.tables.journal_from(rep_, cut_no))) {
-    cut_no = row->cut_no + 1;
-    auto x = decode_journal(row->bytes);
-    if (!x) {
-      outcome_ = damaged("journal");
-      return;
-    }
-    journal_.insert(journal_.end(), x->entries.begin(), x->entries.end());
-    for (const auto& sender : x->senders)
+  auto add = [this](const journal& x) {
+    journal_.insert(journal_.end(), x.entries.begin(), x.entries.end());
+    for (const auto& sender : x.senders)
       if (sender.uid == uid_)
         journal_sent_[sender.chan_no] = sender.seq;
-  }
+    return result<void>{};
+  };
+  if (outcome_)
+    outcome_
+      = store_.tables.each_journal(rep_, state_tables::if_corrupt::fail, add);
   std::erase_if(journal_sent_, [](const auto& x) { return x.second == 0; });
   std::ranges::sort(journal_, {}, journal_order);
 }

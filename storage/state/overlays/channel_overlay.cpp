@@ -305,20 +305,14 @@ result<void> channel_overlay::load() {
   if (!unnoted_to)
     return unnoted_to.error();
   unnoted_to_ = *unnoted_to;
-  for (std::uint64_t cut_no = 0;;) {
-    auto row = shared_.tables.journal_from(mark_.rep, cut_no);
-    if (!row)
-      return row.error();
-    if (!*row)
-      return {};
-    auto found = decode_journal((*row)->bytes);
-    if (!found || (*row)->cut_no > mark_.cut_no)
+  auto add = [this](const state_tables::journal_row& row) -> result<void> {
+    if (row.cut_no > mark_.cut_no)
       return damaged("journal");
-    if (auto done = replay(*found); !done)
-      return done;
-    compaction_.left().journal_bytes += (*row)->bytes.size();
-    cut_no = (*row)->cut_no + 1;
-  }
+    compaction_.left().journal_bytes += row.bytes;
+    return replay(row);
+  };
+  return shared_.tables.each_journal(mark_.rep, state_tables::if_corrupt::fail,
+                                     add);
 }
 
 /// Checks that the counter for new channel numbers (`next_chan`) is one more
