@@ -1,6 +1,7 @@
 // Checks that data directories from released versions open without loss. They
 // are from a stopped node, from a killed node and from the members of a cluster.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -79,3 +80,14 @@ for (const [format, level] of [[6, 1], [8, 2]])
     await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
   });
+
+test('a member exits at a target level that it does not know', async (t) => {
+  const cluster = await Cluster.plan(['--cluster.groups=2']);
+  t.after(() => cluster.discard());
+  const node = cluster.node(1);
+  loadStore(join(goldenOf(8).golden, 'member-1'), node);
+  execFileSync('sqlite3', [join(node.dataFolder, 'store.db'),
+    "INSERT INTO control VALUES(1, 'target-level', x'63000000')"]);
+  await assert.rejects(node.run(), /feature level 99 is in use.*Upgrade jindou on this node/);
+  assert.deepEqual([node.exit.code, formatOf(node)], [1, 8]);
+});
