@@ -122,7 +122,7 @@ struct column {
 /// stores the row.
 enum class owner : std::uint8_t {
   /// The first column is a uid.
-  user = 1,
+  user,
   /// The first two columns are the type and the id of a channel.
   channel,
   /// The first column is the number that a channel has in its Raft group.
@@ -230,8 +230,8 @@ constexpr description describe_unchecked() {
 template <class Row>
 constexpr description describe() {
   constexpr auto res = describe_unchecked<Row>();
-  static_assert(res.level > 0 && res.owned_by != owner{} && !res.name.empty(),
-                "a table must declare its name, its owner and its level");
+  static_assert(res.level > 0 && !res.name.empty(),
+                "a table must declare its name and its level");
   static_assert(res.key_columns >= res.owner_columns()
                   && res.key_columns <= res.column_count,
                 "the key must contain the owner");

@@ -30,6 +30,8 @@ constexpr bool is_complete() {
                          && c.most == column{}.most;
                 }) == 0,
                 "each text needs a limit in bytes: .most");
+  static_assert(x.first_with(content::change_time) >= x.key_columns,
+                "the time of a change cannot be a part of the key");
   static_assert(count([](auto c) { return c.since != 1; }) == 0,
                 "a released table keeps its columns. Add another table");
   return true;
