@@ -7,7 +7,6 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "messages/wire/frame.hpp"
-#include "storage/schema/schema.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -296,8 +295,8 @@ result<void> apply_other(cut_row& mark, const record::head& head,
     if (auto members = raft::decode_membership(body))
       mark.members = std::move(*members);
   } else if (auto level = level_in(rec)) {
-    if (auto known = schema::check_level(*level); !known)
-      return known;
+    if (*level > newest_feature_level)
+      return error{fault::newer_schema, 0, 0, unknown_level_text(*level)};
     mark.feature_level = std::max(mark.feature_level, *level);
   }
   return {};
