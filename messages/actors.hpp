@@ -187,7 +187,7 @@ using pusher_actor = caf::typed_actor<
   ::extend_with<status_actor>;
 
 namespace app {
-struct proposal_order;  // apps/node/wiring/proposer.hpp
+struct proposal_order;  // apps/node/wiring/replica_port.hpp
 struct status_question; // apps/node/monitoring/shell_wiring.cpp
 } // namespace app
 using proposal_order_ptr = std::shared_ptr<app::proposal_order>;
@@ -197,7 +197,7 @@ using status_question_ptr = std::shared_ptr<app::status_question>;
 /// serialized, so no peer can send one.
 using task_ptr = std::shared_ptr<const std::function<void()>>;
 
-/// Proposes the commands of the HTTP API that no user or channel has to order.
+/// Proposes the commands of the node API that no user or channel has to order.
 using http_proposer_actor = caf::typed_actor<
   // Proposes the records and sends the result to the request's `answer`.
   caf::reacts_to<proposal_order_ptr>>

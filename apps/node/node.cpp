@@ -102,6 +102,8 @@ result<void, start_error> node::impl::open_store() {
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
+  port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this,
+                                            config_->node.data_dir);
   backup_scheduler_ = std::make_shared<backup_scheduler>(
     config_, replicas_->lineage(), replicas_->backups(),
     [this, of = replicas_->slots()->cache_validity] {
@@ -324,6 +326,7 @@ void node::impl::stop() {
   back_end_.close();
   presence_ = nullptr;
   proposer_ = nullptr;
+  port_ = nullptr;
   probe_ = nullptr;
   if (pushers_)
     pushers_->stop();

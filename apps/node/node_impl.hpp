@@ -21,6 +21,7 @@
 #include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/proposer.hpp"
+#include "apps/node/wiring/whole_node_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
 #include "configs/resources.hpp"
@@ -35,8 +36,6 @@
 #include <chrono>
 
 namespace jindou::app {
-
-class search_service;
 
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
@@ -117,6 +116,7 @@ private:
   std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};
   std::shared_ptr<http_proposer> proposer_;
+  std::unique_ptr<whole_node_port> port_;
   back_end back_end_;
   std::unique_ptr<user_tasks> user_tasks_;
   /// Null if `search.on` is false.

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/log/data_owner.hpp"
 #include "messages/log/record.hpp"
 #include "messages/log/store.hpp"
 
@@ -58,5 +59,9 @@ struct message_scan {
   std::size_t candidates_max = 1;
   reply_ptr<message_scan_page> answer = {};
 };
+
+inline data_owners owner_of(const message_scan&) {
+  return data_owner::all();
+}
 
 } // namespace jindou

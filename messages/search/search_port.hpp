@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/log/data_owner.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -60,6 +61,14 @@ struct text_search {
   text_query query;
   reply_ptr<text_hits> answer;
 };
+
+inline data_owners owner_of(const text_search& x) {
+  data_owners res;
+  res.reserve(x.query.channels.size());
+  for (const auto& one : x.query.channels)
+    res.push_back(data_owner::channel(one.channel));
+  return res;
+}
 
 struct search_status {
   bool on = false;

@@ -3,6 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/command_parts.hpp"
+#include "messages/log/data_owner.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/pools/views.hpp"
 
@@ -100,5 +101,9 @@ struct export_request {
   std::size_t records_max = 0;
   reply_ptr<export_page> answer = {};
 };
+
+inline data_owners owner_of(const export_request&) {
+  return data_owner::all();
+}
 
 } // namespace jindou

@@ -1,8 +1,8 @@
 #include "tests/whole_cluster/member.hpp"
 
+#include "actors/proposals.hpp"
 #include "apps/node/cluster/member_join.hpp"
 #include "apps/node/wiring/node_core.hpp"
-#include "apps/node/wiring/proposer.hpp"
 #include "storage/cut_work.hpp"
 #include "tests/whole_cluster/sabotage.hpp"
 
@@ -39,7 +39,6 @@ struct member::parts final : app::node_core {
   process& life;
   defect broken;
   std::unique_ptr<app::member_join> joining;
-  std::unique_ptr<app::http_proposer> proposer;
   /// The peer transport. It is null until the Raft host has published the state
   /// that a handshake needs.
   std::unique_ptr<peer_transport> links;
@@ -114,10 +113,8 @@ void member::change(const member_request& what,
 void member::propose(group_id group, const std::vector<command::any>& commands,
                      const reply_ptr<std::vector<command::applied>>& done) {
   life.run([=, this] {
-    if (!parts_->proposer)
-      parts_->proposer = std::make_unique<app::http_proposer>(
-        life.system(), parts_->replicas_->slots());
-    parts_->proposer->propose_to(group, commands, done);
+    parts_->replicas_->port().propose(*actors::proposal_of(group, commands),
+                                      done);
   });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/node_calls.hpp"
-#include "actors/http/server/loop_gate.hpp"
+#include "actors/net/loop_gate.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -39,9 +39,11 @@ using history_request_ptr = std::shared_ptr<history_request>;
 
 } // namespace jindou
 
-namespace jindou::actors::http {
-
+namespace jindou::actors {
 struct keyed_records;
+} // namespace jindou::actors
+
+namespace jindou::actors::http {
 
 /// What GET /route tells clients.
 struct route_addresses {

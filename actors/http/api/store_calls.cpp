@@ -80,7 +80,7 @@ waiting<result<std::vector<command::applied>>> propose_all(http_call& call,
     co_return all.error();
   // A group without a leader must not leave the other groups changed.
   if (in_cluster(call) && all.size() > 1)
-    if (auto here = co_await catch_up(call, all.keys()); !here)
+    if (auto here = co_await catch_up(call, all.owners()); !here)
       co_return here.error();
   outcomes out;
   for (auto wave = all.take_wave(); !wave.empty(); wave = all.take_wave()) {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/api/node_calls.hpp"
-#include "actors/http/api/proposal_list.hpp"
+#include "actors/node_api/proposal_list.hpp"
 #include "messages/log/look_up.hpp"
 
 #include <string>

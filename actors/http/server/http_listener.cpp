@@ -1,8 +1,8 @@
 #include "actors/http/server/http_listener.hpp"
 
 #include "actors/http/server/http_connection.hpp"
-#include "actors/http/server/loop_gate.hpp"
 #include "actors/log.hpp"
+#include "actors/net/loop_gate.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

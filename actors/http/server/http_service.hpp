@@ -1,6 +1,6 @@
 #pragma once
 
-#include <boost/asio/awaitable.hpp>
+#include "actors/net/loop_gate.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -11,7 +11,6 @@
 
 namespace jindou::actors::http {
 
-class loop_gate;
 struct browser_request;
 
 /// The port on which a request arrived.
@@ -48,11 +47,6 @@ struct http_answer {
   /// caller, except for digits.
   std::string header_lines = {};
 };
-
-/// The return type of a coroutine that runs on the HTTP thread. Such a
-/// coroutine may suspend, but must never block the thread.
-template <class T>
-using waiting = boost::asio::awaitable<T>;
 
 /// The decision on how to handle a request, made from its headers before the
 /// body is read.

@@ -1,7 +1,7 @@
 #include "actors/http/webhooks/event_loop.hpp"
 
-#include "actors/http/server/loop_gate.hpp"
 #include "actors/log.hpp"
+#include "actors/net/loop_gate.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 
@@ -29,7 +29,7 @@ struct event_loop::parts {
   }
 
   boost::asio::io_context io{1};
-  std::shared_ptr<http::loop_gate> gate = std::make_shared<http::loop_gate>(io);
+  std::shared_ptr<loop_gate> gate = std::make_shared<loop_gate>(io);
   std::thread thread;
 };
 

@@ -13,7 +13,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <numeric>
 #include <sys/stat.h>
 
 namespace jindou::app {
@@ -182,16 +181,10 @@ storage::result<void> backup_runner::make(const std::string& dir) {
 /// Without a majority the copy is made all the same: it is how the last member
 /// of a cluster goes on alone.
 void backup_runner::catch_up() {
-  if (!barrier_)
+  if (!loop_)
     return;
-  auto done = await_reply<void>([this](reply_ptr<void> answer) {
-    auto all = std::make_shared<barrier>();
-    all->groups.resize(groups_);
-    std::iota(all->groups.begin(), all->groups.end(), group_id{0});
-    all->answer = std::move(answer);
-    barrier_(std::move(all));
-  });
-  if (done)
+  auto call = loop_->call(start_step_max);
+  if (loop_->run(call.catch_up(call.all_groups())))
     return;
   spdlog::warn("[backup-behind] {}", behind_words);
   std::lock_guard guard{mutex_};

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/node_api/call_loop.hpp"
 #include "messages/actors.hpp"
 #include "storage/copies/copy_queue.hpp"
 
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -57,11 +59,9 @@ public:
   }
 
   /// Has each backup of a member wait for all that the cluster has acknowledged
-  /// in its `groups` groups. Before the first one.
-  void wait_behind(std::function<void(barrier_ptr)> to_host,
-                   std::size_t groups) {
-    barrier_ = std::move(to_host);
-    groups_ = groups;
+  /// in its groups. Before the first one.
+  void wait_behind(actors::node_port& node) {
+    loop_.emplace(node);
   }
 
   /// Names the secret files. A backup holds those that lie in the data
@@ -103,8 +103,7 @@ private:
   log_writer_actor writer_;
   std::shared_ptr<storage::copy_queue> copies_;
   std::function<std::string()> damage_;
-  std::function<void(barrier_ptr)> barrier_;
-  std::size_t groups_ = 0;
+  std::optional<actors::call_loop> loop_;
   std::vector<std::string> secrets_;
   mutable std::mutex mutex_;
   backup_state state_;

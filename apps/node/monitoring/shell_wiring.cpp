@@ -128,7 +128,8 @@ inspection::node_parts node::impl::node_parts_of() {
   add_store_access(x, node_functions_of(), *system_);
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.receives_move = [this] { return move_->only_receives(); };
-  x.scan_messages = message_scans(config_->node.data_dir);
+  x.scan_messages
+    = [this](message_scan y) { port_->scan_messages(std::move(y)); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
     auto& health = replicas_->health();

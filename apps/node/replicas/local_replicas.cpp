@@ -1,6 +1,7 @@
 #include "apps/node/replicas/local_replicas.hpp"
 
 #include "actors/barrier_port.hpp"
+#include "actors/proposals.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
@@ -11,10 +12,10 @@
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/sudden_end.hpp"
-#include "apps/node/wiring/proposer.hpp"
 #include "cluster/raft_host.hpp"
 #include "cluster/slot_table.hpp"
 #include "configs/command_line.hpp"
+#include "messages/log/command.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/log/log_store.hpp"
 #include "storage/log/log_writer.hpp"
@@ -42,12 +43,12 @@ using scheduling::job_kind;
 constexpr auto probe_interval = 500ms;
 
 /// Keeps the initial slot table in the control group of a new store.
-errc keep_slot_table(caf::actor_system& system, const slot_map_ptr& slots,
-                     std::uint32_t groups) {
-  auto put = cluster::first_slot_table(std::nullopt, groups);
-  http_proposer proposer{system, slots};
-  auto done = await_reply<std::vector<command::applied>>(
-    [&](auto answer) { proposer.propose_to(0, {*put}, std::move(answer)); });
+errc keep_slot_table(actors::node_port& node, std::uint32_t groups) {
+  const std::vector<command::any> put{
+    *cluster::first_slot_table(std::nullopt, groups)};
+  auto done = await_reply<actors::applied_list>([&](auto answer) {
+    node.propose(*actors::proposal_of(0, put), std::move(answer));
+  });
   return done ? errc::none : done.error();
 }
 
@@ -133,21 +134,21 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
   auto found = std::exchange(report_, nullptr);
   founds_ = found->created && !found->replicas.front().members().all.empty();
   first_handshake_ = handshake_of(*found);
-  return peers_ ? result<void, start_error>{} : settle(system, config);
+  return peers_ ? result<void, start_error>{} : settle(config);
 }
 
 storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
                                                    const shared_options& config,
                                                    metrics_ptr stats) {
   auto retention = start_retention(
-    system, {config, slots_, stats, peers_ ? host_port_ : nullptr, health_,
+    system, {config, *port_, stats, peers_ ? host_port_ : nullptr, health_,
              damage_, writer(), store_failed});
   if (!retention)
     return retention.error();
   retention_ = *std::move(retention);
   if (!peers_)
     return {};
-  backups_->wait_behind(slots_->barrier, slots_->groups.size());
+  backups_->wait_behind(*port_);
   auto repairer = start_repairer(
     system, {config->node.data_dir + "/store.db", damage_, std::move(stats),
              peers_->sender(), writer_, store_failed});
@@ -158,8 +159,7 @@ storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
   return {};
 }
 
-result<void, start_error> local_replicas::settle(caf::actor_system& system,
-                                                 const shared_options& config) {
+result<void, start_error> local_replicas::settle(const shared_options& config) {
   if (!wait_until_ready())
     return start_error{configs::exit_failed,
                        "data directory " + config->node.data_dir
@@ -167,7 +167,7 @@ result<void, start_error> local_replicas::settle(caf::actor_system& system,
                            "ready. Earlier log lines may show the reason"};
   if (!founds_)
     return {};
-  auto e = keep_slot_table(system, slots_, data_groups_);
+  auto e = keep_slot_table(*port_, data_groups_);
   if (e == errc::none)
     return {};
   return start_error{configs::exit_failed,
@@ -210,6 +210,7 @@ void local_replicas::introduce(caf::actor_system& system,
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);
+  port_ = std::make_unique<replica_port>(system, slots_, applier_);
 }
 
 bool local_replicas::wait_until_ready() const {
@@ -254,6 +255,7 @@ void local_replicas::stop(caf::actor_system& system) {
   retention_ = {};
   slots_ = nullptr;
   backups_ = nullptr; // gives up what is under way
+  port_ = nullptr;
   auto end = [&self](auto& hdl) {
     if (!hdl)
       return;

@@ -3,6 +3,7 @@
 #include "apps/node/backup/backup_runner.hpp"
 #include "apps/node/replicas/replica_health.hpp"
 #include "apps/node/start/start_error.hpp"
+#include "apps/node/wiring/replica_port.hpp"
 #include "cluster/host_port.hpp"
 #include "cluster/link/handshake.hpp"
 #include "cluster/link/transport_port.hpp"
@@ -56,8 +57,7 @@ public:
        metrics_ptr stats, replica_neighbours others);
 
   /// Waits for what needs no other node, and gives a new cluster its slots.
-  result<void, start_error> settle(caf::actor_system& system,
-                                   const shared_options& config);
+  result<void, start_error> settle(const shared_options& config);
 
   const std::shared_ptr<cluster::host_port>& host() const {
     return host_port_;
@@ -93,6 +93,11 @@ public:
   /// Makes message ids above all that are stored.
   const std::shared_ptr<id_generator>& ids() const {
     return ids_;
+  }
+
+  /// Not after `stop`.
+  actors::node_port& port() {
+    return *port_;
   }
 
   const applier_actor& applier() const {
@@ -175,6 +180,7 @@ private:
   /// The store is new, and no guest.
   bool founds_ = false;
   slot_map_ptr slots_;
+  std::unique_ptr<replica_port> port_;
   raft_host_actor host_;
   applier_actor applier_;
   log_writer_actor writer_;

@@ -1,7 +1,6 @@
 #include "apps/node/retention/erasure_runner.hpp"
 
 #include "messages/metrics/counter.hpp"
-#include "messages/raft/raft_host.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -34,8 +33,9 @@ constexpr erasure_runner::clock::duration observation_interval_max
 
 erasure_runner::erasure_runner(storage::connection& db,
                                const retention_options& options,
-                               clock::duration pause)
+                               actors::call_loop& loop, clock::duration pause)
     : options_(options),
+      loop_(loop),
       db_(db),
       eraser_(db, options.damage.get()),
       pause_(pause) {
@@ -58,22 +58,21 @@ erasure_runner::clock::time_point erasure_runner::turn() {
 /// member waits for a read barrier, whose result a later call returns.
 std::int64_t erasure_runner::caught_up_to_ms() {
   auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
-  const auto& slots = *options_.slots;
-  if (!slots.barrier)
+  if (!loop_.call().in_cluster())
     return now;
-  if (clock::now() >= barrier_at_ && slots.cache_validity->serves()) {
+  if (clock::now() >= barrier_at_
+      && options_.node.slots().cache_validity->serves()) {
     barrier_at_ = clock::now() + pause_;
-    auto all = std::make_shared<barrier>();
-    for (group_id id = 0; id < slots.groups.size(); ++id)
-      all->groups.push_back(id);
-    all->answer = make_reply<void>(
-      [now, passed = barrier_passed_ms_](const result<void>& done) {
-        if (done)
-          *passed = now;
-      });
-    slots.barrier(std::move(all));
+    loop_.spawn(pass_barrier(now));
   }
-  return *barrier_passed_ms_;
+  return barrier_passed_ms_;
+}
+
+actors::waiting<void> erasure_runner::pass_barrier(std::int64_t now_ms) {
+  auto call = loop_.call();
+  const auto all = call.all_groups();
+  if (auto done = co_await call.catch_up(all))
+    barrier_passed_ms_ = now_ms;
 }
 
 void erasure_runner::observe() {

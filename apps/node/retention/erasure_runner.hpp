@@ -1,11 +1,11 @@
 #pragma once
 
+#include "actors/node_api/call_loop.hpp"
 #include "apps/node/retention/retention_runner.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/erasure_horizon.hpp"
 
-#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -24,7 +24,7 @@ public:
   /// `pause` is the time between the end of one sweep over the store and the
   /// start of the next.
   erasure_runner(storage::connection& db, const retention_options& options,
-                 clock::duration pause);
+                 actors::call_loop& loop, clock::duration pause);
 
   /// Runs the next step if it is due. Returns the time at which to call again.
   clock::time_point turn();
@@ -33,9 +33,11 @@ private:
   clock::duration step();
   void observe();
   std::int64_t caught_up_to_ms();
+  actors::waiting<void> pass_barrier(std::int64_t now_ms);
   void send(std::shared_ptr<storage::cut_work> work);
 
   const retention_options& options_;
+  actors::call_loop& loop_;
   storage::connection& db_;
   storage::eraser eraser_;
   storage::erasure_horizon horizon_;
@@ -43,10 +45,9 @@ private:
   clock::time_point due_ = clock::now() + pause_;
   clock::time_point observe_at_ = clock::now();
   clock::time_point barrier_at_ = clock::now();
-  /// The start of the last read barrier that has succeeded. The Raft host sets
-  /// it. Units: ms since 1970.
-  std::shared_ptr<std::atomic<std::int64_t>> barrier_passed_ms_
-    = std::make_shared<std::atomic<std::int64_t>>(0);
+  /// The start of the last read barrier that has succeeded.
+  /// Units: ms since 1970.
+  std::int64_t barrier_passed_ms_ = 0;
   /// The time before which the current sweep erases all removals, or 0 if there
   /// is no such time. Empty between sweeps. Units: ms since 1970.
   std::optional<std::int64_t> sweeps_to_ms_;

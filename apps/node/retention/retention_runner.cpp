@@ -2,14 +2,12 @@
 
 #include "apps/node/retention/erasure_runner.hpp"
 #include "apps/node/spawn_detached.hpp"
-#include "apps/node/start/start_deadline.hpp"
-#include "apps/node/wiring/proposer.hpp"
+#include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/retention/group_retention.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <future>
 #include <optional>
 #include <stop_token>
 #include <utility>
@@ -28,23 +26,18 @@ constexpr std::chrono::nanoseconds deletion_wait_max = std::chrono::minutes{2};
 
 class retention_runner {
 public:
-  retention_runner(caf::actor_system& system, storage::connection db,
-                   retention_options options)
+  retention_runner(storage::connection db, retention_options options)
       : options_(std::move(options)),
         store_(std::move(db)),
-        proposer_(system, options_.slots) {
-    groups_.reserve(options_.slots->groups.size());
-    for (group_id id = 0; id < options_.slots->groups.size(); ++id)
+        loop_(options_.node) {
+    for (group_id id = 0; id < options_.node.slots().groups.size(); ++id)
       groups_.push_back({id, storage::group_retention{id}});
   }
 
   void run(const std::stop_token& stop) {
-    std::promise<void> stopped;
-    std::stop_callback wake{stop, [&stopped] { stopped.set_value(); }};
-    auto end = stopped.get_future();
-    erasure_runner erasure{store_.db(), options_, look_interval()};
-    for (auto due = turn(); end.wait_until(std::min(due, erasure.turn()))
-                            == std::future_status::timeout;)
+    erasure_runner erasure{store_.db(), options_, loop_, look_interval()};
+    for (auto due = turn();
+         loop_.idle_until(std::min(due, erasure.turn()), stop);)
       if (clock::now() >= due)
         due = turn();
   }
@@ -57,6 +50,10 @@ private:
     storage::group_retention work;
     std::optional<clock::time_point> walked = {};
   };
+
+  bool leads(const group& x) const {
+    return options_.node.slots().cache_validity->leads(x.id);
+  }
 
   clock::duration look_interval() const {
     return std::min(options_.config->retention.interval, retention_look_max);
@@ -86,7 +83,7 @@ private:
   group* next_with(bool (storage::group_retention::*has_work)() const) {
     for (std::size_t n = 0; n < groups_.size(); ++n) {
       auto& x = groups_[next_group_++ % groups_.size()];
-      if ((x.work.*has_work)() && options_.slots->cache_validity->leads(x.id))
+      if ((x.work.*has_work)() && leads(x))
         return &x;
     }
     return nullptr;
@@ -95,7 +92,7 @@ private:
   void look(clock::time_point now) {
     std::size_t held = 0;
     for (auto& x : groups_) {
-      if (!options_.slots->cache_validity->leads(x.id))
+      if (!leads(x))
         continue;
       auto due
         = !x.walked || now >= *x.walked + options_.config->retention.interval;
@@ -118,10 +115,8 @@ private:
     return next ? next->work() : removed_rows_max;
   }
 
-  bool carry_out(group_id in, const std::vector<command::any>& all) const {
-    auto done = await_reply<std::vector<command::applied>>(
-      [&](auto answer) { proposer_.propose_to(in, all, std::move(answer)); },
-      std::chrono::ceil<std::chrono::seconds>(limits::request_deadline));
+  bool carry_out(group_id in, const std::vector<command::any>& all) {
+    auto done = loop_.run(loop_.call().propose(data_owner::group(in), all));
     if (!done)
       return false;
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -154,7 +149,7 @@ private:
 
   retention_options options_;
   storage::stored_history store_;
-  http_proposer proposer_;
+  actors::call_loop loop_;
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
   clock::time_point started_ = clock::now();
@@ -214,8 +209,8 @@ storage::result<std::jthread> start_retention(caf::actor_system& system,
      .cache_kib = 2'048});
   if (!db)
     return db.error();
-  auto runner = std::make_unique<retention_runner>(system, *std::move(db),
-                                                   std::move(options));
+  auto runner
+    = std::make_unique<retention_runner>(*std::move(db), std::move(options));
   return std::jthread{
     [x = std::move(runner)](const std::stop_token& stop) { x->run(stop); }};
 }

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "actors/node_api/node_port.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 #include "storage/error.hpp"
 #include "storage/start/damage_list.hpp"
@@ -21,7 +21,7 @@ namespace jindou::app {
 
 struct retention_options {
   shared_options config;
-  slot_map_ptr slots;
+  actors::node_port& node;
   metrics_ptr counters;
   /// Access to the state of the Raft groups. Null on a single node.
   std::shared_ptr<cluster::host_port> cluster;

@@ -2,11 +2,7 @@
 
 #include "storage/search/message_scanner.hpp"
 
-#include <array>
-#include <atomic>
 #include <chrono>
-#include <memory>
-#include <thread>
 #include <utility>
 
 namespace jindou::app {
@@ -14,13 +10,6 @@ namespace jindou::app {
 namespace {
 
 constexpr std::chrono::milliseconds message_scan_time{350};
-
-struct scan_thread {
-  std::atomic<bool> busy{false};
-  std::jthread thread;
-};
-
-using scan_threads = std::array<scan_thread, 4>;
 
 result<message_scan_page> scan_store(const std::string& path,
                                      const message_scan& x) {
@@ -39,21 +28,18 @@ result<message_scan_page> scan_store(const std::string& path,
 
 } // namespace
 
-std::function<void(message_scan)> message_scans(const std::string& data_dir) {
-  return [path = data_dir + "/store.db",
-          all = std::make_shared<scan_threads>()](const message_scan& x) {
-    for (auto& one : *all) {
-      if (one.busy.exchange(true))
-        continue;
-      one.thread = std::jthread{[path, x, busy = &one.busy] {
-        auto page = scan_store(path, x);
-        *busy = false;
-        x.answer->answer(std::move(page));
-      }};
-      return;
-    }
-    x.answer->answer(errc::busy);
-  };
+void message_scans::start(const message_scan& x) {
+  for (auto& one : threads_) {
+    if (one.busy.exchange(true))
+      continue;
+    one.thread = std::jthread{[this, x, busy = &one.busy] {
+      auto page = scan_store(path_, x);
+      *busy = false;
+      x.answer->answer(std::move(page));
+    }};
+    return;
+  }
+  x.answer->answer(errc::busy);
 }
 
 } // namespace jindou::app

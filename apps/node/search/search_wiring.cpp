@@ -10,6 +10,7 @@ void node::impl::open_search() {
     search_ = std::make_shared<search_service>(config_, *replicas_, stats_);
   else if (!storage::remove_search_index(config_->node.data_dir))
     replicas_->health_to_update().search_erased_to_ms = 0;
+  port_->index = search_.get();
   auto add = [this](const char* name, const char* help, auto read) {
     stats_->gauge(name, help, "", [this, read] {
       return static_cast<double>(

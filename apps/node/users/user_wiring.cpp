@@ -17,6 +17,7 @@ result<void, start_error> node::impl::start_user_tasks() {
   if (!tasks)
     return store_fault(config_->node.data_dir, tasks.error());
   user_tasks_ = *std::move(tasks);
+  port_->users = user_tasks_.get();
   stats_->gauge(
     "jindou_user_erasures_running",
     "Number of jobs of /user/erase that are not done yet. All nodes of a "

@@ -1,6 +1,6 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
-#include "actors/http/api/proposal_list.hpp"
+#include "actors/node_api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "apps/node/start/told_address.hpp"
@@ -137,9 +137,9 @@ std::vector<std::uint64_t> group_keys_of(const slot_map& slots) {
   return res;
 }
 
-propose_ptr routed(const slot_map& slots, actors::http::keyed_records x) {
+propose_ptr routed(const slot_map& slots, actors::keyed_records x) {
   auto res = std::make_shared<propose>();
-  res->group = slots.group_of_hash(x.key_hash);
+  res->group = slots.group_of_owner(x.owner);
   res->block = std::make_shared<byte_vector>(std::move(x.block));
   res->ends = std::move(x.ends);
   return res;
@@ -196,7 +196,7 @@ actors::http::node_functions node::impl::node_functions_of() {
   x.deliver_user = [this](const user_delivery_ptr& d) { deliver(d); };
   x.deliver_channel = [this](const channel_delivery_ptr& d) { deliver(d); };
   add_reads(*replicas_, x);
-  x.propose = [this](actors::http::keyed_records&& records, auto answer) {
+  x.propose = [this](actors::keyed_records&& records, auto answer) {
     proposer_->propose(routed(*replicas_->slots(), std::move(records)),
                        std::move(answer));
   };
@@ -289,7 +289,7 @@ actors::http::http_options node::impl::http_options_of() {
 result<void, start_error> node::impl::open_links() {
   if (!peers_)
     return {};
-  if (auto ok = replicas_->settle(*system_, config_); !ok)
+  if (auto ok = replicas_->settle(config_); !ok)
     return ok;
   auto relay = shell_relay_ = std::make_shared<actors::inspection::shell_relay>(
     replicas_->node(), peers_->sender());

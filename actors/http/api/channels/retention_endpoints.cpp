@@ -76,8 +76,8 @@ auto put_policy(http_call& call, const policy_request& x) {
     command::control_put{policy_name(x.of), policy_value(x.policy)}};
   proposal_list all;
   if (x.of.id.empty())
-    for (auto key_hash : call.options.group_keys)
-      all.add_by_hash(key_hash, put);
+    for (group_id id = 1; id <= call.options.group_keys.size(); ++id)
+      all.add(data_owner::group(id), put);
   else
     all.add(x.of, put);
   return propose_all(call, std::move(all));

@@ -67,7 +67,7 @@ auto import_conversations(http_call& call,
                           const std::vector<command::conversation_put>& all) {
   proposal_list rows;
   for (const auto& x : all)
-    rows.add(x.uid, x);
+    rows.add(data_owner::user(x.uid), x);
   return propose_all(call, std::move(rows));
 }
 
@@ -75,7 +75,7 @@ auto remove_conversations(http_call& call,
                           const std::vector<command::conversation_drop>& all) {
   proposal_list rows;
   for (const auto& x : all)
-    rows.add(x.uid, x);
+    rows.add(data_owner::user(x.uid), x);
   return propose_all(call, std::move(rows));
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <boost/asio/awaitable.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
@@ -7,9 +8,14 @@
 #include <mutex>
 #include <utility>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
-/// The way from any thread to the HTTP thread: answers may come after the loop
+/// The return type of a coroutine that runs on the thread of an event loop.
+/// Such a coroutine may suspend, but must never block the thread.
+template <class T>
+using waiting = boost::asio::awaitable<T>;
+
+/// The way from any thread to an event loop: answers may come after the loop
 /// has gone, and then lead nowhere.
 class loop_gate {
 public:
@@ -29,6 +35,10 @@ public:
     return *io_;
   }
 
+  /// Starts `task` on the loop, possibly within this call. An exception of the
+  /// task leaves the function that runs the loop. Only for the loop's thread.
+  void spawn(waiting<void> task) const;
+
   void close() {
     std::lock_guard guard{mx_};
     io_ = nullptr;
@@ -39,4 +49,4 @@ private:
   boost::asio::io_context* io_;
 };
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

@@ -1,11 +1,10 @@
-#include "actors/http/api/proposal_list.hpp"
+#include "actors/node_api/proposal_list.hpp"
 
-#include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/command.hpp"
 #include "messages/log/record.hpp"
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 namespace {
 
@@ -16,20 +15,11 @@ bool fills_round(std::size_t entries, std::size_t bytes) {
 
 } // namespace
 
-void proposal_list::add(const channel_key& channel, const command::any& x,
+void proposal_list::add(data_owner owner, const command::any& x,
                         std::uint64_t time) {
-  append(hash_of_channel(channel.type, channel.id), x, time);
-}
-
-void proposal_list::add(std::string_view uid, const command::any& x) {
-  append(hash_of_user(uid), x, 0);
-}
-
-void proposal_list::append(std::uint64_t key_hash, const command::any& x,
-                           std::uint64_t time) {
-  if (all_.empty() || all_.back().key_hash != key_hash
+  if (all_.empty() || all_.back().owner != owner
       || fills_round(all_.back().ends.size(), all_.back().block.size()))
-    all_.push_back({key_hash, {}, {}});
+    all_.push_back({owner, {}, {}});
   auto& to = all_.back();
   auto begin = to.block.size();
   if (auto e = command::encode(x, to.block); e != errc::none) {
@@ -43,11 +33,11 @@ void proposal_list::append(std::uint64_t key_hash, const command::any& x,
   record::stamp(rec, head);
 }
 
-std::vector<std::uint64_t> proposal_list::keys() const {
-  std::vector<std::uint64_t> res;
+data_owners proposal_list::owners() const {
+  data_owners res;
   res.reserve(all_.size());
   for (const auto& x : all_)
-    res.push_back(x.key_hash);
+    res.push_back(x.owner);
   return res;
 }
 
@@ -65,4 +55,4 @@ std::vector<keyed_records> proposal_list::take_wave() {
   return wave;
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

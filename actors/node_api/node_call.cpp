@@ -1,0 +1,262 @@
+#include "actors/node_api/node_call.hpp"
+
+#include "actors/proposals.hpp"
+#include "messages/log/command.hpp"
+
+#include <boost/asio/redirect_error.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include <functional>
+
+namespace jindou::actors {
+
+waiting<void> countdown::wait() {
+  boost::system::error_code ec;
+  if (left > 0)
+    co_await timer.async_wait(
+      boost::asio::redirect_error(boost::asio::use_awaitable, ec));
+}
+
+node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
+                     clock::duration timeout)
+    : port_(port),
+      loop_(std::move(loop)),
+      timeout_(timeout),
+      deadline_(clock::now() + timeout) {
+  // nop
+}
+
+waiting<void> node_call::pause(clock::duration time) {
+  countdown never_answered{loop_, clock::now() + time, 1};
+  co_await never_answered.wait();
+  renew_deadline();
+}
+
+bool node_call::has_read_lease(data_owner owner) const {
+  return !in_cluster()
+         || port_.slots().cache_validity->has_read_lease(group_of(owner));
+}
+
+data_owners node_call::data_groups() const {
+  data_owners res;
+  for (group_id group = 1; group < port_.slots().groups.size(); ++group)
+    res.push_back(data_owner::group(group));
+  return res;
+}
+
+data_owners node_call::all_groups() const {
+  auto res = data_groups();
+  res.push_back(data_owner::cluster());
+  return res;
+}
+
+// -- barriers -----------------------------------------------------------------
+
+/// The barriers of one call. Only the thread of its loop uses this state.
+struct node_call::barrier_state {
+  /// The groups in which the node has caught up since the call began.
+  group_set passed;
+  group_set changed;
+  bool asked_ahead = false;
+  /// The groups of the latest read barrier, and the function that ends its
+  /// wait.
+  group_set awaited;
+  std::function<void(result<void>)> wake;
+
+  void on_passed_ahead(const group_set& groups) {
+    passed |= groups;
+    if (wake && (awaited & ~passed).none())
+      wake({});
+  }
+};
+
+node_call::barrier_state& node_call::barriers() {
+  if (!barriers_)
+    barriers_ = std::make_shared<barrier_state>();
+  return *barriers_;
+}
+
+void node_call::add_unpassed(group_set& to, data_owner owner) {
+  if (const auto group = group_of(owner); !barriers().passed[group])
+    to.set(group);
+}
+
+void node_call::add_unpassed(group_set& to, const data_owners& owners) {
+  for (const auto owner : owners)
+    add_unpassed(to, owner);
+}
+
+void node_call::ask_for_barrier(const group_set& groups, bool until_visible,
+                                reply_ptr<void> answer) const {
+  const auto& map = port_.slots();
+  auto x = std::make_shared<barrier>();
+  for (group_id group = 0; group < map.groups.size(); ++group)
+    if (groups[group])
+      x->groups.push_back(group);
+  x->in_force = until_visible;
+  x->answer = std::move(answer);
+  map.barrier(std::move(x));
+}
+
+/// An election may take much of the time of a call, so a barrier has its own
+/// deadline.
+waiting<result<void>> node_call::pass_barrier(group_set groups,
+                                              bool until_visible,
+                                              clock::duration time) {
+  if (groups.none())
+    co_return result<void>{};
+  const pending_replies<void> replies{loop_, clock::now() + time, 1};
+  auto& state = barriers();
+  if (!until_visible) {
+    state.awaited = groups;
+    state.wake = replies.receiver();
+  }
+  ask_for_barrier(groups, until_visible, replies.reply());
+  const auto outcome = co_await replies.one();
+  renew_deadline();
+  if (!outcome)
+    co_return until_visible ? errc::unknown : errc::unavailable;
+  state.passed |= groups;
+  if (until_visible)
+    state.changed &= ~groups;
+  co_return result<void>{};
+}
+
+waiting<result<void>> node_call::pass_for_read(group_set groups) {
+  auto res = co_await pass_barrier(groups, false, lag_max_.value_or(timeout_));
+  if (res || !lag_max_)
+    co_return res;
+  stale_ = true;
+  co_return result<void>{};
+}
+
+void node_call::tolerate_lag(clock::duration time) {
+  lag_max_ = time;
+  stale_ = in_cluster() && time == clock::duration::zero();
+}
+
+waiting<result<void>> node_call::catch_up(const data_owners& owners) {
+  group_set groups;
+  if (in_cluster())
+    add_unpassed(groups, owners);
+  return pass_barrier(groups, false, timeout_);
+}
+
+waiting<result<void>> node_call::catch_up(data_owner owner) {
+  return catch_up(data_owners{owner});
+}
+
+/// No read depends on this barrier, because one of its groups may just have
+/// lost its leader. A read still asks for its own barrier if this one has not
+/// finished, and continues when either finishes.
+void node_call::catch_up_ahead() {
+  if (!in_cluster() || std::exchange(barriers().asked_ahead, true))
+    return;
+  const auto& map = port_.slots();
+  group_set groups;
+  for (group_id group = 1; group < map.groups.size(); ++group)
+    groups[group] = map.cache_validity->has_read_lease(group);
+  if (groups.none())
+    return;
+  auto done = [loop = loop_, weak = std::weak_ptr{barriers_},
+               groups](const result<void>& outcome) {
+    if (outcome)
+      loop->post([weak, groups] {
+        if (auto state = weak.lock())
+          state->on_passed_ahead(groups);
+      });
+  };
+  ask_for_barrier(groups, false, make_reply<void>(std::move(done)));
+}
+
+void node_call::note_change(data_owner owner) {
+  if (in_cluster())
+    barriers().changed.set(group_of(owner));
+}
+
+bool node_call::has_changes() const {
+  return barriers_ && barriers_->changed.any();
+}
+
+waiting<result<void>> node_call::wait_until_visible() {
+  return pass_barrier(barriers_ ? barriers_->changed : group_set{}, true,
+                      timeout_);
+}
+
+// -- proposals and messages ---------------------------------------------------
+
+result<void> first_error(const result<applied_list>& done) {
+  if (!done)
+    return done.error();
+  for (const auto& x : *done)
+    if (x.error != errc::none)
+      return x.error;
+  return {};
+}
+
+waiting<result<applied_list>>
+node_call::propose(data_owner owner,
+                   const std::vector<command::any>& commands) {
+  const auto replies = expect<applied_list>();
+  if (auto records = proposal_of(group_of(owner), commands))
+    port_.propose(*std::move(records), replies.reply());
+  else
+    replies.receiver()(records.error());
+  return replies.one();
+}
+
+waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
+  if (all.error() != errc::none)
+    co_return all.error();
+  // A group without a leader must not leave the other groups changed.
+  if (in_cluster() && all.size() > 1)
+    if (auto here = co_await catch_up(all.owners()); !here)
+      co_return here.error();
+  applied_list res;
+  for (auto wave = all.take_wave(); !wave.empty(); wave = all.take_wave()) {
+    renew_deadline();
+    const auto replies = expect<applied_list>(wave.size());
+    for (std::size_t i = 0; i < wave.size(); ++i) {
+      auto x = std::make_shared<jindou::propose>();
+      x->group = group_of(wave[i].owner);
+      x->block = std::make_shared<byte_vector>(std::move(wave[i].block));
+      x->ends = std::move(wave[i].ends);
+      port_.propose(std::move(x), replies.reply(i));
+    }
+    const auto outcomes = co_await replies.all();
+    for (const auto& done : outcomes) {
+      if (auto good = first_error(done); !good)
+        co_return good.error();
+      res.insert(res.end(), done->begin(), done->end());
+    }
+  }
+  co_return res;
+}
+
+waiting<std::vector<submit_outcome>>
+node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
+  const auto replies = expect<submit_outcome>(all.size());
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    traces->read_over_http(all[i]);
+    auto answered = [to = replies.receiver(i), traces](channel_batch& x,
+                                                       errc e) {
+      auto* back = std::get_if<submit_batch>(&x);
+      if (back != nullptr)
+        traces->answered_over_http(*back, e);
+      if (e == errc::none && back != nullptr && !back->items.empty())
+        to(submit_outcome{back->items[0].verdict, back->items[0].message_id});
+      else
+        to(e == errc::none ? errc::lost : e);
+    };
+    port_.deliver_channel(std::make_shared<channel_delivery>(
+      channel_batch{std::move(all[i])}, 1, std::move(answered)));
+  }
+  const auto outcomes = co_await replies.all();
+  std::vector<submit_outcome> res;
+  res.reserve(outcomes.size());
+  for (const auto& x : outcomes)
+    res.push_back(x ? *x : submit_outcome{x.error()});
+  co_return res;
+}
+
+} // namespace jindou::actors

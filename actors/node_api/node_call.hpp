@@ -1,0 +1,269 @@
+#pragma once
+
+#include "actors/node_api/node_port.hpp"
+#include "actors/node_api/pending_replies.hpp"
+#include "actors/node_api/proposal_list.hpp"
+#include "actors/recording/traces.hpp"
+#include "messages/limits.hpp"
+
+#include <bitset>
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+template <class T>
+T value_of_reply(const reply_ptr<T>&);
+
+/// The type of the response to a request that has a member `answer`.
+template <class Request>
+using answer_of = decltype(value_of_reply(std::declval<Request>().answer));
+
+/// What became of a message.
+struct submit_outcome {
+  errc verdict = errc::none;
+  jindou::message_id message_id = 0;
+};
+
+/// The node API: how everything outside the pools reads and changes stored
+/// data. One object serves one piece of work, such as an HTTP request or a
+/// shell command, on the thread of one loop.
+///
+/// A call waits only for the Raft groups that it reads or changes, so a group
+/// without a leader fails no other calls. On a single node, no barrier waits.
+///
+/// Leave the member `answer` of a request empty. Build no aggregate within a
+/// `co_await`: g++ 12 destroys some such temporaries twice.
+/// Errors: every function returns `errc::unknown` if the deadline passes.
+class node_call {
+public:
+  using clock = std::chrono::steady_clock;
+
+  /// The first deadline is `timeout` from now.
+  node_call(node_port& port, std::shared_ptr<loop_gate> loop,
+            clock::duration timeout = limits::request_deadline);
+
+  // -- reading ----------------------------------------------------------------
+
+  /// Catches up in the groups of `owner_of(query)`, and then asks. So the
+  /// result has every write that any node had acknowledged when the call began.
+  /// Errors: `errc::unavailable` if this node cannot catch up.
+  template <class Query>
+  waiting<result<answer_of<Query>>> read(Query query) {
+    group_set groups;
+    if (reads_wait())
+      add_unpassed(groups, owner_of(query));
+    return groups.none() ? read_local(std::move(query))
+                         : read_after_barrier(groups, std::move(query));
+  }
+
+  /// Like `read`, for many queries at once and with one barrier.
+  template <class Query>
+  waiting<std::vector<result<answer_of<Query>>>>
+  read_all(std::vector<Query> all) {
+    using results = std::vector<result<answer_of<Query>>>;
+    if (reads_wait()) {
+      group_set groups;
+      for (const auto& x : all)
+        add_unpassed(groups, owner_of(x));
+      if (auto here = co_await pass_for_read(groups); !here)
+        co_return results(all.size(), here.error());
+    }
+    const auto replies = expect<answer_of<Query>>(all.size());
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      all[i].answer = replies.reply(i);
+      send(std::move(all[i]));
+    }
+    co_return co_await replies.all();
+  }
+
+  /// Reads what this node has applied so far, without a barrier.
+  template <class Query>
+  waiting<result<answer_of<Query>>> read_local(Query query) {
+    const auto replies = expect<answer_of<Query>>();
+    query.answer = replies.reply();
+    send(std::move(query));
+    return replies.one();
+  }
+
+  /// Waits until this node has applied every write to the groups of `owners`
+  /// that any node had acknowledged when the call began. A call waits at most
+  /// once for each group.
+  /// Errors: `errc::unavailable`.
+  waiting<result<void>> catch_up(const data_owners& owners);
+  waiting<result<void>> catch_up(data_owner owner);
+
+  /// Starts to catch up in all groups that have a read lease, without waiting.
+  /// Call it before a read whose result names further groups. The later reads
+  /// then need no round trip of their own.
+  void catch_up_ahead();
+
+  /// Lets reads wait at most `time` for a barrier. If one fails, this read and
+  /// all later ones return local data, and `stale` is true.
+  void tolerate_lag(clock::duration time);
+
+  bool stale() const {
+    return stale_;
+  }
+
+  // -- writing ----------------------------------------------------------------
+
+  /// Proposes `commands` as one step to the group of `owner`, and waits until
+  /// this node has applied them. A single command can still have failed.
+  waiting<result<applied_list>>
+  propose(data_owner owner, const std::vector<command::any>& commands);
+
+  /// Submits the Raft proposals in `all` in limited batches (waves), one batch
+  /// at a time. Each batch gets a new deadline.
+  /// Errors: the error of the first failed command. Later batches are not
+  /// submitted.
+  waiting<result<applied_list>> propose_all(proposal_list all);
+
+  /// Records that the call changes data of `owner` that actors cache.
+  void note_change(data_owner owner);
+
+  /// True if `wait_until_visible` has something to wait for.
+  bool has_changes() const;
+
+  /// Waits until the noted changes are visible on all nodes.
+  /// Errors: `errc::unknown`.
+  waiting<result<void>> wait_until_visible();
+
+  // -- requests that keep their order in the queue of an actor ----------------
+
+  /// Puts an event into the queue of its channel.
+  template <class Event>
+  waiting<result<answer_of<Event>>> ask_channel(Event event) {
+    const auto replies = expect<answer_of<Event>>();
+    event.answer = replies.reply();
+    port_.deliver_channel(std::make_shared<channel_delivery>(
+      channel_batch{std::move(event)}, 1, failure_to(replies)));
+    return replies.one();
+  }
+
+  /// Puts an event into the queue of a user.
+  template <class Event>
+  waiting<result<answer_of<Event>>> ask_user(std::string uid, Event event) {
+    const auto replies = expect<answer_of<Event>>();
+    event.answer = replies.reply();
+    user_batch batch;
+    batch.uid = std::move(uid);
+    batch.events.emplace_back(std::move(event));
+    port_.deliver_user(std::make_shared<user_delivery>(std::move(batch), 1,
+                                                       failure_to(replies)));
+    return replies.one();
+  }
+
+  /// Gives messages to their channels, all at once.
+  /// Shape: one outcome per batch of one message; a channel that did not answer
+  ///        shows as `verdict`.
+  waiting<std::vector<submit_outcome>> submit_all(std::vector<submit_batch> all,
+                                                  traces_ptr traces);
+
+  // -- time -------------------------------------------------------------------
+
+  /// Prepares to wait for `n` replies of any part of the node.
+  template <class T>
+  pending_replies<T> expect(std::size_t n = 1) const {
+    return {loop_, deadline_, n};
+  }
+
+  /// As long as all goes well, each part of a long answer has the time of a
+  /// whole request.
+  void renew_deadline() {
+    deadline_ = clock::now() + timeout_;
+  }
+
+  void extend_deadline(clock::duration time) {
+    deadline_ += time;
+  }
+
+  /// Waits for `time`, and then renews the deadline.
+  waiting<void> pause(clock::duration time);
+
+  // -- the Raft groups --------------------------------------------------------
+
+  /// True if the node is a member of a cluster.
+  bool in_cluster() const {
+    return static_cast<bool>(port_.slots().barrier);
+  }
+
+  group_id group_of(data_owner owner) const {
+    return port_.slots().group_of_owner(owner);
+  }
+
+  /// False if a barrier for `owner` would probably wait for an election.
+  bool has_read_lease(data_owner owner) const;
+
+  /// Returns one owner for each group that stores users and channels.
+  data_owners data_groups() const;
+
+  /// The same, and `data_owner::cluster`.
+  data_owners all_groups() const;
+
+private:
+  using group_set = std::bitset<limits::slots + 1>;
+  struct barrier_state;
+
+  bool reads_wait() const {
+    return in_cluster() && !stale_;
+  }
+
+  template <class Query>
+  waiting<result<answer_of<Query>>> read_after_barrier(group_set groups,
+                                                       Query query) {
+    if (auto here = co_await pass_for_read(groups); !here)
+      co_return here.error();
+    co_return co_await read_local(std::move(query));
+  }
+
+  template <class Query>
+  void send(Query query) {
+    if constexpr (std::is_same_v<Query, text_search>)
+      port_.search(std::move(query));
+    else if constexpr (std::is_same_v<Query, export_request>)
+      port_.export_user(std::move(query));
+    else if constexpr (std::is_same_v<Query, message_scan>)
+      port_.scan_messages(std::move(query));
+    else
+      port_.ask_applier(std::make_shared<look_up>(look_up{std::move(query)}));
+  }
+
+  /// Passes a failed delivery on as the answer; a good one answers otherwise.
+  template <class T>
+  static auto failure_to(const pending_replies<T>& replies) {
+    return [to = replies.receiver()](auto&, errc e) {
+      if (e != errc::none)
+        to(e);
+    };
+  }
+
+  barrier_state& barriers();
+  void add_unpassed(group_set& to, data_owner owner);
+  void add_unpassed(group_set& to, const data_owners& owners);
+  waiting<result<void>> pass_for_read(group_set groups);
+  waiting<result<void>> pass_barrier(group_set groups, bool until_visible,
+                                     clock::duration time);
+  void ask_for_barrier(const group_set& groups, bool until_visible,
+                       reply_ptr<void> answer) const;
+
+  node_port& port_;
+  std::shared_ptr<loop_gate> loop_;
+  clock::duration timeout_;
+  clock::time_point deadline_;
+  /// The argument of `tolerate_lag`.
+  std::optional<clock::duration> lag_max_;
+  bool stale_ = false;
+  /// Null on a single node, and until the call uses a group.
+  std::shared_ptr<barrier_state> barriers_;
+};
+
+/// Returns the error of the proposal itself or, if there is none, the error of
+/// its first failed command.
+result<void> first_error(const result<applied_list>& done);
+
+} // namespace jindou::actors

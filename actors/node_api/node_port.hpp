@@ -1,0 +1,64 @@
+#pragma once
+
+#include "messages/log/look_up.hpp"
+#include "messages/raft/cluster.hpp"
+#include "messages/search/message_scan.hpp"
+#include "messages/search/search_port.hpp"
+#include "messages/users/user_export.hpp"
+
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+/// The results of the commands of a proposal, in their order.
+using applied_list = std::vector<command::applied>;
+
+/// Carries the requests of `node_call` to the parts of the node. It adds no
+/// barrier and no deadline. `replica_port` and `whole_node_port` in
+/// `apps/node/wiring` implement it, and tests fake it. Any thread may call it,
+/// and no function blocks.
+///
+/// The replicas start before the other parts, so their port lacks those. It
+/// drops a request for such a part, which responds with `errc::lost`.
+class node_port {
+public:
+  explicit node_port(slot_map_ptr slots) : slots_(std::move(slots)) {
+    // nop
+  }
+
+  virtual ~node_port() = default;
+
+  /// Maps owners to Raft groups, and has the read leases and the barrier.
+  const slot_map& slots() const {
+    return *slots_;
+  }
+
+  virtual void ask_applier(look_up_ptr query) = 0;
+  virtual void propose(propose_ptr records, reply_ptr<applied_list> answer) = 0;
+
+  virtual void deliver_user(const user_delivery_ptr&) {
+    // nop
+  }
+
+  virtual void deliver_channel(const channel_delivery_ptr&) {
+    // nop
+  }
+
+  virtual void search(text_search&&) {
+    // nop
+  }
+
+  virtual void export_user(export_request&&) {
+    // nop
+  }
+
+  virtual void scan_messages(message_scan&&) {
+    // nop
+  }
+
+private:
+  slot_map_ptr slots_;
+};
+
+} // namespace jindou::actors

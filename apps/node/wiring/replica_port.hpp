@@ -1,0 +1,27 @@
+#pragma once
+
+#include "actors/node_api/node_port.hpp"
+#include "apps/node/wiring/proposer.hpp"
+
+#include <caf/actor_system.hpp>
+
+namespace jindou::app {
+
+/// Connects the node API to the applier and the Raft host. Destroy it before
+/// the actor system.
+class replica_port : public actors::node_port {
+public:
+  replica_port(caf::actor_system& system, const slot_map_ptr& slots,
+               applier_actor applier);
+  replica_port(const replica_port&) = delete;
+
+  void ask_applier(look_up_ptr query) override;
+  void propose(propose_ptr records,
+               reply_ptr<actors::applied_list> answer) override;
+
+private:
+  applier_actor applier_;
+  http_proposer proposer_;
+};
+
+} // namespace jindou::app

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "apps/node/search/message_scans.hpp"
+#include "apps/node/search/search_service.hpp"
+#include "apps/node/users/user_tasks.hpp"
+#include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/replica_port.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace jindou::app {
+
+/// Connects the node API to all parts of the node. The search index and the
+/// user tasks use the API themselves. So they start later, but before the
+/// listeners.
+class whole_node_port final : public replica_port {
+public:
+  whole_node_port(caf::actor_system& system, const local_replicas& replicas,
+                  node_core& pools, std::string data_dir)
+      : replica_port(system, replicas.slots(), replicas.applier()),
+        pools_(pools),
+        scans_(std::move(data_dir)) {
+    // nop
+  }
+
+  void deliver_user(const user_delivery_ptr& x) override {
+    pools_.deliver(x);
+  }
+
+  void deliver_channel(const channel_delivery_ptr& x) override {
+    pools_.deliver(x);
+  }
+
+  void search(text_search&& x) override {
+    if (index != nullptr)
+      index->ask(std::move(x));
+  }
+
+  void export_user(export_request&& x) override {
+    users->export_user(std::move(x));
+  }
+
+  void scan_messages(message_scan&& x) override {
+    scans_.start(x);
+  }
+
+  /// Null if `search.on` is false.
+  search_service* index = nullptr;
+  user_tasks* users = nullptr;
+
+private:
+  node_core& pools_;
+  message_scans scans_;
+};
+
+} // namespace jindou::app
