@@ -178,8 +178,6 @@ const std::vector<exception> exceptions{
    "the HTTP thread asks how far the thread of a backup is"},
   {"apps/node/commands/backup_commands.cpp", "sleep_for",
    "a command asks a node now and then how far it is"},
-  {"apps/node/users/user_ports.cpp", "sleep_for",
-   "a scan has its own thread, and waits for a state checkpoint on disk"},
   {"apps/node/node.cpp", "sleep_for",
    "the main thread waits for queues to empty, with a deadline"},
   {"apps/node/replicas/local_replicas.cpp", "sleep_for",

@@ -31,6 +31,13 @@ const std::optional no_job_pause = user_eraser::clock::duration::zero();
 
 } // namespace
 
+void user_eraser::run(const std::stop_token& stop) {
+  for (auto pause = turn(); loop_.idle_until(clock::now() + pause, stop);)
+    pause = turn();
+}
+
+/// Runs one step of the next job that has work for this node. Returns the time
+/// to wait before the next call.
 user_eraser::clock::duration user_eraser::turn() {
   if (clock::now() >= refresh_at_)
     refresh();
@@ -51,17 +58,17 @@ user_eraser::clock::duration user_eraser::turn() {
 }
 
 bool user_eraser::leads(group_id group) const {
-  return ports_.slots->cache_validity->leads(group);
+  return options_.node.slots().cache_validity->leads(group);
 }
 
 void user_eraser::refresh() {
   refresh_at_ = clock::now() + busy_job_interval;
   std::uint64_t applied = 0;
-  for (group_id group = 1; group <= ports_.groups(); ++group)
-    applied += ports_.health->applied[group];
+  for (group_id group = 1; group <= options_.groups(); ++group)
+    applied += options_.health->applied[group];
   if (jobs_.empty() && applied_sum_ == applied)
     return;
-  auto values = ports_.values(running_erasure_prefix, 0);
+  auto values = read_values(running_erasure_prefix, 0);
   // A job that has ended meanwhile must not continue, so none does.
   if (!values) {
     jobs_.clear();
@@ -83,9 +90,9 @@ user_eraser::stepped user_eraser::step(const erasure_job& job,
   mine.scanning.reset();
   if (job.is_leftover())
     return leads(job.home) ? write(job, job.removal()) : no_job_work;
-  if (!job.confirmed.contains(ports_.node))
+  if (!job.confirmed.contains(options_.own_id))
     return confirm(job, mine);
-  if (leads(job.home) && job.pending(ports_.members()).empty())
+  if (leads(job.home) && job.pending(options_.members()).empty())
     return finish(job);
   return no_job_work;
 }
@@ -101,14 +108,14 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
     current.reset();
   if (current)
     return continue_scan(job, mine);
-  const auto round = job.round(ports_.groups());
+  const auto round = job.round(options_.groups());
   if (round == 0)
     return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
   auto scans = [](const auto& x) { return x.second.scanning.has_value(); };
   if (std::ranges::count_if(work_, scans) >= user_scans_max)
     return no_job_work;
-  for (group_id n = 0; n < ports_.groups(); ++n) {
-    mine.group = (mine.group % ports_.groups()) + 1;
+  for (group_id n = 0; n < options_.groups(); ++n) {
+    mine.group = (mine.group % options_.groups()) + 1;
     if (job.part_of(mine.group).rounds < round && leads(mine.group))
       return begin_scan(job, mine, mine.group);
   }
@@ -119,14 +126,17 @@ user_eraser::stepped user_eraser::begin_scan(const erasure_job& job,
                                              local_work& mine, group_id group) {
   // With an old copy of the job, this node could erase a new user of that uid.
   // The next turn reads the job again, before the scan proposes anything.
-  auto ready = ports_.barrier({group, job.home}, false);
+  auto call = loop_.call();
+  auto ready = loop_.run(
+    call.catch_up({data_owner::group(group), data_owner::group(job.home)}));
   refresh_at_ = {};
-  if (ready && group == job.home)
-    ready = user_ports::await<void>([&](auto answer) {
-      ports_.online.kick({.uid = job.uid}, std::move(answer));
-    });
+  if (ready && group == job.home) {
+    const auto closed = call.expect<void>();
+    options_.online.kick({.uid = job.uid}, closed.reply());
+    ready = loop_.run(closed.one());
+  }
   if (ready)
-    ready = ports_.save(store_, group);
+    ready = loop_.run(save_applied(loop_.call(), store_, group));
   if (!ready)
     return ready.error();
   const auto part = job.part_of(group);
@@ -159,31 +169,36 @@ user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
   const auto after_reading = (clock::now() - began) / 2;
   if (auto done = carry_out(x); !done)
     return done.error();
-  const auto rate = std::max(ports_.config->retention.delete_rate,
-                             ports_.config->retention.rate);
+  const auto rate = std::max(options_.config->retention.delete_rate,
+                             options_.config->retention.rate);
   const std::chrono::microseconds after_writing{
     std::exchange(x.step, {})->rows * rows_per_deletion * 1'000'000 / rate};
   return std::optional{std::max<clock::duration>(after_reading, after_writing)};
 }
 
 /// Removes from `x.step` what is applied, so that a retry does only the rest.
-result<void> user_eraser::carry_out(scan& x) const {
+result<void> user_eraser::carry_out(scan& x) {
   const auto before = x.part.counts.messages;
   auto count = [&x](const auto& commands, const auto& results) {
     for (std::size_t i = 0; i < std::min(commands.size(), results.size()); ++i)
       x.part.count(commands[i], results[i]);
   };
   if (auto& commands = x.step->commands; !commands.empty()) {
-    auto done = ports_.propose(x.group, commands);
+    auto done = propose(x.group, commands);
     if (!done)
       return done.error();
     count(commands, *done);
     commands.clear();
   }
-  ports_.counters->add(counter::messages_deleted,
-                       x.part.counts.messages - before);
+  options_.counters->add(counter::messages_deleted,
+                         x.part.counts.messages - before);
   for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
-    auto done = ports_.change(all.back().channel, all.back().commands);
+    // The actor of the channel changes its flags and lists.
+    auto done = loop_.run(
+      loop_.call().ask_channel(channel_order{all.back().channel,
+                                             event_type::channel_update,
+                                             all.back().commands,
+                                             {}}));
     if (!done)
       return done.error();
     count(all.back().commands, *done);
@@ -200,11 +215,13 @@ user_eraser::stepped user_eraser::end_scan(const erasure_job& job,
   // without rows of the user can have log entries with its data.
   const command::control_drop trim{std::string{running_erasure_prefix}};
   if (changed || part.rounds == 1)
-    if (auto done = ports_.propose(group, {trim}); !done)
+    if (auto done = propose(group, {trim}); !done)
       return done.error();
+  auto call = loop_.call();
   if (changed)
-    if (auto done = ports_.barrier({group}, true); !done)
-      return done.error();
+    call.note_change(data_owner::group(group));
+  if (auto done = loop_.run(call.wait_until_visible()); !done)
+    return done.error();
   auto res = write(job, {job.progress(group, part)});
   if (res)
     mine.scanning.reset();
@@ -216,18 +233,19 @@ user_eraser::stepped user_eraser::end_scan(const erasure_job& job,
 user_eraser::stepped user_eraser::confirm(const erasure_job& job,
                                           local_work& mine) {
   if (mine.applied_ms == 0) {
-    if (auto done = ports_.barrier(ports_.all_groups(), false); !done)
+    auto call = loop_.call();
+    if (auto done = loop_.run(call.catch_up(call.data_groups())); !done)
       return done.error();
     mine.applied_ms = wall_clock_ms();
   }
-  if (ports_.health->erased_to_ms <= mine.applied_ms
-      || ports_.health->search_erased_to_ms <= mine.applied_ms)
+  if (options_.health->erased_to_ms <= mine.applied_ms
+      || options_.health->search_erased_to_ms <= mine.applied_ms)
     return no_job_work;
-  return write(job, {job.confirmation(ports_.node)});
+  return write(job, {job.confirmation(options_.own_id)});
 }
 
 user_eraser::stepped user_eraser::finish(const erasure_job& job) {
-  auto results = ports_.values(finished_erasure_prefix, job.home);
+  auto results = read_values(finished_erasure_prefix, job.home);
   if (!results)
     return results.error();
   auto res = write(
@@ -239,10 +257,32 @@ user_eraser::stepped user_eraser::finish(const erasure_job& job) {
   return res;
 }
 
-user_eraser::stepped user_eraser::write(const erasure_job& job,
-                                        std::vector<command::any> commands) {
+// -- the store ----------------------------------------------------------------
+
+result<std::vector<named_value>>
+user_eraser::read_values(std::string_view prefix, group_id group) {
+  return loop_.run(loop_.call().read_local(
+    fetch_named_values{std::string{prefix}, group, {}}));
+}
+
+result<actors::applied_list>
+user_eraser::propose(group_id group,
+                     const std::vector<command::any>& commands) {
+  auto res
+    = loop_.run(loop_.call().propose(data_owner::group(group), commands));
+  // A group that is still at the first feature level rejects the commands of an
+  // erasure with this error. The job must not pass over that group.
+  auto rejected = [](const auto& x) { return x.error == errc::corrupt; };
+  if (res && std::ranges::any_of(*res, rejected))
+    return errc::unavailable;
+  return res;
+}
+
+user_eraser::stepped
+user_eraser::write(const erasure_job& job,
+                   const std::vector<command::any>& commands) {
   refresh_at_ = {};
-  if (auto done = ports_.propose(job.home, std::move(commands)); !done)
+  if (auto done = propose(job.home, commands); !done)
     return done.error();
   return no_job_pause;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "apps/node/users/user_ports.hpp"
+#include "actors/node_api/call_loop.hpp"
+#include "apps/node/users/user_task_options.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/users/user_removal.hpp"
 
@@ -10,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -22,14 +24,13 @@ class user_eraser {
 public:
   using clock = std::chrono::steady_clock;
 
-  user_eraser(const user_ports& ports, storage::connection db)
-      : ports_(ports), store_(std::move(db)) {
+  user_eraser(const user_task_options& options, storage::connection db)
+      : options_(options), loop_(options.node), store_(std::move(db)) {
     // nop
   }
 
-  /// Runs one step of the next job that has work for this node. Returns the
-  /// time to wait before the next call.
-  clock::duration turn();
+  /// Works on the jobs until a stop is requested.
+  void run(const std::stop_token& stop);
 
   /// Returns the number of unfinished jobs. Any thread may call it.
   std::size_t running() const {
@@ -62,20 +63,27 @@ private:
   /// The pause after a step, or nothing if the job has no work for this node.
   using stepped = result<std::optional<clock::duration>>;
 
+  clock::duration turn();
   bool leads(group_id group) const;
   void refresh();
   stepped step(const erasure_job& job, local_work& mine);
   stepped hide(const erasure_job& job, local_work& mine);
   stepped begin_scan(const erasure_job& job, local_work& mine, group_id group);
   stepped continue_scan(const erasure_job& job, local_work& mine);
-  result<void> carry_out(scan& x) const;
+  result<void> carry_out(scan& x);
   stepped end_scan(const erasure_job& job, local_work& mine);
   stepped confirm(const erasure_job& job, local_work& mine);
   stepped finish(const erasure_job& job);
-  stepped write(const erasure_job& job, std::vector<command::any> commands);
+  stepped write(const erasure_job& job,
+                const std::vector<command::any>& commands);
+  result<actors::applied_list>
+  propose(group_id group, const std::vector<command::any>& commands);
+  result<std::vector<named_value>> read_values(std::string_view prefix,
+                                               group_id group);
   void warn(const erasure_job& job, std::string_view why);
 
-  const user_ports& ports_;
+  const user_task_options& options_;
+  actors::call_loop loop_;
   storage::scanned_store store_;
   std::vector<erasure_job> jobs_;
   std::map<std::string, local_work> work_;

@@ -2,7 +2,6 @@
 
 #include "apps/node/users/user_eraser.hpp"
 #include "apps/node/wiring/node_core.hpp"
-#include "messages/basics/hash.hpp"
 #include "storage/users/user_records.hpp"
 
 #include <boost/asio/post.hpp>
@@ -10,7 +9,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <future>
 #include <optional>
 #include <stop_token>
 #include <thread>
@@ -27,10 +25,10 @@ constexpr std::chrono::milliseconds export_page_time{1'500};
 
 class user_threads final : public user_tasks {
 public:
-  user_threads(user_ports ports, storage::connection for_erasure,
+  user_threads(user_task_options options, storage::connection for_erasure,
                storage::connection for_export)
-      : ports_(std::move(ports)),
-        eraser_(ports_, std::move(for_erasure)),
+      : options_(std::move(options)),
+        eraser_(options_, std::move(for_erasure)),
         exported_(std::move(for_export)) {
     // nop
   }
@@ -48,7 +46,7 @@ public:
   }
 
   std::vector<node_id> members() const override {
-    return ports_.members();
+    return options_.members();
   }
 
   std::size_t running_erasures() const override {
@@ -58,23 +56,15 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  void erase(const std::stop_token& stop) {
-    std::promise<void> stopped;
-    const std::stop_callback wake{stop, [&stopped] { stopped.set_value(); }};
-    const auto end = stopped.get_future();
-    while (end.wait_for(eraser_.turn()) == std::future_status::timeout) {
-      // nop
-    }
-  }
-
   /// Reads from the part at the cursor. It takes at least one step, so that
   /// every page makes progress.
   result<void> read_part(const std::string& uid, storage::user_records& to,
                          clock::time_point end) {
     const auto part = to.cursor().part;
-    const auto group
-      = part != 0 ? part : ports_.slots->group_of_hash(hash_of_user(uid));
-    if (auto saved = ports_.save(exported_, group); !saved)
+    const auto call = export_loop_.call();
+    const auto group = part != 0 ? part : call.group_of(data_owner::user(uid));
+    if (auto saved = export_loop_.run(save_applied(call, exported_, group));
+        !saved)
       return saved;
     storage::user_scan scan{exported_, group, uid, true};
     do {
@@ -88,44 +78,46 @@ private:
                                 clock::time_point end) {
     const auto now = static_cast<std::uint64_t>(wall_clock_ms());
     storage::user_records page{x.from, x.records_max,
-                               ports_.config->retention.expire_on ? now : 0};
-    while (page.cursor().part <= ports_.groups()) {
+                               options_.config->retention.expire_on ? now : 0};
+    while (page.cursor().part <= options_.groups()) {
       if (auto done = read_part(x.uid, page, end); !done)
         return done.error();
       if (page.full() || clock::now() >= end)
         break;
     }
     export_page res{page.take(), std::nullopt};
-    if (page.cursor().part <= ports_.groups())
+    if (page.cursor().part <= options_.groups())
       res.next = page.cursor();
     return res;
   }
 
-  user_ports ports_;
+  user_task_options options_;
   user_eraser eraser_;
   storage::scanned_store exported_;
+  actors::call_loop export_loop_{options_.node};
   std::atomic<std::size_t> waiting_{0};
   // The threads come last, so that they end first.
   boost::asio::thread_pool exports_{1};
-  std::jthread erasing_{[this](const std::stop_token& stop) { erase(stop); }};
+  std::jthread erasing_{
+    [this](const std::stop_token& stop) { eraser_.run(stop); }};
 };
 
 } // namespace
 
 storage::result<std::unique_ptr<user_tasks>>
-user_tasks::start(user_ports ports) {
-  const storage::connection_options options{.path = ports.config->node.data_dir
-                                                    + "/store.db",
-                                            .read_only = true,
-                                            .cache_kib = 2'048};
-  auto for_erasure = storage::connection::open(options);
+user_tasks::start(user_task_options options) {
+  const storage::connection_options store{.path = options.config->node.data_dir
+                                                  + "/store.db",
+                                          .read_only = true,
+                                          .cache_kib = 2'048};
+  auto for_erasure = storage::connection::open(store);
   if (!for_erasure)
     return for_erasure.error();
-  auto for_export = storage::connection::open(options);
+  auto for_export = storage::connection::open(store);
   if (!for_export)
     return for_export.error();
   return std::unique_ptr<user_tasks>{std::make_unique<user_threads>(
-    std::move(ports), *std::move(for_erasure), *std::move(for_export))};
+    std::move(options), *std::move(for_erasure), *std::move(for_export))};
 }
 
 } // namespace jindou::app

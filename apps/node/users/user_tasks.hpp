@@ -10,13 +10,14 @@
 
 namespace jindou::app {
 
-struct user_ports;
+struct user_task_options;
 
 /// The two threads that erase and export users. Each has its own read-only
 /// connection, so neither blocks the applier. Any thread may call it.
 class user_tasks {
 public:
-  static storage::result<std::unique_ptr<user_tasks>> start(user_ports ports);
+  static storage::result<std::unique_ptr<user_tasks>>
+  start(user_task_options options);
 
   /// Waits for the current steps. Exports that wait get an error.
   virtual ~user_tasks() = default;

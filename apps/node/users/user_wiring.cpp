@@ -2,7 +2,7 @@
 
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "apps/node/users/user_ports.hpp"
+#include "apps/node/users/user_task_options.hpp"
 
 #include <utility>
 
@@ -10,9 +10,7 @@ namespace jindou::app {
 
 result<void, start_error> node::impl::start_user_tasks() {
   auto tasks = user_tasks::start(
-    {config_, replicas_->slots(), replicas_->applier(), stats_,
-     replicas_->shared_health(), proposer_,
-     [this](const channel_delivery_ptr& x) { deliver(x); }, online_,
+    {config_, *port_, stats_, replicas_->shared_health(), online_,
      replicas_->node(), peers_ ? replicas_->host() : nullptr});
   if (!tasks)
     return store_fault(config_->node.data_dir, tasks.error());
