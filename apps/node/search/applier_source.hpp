@@ -1,18 +1,16 @@
 #pragma once
 
-#include "messages/actors.hpp"
-#include "messages/raft/cluster.hpp"
+#include "actors/node_api/call_loop.hpp"
 #include "storage/search/index_source.hpp"
-
-#include <utility>
 
 namespace jindou::app {
 
-/// Lets the search index read from the applier. Each call blocks.
+/// Lets the search index, which belongs to `storage`, read through the node
+/// API. Each call blocks. It waits for no barrier, because the index follows
+/// what this node has applied.
 class applier_source final : public storage::index_source {
 public:
-  applier_source(applier_actor applier, slot_map_ptr slots)
-      : applier_(std::move(applier)), slots_(std::move(slots)) {
+  explicit applier_source(actors::node_port& node) : loop_(node) {
     // nop
   }
 
@@ -30,10 +28,12 @@ public:
           const std::string& client_msg_no) override;
 
 private:
-  result<log_page> read_page(log_page_request request);
+  template <class Query>
+  auto read(Query query) {
+    return loop_.run(loop_.call().read_local(std::move(query)));
+  }
 
-  applier_actor applier_;
-  slot_map_ptr slots_;
+  actors::call_loop loop_;
 };
 
 } // namespace jindou::app

@@ -44,7 +44,7 @@ search_service::search_service(const shared_options& config,
                                local_replicas& replicas, metrics_ptr counters)
     : config_(config),
       counters_(std::move(counters)),
-      source_(replicas.applier(), replicas.slots()),
+      source_(replicas.port()),
       index_(index_options_of(*config, replicas.lineage()), source_,
              replicas.health_to_update(), *counters_),
       thread_([this](const std::stop_token& stop) { run(stop); }) {
