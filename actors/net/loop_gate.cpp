@@ -7,9 +7,12 @@
 namespace jindou::actors {
 
 void loop_gate::spawn(waiting<void> task) const {
-  boost::asio::co_spawn(*io_, std::move(task), [](const std::exception_ptr& e) {
+  auto rethrow = [](const std::exception_ptr& e) {
     if (e)
       std::rethrow_exception(e);
+  };
+  boost::asio::post(*io_, [io = io_, rethrow, x = std::move(task)]() mutable {
+    boost::asio::co_spawn(*io, std::move(x), rethrow);
   });
 }
 

@@ -35,7 +35,7 @@ public:
     return *io_;
   }
 
-  /// Starts `task` on the loop, possibly within this call. An exception of the
+  /// Starts `task` on the loop, never within this call. An exception of the
   /// task leaves the function that runs the loop. Only for the loop's thread.
   void spawn(waiting<void> task) const;
 

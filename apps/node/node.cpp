@@ -145,9 +145,9 @@ result<void, start_error> node::impl::read_manager_token() {
 
 result<void, start_error> node::impl::open_back_end() {
   proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
-  back_end::parts of{
-    config_,   stats_,         replicas_->slots(), replicas_->applier(),
-    proposer_, change_router_, wall_clock_ms,      nullptr};
+  back_end::parts of{config_, stats_,         replicas_->slots(),
+                     *port_,  change_router_, wall_clock_ms,
+                     nullptr};
   if (peers_) {
     of.cluster = [host = replicas_->host()] { return host->snapshot(); };
     of.presence = presence_->parts()->presence;

@@ -1,7 +1,6 @@
 #include "actors/http/webhooks/event_loop.hpp"
 
 #include "actors/log.hpp"
-#include "actors/net/loop_gate.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 
@@ -56,6 +55,10 @@ void event_loop::stop() {
 executor event_loop::entrance() const {
   return
     [to = parts_->gate](std::function<void()> f) { to->post(std::move(f)); };
+}
+
+const std::shared_ptr<loop_gate>& event_loop::gate() const {
+  return parts_->gate;
 }
 
 boost::asio::io_context& event_loop::context() const {

@@ -1,12 +1,10 @@
 #pragma once
 
+#include "actors/net/loop_gate.hpp"
+
 #include <cstdint>
 #include <functional>
 #include <memory>
-
-namespace boost::asio {
-class io_context;
-} // namespace boost::asio
 
 namespace jindou::actors::webhooks {
 
@@ -32,6 +30,8 @@ public:
   /// Returns an executor that posts tasks to this loop from any thread. Tasks
   /// that are posted after `stop` are dropped.
   executor entrance() const;
+
+  const std::shared_ptr<loop_gate>& gate() const;
 
   boost::asio::io_context& context() const;
 

@@ -2,12 +2,11 @@
 
 #include "actors/http/webhooks/event_loop.hpp"
 #include "actors/http/webhooks/hook.hpp"
+#include "actors/node_api/node_call.hpp"
 #include "actors/recording/webhook_state.hpp"
-#include "messages/log/log_page.hpp"
-#include "messages/log/look_up.hpp"
+#include "messages/log/command.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
-#include "messages/pools/history.hpp"
 
 #include <algorithm>
 
@@ -19,6 +18,9 @@ struct feed_services {
   shared_options config;
   metrics_ptr stats;
   node_id node = 1;
+  node_port* port = nullptr;
+  /// The loop of the thread that sends the webhooks.
+  std::shared_ptr<loop_gate> loop;
   /// Returns the wall-clock time in milliseconds since 1970. It is used to
   /// compute the age of a message.
   std::function<std::int64_t()> now_ms;
@@ -32,23 +34,9 @@ struct feed_services {
   /// Returns true if the last entry that this node has applied in a Raft group
   /// has this index. Unlike a read, it wakes no other thread.
   std::function<bool(group_id, record::log_index)> log_ends_at;
-  std::function<void(log_page_request_ptr)> read_log;
-  std::function<void(history_range, reply_ptr<history>)> read_history;
-  std::function<void(fetch_revisions)> read_revisions;
-  /// Stores a named value in a Raft group, which replicates it.
-  std::function<void(group_id, std::string name, std::string value,
-                     reply_ptr<void>)>
-    put_value;
-  /// Reads at most `limit` subscribers of a channel whose uids sort after
-  /// `after`.
-  std::function<void(channel_key, std::string after, std::size_t limit,
-                     reply_ptr<std::vector<list_member>>)>
-    read_subscribers;
   /// Returns a version number that increases when the member lists of the
   /// channel change.
   std::function<std::uint64_t(const channel_key&)> version_of;
-  /// Checks whether messages can still be read as they were sent.
-  std::function<void(fetch_readable)> check_readable;
   /// Returns true if `leads` is true for the Raft group of this user.
   std::function<bool(std::string_view)> leads_user;
   /// Returns true while this node has contact to a majority of the cluster. It
@@ -68,13 +56,18 @@ struct feed_services {
     });
   }
 
-  /// Returns a reply object that calls `f` with the result on the thread that
-  /// sends the webhooks.
-  template <class T, class F>
-  reply_ptr<T> reply_to(F f) const {
-    return make_reply<T>([to = run, fun = std::move(f)](result<T> x) {
-      to([fun, got = std::move(x)]() mutable { fun(std::move(got)); });
-    });
+  /// Begins a call of the node API. Its deadline is never reached, because a
+  /// feed can do nothing but wait for a slow store.
+  node_call call() const {
+    return {*port, loop, std::chrono::years{1}};
+  }
+
+  /// Stores a named value in a Raft group, which replicates it.
+  waiting<result<applied_list>> put_value(group_id group, std::string name,
+                                          std::string value) const {
+    return call().propose(
+      data_owner::group(group),
+      {command::control_put{std::move(name), std::move(value)}});
   }
 };
 

@@ -58,23 +58,22 @@ void log_positions::step(bool at_once) {
       save(group, x, at_once);
     }
   }
-  if (!unknown.empty() && !loading_ && load_pause_.over(now))
-    load(std::move(unknown));
+  if (!unknown.empty() && !loading_ && load_pause_.over(now)) {
+    loading_ = true;
+    services_.loop->spawn(load(std::move(unknown)));
+  }
 }
 
-void log_positions::load(std::vector<log_cursor> groups) {
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors = std::move(groups);
-  x->value_name = name_;
-  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
-    loading_ = false;
-    if (!page)
-      return load_pause_.fail(services_.steady_ms(), save_interval_ms);
-    for (auto& one : page->cursors)
-      on_loaded(one);
-  });
-  loading_ = true;
-  services_.read_log(std::move(x));
+waiting<void> log_positions::load(std::vector<log_cursor> groups) {
+  log_page_request query;
+  query.page.cursors = std::move(groups);
+  query.value_name = name_;
+  const auto page = co_await services_.call().read_local(std::move(query));
+  loading_ = false;
+  if (!page)
+    co_return load_pause_.fail(services_.steady_ms(), save_interval_ms);
+  for (const auto& one : page->cursors)
+    on_loaded(one);
 }
 
 void log_positions::on_loaded(const log_cursor& x) {
@@ -102,21 +101,24 @@ void log_positions::save(group_id group, place& x, bool at_once) {
   if (x.saving || !x.needs_save()
       || (!at_once && services_.steady_ms() < x.next_save_ms))
     return;
-  auto done = services_.reply_to<void>(
-    [this, &x, index = x.done.passed,
-     changes = x.held_changes](result<void> outcome) {
-      x.saving = false;
-      if (!outcome)
-        return save_pause_.fail(services_.steady_ms(), save_interval_ms);
-      x.stored = index;
-      x.held_changes_stored = changes;
-    });
   x.saving = true;
+  services_.loop->spawn(store(group, x));
+}
+
+waiting<void> log_positions::store(group_id group, place& x) {
+  const auto index = x.done.passed;
+  const auto changes = x.held_changes;
   auto value = x.done.encode();
   auto delay
     = static_cast<std::int64_t>(value.size() / saved_bytes_per_interval);
   x.next_save_ms = services_.steady_ms() + delay * save_interval_ms;
-  services_.put_value(group, name_, std::move(value), std::move(done));
+  const auto done
+    = co_await services_.put_value(group, name_, std::move(value));
+  x.saving = false;
+  if (!done)
+    co_return save_pause_.fail(services_.steady_ms(), save_interval_ms);
+  x.stored = index;
+  x.held_changes_stored = changes;
 }
 
 std::vector<log_cursor> log_positions::cursors() {
@@ -190,16 +192,18 @@ void position_eraser::step(bool stopping) {
   if (stopping || !pause_.over(services_.steady_ms()))
     return;
   for (auto group : std::exchange(left_, {})) {
-    auto done = services_.reply_to<void>([this, group](result<void> outcome) {
-      --in_flight_;
-      if (outcome)
-        return;
-      left_.push_back(group);
-      pause_.fail(services_.steady_ms(), backoff::of_report_ms);
-    });
     ++in_flight_;
-    services_.put_value(group, name_, "", std::move(done));
+    services_.loop->spawn(erase(group));
   }
+}
+
+waiting<void> position_eraser::erase(group_id group) {
+  const auto done = co_await services_.put_value(group, name_, "");
+  --in_flight_;
+  if (done)
+    co_return;
+  left_.push_back(group);
+  pause_.fail(services_.steady_ms(), backoff::of_report_ms);
 }
 
 } // namespace jindou::actors::webhooks

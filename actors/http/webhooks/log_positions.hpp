@@ -106,9 +106,10 @@ private:
     }
   };
 
-  void load(std::vector<log_cursor> groups);
+  waiting<void> load(std::vector<log_cursor> groups);
   void on_loaded(const log_cursor& x);
   void save(group_id group, place& x, bool at_once);
+  waiting<void> store(group_id group, place& x);
 
   const feed_services& services_;
   std::string name_;
@@ -139,6 +140,8 @@ public:
   }
 
 private:
+  waiting<void> erase(group_id group);
+
   const feed_services& services_;
   std::string name_;
   std::vector<group_id> left_;

@@ -117,27 +117,29 @@ void offline_feed::add(const push_content& content,
 }
 
 void offline_feed::read() {
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors = positions_.cursors();
-  if (x->page.cursors.empty())
+  log_page_request x;
+  x.page.cursors = positions_.cursors();
+  if (x.page.cursors.empty())
     return;
-  for (auto& one : x->page.cursors) {
+  for (auto& one : x.page.cursors) {
     auto& in = windows_[one.group];
     if (!in || in->lost)
       in = std::make_shared<window>(window{one.group, one.passed, {}, false});
     one.passed = in->read;
   }
   next_look_ms_ = services_.steady_ms() + poll_interval_ms;
-  if (services_.logs_end_at(x->page.cursors))
+  if (services_.logs_end_at(x.page.cursors))
     return;
-  x->messages_max = offline_page_size;
-  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
-    reading_ = false;
-    if (page)
-      on_page(*page);
-  });
+  x.messages_max = offline_page_size;
   reading_ = true;
-  services_.read_log(std::move(x));
+  services_.loop->spawn(read_page(std::move(x)));
+}
+
+waiting<void> offline_feed::read_page(log_page_request query) {
+  auto page = co_await services_.call().read_local(std::move(query));
+  reading_ = false;
+  if (page)
+    on_page(*page);
 }
 
 void offline_feed::on_page(const log_page& page) {

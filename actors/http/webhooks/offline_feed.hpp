@@ -85,6 +85,7 @@ private:
                               std::string_view sent_id,
                               const stored_message& x);
   void read();
+  waiting<void> read_page(log_page_request query);
   void on_page(const log_page& page);
   bool was_online(std::string_view uid, delivery_history::moment when) const;
   bool may_need_report(const logged_message& x) const;
@@ -96,8 +97,8 @@ private:
                       const std::vector<list_member>& members);
   void prepare(const report_ptr& x, std::vector<std::string_view> uids,
                delivery_history::moment when);
-  void check_and_post(const report_ptr& x, std::string body);
-  void post_latest(const report_ptr& x, std::string body);
+  waiting<void> check_and_post(report_ptr x, std::string body);
+  waiting<void> post_latest(report_ptr x, std::string body);
   void post(const report_ptr& x, std::string body);
   void on_response(const report_ptr& x, const response& answer,
                    std::size_t body_bytes);

@@ -91,54 +91,48 @@ void offline_feed::prepare(const report_ptr& x,
     x->json, uids, services_.config->channel.subscriber_compress_of_count,
     services_.node);
   if (x->seq == 0)
-    post(x, std::move(body));
-  else
-    check_and_post(x, std::move(body));
+    return post(x, std::move(body));
+  ++in_flight_;
+  services_.loop->spawn(check_and_post(x, std::move(body)));
 }
 
 /// The check needs no read of the message, and nearly all messages pass it.
-void offline_feed::check_and_post(const report_ptr& x, std::string body) {
-  auto on_checked
-    = [this, x, text = std::make_shared<std::string>(std::move(body))](
-        const result<std::vector<bool>>& as_sent) {
-        --in_flight_;
-        if (!as_sent)
-          on_failure(x, 0);
-        else if (!as_sent->front())
-          post_latest(x, std::move(*text));
-        else if (!shed(*x))
-          post(x, std::move(*text));
-      };
-  ++in_flight_;
-  services_.check_readable(
-    {{{x->channel, x->seq}},
-     services_.reply_to<std::vector<bool>>(std::move(on_checked))});
+waiting<void> offline_feed::check_and_post(report_ptr x, std::string body) {
+  auto call = services_.call();
+  fetch_readable query;
+  query.messages.push_back({x->channel, x->seq});
+  result<std::vector<bool>> as_sent = errc::unavailable;
+  // Without a read lease, this node may have missed an edit or a deletion.
+  if (call.has_read_lease(data_owner::channel(x->channel)))
+    as_sent = co_await call.read_local(std::move(query));
+  if (as_sent && !as_sent->front())
+    co_return co_await post_latest(std::move(x), std::move(body));
+  --in_flight_;
+  if (!as_sent)
+    on_failure(x, 0);
+  else if (!shed(*x))
+    post(x, std::move(body));
 }
 
 /// Puts the edited message into `body`, which begins with the members of
 /// `x->json`. If the history no longer has the message, nothing is sent.
-void offline_feed::post_latest(const report_ptr& x, std::string body) {
-  auto on_read
-    = [this, x, text = std::make_shared<std::string>(std::move(body))](
-        const result<history>& found) {
-        --in_flight_;
-        if (!found)
-          return on_failure(x, 0);
-        if (found->messages.empty())
-          return finish(*x);
-        auto json = http::sent_message_json({x->channel.type, x->sent_id},
-                                            found->messages.front());
-        text->replace(0, x->json.size() - 1, json, 0, json.size() - 1);
-        auto& total = x->in ? logged_bytes_ : unlogged_bytes_;
-        total = total - x->json.size() + json.size();
-        x->bytes = x->bytes - x->json.size() + json.size();
-        x->json = std::move(json);
-        if (!shed(*x))
-          post(x, std::move(*text));
-      };
-  ++in_flight_;
-  services_.read_history({x->channel, x->seq, x->seq, 1},
-                         services_.reply_to<history>(std::move(on_read)));
+waiting<void> offline_feed::post_latest(report_ptr x, std::string body) {
+  history_request query{{x->channel, x->seq, x->seq, 1}, {}};
+  const auto found = co_await services_.call().read_local(std::move(query));
+  --in_flight_;
+  if (!found)
+    co_return on_failure(x, 0);
+  if (found->messages.empty())
+    co_return finish(*x);
+  auto json = http::sent_message_json({x->channel.type, x->sent_id},
+                                      found->messages.front());
+  body.replace(0, x->json.size() - 1, json, 0, json.size() - 1);
+  auto& total = x->in ? logged_bytes_ : unlogged_bytes_;
+  total = total - x->json.size() + json.size();
+  x->bytes = x->bytes - x->json.size() + json.size();
+  x->json = std::move(json);
+  if (!shed(*x))
+    post(x, std::move(body));
 }
 
 void offline_feed::post(const report_ptr& x, std::string body) {

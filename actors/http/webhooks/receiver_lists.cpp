@@ -43,35 +43,29 @@ void receiver_lists::find(const channel_key& channel, found_fun found) {
     bytes_ = 0;
   }
   bytes_ += 2 * sizeof *at + channel.id.size();
-  read(wanted, "");
+  services_.loop->spawn(read(wanted));
 }
 
-void receiver_lists::read(const key& of, std::string after) {
-  using page = std::vector<list_member>;
-  services_.read_subscribers(
-    {std::get<0>(of), std::get<1>(of)}, std::move(after), page_size,
-    services_.reply_to<page>(
-      [this, of](result<page> x) { on_page(of, std::move(x)); }));
-}
-
-void receiver_lists::on_page(const key& of,
-                             result<std::vector<list_member>> page) {
-  if (!page) {
-    auto failed = lists_.extract(of);
-    for (auto& found : failed.mapped().askers)
-      found(page.error());
-    return;
+waiting<void> receiver_lists::read(key of) {
+  fetch_members query;
+  query.channel = {std::get<0>(of), std::get<1>(of)};
+  query.limit = page_size;
+  auto& list = lists_.at(of); // It stays while it has askers.
+  for (;; query.after = list.members->back().uid) {
+    auto page = co_await services_.call().read_local(query);
+    if (!page) {
+      auto failed = lists_.extract(of);
+      for (auto& found : failed.mapped().askers)
+        found(page.error());
+      co_return;
+    }
+    for (auto& x : *page) {
+      bytes_ += sizeof x + x.uid.size();
+      list.members->push_back(std::move(x));
+    }
+    if (page->size() != page_size)
+      break;
   }
-  auto more = page->size() == page_size;
-  if (more)
-    read(of, page->back().uid);
-  auto& list = lists_.at(of);
-  for (auto& x : *page) {
-    bytes_ += sizeof x + x.uid.size();
-    list.members->push_back(std::move(x));
-  }
-  if (more)
-    return;
   const list_ptr members = list.members;
   for (auto& found : std::exchange(list.askers, {}))
     found(members);

@@ -48,8 +48,7 @@ private:
     std::vector<found_fun> askers;
   };
 
-  void read(const key& of, std::string after);
-  void on_page(const key& of, result<std::vector<list_member>> page);
+  waiting<void> read(key of);
 
   const feed_services& services_;
   std::map<key, entry> lists_;

@@ -57,6 +57,7 @@ reporter::reporter(feed_services services, const destinations& all,
                    const start_positions& positions,
                    std::shared_ptr<hook_health> health)
     : services_(std::move(services)), health_(std::move(health)) {
+  services_.loop = loop_.gate();
   services_.run = loop_.entrance();
   services_.post = [post = services_.post, run = services_.run](
                      hook which, std::string body, response_fun done) {

@@ -5,14 +5,12 @@
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
+#include "actors/node_api/call_loop.hpp"
 #include "actors/presence/presence_service.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/command_line.hpp"
-#include "messages/log/look_up.hpp"
-
-#include <caf/send.hpp>
 
 #include <algorithm>
 #include <cstdio>
@@ -74,40 +72,6 @@ void connect_presence(const back_end::parts& of,
        [to](node_id node) { to->on_link_down(node); }});
 }
 
-void add_store_calls(webhooks::feed_services& x, const back_end::parts& of) {
-  x.log_ends_at = [health = of.health](group_id group, auto index) {
-    return health->applied[group] == index;
-  };
-  x.read_log = [to = of.applier](log_page_request_ptr what) {
-    caf::anon_send(to, std::move(what));
-  };
-  x.read_history = [to = of.applier](history_range range, auto answer) {
-    caf::anon_send(to, std::make_shared<history_request>(
-                         history_request{std::move(range), std::move(answer)}));
-  };
-  auto ask = [to = of.applier](auto what) {
-    caf::anon_send(to, std::make_shared<look_up>(look_up{std::move(what)}));
-  };
-  x.read_revisions = ask;
-  // Without a read lease, this node may have missed an edit or a deletion.
-  x.check_readable = [ask, slots = of.slots](fetch_readable what) {
-    for (const auto& [channel, seq] : what.messages)
-      if (!slots->cache_validity->has_read_lease(
-            slots->group_of_hash(hash_of_channel(channel.type, channel.id))))
-        return what.answer->answer(errc::unavailable);
-    ask(std::move(what));
-  };
-  x.put_value = [by = of.proposer](group_id group, std::string name,
-                                   std::string value, reply_ptr<void> done) {
-    auto on_reply = [to = std::move(done)](const auto& got) {
-      to->answer(got ? result<void>{} : result<void>{got.error()});
-    };
-    by->propose_to(
-      group, {command::control_put{std::move(name), std::move(value)}},
-      make_reply<std::vector<command::applied>>(std::move(on_reply)));
-  };
-}
-
 webhooks::feed_services feed_services_of(const back_end::parts& of) {
   webhooks::feed_services x;
   x.config = of.config;
@@ -125,12 +89,9 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
     x.copies = [status = of.cluster, self = x.node](group_id group) {
       return copies_history(*status(), self, group);
     };
-  add_store_calls(x, of);
-  x.read_subscribers = [to = of.applier](channel_key key, std::string after,
-                                         std::size_t limit, auto answer) {
-    caf::anon_send(to, std::make_shared<fetch_members>(fetch_members{
-                         std::move(key), command::list::subscriber,
-                         std::move(after), limit, std::move(answer)}));
+  x.port = &of.node;
+  x.log_ends_at = [health = of.health](group_id group, auto index) {
+    return health->applied[group] == index;
   };
   x.version_of = [known = of.slots->cache_validity](const channel_key& key) {
     return known->version_of(slot_of(hash_of_channel(key.type, key.id)));
@@ -145,17 +106,15 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
 result<webhooks::start_positions>
 hook_positions_of(const back_end::parts& of,
                   const webhooks::destinations& all) {
+  actors::call_loop loop{of.node};
+  log_page_request query;
+  for (group_id g = 1; g < of.slots->groups.size(); ++g)
+    query.page.cursors.push_back({.group = g, .wanted = false});
   webhooks::start_positions res;
   for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
                      hook::deleted}) {
-    auto page = await_reply<log_page>([&](auto answer) {
-      auto x = std::make_shared<log_page_request>();
-      for (group_id g = 1; g < of.slots->groups.size(); ++g)
-        x->page.cursors.push_back({.group = g, .wanted = false});
-      x->value_name = webhooks::position_name(which);
-      x->answer = std::move(answer);
-      caf::anon_send(of.applier, std::move(x));
-    });
+    query.value_name = webhooks::position_name(which);
+    auto page = loop.run(loop.call(start_step_max).read_local(query));
     if (!page)
       return page.error();
     auto kept = [](const log_cursor& x) { return !x.value.empty(); };

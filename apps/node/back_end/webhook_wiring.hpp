@@ -2,10 +2,10 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/node_api/node_port.hpp"
 #include "actors/recording/skipped_messages.hpp"
 #include "actors/user/user_options.hpp"
 #include "apps/node/start/start_error.hpp"
-#include "apps/node/wiring/proposer.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 #include "storage/store_health.hpp"
 
@@ -35,8 +35,7 @@ public:
     shared_options config;
     metrics_ptr stats;
     slot_map_ptr slots;
-    applier_actor applier;
-    std::shared_ptr<http_proposer> proposer;
+    actors::node_port& node;
     std::shared_ptr<actors::change_router> router;
     std::function<std::int64_t()> now_ms;
     /// Returns the status of the Raft host. It is null on a single node.

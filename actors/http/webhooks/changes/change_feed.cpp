@@ -114,18 +114,20 @@ void change_feed::read(group_id group) {
   if (!x.blocked && x.oldest_ms == 0
       && services_.log_ends_at(group, positions_.progress(group).passed))
     return;
-  auto on_read = [this, group](result<revision_page> page) {
-    busy_ = false;
-    if (page && !stopping_ && positions_.leads(group))
-      on_page(group, *std::move(page));
-  };
   busy_ = true;
-  services_.read_revisions(
-    {{},
-     x.passed,
-     std::max(request_size(x), changes_per_read_min),
-     services_.reply_to<revision_page>(std::move(on_read)),
-     group});
+  services_.loop->spawn(
+    read_page({{},
+               x.passed,
+               std::max(request_size(x), changes_per_read_min),
+               {},
+               group}));
+}
+
+waiting<void> change_feed::read_page(fetch_revisions query) {
+  auto page = co_await services_.call().read_local(query);
+  busy_ = false;
+  if (page && !stopping_ && positions_.leads(query.group))
+    on_page(query.group, *std::move(page));
 }
 
 void change_feed::on_page(group_id group, revision_page page) {

@@ -71,6 +71,7 @@ private:
   std::size_t request_size(const group_state& x) const;
   bool is_due(group_id group, std::int64_t now_ms);
   void read(group_id group);
+  waiting<void> read_page(fetch_revisions query);
   void on_page(group_id group, revision_page page);
   void pass(const attempt& x);
   void on_response(const attempt& x, const response& answer);

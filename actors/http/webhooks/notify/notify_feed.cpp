@@ -100,22 +100,23 @@ void notify_feed::watch_other_nodes() {
   if (watching_ || now < next_watch_ms_)
     return;
   next_watch_ms_ = now + (log_positions::save_interval_ms / 2);
-  auto x = std::make_shared<log_page_request>();
+  log_page_request x;
   for (auto group : positions_.groups())
     if (!positions_.reports(group))
-      x->page.cursors.push_back({.group = group, .wanted = false});
-  if (x->page.cursors.empty())
+      x.page.cursors.push_back({.group = group, .wanted = false});
+  if (x.page.cursors.empty())
     return;
-  x->value_name = position_name(which_);
-  x->answer = services_.reply_to<log_page>([this](result<log_page> page) {
-    watching_ = false;
-    if (!page)
-      return;
+  x.value_name = position_name(which_);
+  watching_ = true;
+  services_.loop->spawn(read_saved_elsewhere(std::move(x)));
+}
+
+waiting<void> notify_feed::read_saved_elsewhere(log_page_request query) {
+  const auto page = co_await services_.call().read_local(std::move(query));
+  watching_ = false;
+  if (page)
     for (const auto& one : page->cursors)
       on_saved_elsewhere(one);
-  });
-  watching_ = true;
-  services_.read_log(std::move(x));
 }
 
 /// Only the time in a saved position counts. A position also moves without a
@@ -152,22 +153,22 @@ void notify_feed::start_read(purpose why, std::int64_t now_ms) {
 void notify_feed::poll(std::int64_t now_ms) {
   if (now_ms < next_look_ms_)
     return;
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors = positions_.cursors();
-  if (x->page.cursors.empty())
+  log_page_request x;
+  x.page.cursors = positions_.cursors();
+  if (x.page.cursors.empty())
     return;
-  for (auto& one : x->page.cursors)
+  for (auto& one : x.page.cursors)
     if (auto i = unreported_.find(one.group); i != unreported_.end())
       one.wanted = i->second.pause.over(now_ms);
-  x->messages_max = request_size();
+  x.messages_max = request_size();
   if (now_ms < next_push_ms_)
-    x->messages_min = x->messages_max;
+    x.messages_min = x.messages_max;
   else
     next_push_ms_
       = now_ms
         + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
   next_look_ms_ = std::min(next_push_ms_, now_ms + poll_interval_ms);
-  if (!unreported_.empty() || !services_.logs_end_at(x->page.cursors))
+  if (!unreported_.empty() || !services_.logs_end_at(x.page.cursors))
     read(purpose::poll, std::move(x));
 }
 
@@ -229,26 +230,28 @@ void notify_feed::catch_up() {
 
 void notify_feed::read_held(purpose why, log_cursor from,
                             std::size_t messages_max) {
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors.push_back(std::move(from));
-  x->messages_max = messages_max;
+  log_page_request x;
+  x.page.cursors.push_back(std::move(from));
+  x.messages_max = messages_max;
   read(why, std::move(x));
 }
 
-void notify_feed::read(purpose why, log_page_request_ptr x) {
-  auto from = x->page.cursors.front().passed;
-  auto size = x->messages_max;
-  x->answer = services_.reply_to<log_page>([=, this](result<log_page> page) {
-    busy_ = false;
-    auto now = services_.steady_ms();
-    if (why == purpose::poll && !page)
-      return pause_.fail(now, backoff::of_receiver_ms);
-    if (why != purpose::poll && (!page || page->cursors.front().passed == from))
-      return held_pause_.fail(now, backoff::of_receiver_ms);
-    on_page(why, *std::move(page), size);
-  });
+void notify_feed::read(purpose why, log_page_request query) {
   busy_ = true;
-  services_.read_log(std::move(x));
+  services_.loop->spawn(read_page(why, std::move(query)));
+}
+
+waiting<void> notify_feed::read_page(purpose why, log_page_request query) {
+  auto from = query.page.cursors.front().passed;
+  auto size = query.messages_max;
+  auto page = co_await services_.call().read_local(std::move(query));
+  busy_ = false;
+  auto now = services_.steady_ms();
+  if (why == purpose::poll && !page)
+    co_return pause_.fail(now, backoff::of_receiver_ms);
+  if (why != purpose::poll && (!page || page->cursors.front().passed == from))
+    co_return held_pause_.fail(now, backoff::of_receiver_ms);
+  on_page(why, *std::move(page), size);
 }
 
 void notify_feed::on_page(purpose why, log_page page, std::size_t read_size) {

@@ -95,6 +95,7 @@ private:
   held_channel* held_of(const logged_message& x);
   void leave_out_lost_groups();
   void watch_other_nodes();
+  waiting<void> read_saved_elsewhere(log_page_request query);
   void on_saved_elsewhere(const log_cursor& x);
 
   void start_read(purpose why, std::int64_t now_ms);
@@ -102,9 +103,11 @@ private:
   void retry(std::int64_t now_ms);
   void catch_up();
   void read_held(purpose why, log_cursor from, std::size_t messages_max);
-  void read(purpose why, log_page_request_ptr x);
+  void read(purpose why, log_page_request query);
+  waiting<void> read_page(purpose why, log_page_request query);
   void on_page(purpose why, log_page page, std::size_t read_size);
   void refresh_page();
+  waiting<void> read_again(log_page_request query);
   void filter_page();
   void close_page();
   void pass_selected(const log_cursor& end);

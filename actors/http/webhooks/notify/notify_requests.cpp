@@ -69,23 +69,25 @@ void notify_feed::open_page::update(log_page latest) {
 
 /// Reads the unsent messages again, from the first one of each group.
 void notify_feed::refresh_page() {
-  auto x = std::make_shared<log_page_request>();
-  auto& cursors = x->page.cursors;
+  log_page_request x;
+  auto& cursors = x.page.cursors;
   for (const auto& one : page_->unsent)
     if (cursors.empty() || cursors.back().group != one.group)
       cursors.push_back({one.group, one.index - 1});
-  x->messages_max = page_->read_size;
-  x->answer = services_.reply_to<log_page>(
-    [this, from = cursors.front().passed](result<log_page> page) {
-      busy_ = false;
-      if (page && page->cursors.front().passed > from)
-        return page_->update(*std::move(page));
-      // The group cannot be read now. The other groups must not wait for it.
-      page_->ends.clear();
-      pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
-    });
+  x.messages_max = page_->read_size;
   busy_ = true;
-  services_.read_log(std::move(x));
+  services_.loop->spawn(read_again(std::move(x)));
+}
+
+waiting<void> notify_feed::read_again(log_page_request query) {
+  auto from = query.page.cursors.front().passed;
+  auto page = co_await services_.call().read_local(std::move(query));
+  busy_ = false;
+  if (page && page->cursors.front().passed > from)
+    co_return page_->update(*std::move(page));
+  // The group cannot be read now. The other groups must not wait for it.
+  page_->ends.clear();
+  pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
 }
 
 void notify_feed::send() {

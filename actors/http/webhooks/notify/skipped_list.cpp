@@ -83,91 +83,70 @@ skipped_list::skipped_list(const feed_services& services,
   // nop
 }
 
-void skipped_list::read_value(const std::vector<group_id>& groups,
-                              const char* name,
-                              std::function<void(std::vector<log_cursor>)> f) {
-  auto x = std::make_shared<log_page_request>();
-  x->page.cursors.reserve(groups.size());
+waiting<std::vector<log_cursor>>
+skipped_list::read_value(const std::vector<group_id>& groups,
+                         const char* name) {
+  log_page_request query;
   for (auto group : groups)
-    x->page.cursors.push_back({.group = group, .wanted = false});
-  x->value_name = name;
-  x->answer = services_.reply_to<log_page>(
-    [unread = x->page.cursors, f = std::move(f)](const result<log_page>& page) {
-      f(page ? page->cursors : unread);
-    });
-  services_.read_log(std::move(x));
+    query.page.cursors.push_back({.group = group, .wanted = false});
+  query.value_name = name;
+  const auto page = co_await services_.call().read_local(query);
+  co_return page ? page->cursors : query.page.cursors;
 }
 
-void skipped_list::read(const std::vector<group_id>& groups,
-                        std::function<void(parts)> f) {
-  auto combine = [f = std::move(f)](const std::vector<log_cursor>& removed,
-                                    const std::vector<log_cursor>& entries) {
-    parts res;
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-      part to{entries[i].group,
-              entries[i].applied != 0 && removed[i].applied != 0};
-      auto ids = decode_removed(removed[i].value);
-      for (auto& x : decode_skipped(entries[i].value))
-        if (ids.contains(x.id))
-          to.removed += std::to_string(x.id) + ' ';
-        else if (to.readable)
-          to.entries.push_back(std::move(x));
-      res.push_back(std::move(to));
-    }
-    f(std::move(res));
-  };
-  read_value(groups, skipped_removed_name,
-             [this, groups, combine](const std::vector<log_cursor>& removed) {
-               read_value(groups, skipped_entries_name,
-                          std::bind_front(combine, removed));
-             });
+waiting<skipped_list::parts>
+skipped_list::read(const std::vector<group_id>& groups) {
+  const auto removed = co_await read_value(groups, skipped_removed_name);
+  const auto entries = co_await read_value(groups, skipped_entries_name);
+  parts res;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    part to{entries[i].group,
+            entries[i].applied != 0 && removed[i].applied != 0};
+    auto ids = decode_removed(removed[i].value);
+    for (auto& x : decode_skipped(entries[i].value))
+      if (ids.contains(x.id))
+        to.removed += std::to_string(x.id) + ' ';
+      else if (to.readable)
+        to.entries.push_back(std::move(x));
+    res.push_back(std::move(to));
+  }
+  co_return res;
 }
 
 void skipped_list::add(group_id group, skipped_message x,
                        std::function<void(bool)> done) {
   if (std::exchange(adding_, true))
     return done(false);
-  auto finish = [this, done = std::move(done)](bool stored) {
-    adding_ = false;
-    done(stored);
-  };
-  read({group}, [this, group, x = std::move(x), finish](parts found) {
-    if (!found.front().readable || !services_.leads(group))
-      return finish(false);
+  services_.loop->spawn(store(group, std::move(x), std::move(done)));
+}
+
+waiting<void> skipped_list::store(group_id group, skipped_message x,
+                                  std::function<void(bool)> done) {
+  const std::vector groups{group};
+  auto found = co_await read(groups);
+  result<applied_list> stored = errc::unavailable;
+  if (found.front().readable && services_.leads(group)) {
     auto& all = found.front().entries;
     // After a crash, the same message can be skipped a second time.
     std::erase_if(all, [&](const auto& one) { return one.id == x.id; });
     all.push_back(x);
-    services_.put_value(
-      group, skipped_entries_name, encode_newest(all),
-      services_.reply_to<void>([finish](result<void> outcome) {
-        finish(static_cast<bool>(outcome));
-      }));
-  });
+    stored = co_await services_.put_value(group, skipped_entries_name,
+                                          encode_newest(all));
+  }
+  adding_ = false;
+  done(static_cast<bool>(stored));
 }
 
 // -- shell commands -----------------------------------------------------------
 
-// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees it
 void skipped_list::run(const skipped_request& x) {
   if (x.what == skipped_request::action::list)
-    return read(groups_, [x](parts found) {
-      auto report = select(found, x.id);
-      for (const auto& one : found)
-        report.messages.insert(report.messages.end(), one.entries.begin(),
-                               one.entries.end());
-      x.answer->answer(std::move(report));
-    });
-  if (job_)
+    return services_.loop->spawn(list(x));
+  if (std::exchange(changing_, true))
     return x.answer->answer(errc::busy);
-  job_ = std::make_unique<job>(job{x});
-  read(groups_, [this](parts found) {
-    job_->report = select(found, job_->request.id);
-    job_->left = std::move(found);
-    advance();
-  });
+  halted_ = false;
+  services_.loop->spawn(change(x));
 }
-// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 /// Keeps only the entry `id`, unless that is 0. Returns a report that counts
 /// the unreadable groups.
@@ -181,81 +160,71 @@ skipped_report skipped_list::select(parts& all, message_id id) {
   return res;
 }
 
-/// Starts the next step of the job. Each step calls this function when it ends.
-void skipped_list::advance() {
-  if (job_->left.empty()) {
-    auto ended = std::exchange(job_, nullptr);
-    return ended->request.answer->answer(std::move(ended->report));
-  }
-  const auto& entries = job_->left.front().entries;
-  if (job_->next_entry == entries.size())
-    return finish_part();
-  if (job_->request.what == skipped_request::action::drop)
-    return note("dropped", true);
-  resend(entries[job_->next_entry]);
+waiting<void> skipped_list::list(skipped_request x) {
+  auto found = co_await read(groups_);
+  auto report = select(found, x.id);
+  for (const auto& one : found)
+    report.messages.insert(report.messages.end(), one.entries.begin(),
+                           one.entries.end());
+  x.answer->answer(std::move(report));
 }
 
-/// Stores which entries of the current group the job has removed.
-void skipped_list::finish_part() {
-  auto ended = std::move(job_->left.front());
-  job_->left.pop_front();
-  job_->next_entry = 0;
-  if (!std::exchange(job_->changed, false))
-    return services_.run([this] { advance(); });
-  services_.put_value(ended.group, skipped_removed_name,
-                      std::move(ended.removed),
-                      services_.reply_to<void>([this](result<void> outcome) {
-                        job_->report.groups_unsaved += outcome ? 0 : 1;
-                        advance();
-                      }));
+/// Handles one entry at a time. After each group, it stores which of its
+/// entries are removed.
+waiting<void> skipped_list::change(skipped_request x) {
+  auto found = co_await read(groups_);
+  auto report = select(found, x.id);
+  for (auto& in : found) {
+    const auto size_before = in.removed.size();
+    for (auto& entry : in.entries) {
+      entry_outcome done{"dropped", true};
+      if (x.what != skipped_request::action::drop)
+        done = co_await resend(entry);
+      if (done.removed)
+        in.removed += std::to_string(entry.id) + ' ';
+      else
+        ++report.failed;
+      entry.outcome = std::move(done.text);
+      report.messages.push_back(std::move(entry));
+    }
+    if (in.removed.size() == size_before)
+      continue;
+    const auto saved = co_await services_.put_value(
+      in.group, skipped_removed_name, in.removed);
+    report.groups_unsaved += saved ? 0 : 1;
+  }
+  changing_ = false;
+  x.answer->answer(std::move(report));
 }
 
 /// Reads the message from the history of its channel, which hides messages that
 /// are purged or have expired.
-void skipped_list::resend(const skipped_message& x) {
+waiting<skipped_list::entry_outcome>
+skipped_list::resend(const skipped_message& x) {
   auto which = notify_hook_of(x.channel, *services_.config);
   if (std::ranges::count(enabled_, which) == 0)
-    return note("webhook is off", false);
-  if (job_->halted)
-    return note("not tried", false);
-  services_.read_history(
-    {x.channel, x.seq, x.seq, 1, history_range::order::oldest},
-    services_.reply_to<history>(
-      [this, x](const result<history>& found) { post(x, found); }));
-}
-
-void skipped_list::post(const skipped_message& x,
-                        const result<history>& found) {
+    co_return entry_outcome{"webhook is off"};
+  if (halted_)
+    co_return entry_outcome{"not tried"};
+  auto call = services_.call();
+  history_request query{
+    {x.channel, x.seq, x.seq, 1, history_range::order::oldest}, {}};
+  const auto found = co_await call.read_local(std::move(query));
   if (!found || !found->missing.empty())
-    return note("unreadable", false);
+    co_return entry_outcome{"unreadable"};
   if (found->messages.empty() || found->messages[0].body.message_id != x.id)
-    return note("removed", true);
-  auto done = [this](const response& answer) {
-    if (answer.taken()) {
-      services_.stats->add(counter::webhook_reports);
-      return note("sent", true);
-    }
-    job_->halted = is_outage(answer);
-    note(answer.summary(), false);
-  };
-  services_.post(notify_hook_of(x.channel, *services_.config),
+    co_return entry_outcome{"removed", true};
+  const auto posted = call.expect<response>();
+  services_.post(which,
                  '[' + http::message_json(x.channel, found->messages[0]) + ']',
-                 std::move(done));
-}
-
-/// Records the outcome for the current entry, and continues with the next one.
-void skipped_list::note(std::string outcome, bool removed) {
-  auto& from = job_->left.front();
-  auto& x
-    = job_->report.messages.emplace_back(from.entries[job_->next_entry++]);
-  x.outcome = std::move(outcome);
-  if (removed) {
-    from.removed += std::to_string(x.id) + ' ';
-    job_->changed = true;
-  } else {
-    ++job_->report.failed;
+                 posted.receiver());
+  const auto answer = co_await posted.one();
+  if (answer->taken()) {
+    services_.stats->add(counter::webhook_reports);
+    co_return entry_outcome{"sent", true};
   }
-  services_.run([this] { advance(); });
+  halted_ = is_outage(*answer);
+  co_return entry_outcome{answer->summary()};
 }
 
 } // namespace jindou::actors::webhooks

@@ -3,7 +3,6 @@
 #include "actors/http/webhooks/feed.hpp"
 #include "actors/recording/skipped_messages.hpp"
 
-#include <deque>
 #include <functional>
 #include <vector>
 
@@ -49,33 +48,33 @@ private:
     /// The ids of the removed entries that the leader still stores.
     std::string removed = {};
   };
-  using parts = std::deque<part>;
 
-  /// A command that changes the list. It handles one entry at a time.
-  struct job {
-    skipped_request request;
-    parts left = {};
-    std::size_t next_entry = 0;
-    bool changed = false;
-    /// True if the back end is down, so that no more messages are sent.
-    bool halted = false;
-    skipped_report report = {};
+  /// What a command has done with one entry.
+  struct entry_outcome {
+    std::string text;
+    bool removed = false;
   };
 
-  void read(const std::vector<group_id>& groups, std::function<void(parts)> f);
-  void read_value(const std::vector<group_id>& groups, const char* name,
-                  std::function<void(std::vector<log_cursor>)> f);
+  using parts = std::vector<part>;
+
+  waiting<parts> read(const std::vector<group_id>& groups);
+  waiting<std::vector<log_cursor>>
+  read_value(const std::vector<group_id>& groups, const char* name);
+  waiting<void> store(group_id group, skipped_message x,
+                      std::function<void(bool)> done);
   static skipped_report select(parts& all, message_id id);
-  void advance();
-  void finish_part();
-  void resend(const skipped_message& x);
-  void post(const skipped_message& x, const result<history>& found);
-  void note(std::string outcome, bool removed);
+  waiting<void> list(skipped_request x);
+  waiting<void> change(skipped_request x);
+  waiting<entry_outcome> resend(const skipped_message& x);
 
   const feed_services& services_;
   std::vector<group_id> groups_;
   std::vector<hook> enabled_;
-  std::unique_ptr<job> job_;
+  /// True while a command changes the list.
+  bool changing_ = false;
+  /// True if that command has found the back end down, so that it sends no more
+  /// messages.
+  bool halted_ = false;
   bool adding_ = false;
 };
 

@@ -2,55 +2,65 @@
 
 namespace jindou::actors::webhooks {
 
-feed_world::feed_world() {
+feed_world::feed_world() : node_port(std::make_shared<slot_map>()) {
   services.stats = std::make_shared<metrics>();
   services.now_ms = services.steady_ms = [this] { return now; };
   services.leads = [this](group_id g) { return logs[g].led; };
   services.log_ends_at = [this](group_id g, auto index) {
     return logs[g].entries.size() == index;
   };
-  services.read_log = [this](const auto& x) {
-    ++log_reads;
-    read_log(*x);
-  };
-  services.put_value = [this](group_id g, const auto& name, const auto& value,
-                              const auto& done) {
-    if (store_full)
-      return done->answer(errc::unavailable);
-    logs[g].entries.emplace_back();
-    logs[g].values[name] = value;
-    done->answer({});
-  };
-  serve_lists();
-  services.check_readable = [this](const auto& x) { check_readable(x); };
-  services.read_history = [this](const auto& x, const auto& answer) {
-    history res;
-    if (const auto* found = find(x.channel, x.first);
-        found != nullptr && !found->deleted
-        && x.first > hidden_to[x.channel.id])
-      res.messages.push_back(*found);
-    answer->answer(std::move(res));
-  };
-  services.read_revisions = [this](const auto& x) {
-    ++log_reads;
-    read_revisions(x);
-  };
-  services.run = [this](auto f) { tasks_.push_back(std::move(f)); };
+  services.version_of = [this](auto&) { return list_version; };
+  services.port = this;
+  services.loop = std::make_shared<loop_gate>(io_);
+  services.run = [this](auto f) { services.loop->post(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };
 }
 
-void feed_world::serve_lists() {
-  services.read_subscribers = [this](const auto& key, const auto& after,
-                                     std::size_t limit, const auto& answer) {
-    ++list_reads;
-    std::vector<list_member> page;
-    for (auto& uid : subscribers[key.id])
-      if (uid > after && page.size() < limit)
-        page.push_back({uid, joined_ms[uid]});
-    answer->answer(std::move(page));
-  };
-  services.version_of = [this](auto&) { return list_version; };
+feed_world::~feed_world() {
+  services.loop->close();
+}
+
+void feed_world::ask_applier(look_up_ptr query) {
+  if (const auto* page = std::get_if<log_page_request>(&query->what))
+    read_log(*page);
+  else if (const auto* changes = std::get_if<fetch_revisions>(&query->what))
+    read_revisions(*changes);
+  else if (const auto* check = std::get_if<fetch_readable>(&query->what))
+    check_readable(*check);
+  else if (const auto* list = std::get_if<fetch_members>(&query->what))
+    read_members(*list);
+  else
+    read_history(std::get<history_request>(query->what));
+}
+
+void feed_world::propose(propose_ptr records, reply_ptr<applied_list> answer) {
+  if (store_full)
+    return answer->answer(errc::unavailable);
+  const auto put
+    = std::get<command::control_put>(*command::decode(*records->block));
+  logs[records->group].entries.emplace_back();
+  logs[records->group].values[put.name] = put.value;
+  answer->answer(applied_list(1));
+}
+
+void feed_world::read_members(const fetch_members& x) {
+  ++list_reads;
+  std::vector<list_member> page;
+  for (auto& uid : subscribers[x.channel.id])
+    if (uid > x.after && page.size() < x.limit)
+      page.push_back({uid, joined_ms[uid]});
+  x.answer->answer(std::move(page));
+}
+
+void feed_world::read_history(const history_request& x) {
+  const auto& id = x.range.channel.id;
+  history res;
+  if (const auto* found = find(x.range.channel, x.range.first);
+      found != nullptr && !found->deleted && x.range.first > hidden_to[id]
+      && !purged.contains(id))
+    res.messages.push_back(*found);
+  x.answer->answer(std::move(res));
 }
 
 logged_message& feed_world::store(group_id group, std::string number,
@@ -109,10 +119,10 @@ void feed_world::restart(std::unique_ptr<feed> x) {
 
 void feed_world::pass(std::int64_t ms) {
   for (auto end = now + ms;; now += poll_interval_ms) {
-    for (tested->step(stopping); !tasks_.empty(); tasks_.pop_front()) {
-      tasks_.front()();
+    do {
       tested->step(stopping);
-    }
+      io_.restart();
+    } while (io_.poll_one() != 0);
     if (now >= end)
       return;
   }
@@ -128,6 +138,7 @@ feed_world::texts feed_world::delivered() const {
 }
 
 void feed_world::read_log(const log_page_request& x) {
+  ++log_reads;
   auto page = x.page;
   for (auto& at : page.cursors) {
     auto& in = logs[at.group];
@@ -168,6 +179,7 @@ void feed_world::check_readable(const fetch_readable& x) {
 }
 
 void feed_world::read_revisions(const fetch_revisions& x) {
+  ++log_reads;
   const auto& log = logs[x.group];
   revision_page page;
   page.latest = page.passed = last_change_of(log.entries.size());
@@ -194,7 +206,7 @@ void feed_world::post(const std::string& body, const response_fun& done) {
   if (x.status == hang)
     hanging.push_back(done);
   else
-    tasks_.emplace_back([done, x] { done(x); });
+    services.run([done, x] { done(x); });
 }
 
 } // namespace jindou::actors::webhooks

@@ -15,12 +15,13 @@ namespace jindou::actors::webhooks {
 
 /// A fixture that runs one feed (the sender of one kind of webhook) against the
 /// fake logs of two Raft groups, a fake back end and a fake clock.
-class feed_world : public testing::Test {
+class feed_world : public testing::Test, private node_port {
 protected:
   using json = nlohmann::json;
   using texts = std::vector<std::string>;
 
   feed_world();
+  ~feed_world() override;
 
   /// Appends a message from user `ann` to the log of `group`. Tests identify it
   /// by `number`, its `client_msg_no`.
@@ -86,6 +87,8 @@ protected:
   std::size_t log_reads = 0;
   std::map<std::string, std::uint64_t> joined_ms;
   std::map<std::string, message_seq> hidden_to;
+  /// The ids of the channels whose history is empty.
+  std::set<std::string> purged;
   /// The status that the back end returns. A body with a string that starts
   /// with "bad" gets `status_of_bad` instead.
   unsigned status = 200;
@@ -98,7 +101,10 @@ protected:
   std::vector<response_fun> hanging;
 
 private:
-  void serve_lists();
+  void ask_applier(look_up_ptr query) override;
+  void propose(propose_ptr records, reply_ptr<applied_list> answer) override;
+  void read_members(const fetch_members& x);
+  void read_history(const history_request& x);
   void read_log(const log_page_request& x);
   const stored_message* find(const channel_key& in, message_seq seq);
   void check_readable(const fetch_readable& x);
@@ -106,7 +112,7 @@ private:
   void revise(logged_message& x, std::size_t item);
   void post(const std::string& body, const response_fun& done);
 
-  std::deque<std::function<void()>> tasks_;
+  boost::asio::io_context io_{1};
   std::deque<std::string> numbers_;
   std::map<channel_key, std::uint32_t> channel_numbers_;
 };

@@ -8,18 +8,6 @@ namespace jindou::actors::webhooks {
 /// Adds to `feed_world` what the tests of `msg.notify` share.
 class notify_world : public feed_world {
 protected:
-  notify_world() {
-    services.read_history = [this](const history_range& x, const auto& answer) {
-      history res;
-      for (auto& [group, log] : logs)
-        for (auto& one : log.entries)
-          if (one.channel == x.channel && one.stored.seq == x.first
-              && !purged.contains(x.channel.id))
-            res.messages.push_back(one.stored);
-      answer->answer(std::move(res));
-    };
-  }
-
   /// Starts the feed, as after a crash if one is running.
   void start(hook which = hook::notify) {
     skipped.emplace(services, std::vector<group_id>{1, 2}, std::vector{which});
@@ -46,8 +34,6 @@ protected:
   }
 
   std::optional<skipped_list> skipped;
-  /// The ids of the channels whose history is empty.
-  std::set<std::string> purged;
 };
 
 } // namespace jindou::actors::webhooks
